@@ -40,11 +40,17 @@ final class Blanks {
   private static final Pattern WITHIN =
       Pattern.compile("(?<=[\\w\"]:|[,\\[{]) *[" + ANY + "][ " + ANY + "]*");
 
+  /// Most texts have none, and need not be searched for each kind.
+  private static final Pattern ONE = Pattern.compile("[" + ANY + "]");
+
   private Blanks() {}
 
   /// `text` with plain spaces where its author sees some.
   static String plain(String text) {
     String seen = FALSE_END.matcher(NOTHING.matcher(text).replaceAll("")).replaceAll(" ");
+    if (!ONE.matcher(seen).find()) {
+      return seen;
+    }
     String lines = BLANK_LINE.matcher(seen).replaceAll("");
     String indented = INDENT.matcher(lines).replaceAll(it -> it.group().replaceAll(NARROWS, " "));
     return BEHIND.matcher(indented).replaceAll("$1 ");
@@ -52,6 +58,7 @@ final class Blanks {
 
   /// The same for `yaml`, where more spaces have a meaning.
   static String plainYaml(String yaml) {
-    return WITHIN.matcher(plain(yaml)).replaceAll(" ");
+    String plain = plain(yaml);
+    return ONE.matcher(plain).find() ? WITHIN.matcher(plain).replaceAll(" ") : plain;
   }
 }

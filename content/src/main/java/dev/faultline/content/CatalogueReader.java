@@ -14,6 +14,8 @@ import java.util.stream.IntStream;
 /// Reads whole content folders, and fails as a whole.
 final class CatalogueReader {
 
+  private static final KeptLessons LESSONS = new KeptLessons();
+
   private final List<Path> roots;
 
   /// What was found so far, each in one folder: lessons are read side by side.
@@ -40,7 +42,7 @@ final class CatalogueReader {
       outline = outline.with(read.get());
       glossary = glossary.with(Glossary.read(root, outline, problems));
     }
-    return read(outline, new Site(folders, glossary));
+    return read(outline, new Site(folders, glossary, _ -> {}));
   }
 
   private Catalogue read(Outline outline, Site site) throws ContentException {
@@ -68,7 +70,7 @@ final class CatalogueReader {
     List<Optional<ReadLesson>> read =
         IntStream.range(0, written.size())
             .parallel()
-            .mapToObj(i -> new LessonReader(site, written.get(i), each.get(i)).read())
+            .mapToObj(i -> LESSONS.read(site, written.get(i), each.get(i)))
             .toList();
     return read.stream().flatMap(Optional::stream).toList();
   }

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -56,14 +57,23 @@ final class FolderPrint {
   ///
   /// @param before an earlier one, so that not everything has to be read
   static FolderPrint of(List<Path> roots, FolderPrint before) {
+    // Beside these there may be anything.
+    return ofAll(
+        roots.stream()
+            .flatMap(root -> Stream.of(Outline.FILE, SiteReader.LESSONS).map(root::resolve))
+            .toList(),
+        before);
+  }
+
+  /// The same of all that one `folder` holds.
+  static FolderPrint ofFolder(Path folder, FolderPrint before) {
+    return ofAll(List.of(folder), before);
+  }
+
+  private static FolderPrint ofAll(List<Path> places, FolderPrint before) {
     Map<Path, Stamp> files = new HashMap<>();
     FileTime youngFrom = FileTime.fromMillis(System.currentTimeMillis() - YOUNG.toMillis());
-    for (Path root : roots) {
-      // Beside these there may be anything.
-      for (String name : List.of(Outline.FILE, SiteReader.LESSONS)) {
-        walk(root.resolve(name), new Visitor(files, before, youngFrom));
-      }
-    }
+    places.forEach(place -> walk(place, new Visitor(files, before, youngFrom)));
     return new FolderPrint(files);
   }
 

@@ -6,11 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /// What there is to link to, known before any text is read.
 ///
 /// @param lessons by id, written and planned
-record Site(Map<String, LessonFolder> lessons, Glossary glossary) {
+/// @param found hears of each that is looked up
+record Site(Map<String, LessonFolder> lessons, Glossary glossary, Consumer<LessonFolder> found) {
 
   Site {
     lessons = Map.copyOf(lessons);
@@ -38,12 +40,23 @@ record Site(Map<String, LessonFolder> lessons, Glossary glossary) {
     }
   }
 
+  /// The same, which tells `found` what is looked up in it.
+  Site noting(Consumer<LessonFolder> found) {
+    return new Site(lessons, glossary, found);
+  }
+
   Optional<LessonFolder> lesson(String id) {
-    return Optional.ofNullable(lessons.get(id));
+    return noted(Optional.ofNullable(lessons.get(id)));
   }
 
   /// The lesson that stands, or will stand, in the folder `path` below the content folder `root`.
   Optional<LessonFolder> lessonIn(Path root, String path) {
-    return lessons.values().stream().filter(lesson -> lesson.standsIn(root, path)).findFirst();
+    return noted(
+        lessons.values().stream().filter(lesson -> lesson.standsIn(root, path)).findFirst());
+  }
+
+  private Optional<LessonFolder> noted(Optional<LessonFolder> lesson) {
+    lesson.ifPresent(found);
+    return lesson;
   }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /// A change of the reference, as an author writes it down: lines that go begin with `-` and new
@@ -16,8 +17,10 @@ final class StrategyEdit {
 
   private static final String GO = "-−–";
   private static final String COME = "+＋";
+  private static final Pattern SPACES = Pattern.compile("\\s+");
 
   private final List<String> lines;
+  private final List<String> plainLines;
   private final FileProblems problems;
 
   /// The numbers of the lines that are not empty, from 0.
@@ -30,6 +33,7 @@ final class StrategyEdit {
 
   private StrategyEdit(String reference, FileProblems problems) {
     this.lines = reference.lines().toList();
+    this.plainLines = lines.stream().map(StrategyEdit::plain).toList();
     this.problems = problems;
     for (int i = 0; i < lines.size(); i++) {
       if (!lines.get(i).isBlank()) {
@@ -105,12 +109,12 @@ final class StrategyEdit {
 
   /// Where in {@link #filled} all of `old` follow one another.
   private List<Integer> starts(List<Line> old) {
+    List<String> wanted = old.stream().map(line -> plain(line.text)).toList();
     List<Integer> starts = new ArrayList<>();
     for (int start = 0; start + old.size() <= filled.size(); start++) {
-      int from = start;
       boolean isHere = true;
       for (int i = 0; i < old.size() && isHere; i++) {
-        isHere = plain(lines.get(filled.get(from + i))).equals(plain(old.get(i).text));
+        isHere = plainLines.get(filled.get(start + i)).equals(wanted.get(i));
       }
       if (isHere) {
         starts.add(start);
@@ -160,6 +164,6 @@ final class StrategyEdit {
   }
 
   private static String plain(String line) {
-    return line.strip().replaceAll("\\s+", " ");
+    return SPACES.matcher(line.strip()).replaceAll(" ");
   }
 }

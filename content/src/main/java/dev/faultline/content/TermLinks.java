@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Links terms of the glossary where a lesson first uses them. Code, headings, links, quotations
 /// and what stands in quotation marks are left alone. Of names that overlap the longest counts.
@@ -35,7 +36,8 @@ final class TermLinks {
   private final Map<String, Term> byId = new HashMap<>();
   private final Set<String> done = new HashSet<>();
 
-  private TermLinks(String lesson, Language language, Glossary glossary) {
+  /// @param prose all in which names are looked for
+  private TermLinks(String lesson, Language language, Glossary glossary, String prose) {
     this.language = language;
     this.asked = Pattern.compile("<a href=\"" + Glossary.url(language) + "#([a-z0-9-]+)\">");
     List<String> all = new ArrayList<>();
@@ -48,7 +50,10 @@ final class TermLinks {
       if (term.lessons().isEmpty() || term.lessons().contains(lesson)) {
         for (String name : term.names(language)) {
           byName.put(key(name), term);
-          all.add(name);
+          // Each name is tried at each place of the text, and a lesson uses few of them.
+          if (prose.contains(name.substring(1))) {
+            all.add(name);
+          }
         }
       }
     }
@@ -63,7 +68,11 @@ final class TermLinks {
     if (glossary.terms().isEmpty()) {
       return blocks;
     }
-    TermLinks links = new TermLinks(lesson, language, glossary);
+    String prose =
+        blocks.stream()
+            .map(block -> block instanceof Block.Prose(String html) ? html : "")
+            .collect(Collectors.joining());
+    TermLinks links = new TermLinks(lesson, language, glossary, prose);
     blocks.forEach(links::noteAsked);
     return blocks.stream()
         .map(block ->
@@ -176,8 +185,9 @@ final class TermLinks {
         begins && !hasCapital(name)
             ? "[" + first + Character.toUpperCase(first) + "]"
             : Pattern.quote(name.substring(0, 1));
-    return (begins ? "(?<![\\p{IsLatin}\\p{N}_-])" : "")
-        + start
+    // The letter first: what stands before it is much dearer to ask.
+    return start
+        + (begins ? "(?<![\\p{IsLatin}\\p{N}_-].)" : "")
         + Pattern.quote(name.substring(1))
         + (ends ? "s?(?![\\p{IsLatin}\\p{N}_-])" : "");
   }
