@@ -11,7 +11,7 @@ final class JobPlan {
   private static final int REHEARSED_RUNS = 40;
 
   /// Of a small world that is searched.
-  private static final int REHEARSED_STATES = 1_000;
+  private static final int REHEARSED_STATES = 5_000;
 
   private final Submission submission;
   private final ExerciseSpec exercise;

@@ -20,7 +20,7 @@ final class Jobs {
   private static final int ATTEMPTS = 2;
 
   /// A job of fewer runs is over before a second runner would be of use.
-  private static final int CUT_FROM_RUNS = 180;
+  private static final int CUT_FROM_RUNS = 100;
 
   /// A second look has the time of so many first ones.
   private static final int LONG_AS_SUBMISSIONS = 20;

@@ -1,5 +1,13 @@
 package dev.faultline.runner;
 
+import java.io.File;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.ZipFile;
+
 /// The jars that classes come from. They are opened when they are first searched, and what reads
 /// them is loaded with the first class that is in no AOT cache; behind a jail both would be too
 /// late.
@@ -10,7 +18,24 @@ final class ClassPathJars {
 
   private static final String LAST = "dev.faultline.runner.LastLoaded";
 
+  private static final Pattern ENGINE =
+      Pattern.compile("(?i)dev/faultline/engine/([a-z]+)/\\1Engine\\.class");
+
   private ClassPathJars() {}
+
+  /// The names of the engines in them.
+  static List<String> engines() throws IOException {
+    List<String> names = new ArrayList<>();
+    for (String path : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      try (ZipFile jar = new ZipFile(path)) {
+        jar.stream()
+            .map(entry -> ENGINE.matcher(entry.getName()))
+            .filter(Matcher::matches)
+            .forEach(found -> names.add(found.group(1)));
+      }
+    }
+    return names;
+  }
 
   /// Opens all of them. Classes of theirs that nobody needed yet can still be loaded then, since
   /// they are read from what is open.

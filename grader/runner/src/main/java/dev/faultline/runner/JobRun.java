@@ -107,27 +107,12 @@ final class JobRun {
     return loaded;
   }
 
-  /// Makes hot what loading makes use of, and then what running does: the rehearsed strategy may
-  /// break at its first step, but the engine's own goes all the way.
+  /// Makes hot what loading makes use of, and then what running does.
   private void rehearse() throws ReflectiveOperationException {
     for (int i = 0; i < REHEARSED_LOADS; i++) {
       LoadedStrategy.of(job);
     }
-    Strategy plain = engine.plain(job.role());
-    for (int family = 0; family < job.families().size(); family++) {
-      Job.Family runs = job.families().get(family);
-      if (runs.isSearched()) {
-        searches.search(runs, plain);
-        continue;
-      }
-      if (runs.isHunted()) {
-        hunts.hunt(runs.seed(0), plain, HuntRun.FEW_EVENTS);
-        continue;
-      }
-      for (int run = 0; run < runs.runs(); run++) {
-        runOnce(family, run, plain, false);
-      }
-    }
+    Rehearsal.of(job);
   }
 
   private void runFamily(int family, Strategy strategy) throws IOException {

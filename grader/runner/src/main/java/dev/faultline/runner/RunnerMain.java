@@ -81,6 +81,7 @@ public final class RunnerMain {
     try {
       boolean isTraining = rehearse();
       if (isTraining) {
+        Rehearsal.ofEveryEngine();
         trainReadiness();
         System.exit(EXIT_DONE);
       }

@@ -89,6 +89,10 @@ public final class Values {
 
   private static @Nullable Object copy(@Nullable Object value, int depth) {
     checkDepth(depth);
+    // Most are, and a switch would ask for every other type first.
+    if (value instanceof String || value instanceof Long) {
+      return value;
+    }
     if (value instanceof Record record) {
       return copyRecord(record, depth);
     }

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 
-/// Runners for jobs that nobody waits for: each is started for one job, gives way to all other
-/// processes, and takes the time to become as fast as it can be.
+/// Runners for jobs that nobody waits for: each is started for one job, and gives way to all other
+/// processes.
 public final class PatientRunners implements AutoCloseable {
 
   /// Whoever gives way may have to wait long for its first breath.
@@ -26,7 +26,7 @@ public final class PatientRunners implements AutoCloseable {
         new Command(
             "runner",
             surroundings.givingWay(),
-            RunnerOptions.FOR_LONG,
+            RunnerOptions.ALL,
             ClassPath.ofRunner(shadows),
             RunnerMain.class);
   }

@@ -5,18 +5,16 @@ import java.util.List;
 /// How the virtual machine of a runner is set up.
 final class RunnerOptions {
 
-  private static final String FIRST_COMPILER_ALONE = "-XX:TieredStopAtLevel=1";
-
-  /// The first compiler alone is faster for a million events than both, since each learner's class
-  /// is new to it; for it the profiles in the AOT cache are only a burden. The nursery is so small
-  /// that its pages were all touched before the job begins. Steps and digests do not depend on any
-  /// of these.
+  /// The first compiler alone takes less of a processor than both, even for the millions of events
+  /// of a second look; for it the profiles in the AOT cache are only a burden. The nursery is so
+  /// small that its pages were all touched before the job begins. Steps and digests do not depend
+  /// on any of these.
   static final List<String> ALL =
       List.of(
           "-XX:+UseSerialGC",
           "-Xmx256m",
           "-Xmn8m",
-          FIRST_COMPILER_ALONE,
+          "-XX:TieredStopAtLevel=1",
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:-AOTReplayTraining",
           "-XX:MaxJavaStackTraceDepth=48",
@@ -31,10 +29,6 @@ final class RunnerOptions {
           "-Duser.language=en",
           "-Duser.timezone=UTC",
           "-Dfile.encoding=UTF-8");
-
-  /// For what takes seconds: then both compilers pay.
-  static final List<String> FOR_LONG =
-      ALL.stream().filter(option -> !option.equals(FIRST_COMPILER_ALONE)).toList();
 
   private RunnerOptions() {}
 }

@@ -32,7 +32,7 @@ final class CacheMonitor extends Referee {
   CacheMonitor(Rule rule, int capacity) {
     this.rule = rule;
     this.capacity = capacity;
-    residents = new Residents(rule.order());
+    residents = new Residents(rule);
   }
 
   @Override

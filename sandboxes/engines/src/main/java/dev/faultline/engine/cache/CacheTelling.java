@@ -32,7 +32,7 @@ final class CacheTelling implements Telling {
 
   CacheTelling(Rule rule) {
     this.rule = rule;
-    residents = new Residents(rule.order());
+    residents = new Residents(rule);
   }
 
   @Override

@@ -1,18 +1,23 @@
 package dev.faultline.engine.cache;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What is in a cache, in the order in which it has to leave.
 final class Residents {
 
   private final Map<Long, Entry> entries = new LinkedHashMap<>();
-  private final TreeSet<Entry> order;
+  private final Rule rule;
+
+  /// By rank, none empty; in each by key, in the order of their last requests.
+  private final TreeMap<Long, SequencedMap<Long, Entry>> ranks = new TreeMap<>();
 
   /// An entry.
   ///
@@ -20,8 +25,8 @@ final class Residents {
   /// @param lastRequest the number of the last of them
   record Entry(long key, long requests, long lastRequest) {}
 
-  Residents(Comparator<Entry> order) {
-    this.order = new TreeSet<>(order);
+  Residents(Rule rule) {
+    this.rule = rule;
   }
 
   int size() {
@@ -32,19 +37,23 @@ final class Residents {
     return entries.get(key);
   }
 
-  /// Request `number` is for `key`, which comes in unless it is here.
+  /// Request `number` is the latest, and is for `key`, which comes in unless it is here.
   void ask(long key, long number) {
     Entry before = remove(key);
     Entry now = new Entry(key, before == null ? 1 : before.requests() + 1, number);
     entries.put(key, now);
-    order.add(now);
+    ranks.computeIfAbsent(rule.rank(now), _ -> new LinkedHashMap<>()).put(key, now);
   }
 
   /// Returns what was there, or null.
   @Nullable Entry remove(long key) {
     Entry entry = entries.remove(key);
     if (entry != null) {
-      order.remove(entry);
+      Map<Long, Entry> rank = Objects.requireNonNull(ranks.get(rule.rank(entry)));
+      rank.remove(key);
+      if (rank.isEmpty()) {
+        ranks.remove(rule.rank(entry));
+      }
     }
     return entry;
   }
@@ -53,17 +62,22 @@ final class Residents {
   ///
   /// @throws java.util.NoSuchElementException when nothing is here
   Entry next() {
-    return order.first();
+    return ranks.sequencedValues().getFirst().sequencedValues().getFirst();
   }
 
   /// All that is here, who has to leave next last. Of more than `most`, so many from both ends.
   List<Entry> ends(int most) {
-    List<Entry> last = order.descendingSet().stream().limit(most).toList();
+    List<Entry> last =
+        ranks.descendingMap().values().stream()
+            .flatMap(rank -> rank.reversed().values().stream())
+            .limit(most)
+            .toList();
     if (size() <= most) {
       return last;
     }
     List<Entry> ends = new ArrayList<>(last.subList(0, most / 2));
-    ends.addAll(order.stream().limit(most - most / 2).toList().reversed());
+    Stream<Entry> first = ranks.values().stream().flatMap(rank -> rank.values().stream());
+    ends.addAll(first.limit(most - most / 2).toList().reversed());
     return ends;
   }
 }

@@ -2,7 +2,6 @@ package dev.faultline.engine.cache;
 
 import dev.faultline.sim.Named;
 import dev.faultline.sim.Strategy;
-import java.util.Comparator;
 import java.util.List;
 
 /// Which entry has to leave, exactly. Each rule is a role of the engine.
@@ -25,12 +24,11 @@ enum Rule implements Named {
     return id;
   }
 
-  /// Who leaves first comes first; no two are equal, since a request is for one key.
-  Comparator<Residents.Entry> order() {
-    Comparator<Residents.Entry> byTime = Comparator.comparingLong(Residents.Entry::lastRequest);
+  /// The lowest rank leaves first; within one, whom nobody has asked for longest.
+  long rank(Residents.Entry entry) {
     return switch (this) {
-      case LRU -> byTime;
-      case LFU -> Comparator.comparingLong(Residents.Entry::requests).thenComparing(byTime);
+      case LRU -> 0;
+      case LFU -> entry.requests();
     };
   }
 

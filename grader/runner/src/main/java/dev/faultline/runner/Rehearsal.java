@@ -1,0 +1,75 @@
+package dev.faultline.runner;
+
+import dev.faultline.sim.Engine;
+import dev.faultline.sim.Engines;
+import dev.faultline.sim.Role;
+import dev.faultline.sim.RunOptions;
+import dev.faultline.sim.Scenario;
+import dev.faultline.sim.Strategy;
+import dev.faultline.sim.adversary.Assailable;
+import dev.faultline.sim.adversary.Hunt;
+import dev.faultline.sim.search.Searchable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Runs of engines' own strategies, for the virtual machine to load and compile what judging needs.
+/// A starter may break at its first step; these go all the way.
+final class Rehearsal {
+
+  /// Enough for what a search loads.
+  private static final int FEW_STATES = 100;
+
+  /// No step of an engine's own strategy is metered, but what it sends and stores is charged.
+  private static final long STEP_BUDGET = 1_000_000_000;
+
+  private Rehearsal() {}
+
+  /// Makes the runs of `job`, so that they are fast.
+  static void of(Job job) {
+    play(job, Hunt.EVENTS);
+  }
+
+  /// Makes a few runs of every role there is: one AOT cache serves all exercises.
+  static void ofEveryEngine() throws IOException {
+    for (String name : ClassPathJars.engines()) {
+      Engine engine = Engines.named(name);
+      for (Role role : engine.roles()) {
+        List<Job.Family> families = families(engine, role);
+        play(
+            new Job(name, role.id(), "", List.of(), families, STEP_BUDGET, false, false),
+            HuntRun.FEW_EVENTS);
+      }
+    }
+  }
+
+  private static List<Job.Family> families(Engine engine, Role role) {
+    List<Job.Family> families = new ArrayList<>();
+    role.families().forEach(id -> families.add(once(id)));
+    Searchable.worlds(engine, role.id())
+        .forEach(world -> families.add(Job.Family.searched(world.id(), FEW_STATES)));
+    Assailable.arena(engine, role.id()).ifPresent(_ -> families.add(once(Hunt.FAMILY)));
+    return families;
+  }
+
+  private static Job.Family once(String family) {
+    return new Job.Family(family, List.of(1L), List.of());
+  }
+
+  private static void play(Job job, int huntEvents) {
+    Engine engine = Engines.named(job.engine());
+    Strategy plain = engine.plain(job.role());
+    RunOptions options = new RunOptions(job.stepBudget(), false);
+    for (Job.Family family : job.families()) {
+      if (family.isSearched()) {
+        new SearchRun(job, engine).search(family, plain);
+      } else if (family.isHunted()) {
+        new HuntRun(job, engine, engine::run).hunt(family.seed(0), plain, huntEvents);
+      } else {
+        for (int run = 0; run < family.runs(); run++) {
+          engine.run(new Scenario(job.role(), family.id(), family.seed(run)), plain, options);
+        }
+      }
+    }
+  }
+}
