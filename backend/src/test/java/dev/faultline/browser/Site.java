@@ -18,6 +18,7 @@ record Site(TestServer server, Playwright playwright, Browser browser) implement
 
   private static final List<String> USUAL_PLACES =
       List.of(
+          "/usr/bin/chromium-headless-shell",
           "/usr/bin/chromium",
           "/usr/bin/chromium-browser",
           "/usr/bin/google-chrome",

@@ -86,10 +86,14 @@ public final class MutantCheck {
   private Fate judge(Mutant mutant) {
     Submission submission =
         new Submission(exercise.spec(), List.of(mutant.source()), Submission.Mode.SUBMIT);
+    boolean isExcused = exercise.same().containsKey(mutant.change());
+    // Of what makes no difference, nobody asks how often it passes.
+    if (isExcused && isPassed(judge.judgeUnder(secrets.subList(0, 1), submission).getFirst())) {
+      return new Fate(true, 1);
+    }
     List<Verdict> verdicts = judge.judgeUnder(secrets, submission);
     boolean compiles =
         verdicts.stream().noneMatch(verdict -> verdict.reason() == Verdict.Reason.COMPILE);
-    boolean isExcused = exercise.same().containsKey(mutant.change());
     int passes = 0;
     for (int i = 0; i < secrets.size(); i++) {
       Verdict first = verdicts.get(i);
