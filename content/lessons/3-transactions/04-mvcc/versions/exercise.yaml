@@ -202,3 +202,13 @@ wrong:
     edit: |
       - return i + 1;
       + return versions.size();
+same:
+  "committed(versions.get(i).writer()) < until → committed(versions.get(i).writer()) <= until": no two things happen at one moment
+  "other.committed < me.begun → other.committed <= me.begun": no two things happen at one moment
+  "other.committed > since → other.committed >= since": no two things happen at one moment
+  "committed(writer) < oldest → committed(writer) <= oldest": no two things happen at one moment
+  "writer < reader.next → writer <= reader.next": that is the reader itself, which has not committed
+  "index++; → nothing": nobody may write over an open transaction, so its own version is the first
+  "other.state == State.COMMITTED && other.hasMissed && other.isMissed → other.state == State.COMMITTED && other.hasMissed || other.isMissed": more give up, each where one has read what the other changes, as the task allows
+  "other.state == State.COMMITTED && other.hasMissed → other.state == State.COMMITTED || other.hasMissed": more give up, each where one has read what the other changes, as the task allows
+  "me.isMissed && me.hasMissed → me.isMissed || me.hasMissed": more give up, each where one has read what the other changes, as the task allows

@@ -15,6 +15,7 @@ import dev.faultline.sim.Signal;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.TraceJson;
 import dev.faultline.sim.adversary.Hunt;
+import dev.faultline.sim.adversary.PlainestFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -243,11 +245,15 @@ final class JobRun {
     Runs made = other -> runOnce(setting(id, plan, seed), other, true);
     RunResult result = made.with(strategy);
     sample.add(family, run, digest(result), other -> digest(made.with(other)));
-    Shrinker shrinker =
-        new Shrinker(
-            (setting, isRecorded) -> runOnce(setting, strategy, isRecorded),
-            isRehearsal ? REHEARSED_SHRINKING_STEPS : MAX_SHRINKING_STEPS);
-    Optional<Shrinker.Shrunk> shrunk = shrinker.shrink(job.role(), id, plan, seed);
+    Shrinker.Runs runs = (setting, isRecorded) -> runOnce(setting, strategy, isRecorded);
+    Optional<Shrinker.Shrunk> shrunk =
+        new Shrinker(runs, isRehearsal ? REHEARSED_SHRINKING_STEPS : MAX_SHRINKING_STEPS)
+            .shrink(job.role(), id, plan, seed);
+    if (job.families().get(family).isHunted() && !isRehearsal) {
+      Shrinker further = new Shrinker(runs, MAX_SHRINKING_STEPS / 2);
+      LongFunction<Hunt.Found> hunt = other -> hunts.hunt(other, strategy, job.huntEvents());
+      shrunk = shrunk.map(first -> PlainestFailure.of(first, seed, hunt, further));
+    }
     if (shrunk.isPresent() && isShort(TraceJson.write(shrunk.get()))) {
       tell(family, run, TraceJson.write(shrunk.get()), shrunk.get().result().outcome());
       return;

@@ -75,6 +75,11 @@ public final class Shrinker {
         : Optional.empty();
   }
 
+  /// Whether the bound on the work is reached.
+  public boolean isSpent() {
+    return steps >= maxSteps;
+  }
+
   /// With ordinary delays that are all alike, and with programs that draw from a public stream,
   /// where the run still fails in the same way.
   private Replay calmer(Replay replay, Outcome outcome) {
@@ -256,7 +261,7 @@ public final class Shrinker {
   }
 
   /// Whether two runs failed for the same reason.
-  private static boolean isSame(Outcome one, Outcome other) {
+  public static boolean isSame(Outcome one, Outcome other) {
     if (one instanceof Outcome.Broken broken && other instanceof Outcome.Broken again) {
       return broken.property().equals(again.property());
     }

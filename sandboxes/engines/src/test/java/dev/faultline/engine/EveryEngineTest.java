@@ -20,9 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What every engine owes, of all that there are.
-class EveryEngineTest {
+public class EveryEngineTest {
 
-  static List<String> names() throws IOException {
+  public static List<String> names() throws IOException {
     try (Stream<Path> folders = Files.list(Path.of("src/main/java/dev/faultline/engine"))) {
       return folders.map(folder -> folder.getFileName().toString()).sorted().toList();
     }

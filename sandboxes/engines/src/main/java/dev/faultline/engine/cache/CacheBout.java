@@ -5,11 +5,10 @@ import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.Arena;
 import dev.faultline.sim.adversary.Bout;
 import java.util.Arrays;
-import java.util.List;
 
 /// A cache, and people whose habits change: for a while they want a few keys, then others, or one
 /// after the other, or one of them again and again; and now and then an entry is deleted.
-final class CacheBout implements Bout {
+final class CacheBout implements RoomBout {
 
   private static final int MOST_ASKED = 3_000;
   private static final int LEAST_FAVOURED = 200;
@@ -101,13 +100,8 @@ final class CacheBout implements Bout {
   }
 
   @Override
-  public List<Integer> sizes() {
-    return List.of(1);
-  }
-
-  @Override
-  public List<Integer> bounds() {
-    return List.of(capacity);
+  public int capacity() {
+    return capacity;
   }
 
   @Override
@@ -117,7 +111,7 @@ final class CacheBout implements Bout {
 
   @Override
   public int usuallyAsked() {
-    return isLong ? LONG_ASKED - 1 : Math.max(Bout.super.usuallyAsked(), 4 * capacity);
+    return isLong ? LONG_ASKED - 1 : Math.max(RoomBout.super.usuallyAsked(), 4 * capacity);
   }
 
   @Override
@@ -140,10 +134,5 @@ final class CacheBout implements Bout {
     return isLong && random.nextBoolean()
         ? random.between(LONG_ASKED / 2, LONG_ASKED * 3L / 4)
         : random.scaled(1, 200L * Math.min(capacity, USUAL_ROOM));
-  }
-
-  @Override
-  public long patienceMicros() {
-    return 0;
   }
 }

@@ -2,13 +2,12 @@ package dev.faultline.engine.cache;
 
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.SeededRandom;
-import dev.faultline.sim.adversary.Bout;
 import java.util.ArrayList;
 import java.util.List;
 
 /// A very small cache in which counts and ages grow large before anybody has to leave: either all
 /// entries are wanted about equally often, or one is, while the others grow old.
-final class FavouritesBout implements Bout {
+final class FavouritesBout implements RoomBout {
 
   /// So many requests come at random in the end.
   private static final int FEW = 8;
@@ -48,13 +47,8 @@ final class FavouritesBout implements Bout {
   }
 
   @Override
-  public List<Integer> sizes() {
-    return List.of(1);
-  }
-
-  @Override
-  public List<Integer> bounds() {
-    return List.of(capacity);
+  public int capacity() {
+    return capacity;
   }
 
   @Override
@@ -70,10 +64,5 @@ final class FavouritesBout implements Bout {
   @Override
   public Operation ask(long atMicros) {
     return new Operation(atMicros, CacheScene.CACHE, wanted.get(asked++));
-  }
-
-  @Override
-  public long patienceMicros() {
-    return 0;
   }
 }

@@ -2,13 +2,11 @@ package dev.faultline.engine.cache;
 
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.SeededRandom;
-import dev.faultline.sim.adversary.Bout;
-import java.util.List;
 
 /// A cache of many entries, and somebody who reads a file that is a little larger, over and over:
 /// block after block, whose addresses have their lowest bits in common. Most of them look once at a
 /// block again, one of the first or one that they have just read.
-final class ScanBout implements Bout {
+final class ScanBout implements RoomBout {
 
   private static final int LEAST_BITS = 9;
   private static final int MORE_BITS = 16;
@@ -34,13 +32,8 @@ final class ScanBout implements Bout {
   }
 
   @Override
-  public List<Integer> sizes() {
-    return List.of(1);
-  }
-
-  @Override
-  public List<Integer> bounds() {
-    return List.of(capacity);
+  public int capacity() {
+    return capacity;
   }
 
   @Override
@@ -60,10 +53,5 @@ final class ScanBout implements Bout {
     long block = isAgain ? early : asked % blocks;
     asked++;
     return new Operation(atMicros, CacheScene.CACHE, Asked.get(block << bits));
-  }
-
-  @Override
-  public long patienceMicros() {
-    return 0;
   }
 }

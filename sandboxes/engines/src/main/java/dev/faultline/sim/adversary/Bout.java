@@ -12,6 +12,9 @@ import java.util.stream.IntStream;
 /// for one plan.
 public interface Bout {
 
+  /// The adversary strikes at fractions of a hop, and needs room for them.
+  long LEAST_HOP_MICROS = 16;
+
   /// How many there are of each kind of node.
   List<Integer> sizes();
 
@@ -57,7 +60,7 @@ public interface Bout {
     return false;
   }
 
-  /// How the network behaves on a good day.
+  /// How the network behaves on a good day. No message is faster than [#LEAST_HOP_MICROS].
   default NetworkModel network() {
     return NetworkModel.calm(500, 2_000);
   }

@@ -93,6 +93,12 @@ public final class Hunt {
   /// Those that can do something in this arena.
   private List<Tactic> tactics(SeededRandom random) {
     Bout sample = arena.draw(random);
+    long hop = sample.network().minDelayMicros();
+    if (hop < Bout.LEAST_HOP_MICROS) {
+      throw new IllegalArgumentException(
+          "role %s: a hop of %d us is too short for the adversary; make it %d us or more"
+              .formatted(role, hop, Bout.LEAST_HOP_MICROS));
+    }
     List<Tactic> tactics = new ArrayList<>();
     tactics.add(new Roaming(arena, repertoire, random));
     if (!Storm.isAlone(sample)) {

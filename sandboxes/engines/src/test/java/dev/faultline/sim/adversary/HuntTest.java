@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
+import dev.faultline.engine.EveryEngineTest;
 import dev.faultline.engine.remote.api.ClientContext;
 import dev.faultline.engine.remote.api.RemoteCall;
 import dev.faultline.engine.remote.api.Reply;
@@ -20,6 +21,7 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Setting;
 import dev.faultline.sim.Strategy;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,11 +42,13 @@ class HuntTest {
   private static final Hunt.Runs NOBODY =
       (setting, options) -> new RunResult(new Outcome.Passed(), 0, 0, 0, 0, 0, null);
 
-  static Stream<Arguments> arenas() {
-    return Stream.of("cache", "commit", "consensus", "remote", "security", "store")
+  static Stream<Arguments> arenas() throws IOException {
+    return EveryEngineTest.names().stream()
         .map(Engines::named)
-        .flatMap(
-            engine -> engine.roles().stream().map(role -> Arguments.of(engine.name(), role.id())));
+        .flatMap(engine ->
+            engine.roles().stream()
+                .filter(role -> Assailable.arena(engine, role.id()).isPresent())
+                .map(role -> Arguments.of(engine.name(), role.id())));
   }
 
   @ParameterizedTest

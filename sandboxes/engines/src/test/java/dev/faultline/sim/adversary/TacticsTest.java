@@ -10,11 +10,14 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Setting;
+import dev.faultline.sim.Shrinker;
+import dev.faultline.sim.Shrinker.Shrunk;
 import dev.faultline.sim.StreamName;
 import dev.faultline.sim.adversary.FlawedNode.Flaw;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,6 +72,21 @@ class TacticsTest {
     breaks(hunt(Siege::new, runs(Flaw.DOUBLES_FOR_EVER), 1, 10_000), "learns");
     assertThat(hunt(Siege::new, runs(Flaw.NONE), 1, 100_000).outcome())
         .isInstanceOf(Outcome.Passed.class);
+  }
+
+  @Test
+  void intricateFailureGivesWayToAPlainerOneOfItsKind() {
+    Hunt.Runs runs = runs(Flaw.COUNTS_OLD_PROMISES);
+    LongFunction<Hunt.Found> hunts = seed -> hunt(Ambush::new, runs, seed, 500_000);
+    Shrinker shrinker =
+        new Shrinker((setting, kept) -> runs.run(setting, new RunOptions(STEPS, kept)), STEPS);
+    Hunt.Found found = hunts.apply(1);
+    Shrunk first = shrinker.shrink(ROLE, Hunt.FAMILY, found.last(), found.seed()).orElseThrow();
+
+    Shrunk shown = PlainestFailure.of(first, 1, hunts, shrinker);
+
+    assertThat(PlainestFailure.weight(shown)).isLessThan(PlainestFailure.weight(first));
+    assertThat(Shrinker.isSame(shown.result().outcome(), found.outcome())).isTrue();
   }
 
   private static void breaks(Hunt.Found found, String property) {
