@@ -57,7 +57,7 @@ public final class Bench {
       switch (name) {
         case "simulator" -> figures.add(new SimulatorBench(work).run());
         case "verdict" -> figures.addAll(new VerdictBench(work).run());
-        case "verdicts" -> figures.addAll(new VerdictsBench(catalogue).run());
+        case "verdicts" -> figures.addAll(new VerdictsBench(home, catalogue).run());
         case "runner" -> figures.addAll(new RunnerBench(work).run());
         case "meter" -> figures.addAll(new MeterBench().run());
         case "throughput" -> figures.add(new ThroughputBench(work).run());

@@ -1,33 +1,22 @@
 package dev.faultline.bench;
 
 import dev.faultline.content.Catalogue;
-import dev.faultline.content.ContentException;
-import dev.faultline.content.ContentFolders;
-import dev.faultline.content.Library;
 import dev.faultline.content.Puzzle;
-import dev.faultline.server.FaultlineServer;
 import dev.faultline.sim.LinkToken;
 import dev.faultline.sql.Isolation;
 import dev.faultline.sql.Presets;
 import dev.faultline.sql.Script;
-import dev.faultline.storage.Database;
-import dev.faultline.web.ServerOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.springframework.boot.web.server.context.WebServerApplicationContext;
-import org.springframework.context.ConfigurableApplicationContext;
 
 /// `panel`: from something done by hand to the panel anew, over HTTP, in a server in this process:
 /// another message is dropped each time. Once with the engine's own strategy, and once with one
@@ -66,12 +55,8 @@ final class PanelBench {
     LinkToken.Panel engines =
         new LinkToken.Panel(
             learners.engine(), 1, learners.base(), new LinkToken.Whose.Engine(), List.of());
-    Path data = Files.createTempDirectory("faultline-bench");
-    ServerOptions options =
-        new ServerOptions(0, "127.0.0.1", 0, data, new ServerOptions.Content(false, false), false);
-    try (ConfigurableApplicationContext server =
-        FaultlineServer.start(options, library(), Database.opening(data))) {
-      String site = "http://127.0.0.1:" + port(server) + "/en/";
+    try (LocalSite server = LocalSite.start(content)) {
+      String site = server.address() + "en/";
       String address = site + "explore/";
       return List.of(
           measured("panel", actions(address + engines.encode()), new Figure.Goal(20, 5, false)),
@@ -134,17 +119,5 @@ final class PanelBench {
       throw new IllegalStateException(uri + " answers " + answer.statusCode());
     }
     return answer.body();
-  }
-
-  private Library library() {
-    try {
-      return Library.open(new ContentFolders(content, Optional.empty()));
-    } catch (ContentException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  private static int port(ConfigurableApplicationContext server) {
-    return Objects.requireNonNull(((WebServerApplicationContext) server).getWebServer()).getPort();
   }
 }

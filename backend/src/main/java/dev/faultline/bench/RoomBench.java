@@ -1,26 +1,16 @@
 package dev.faultline.bench;
 
 import dev.faultline.content.Catalogue;
-import dev.faultline.content.ContentException;
-import dev.faultline.content.ContentFolders;
 import dev.faultline.content.Exercise;
-import dev.faultline.content.Library;
 import dev.faultline.content.WrongStrategy;
 import dev.faultline.grader.SourceFile;
-import dev.faultline.server.FaultlineServer;
 import dev.faultline.storage.Database;
-import dev.faultline.web.ServerOptions;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import org.springframework.boot.web.server.context.WebServerApplicationContext;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// `room`: what stays on the disk of what is handed in. A learner saves and hands in strategies of
@@ -51,11 +41,8 @@ final class RoomBench {
     int submissions = 0;
     double[] runs;
     double each;
-    ServerOptions options =
-        new ServerOptions(0, "127.0.0.1", 0, data, new ServerOptions.Content(false, false), false);
-    try (ConfigurableApplicationContext server =
-        FaultlineServer.start(options, library(), Database.opening(data))) {
-      RoomVisitor visitor = new RoomVisitor(address(server));
+    try (LocalSite site = LocalSite.start(content, data)) {
+      Learner visitor = new Learner(site.address());
       for (Exercise exercise : catalogue.exercises()) {
         for (String source : sources(exercise)) {
           visitor.solve(exercise.id(), source);
@@ -65,7 +52,8 @@ final class RoomBench {
       Thread.sleep(TO_TIDY);
       each = (Files.size(Database.file(data)) - empty) / KILOBYTE / submissions;
       runs =
-          server
+          site
+              .server()
               .getBean(JdbcClient.class)
               .sql("select octet_length(packed) from packed_run")
               .query(Integer.class)
@@ -88,19 +76,5 @@ final class RoomBench {
         .forEach(sources::add);
     sources.add(exercise.reference().text());
     return sources;
-  }
-
-  private Library library() {
-    try {
-      return Library.open(new ContentFolders(content, Optional.empty()));
-    } catch (ContentException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  private static URI address(ConfigurableApplicationContext server) {
-    int port =
-        Objects.requireNonNull(((WebServerApplicationContext) server).getWebServer()).getPort();
-    return URI.create("http://127.0.0.1:" + port + "/");
   }
 }

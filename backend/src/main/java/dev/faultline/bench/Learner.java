@@ -11,36 +11,47 @@ import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/// A learner of {@link RoomBench}, who does as the editor does.
-final class RoomVisitor {
+/// A visitor who does as the editor does.
+final class Learner {
 
   private static final JsonMapper JSON = JsonMapper.shared();
-  private static final long LOOK_MILLIS = 50;
+  private static final String EVENT = "data:";
 
   private final URI site;
   private final CookieManager cookies = new CookieManager();
-  private final HttpClient client = HttpClient.newBuilder().cookieHandler(cookies).build();
+  private final HttpClient client =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).cookieHandler(cookies).build();
 
-  RoomVisitor(URI site) {
+  Learner(URI site) {
     this.site = site;
   }
 
   /// Saves `source` as a draft, hands it in, and waits for the verdict.
   void solve(String exercise, String source) throws IOException, InterruptedException {
-    send("GET", "drafts/" + exercise, Map.of());
+    open(exercise);
     send("PUT", "drafts/" + exercise, Map.of("source", source));
-    JsonNode submission =
-        send(
-            "POST",
-            "api/exercises/" + exercise + "/submissions",
-            Map.of("source", source, "mode", "submit"));
-    while (!submission.path("verdict").isObject()) {
-      Thread.sleep(LOOK_MILLIS);
-      submission = send("GET", "api/submissions/" + submission.path("id").stringValue(), Map.of());
-    }
+    handIn(exercise, source, "submit");
   }
 
-  private JsonNode send(String method, String path, Map<String, String> body)
+  /// Opens the editor, so that the server expects this exercise.
+  void open(String exercise) throws IOException, InterruptedException {
+    send("GET", "drafts/" + exercise, Map.of());
+  }
+
+  /// Hands `source` in, follows the news of it, and returns its verdict.
+  ///
+  /// @param mode `run` or `submit`
+  JsonNode handIn(String exercise, String source, String mode)
+      throws IOException, InterruptedException {
+    String path = "api/exercises/" + exercise + "/submissions";
+    JsonNode posted = JSON.readTree(send("POST", path, Map.of("source", source, "mode", mode)));
+    String news =
+        send("GET", "api/submissions/" + posted.path("id").stringValue() + "/events", Map.of());
+    String last = news.lines().filter(line -> line.startsWith(EVENT)).toList().getLast();
+    return JSON.readTree(last.substring(EVENT.length())).path("verdict");
+  }
+
+  private String send(String method, String path, Map<String, String> body)
       throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(site.resolve(path))
@@ -53,7 +64,7 @@ final class RoomVisitor {
       throw new IllegalStateException(
           method + " " + path + " answers " + answer.statusCode() + ": " + answer.body());
     }
-    return JSON.readTree(answer.body().isEmpty() ? "{}" : answer.body());
+    return answer.body();
   }
 
   private String csrf() {

@@ -1,0 +1,47 @@
+package dev.faultline.bench;
+
+import dev.faultline.content.ContentException;
+import dev.faultline.content.ContentFolders;
+import dev.faultline.content.Library;
+import dev.faultline.server.FaultlineServer;
+import dev.faultline.storage.Database;
+import dev.faultline.web.ServerOptions;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/// A whole server in this process, with the lessons as they are shipped.
+record LocalSite(ConfigurableApplicationContext server) implements AutoCloseable {
+
+  /// With a database of its own.
+  static LocalSite start(Path content) throws IOException {
+    return start(content, Files.createTempDirectory("faultline-bench"));
+  }
+
+  static LocalSite start(Path content, Path data) {
+    ServerOptions options =
+        new ServerOptions(0, "127.0.0.1", 0, data, new ServerOptions.Content(false, false), false);
+    try {
+      Library library = Library.open(ContentFolders.only(content));
+      return new LocalSite(FaultlineServer.start(options, library, Database.opening(data)));
+    } catch (ContentException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /// With a slash at its end.
+  URI address() {
+    int port =
+        Objects.requireNonNull(((WebServerApplicationContext) server).getWebServer()).getPort();
+    return URI.create("http://127.0.0.1:" + port + "/");
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}
