@@ -260,6 +260,7 @@
             <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
             <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -370,7 +371,8 @@
   </build>
 
   <profiles>
-    <!-- What ./faultline builds before it serves: the application, without its tests. -->
+    <!-- What ./faultline builds before it serves: the application, without its tests and without
+         Error Prone. In a folder of its own, so that no test takes its classes for checked ones. -->
     <profile>
       <id>app</id>
       <activation>
@@ -381,6 +383,21 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
       </properties>
+      <build>
+        <directory>${project.basedir}/target/app</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <fork>false</fork>
+              <proc>none</proc>
+              <compilerArgs combine.self="override" />
+              <annotationProcessorPaths combine.self="override" />
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Spotless on an older Java says that it is limited, and not by what. The file that is asked for
          here is none: its name is what Maven prints then. -->

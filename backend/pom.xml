@@ -147,7 +147,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <outputDirectory>${project.build.directory}/faultline/lib</outputDirectory>
+          <outputDirectory>${project.basedir}/target/faultline/lib</outputDirectory>
         </configuration>
       </plugin>
       <plugin>
@@ -162,7 +162,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <outputDirectory>${project.build.directory}/faultline/lib</outputDirectory>
+              <outputDirectory>${project.basedir}/target/faultline/lib</outputDirectory>
             </configuration>
           </execution>
         </executions>
