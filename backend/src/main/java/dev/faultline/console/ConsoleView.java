@@ -78,8 +78,8 @@ public record ConsoleView(
 
   /// What came of a statement.
   ///
-  /// @param kind `rows`, `count`, `done`, `failed`, `blocked`, `busy`, `refused`, `stopped` or
-  ///   `none`; of our own engine also `gave-up` and `unread`
+  /// @param kind `rows`, `count`, `done`, `closed`, `failed`, `blocked`, `busy`, `refused`,
+  ///   `stopped` or `none`; of our own engine also `gave-up` and `unread`
   /// @param says the database's own words, or names
   /// @param number of rows, of a step, or the database's own of an error; 0 for none
   /// @param note which of our sentences belongs to it; empty for none

@@ -46,7 +46,8 @@ record Course(Outcome first, int until, @Nullable Outcome last) {
           rows.stream().map(row -> String.join("\n", row)).sorted().toList();
       case Outcome.Failed(int code, String _, int circle) -> List.of(code, circle > 0);
       case Outcome.Blocked(List<String> by) -> new TreeSet<>(by);
-      case Outcome.Done _, Outcome.Busy _, Outcome.Refused _, Outcome.Stopped _ -> outcome;
+      case Outcome.Done _, Outcome.Closed _, Outcome.Busy _, Outcome.Refused _, Outcome.Stopped _ ->
+          outcome;
     };
   }
 }

@@ -31,6 +31,7 @@ final class Results {
       case Outcome.Busy(int step) -> result("busy", "", step + 1L, "");
       case Outcome.Refused(String words, Outcome.Refused.Reason reason) ->
           result("refused", words, 0, reason.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+      case Outcome.Closed() -> result("closed", "", 0, "");
       case Outcome.Stopped _ -> result("stopped", "", 0, "");
     };
   }

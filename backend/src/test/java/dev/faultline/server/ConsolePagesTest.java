@@ -78,6 +78,24 @@ class ConsolePagesTest {
   }
 
   @Test
+  void closedSessionFreesItsLocksInBothEngines() {
+    List<Script.Step> steps =
+        Stream.of(
+                "A BEGIN",
+                "A DELETE FROM item",
+                "B UPDATE item SET n = n + 1",
+                "A QUIT",
+                "A COMMIT",
+                "B SELECT n FROM item")
+            .map(line -> new Script.Step(line.substring(0, 1), line.substring(2)))
+            .toList();
+
+    assertThat(get("/en/sql?script=" + new Script(EMPTY.setup(), EMPTY.sessions(), steps).toLink()))
+        .contains("its locks are free", "Step 3 goes on", "this session is closed", "<td>11</td>")
+        .contains("Each step comes out the same");
+  }
+
+  @Test
   void levelDecidesWhatIsSeen() {
     assertThat(get("/en/sql?preset=lost-update")).contains("It happened");
     assertThat(get("/en/sql?preset=lost-update&levels=snapshot"))
@@ -157,6 +175,8 @@ class ConsolePagesTest {
       value = {
         "SELECT * FROM SYSTEM_RANGE(1, 1000000) | There is more than is shown",
         "SELECT MAX(a.x * b.x) FROM SYSTEM_RANGE(1, 999999) a, SYSTEM_RANGE(1, 999999) b | Ended: it took more",
+        "SELECT 'it''s; \"so\"' AS x | <td>it&#39;s; &quot;so&quot;</td>",
+        "SELECT 'it's so' AS x | Syntax error",
         "SELECT NOW() | NOW has another value each time",
         "SELECT '<script>' FROM nowhere | &quot;NOWHERE&quot; not found",
       })

@@ -121,8 +121,6 @@ final class Allowed {
           new Ban(Reason.PATTERN, false, Set.of("REGEXP")),
           new Ban(Reason.CLOCK, false, Set.of("WAIT")));
 
-  private static final Set<String> CLOSING = Set.of("DISCONNECT", "QUIT", "EXIT", "CLOSE");
-
   private Allowed() {}
 
   /// Why a statement is not shown to the database, and what to do instead. Empty if it may be.
@@ -156,9 +154,6 @@ final class Allowed {
   }
 
   private static Outcome.Refused refused(String words, Place place) {
-    if (place.equals(STEP) && CLOSING.contains(words)) {
-      return new Outcome.Refused(words, Reason.CLOSES);
-    }
     boolean isOfSetup = place.equals(STEP) && SETUP.first.contains(words);
     return new Outcome.Refused(words, isOfSetup ? Reason.ONLY_IN_SETUP : place.other);
   }

@@ -94,6 +94,19 @@ final class Client {
     orders.add(sql);
   }
 
+  /// Closes the connection as the step `step`, between two statements. The caller's thread does it,
+  /// so that nobody asks H2 about a session that is half gone.
+  void close(int step) throws SQLException {
+    connection.close();
+    this.step = step;
+    sql = "QUIT";
+    outcome = new Outcome.Closed();
+  }
+
+  boolean isClosed() throws SQLException {
+    return connection.isClosed();
+  }
+
   /// Whether it has a statement that has not ended.
   boolean isWorking() {
     return step >= 0 && outcome == null;

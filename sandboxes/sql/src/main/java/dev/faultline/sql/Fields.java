@@ -151,6 +151,7 @@ final class Fields {
         out.writeByte(6);
         out.writeUTF(why);
       }
+      case Outcome.Closed() -> out.writeByte(7);
     }
   }
 
@@ -168,6 +169,7 @@ final class Fields {
               in.readUTF(),
               element(List.of(Outcome.Refused.Reason.values()), in.readUnsignedByte()));
       case 6 -> new Outcome.Stopped(in.readUTF());
+      case 7 -> new Outcome.Closed();
       default -> throw new StreamCorruptedException("no such outcome");
     };
   }

@@ -23,6 +23,13 @@ public sealed interface Outcome {
   /// @param rows how many it inserted, changed or deleted
   record Done(long rows) implements Outcome {}
 
+  /// It closed its session: what that had not committed is taken back, and its locks are free.
+  record Closed() implements Outcome {
+
+    /// What comes of every later step of that session.
+    public static final Refused LATER = new Refused("", Refused.Reason.CLOSED);
+  }
+
   /// The database refused it, or gave it up.
   ///
   /// @param code H2's own, such as 40001 for a deadlock
@@ -74,8 +81,8 @@ public sealed interface Outcome {
       CLOCK,
       /// It hides what the statement says.
       HIDES,
-      /// It would close the session, and all stay open until the script ends.
-      CLOSES
+      /// Its session was closed by an earlier step.
+      CLOSED
     }
   }
 

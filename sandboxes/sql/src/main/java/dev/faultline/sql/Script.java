@@ -47,6 +47,8 @@ public record Script(String setup, List<Session> sessions, List<Step> steps) {
   /// @param sql without white space around it; a semicolon may stand at its end
   public record Step(String session, String sql) {
 
+    private static final Set<String> CLOSING = Set.of("DISCONNECT", "QUIT", "EXIT", "CLOSE");
+
     public Step {
       sql = sql.strip();
       int statements = Sql.read(sql).statements().size();
@@ -61,6 +63,15 @@ public record Script(String setup, List<Session> sessions, List<Step> steps) {
             "session %s has %d statements in one step: make %d steps of them, so that others can work in between"
                 .formatted(session, statements, statements));
       }
+    }
+
+    /// Whether it is no SQL but one word, such as `QUIT`, that closes its session.
+    public boolean closes() {
+      List<Sql.Piece> pieces =
+          Sql.read(sql).pieces().stream().filter(piece -> !piece.is(";")).toList();
+      return pieces.size() == 1
+          && pieces.getFirst().kind() == Sql.Kind.WORD
+          && CLOSING.contains(pieces.getFirst().text());
     }
   }
 

@@ -119,16 +119,34 @@ public final class ScriptRun {
     if (client == null) {
       throw new IllegalStateException("no session " + step.session());
     }
-    Optional<Outcome.Refused> refusal = Allowed.refusal(Sql.read(step.sql()), Allowed.STEP);
-    if (client.isWorking() || refusal.isPresent()) {
-      Outcome outcome =
-          client.isWorking() ? new Outcome.Busy(client.step()) : refusal.orElseThrow();
-      entries.add(new Transcript.Entry(outcome, List.of()));
+    Optional<? extends Outcome> notBegun = notBegun(client, step);
+    if (notBegun.isPresent()) {
+      entries.add(new Transcript.Entry(notBegun.get(), List.of()));
       return Optional.empty();
     }
     Map<Client, List<Client>> before = waiting;
-    Optional<Transcript.Ending> endless = settle(client, index, step.sql());
+    Optional<Transcript.Ending> endless =
+        step.closes() ? close(client, index) : settle(client, index, step.sql());
     return endless.isPresent() ? endless : told(client, before);
+  }
+
+  /// Why `step` is not begun; empty if it is.
+  private static Optional<? extends Outcome> notBegun(Client client, Script.Step step)
+      throws SQLException {
+    if (client.isWorking()) {
+      return Optional.of(new Outcome.Busy(client.step()));
+    }
+    if (client.isClosed()) {
+      return Optional.of(Outcome.Closed.LATER);
+    }
+    return step.closes() ? Optional.empty() : Allowed.refusal(Sql.read(step.sql()), Allowed.STEP);
+  }
+
+  /// Closes a session, and waits for those that can go on now.
+  private Optional<Transcript.Ending> close(Client client, int step)
+      throws SQLException, InterruptedException {
+    client.close(step);
+    return settle(new HashSet<>()).map(Transcript.Ending.Stopped::new);
   }
 
   /// Begins a statement, and waits until nothing happens any more.

@@ -38,9 +38,28 @@ class ScriptRunTest {
   }
 
   @Test
-  void sessionThatWantsToCloseIsToldThatItKeepsItsLocks() {
-    assertThat(run("A: BEGIN", "A: DELETE FROM account", "A: quit", "B: DELETE FROM account"))
-        .contains("2 A refused: QUIT CLOSES", "3 B waits for A");
+  void closedSessionIsRolledBackAndItsWaiterGoesOn() {
+    assertThat(
+            run(
+                "A: BEGIN",
+                "A: DELETE FROM account",
+                "B: UPDATE account SET money = money + 1",
+                "B: QUIT",
+                "A: quit;",
+                "A: COMMIT",
+                "B: SELECT * FROM account"))
+        .containsSequence(
+            "2 B waits for A",
+            "3 B busy with 2",
+            "4 A closed",
+            "  then 2 done 2",
+            "5 A refused:  CLOSED",
+            "6 B 1,11 | 2,21");
+  }
+
+  @Test
+  void closingACursorClosesNoSession() {
+    assertThat(run("A: CLOSE mine")).contains("0 A refused: CLOSE NOT_IN_STEP");
   }
 
   /// H2 has the one that waits ask again and again, once the other has taken back a part of itself.

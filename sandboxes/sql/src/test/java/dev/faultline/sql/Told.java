@@ -53,6 +53,7 @@ public final class Told {
       case Outcome.Done done -> "done " + done.rows();
       case Outcome.Failed failed -> "error " + failed.code();
       case Outcome.Blocked blocked -> "waits for " + String.join(" and ", blocked.by());
+      case Outcome.Closed _ -> "closed";
       case Outcome.Busy busy -> "busy with " + busy.step();
       case Outcome.Refused refused -> "refused: " + refused.words() + " " + refused.reason();
       case Outcome.Stopped stopped -> "stopped: " + stopped.why();

@@ -108,6 +108,11 @@ public final class LockingRun {
     Optional<Pending> busy = pending.stream().filter(each -> each.member == member).findFirst();
     if (busy.isPresent()) {
       ended.put(index, new Outcome.Busy(busy.get().step));
+    } else if (member.isClosed()) {
+      ended.put(index, Outcome.Closed.LATER);
+    } else if (step.closes()) {
+      member.close();
+      ended.put(index, new Outcome.Closed());
     } else {
       try {
         begin(index, member, step.sql(), ended);

@@ -17,6 +17,7 @@ final class Member {
   private final Deque<Change> undo = new ArrayDeque<>();
 
   private boolean isOpen;
+  private boolean isClosed;
   private int since = Integer.MAX_VALUE;
 
   Member(String name, Isolation isolation, Locks locks) {
@@ -58,6 +59,16 @@ final class Member {
     if (!isOpen) {
       end(true);
     }
+  }
+
+  /// Leaves for good, and takes back what it has not committed.
+  void close() {
+    end(false);
+    isClosed = true;
+  }
+
+  boolean isClosed() {
+    return isClosed;
   }
 
   /// Ends the transaction, and gives back all of its locks.
