@@ -7,7 +7,6 @@ import dev.faultline.sim.NodeSpans;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Span;
 import dev.faultline.sim.Trace;
-import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.View;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -74,11 +73,11 @@ final class PanelState {
         .toList();
   }
 
-  /// Every write and sync, each to be offered while its moment is looked at.
+  /// Every read, write and sync, each to be offered while its moment is looked at.
   List<PanelView.DiskStep> diskSteps(Moments moments) {
     List<PanelView.DiskStep> steps = new ArrayList<>();
     for (View.Row row : view.rows()) {
-      if (row.kind() == TraceEvent.Kind.WRITE || row.kind() == TraceEvent.Kind.SYNC) {
+      if (trace.events().get(row.event()).usesDisk()) {
         Moments.Moment moment = moments.of(row.event());
         Span span = new Span(moment.first(), moment.last() + 1);
         steps.add(new PanelView.DiskStep(row.event(), row.lane(), says(row.event()), during(span)));

@@ -128,7 +128,7 @@ public record PanelView(
     }
   }
 
-  /// A write or a sync.
+  /// A read, a write or a sync.
   public record DiskStep(int event, int node, String says, During during) {}
 
   /// A node that may be asked for something.

@@ -50,10 +50,9 @@ sealed interface World {
     return replay().setting().with(actions);
   }
 
-  /// What a power cut at a write or sync may leave. A puzzle has no such cuts: its record was
-  /// searched for without them.
+  /// What a power cut within a step may leave; empty where there are no such cuts.
   default List<Remains> remains(Engine engine) {
-    return puzzle().isPresent() ? List.of() : engine.remains(role());
+    return tools().contains(Tool.POWER) ? engine.remains(role(), plan()) : List.of();
   }
 
   /// Whether a person may do `action` here.

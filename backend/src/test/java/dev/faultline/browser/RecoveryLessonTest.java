@@ -60,6 +60,20 @@ class RecoveryLessonTest {
   }
 
   @Test
+  void tornPageComesBackFromItsCopy(Visitor visitor) {
+    visitor.open("/en/explore/store/doublewrite");
+    Page page = visitor.page();
+
+    page.locator("select[name=remains]").selectOption("torn");
+    page.locator("button[value='power-cut.0 29']").click();
+    assertThat(onDisk(page, "p0 =")).hasCount(0);
+    page.locator("button[value='restart.0']").click();
+
+    assertThat(page.locator(".transcript")).containsText("restored from its copy");
+    assertThat(onDisk(page, "p0 = 55")).hasCount(1);
+  }
+
+  @Test
   void rottenRootLeavesTheDisk(Visitor visitor) {
     visitor.open("/en/explore/store/rotten-root");
     Page page = visitor.page();

@@ -294,6 +294,12 @@ class PanelPagesTest {
   }
 
   @Test
+  void readIsOfferedForACutWhereItIsShown() {
+    assertThat(body("/en/explore/" + token("store", 1, "page-reads", List.of())))
+        .contains("cut after this: p0 is read from the disk");
+  }
+
+  @Test
   void pagesOfARecoveryAreNotTorn() {
     String path = "/en/explore/" + token("store", 1, "transfer", List.of());
     String cut = path + "/do?act=power-cut.0+3&remains=";

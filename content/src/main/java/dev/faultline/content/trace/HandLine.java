@@ -23,7 +23,10 @@ final class HandLine {
       case Action.Crash(_, int node, _) -> crash(node, world);
       case Action.PowerCut(_, int node, Remains remains) -> {
         node(node, world);
-        if (!world.engine().remains(world.preset().role()).contains(remains)) {
+        if (!world
+            .engine()
+            .remains(world.preset().role(), world.preset().plan())
+            .contains(remains)) {
           throw new BadLine("trace.do", "'" + text + "' is no power cut that this panel offers");
         }
       }

@@ -43,8 +43,8 @@ public sealed interface Action {
   /// Crashes a node, which then stays down.
   record Crash(int atEvent, int node, Strike strike) implements Action {}
 
-  /// Crashes a node in the midst of what it does, right after its write or sync `atEvent`. It then
-  /// stays down.
+  /// Crashes a node in the midst of what it does, right after its read, write or sync `atEvent`. It
+  /// then stays down.
   record PowerCut(int atEvent, int node, Remains remains) implements Action {}
 
   /// Starts a node that is down.

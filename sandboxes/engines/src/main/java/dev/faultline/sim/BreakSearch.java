@@ -89,7 +89,7 @@ public final class BreakSearch {
       Map<Long, Tried> next = new LinkedHashMap<>();
       for (Tried tried : level) {
         Trace before = trace(run(tried.actions()));
-        for (Action action : HandChoices.of(preset, tools, before, tried.from())) {
+        for (Action action : HandChoices.of(engine, preset, tools, before, tried.from())) {
           if (runs >= limits.runs()) {
             return new Found(List.of(), complete, runs);
           }

@@ -28,7 +28,7 @@ final class CrashPoints {
     return cuts.remove(cut);
   }
 
-  /// A write or sync was taken down as the trace event `event`.
+  /// A read, write or sync was taken down as the trace event `event`.
   ///
   /// @throws Signal {@link Signal#CRASH} where a person cuts the power here
   void afterEvent(int event) {

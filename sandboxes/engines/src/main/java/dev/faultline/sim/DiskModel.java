@@ -89,6 +89,11 @@ final class DiskModel implements Disk {
     node.afterSync();
   }
 
+  /// See {@link Reads}.
+  void showRead(String content) {
+    node.afterRead(content);
+  }
+
   /// See {@link Rot}. What is not synced yet is not on the medium, and is spared.
   void rot(String key) {
     Slot slot = slots.get(key);

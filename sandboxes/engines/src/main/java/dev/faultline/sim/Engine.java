@@ -57,9 +57,9 @@ public interface Engine {
     return Asking.like(presets(), role, plan);
   }
 
-  /// What a power cut by hand, at any write or sync, may leave where `role` is played: only what
-  /// right strategies survive. Empty where panels offer no such cuts.
-  default List<Remains> remains(String role) {
+  /// What a power cut by hand may leave where `role` is played in `plan`: in a graded plan, only
+  /// what right strategies survive. Empty where panels offer no such cuts.
+  default List<Remains> remains(String role, Plan plan) {
     return List.of();
   }
 

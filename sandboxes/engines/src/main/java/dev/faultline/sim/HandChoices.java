@@ -35,11 +35,12 @@ final class HandChoices {
     return trace.nodes().size() == 1 || preset.isPrologue();
   }
 
-  /// The actions that can be done at the end of a moment, from event `from` on.
-  static List<Action> of(Preset preset, Set<Tool> tools, Trace trace, int from) {
+  /// The actions that can be done from event `from` on.
+  static List<Action> of(Engine engine, Preset preset, Set<Tool> tools, Trace trace, int from) {
     HandChoices choices = new HandChoices(preset, tools, trace, from);
     choices.toMessages();
     choices.toNodes();
+    choices.toDisks(engine.remains(preset.role(), preset.plan()), from);
     choices.moments.forEach(choices::toWorld);
     return choices.choices.stream().filter(action -> isAllowed(action, preset, tools)).toList();
   }
@@ -124,6 +125,17 @@ final class HandChoices {
           choices.add(new Action.Crash(at, node, Action.Strike.BEFORE_SYNC));
           choices.add(new Action.Crash(at, node, Action.Strike.AFTER_SYNC));
           isNews = false;
+        }
+      }
+    }
+  }
+
+  private void toDisks(List<Remains> offered, int from) {
+    for (Remains remains : offered) {
+      for (int at = from; at < trace.events().size(); at++) {
+        TraceEvent event = trace.events().get(at);
+        if (event.usesDisk()) {
+          choices.add(new Action.PowerCut(at, event.node(), remains));
         }
       }
     }

@@ -175,6 +175,11 @@ final class Node implements Context {
     crashPoints.afterStep();
   }
 
+  /// Something was read, in a world that shows it.
+  void afterRead(String content) {
+    crashPoints.afterEvent(simulation.mark(TraceEvent.Kind.EXECUTE, index(), content));
+  }
+
   /// All writes were synced.
   void afterSync() {
     int event = simulation.note(TraceEvent.Kind.SYNC, this, -1, null, 0);

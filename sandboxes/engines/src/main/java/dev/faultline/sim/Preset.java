@@ -49,6 +49,7 @@ public record Preset(
     Set<Tool> tools = Tool.in(plan);
     if (!crashes) {
       tools.remove(Tool.CRASH);
+      tools.remove(Tool.POWER);
     }
     if (asked.isEmpty() || wishes.isEmpty()) {
       tools.remove(Tool.ASK);

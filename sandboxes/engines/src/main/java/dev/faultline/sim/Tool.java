@@ -18,7 +18,10 @@ public enum Tool {
   /// Cuts nodes off, and mends that.
   CUT,
   /// Asks nodes for something.
-  ASK;
+  ASK,
+  /// Cuts the power within a step, where the engine has {@link Engine#remains}. To start the node
+  /// again takes {@link #CRASH}.
+  POWER;
 
   /// The one that `action` takes.
   public static Tool of(Action action) {
@@ -27,7 +30,8 @@ public enum Tool {
       case Action.Duplicate _ -> DUPLICATE;
       case Action.Hold _, Action.Deliver _ -> HOLD;
       case Action.Delay _ -> DELAY;
-      case Action.Crash _, Action.PowerCut _, Action.Restart _ -> CRASH;
+      case Action.Crash _, Action.Restart _ -> CRASH;
+      case Action.PowerCut _ -> POWER;
       case Action.Cut _, Action.Mend _ -> CUT;
       case Action.Ask _ -> ASK;
     };
@@ -36,7 +40,7 @@ public enum Tool {
   /// Those that do something in the world of `plan`: where there is one node alone, there are no
   /// messages and no links.
   public static Set<Tool> in(Plan plan) {
-    return plan.nodeCount() == 1 ? EnumSet.of(CRASH, ASK) : all();
+    return plan.nodeCount() == 1 ? EnumSet.of(CRASH, ASK, POWER) : all();
   }
 
   /// All of them.

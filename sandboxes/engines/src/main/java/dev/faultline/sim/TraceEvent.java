@@ -22,6 +22,16 @@ public record TraceEvent(
     return kind == Kind.CRASH && content.endsWith(TORN);
   }
 
+  /// Whether it is a read of a disk, as {@link Reads} shows it.
+  public boolean readsDisk() {
+    return kind == Kind.EXECUTE && content.startsWith(Reads.PREFIX);
+  }
+
+  /// Whether it is a read, write or sync, after which a person can cut the power.
+  public boolean usesDisk() {
+    return kind == Kind.WRITE || kind == Kind.SYNC || readsDisk();
+  }
+
   /// What can happen. The code is part of every digest and never changes.
   public enum Kind {
     START(1),

@@ -10,6 +10,9 @@ import java.util.TreeMap;
 /// still take.
 final class DiskShown {
 
+  /// Stands for the copy of a {@link Doublewrite}, which counts as a write and is no page.
+  private static final int COPY = -1;
+
   private final Map<Integer, Long> durable = new TreeMap<>();
   private final List<Map.Entry<Integer, Long>> unsynced = new ArrayList<>();
   private long first = 1;
@@ -19,6 +22,10 @@ final class DiskShown {
   /// A page is written with that balance.
   void wrote(int page, long balance) {
     unsynced.add(Map.entry(page, balance));
+  }
+
+  void copied() {
+    wrote(COPY, 0);
   }
 
   void appended(long lsn) {
@@ -40,12 +47,16 @@ final class DiskShown {
   }
 
   /// @param survivors the numbers of the writes that a crash left, pages first, with blanks between
-  void crashed(String survivors) {
+  /// @param tears whether nothing is left of the page that was written last
+  void crashed(String survivors, boolean tears) {
     List<String> kept = Arrays.asList(survivors.split(" "));
     for (int i = 0; i < unsynced.size(); i++) {
       if (kept.contains(String.valueOf(i))) {
         durable.put(unsynced.get(i).getKey(), unsynced.get(i).getValue());
       }
+    }
+    if (tears && !unsynced.isEmpty()) {
+      durable.remove(unsynced.getLast().getKey());
     }
     for (int i = 0; i < appended.size(); i++) {
       boolean isNext = appended.get(i) == synced + 1;
@@ -66,6 +77,7 @@ final class DiskShown {
   Map<Integer, Long> balances() {
     Map<Integer, Long> seen = new TreeMap<>(durable);
     unsynced.forEach(page -> seen.put(page.getKey(), page.getValue()));
+    seen.remove(COPY);
     return seen;
   }
 

@@ -4,6 +4,7 @@ import dev.faultline.api.Context;
 import dev.faultline.api.Payload;
 import dev.faultline.engine.store.api.Blocks;
 import dev.faultline.sim.Misuse;
+import dev.faultline.sim.Reads;
 import dev.faultline.sim.Values;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -69,7 +70,13 @@ final class OpenBlocks implements Blocks {
 
   @Override
   public Optional<Payload> read(int block) {
-    return block < 0 || block >= count ? Optional.empty() : context.disk().get(key(block));
+    if (block < 0 || block >= count) {
+      return Optional.empty();
+    }
+    if (scene.medium() == Medium.SHOWS_READS) {
+      Reads.show(context.disk(), key(block));
+    }
+    return context.disk().get(key(block));
   }
 
   @Override

@@ -1,17 +1,22 @@
 package dev.faultline.engine.store;
 
 import dev.faultline.api.Context;
+import dev.faultline.api.Disk;
 import dev.faultline.api.Payload;
 import dev.faultline.engine.store.api.LogRecord;
 import dev.faultline.engine.store.api.Page;
 import dev.faultline.engine.store.api.Store;
 import dev.faultline.sim.Meter;
 import dev.faultline.sim.Misuse;
+import dev.faultline.sim.Reads;
 import dev.faultline.sim.TraceEvent.Kind;
 import java.util.List;
 
 /// A database from one start to the next crash.
 final class OpenStore implements Store {
+
+  /// What is read when the log is.
+  static final String LOG = "log";
 
   private static final int CALL_COST = 16;
 
@@ -31,13 +36,24 @@ final class OpenStore implements Store {
     this.context = context;
     this.scene = scene;
     log = scene.log();
+    if (scene.medium() == Medium.SHOWS_READS) {
+      Reads.show(context.disk(), LOG);
+    }
     log.open(context.disk());
-    pool = new Pool(context.disk(), room, (number, page) -> guard.mayWrite(number, page, this));
+    Disk pages =
+        scene.medium() == Medium.WRITES_TWICE ? Doublewrite.open(context.disk()) : context.disk();
+    pool = new Pool(pages, room, (number, page) -> guard.mayWrite(number, page, this));
   }
 
   /// How many records the log has.
   int logSize() {
     return log.size();
+  }
+
+  /// The balance of a page, for the judge, whose reads are no events.
+  long balance(int number) {
+    Meter.tick(CALL_COST);
+    return pool.page(checked(number)).balance();
   }
 
   @Override
@@ -62,13 +78,13 @@ final class OpenStore implements Store {
   @Override
   public Page page(int number) {
     Meter.tick(CALL_COST);
-    return pool.page(checked(number));
+    return read(checked(number));
   }
 
   @Override
   public void change(int page, long amount, long lsn) {
     Meter.tick(CALL_COST);
-    Page old = pool.page(checked(page));
+    Page old = read(checked(page));
     scene.monitor().touched(page);
     Page changed = new Page(old.balance() + amount, lsn);
     if (!pool.change(page, changed)) {
@@ -111,6 +127,13 @@ final class OpenStore implements Store {
   @Override
   public void note(String line) {
     context.log(line);
+  }
+
+  private Page read(int number) {
+    if (scene.medium() == Medium.SHOWS_READS && !pool.isInMemory(number)) {
+      Reads.show(context.disk(), "p" + number);
+    }
+    return pool.page(number);
   }
 
   private static int checked(int page) {

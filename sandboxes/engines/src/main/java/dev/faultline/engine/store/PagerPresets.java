@@ -25,7 +25,10 @@ final class PagerPresets {
               List.of(new Fault.TearPut(Worlds.NODE, 0)),
               "p0=5 p1=5",
               "p0=6 p1=6"),
-          WITH_ROT.preset("rotten-root", PAGES, List.of(), "p0=5 p1=5", "p0=6 p1=6"));
+          WITH_ROT.preset("rotten-root", PAGES, List.of(), "p0=5 p1=5", "p0=6 p1=6"),
+          BY_HAND
+              .on(Medium.SHOWS_READS)
+              .preset("block-reads", PAGES, List.of(), "p0=5 p1=5", "p0=6 p1=6"));
 
   private PagerPresets() {}
 }

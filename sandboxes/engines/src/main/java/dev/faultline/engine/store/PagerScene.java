@@ -14,10 +14,12 @@ import java.util.Optional;
 final class PagerScene extends Play {
 
   private final PagerMonitor monitor = new PagerMonitor();
+  private final Medium medium;
 
   /// @throws IllegalArgumentException when the plan is not one for a pager
   PagerScene(Plan plan, Strategy strategy) {
     int pages = Worlds.bound(plan, "its pages");
+    medium = Medium.of(plan);
     add("db", true, () -> new PagerNode((Pager) strategy.create(), pages, this));
   }
 
@@ -30,6 +32,10 @@ final class PagerScene extends Play {
   @Override
   public PagerMonitor monitor() {
     return monitor;
+  }
+
+  Medium medium() {
+    return medium;
   }
 
   /// Takes down what happens in the database; returns the index of the trace event.

@@ -1,5 +1,6 @@
 package dev.faultline.engine.store;
 
+import dev.faultline.sim.Reads;
 import dev.faultline.sim.Telling;
 import dev.faultline.sim.TraceEvent;
 import java.util.ArrayList;
@@ -36,6 +37,9 @@ final class PagerTelling implements Telling {
   /// 5`.
   @Override
   public String brief(String content) {
+    if (content.startsWith(Reads.PREFIX)) {
+      return content.substring(Reads.PREFIX.length());
+    }
     Matcher rots = ROTS.matcher(content);
     if (rots.matches()) {
       return "b" + rots.group(1);
@@ -55,7 +59,7 @@ final class PagerTelling implements Telling {
     return switch (event.kind()) {
       case CLIENT -> rots(event) ? "event.rot" : "event.CLIENT";
       case CRASH -> event.tears() ? "event.torn" : "event.CRASH";
-      case EXECUTE -> "event.read";
+      case EXECUTE -> event.readsDisk() ? "event.fetch" : "event.read";
       case COMPLETE -> event.content().equals("open") ? "event.open" : "event.committed";
       default -> "event." + event.kind();
     };
@@ -63,7 +67,7 @@ final class PagerTelling implements Telling {
 
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
-    if (event.kind() == TraceEvent.Kind.EXECUTE) {
+    if (event.kind() == TraceEvent.Kind.EXECUTE && !event.readsDisk()) {
       changes.cell("cell.reads", brief);
     } else if (event.kind() == TraceEvent.Kind.WRITE) {
       writes.computeIfAbsent(brief.split(" ", 2)[0], _ -> new ArrayList<>()).add(index);

@@ -39,6 +39,10 @@ final class Pool {
     return frame == null ? onDisk(number) : frame.page();
   }
 
+  boolean isInMemory(int number) {
+    return frames.containsKey(number);
+  }
+
   /// Puts `page` in the place of what the page `number` was; false where there is no room for it.
   boolean change(int number, Page page) {
     boolean fits = frames.remove(number) != null || frames.size() < room || makeRoom();

@@ -77,7 +77,7 @@ final class RecoveryNode extends Host {
 
   /// What its clients would see now.
   private void look(OpenStore store) {
-    scene.monitor().look(scene.lastMark(), page -> store.page(page).balance());
+    scene.monitor().look(scene.lastMark(), store::balance);
   }
 
   private boolean mayWrite(int number, Page page, OpenStore store) {

@@ -27,7 +27,29 @@ final class RecoveryPresets {
               "T2 p0 -20",
               "checkpoint",
               "T3 p1 +5",
-              "T3 commit"));
+              "T3 commit"),
+          BY_HAND
+              .on(Medium.SHOWS_READS)
+              .preset(
+                  "page-reads", 1, List.of(), "T1 p0 +50", "T1 commit", "T2 p0 -20", "T2 p1 +20"),
+          overwritten("torn-page", Medium.TEARS),
+          overwritten("doublewrite", Medium.WRITES_TWICE));
 
   private RecoveryPresets() {}
+
+  /// A page is written over when the log has forgotten a part of its balance.
+  private static Preset overwritten(String name, Medium medium) {
+    return BY_HAND
+        .on(medium)
+        .preset(
+            name,
+            2,
+            List.of(),
+            "T1 p0 +50",
+            "T1 commit",
+            "checkpoint",
+            "T2 p0 +5",
+            "T2 commit",
+            "checkpoint");
+  }
 }

@@ -14,12 +14,14 @@ import dev.faultline.sim.cast.Play;
 final class RecoveryScene extends Play {
 
   private final RecoveryMonitor monitor = new RecoveryMonitor();
+  private final Medium medium;
   private final Wal log = new Wal();
   private int lastMark = Broken.NOW;
 
   /// @throws IllegalArgumentException when the plan is not one for a database
   RecoveryScene(Plan plan, Strategy strategy) {
     int room = Worlds.bound(plan, "its pages in memory");
+    medium = Medium.of(plan);
     add("db", true, () -> new RecoveryNode((Recovery) strategy.create(), room, this));
   }
 
@@ -36,6 +38,10 @@ final class RecoveryScene extends Play {
   /// The log, which outlives every crash.
   Wal log() {
     return log;
+  }
+
+  Medium medium() {
+    return medium;
   }
 
   /// Takes down what happens in the database.

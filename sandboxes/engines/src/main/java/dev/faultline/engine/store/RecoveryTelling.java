@@ -1,5 +1,6 @@
 package dev.faultline.engine.store;
 
+import dev.faultline.sim.Reads;
 import dev.faultline.sim.Telling;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
@@ -33,6 +34,9 @@ final class RecoveryTelling implements Telling {
   private static final Pattern ON_DISK =
       Pattern.compile(".*\\bp(\\d{1,9})\\b.*" + PAGE.pattern() + ".*");
 
+  private static final Pattern COPY =
+      Pattern.compile(Doublewrite.COPY + " = Copy\\(key=\"?(p\\d+)\"?, page=(.*)\\)");
+
   private final DiskShown disk = new DiskShown();
   private final Map<Integer, Long> balances = new TreeMap<>();
   private final Map<String, String> shown = new LinkedHashMap<>();
@@ -43,6 +47,9 @@ final class RecoveryTelling implements Telling {
   private int index;
   private boolean isRecovering;
   private boolean hasLogged;
+
+  /// A page that is written before anything else has happened comes from its copy.
+  private boolean hasJustRestarted;
 
   /// @param event index of the one that wrote it
   private record Line(int event, String content) {}
@@ -56,6 +63,9 @@ final class RecoveryTelling implements Telling {
   /// (2)`, `Logged(lsn=2, …)` as `2: …`.
   @Override
   public String brief(String content) {
+    if (content.startsWith(Reads.PREFIX)) {
+      return content.substring(Reads.PREFIX.length());
+    }
     String text =
         ADDS.matcher(content)
             .replaceAll(adds -> {
@@ -67,6 +77,7 @@ final class RecoveryTelling implements Telling {
             .replaceAll(ends -> "T" + ends.group(2) + " " + ends.group(1).toLowerCase(Locale.ROOT));
     text = text.replace("Checkpoint()", "checkpoint");
     text = LOGGED.matcher(text).replaceAll("$1: $2");
+    text = COPY.matcher(text).replaceAll(Doublewrite.COPY + " = $1: $2");
     text = PAGE.matcher(text).replaceAll("$1 ($2)");
     return IN_MEMORY.matcher(text).replaceAll("p$1: $2 ($3)");
   }
@@ -74,12 +85,20 @@ final class RecoveryTelling implements Telling {
   @Override
   public String sentence(TraceEvent event, String node) {
     String content = event.content();
+    if (event.readsDisk()) {
+      return content.endsWith(OpenStore.LOG) ? "event.fetch-log" : "event.fetch";
+    }
     return switch (event.kind()) {
-      case WRITE -> LOGGED.matcher(content).find() ? "event.log" : "event.WRITE";
+      case WRITE -> LOGGED.matcher(content).find() ? "event.log" : written();
+      case CRASH -> event.tears() ? "event.torn-page" : "event.CRASH";
       case EXECUTE -> IN_MEMORY.matcher(content).matches() ? changed() : "event.forget";
       case COMPLETE -> content.matches("open|gone") ? "event." + content : "event.COMPLETE";
       default -> "event." + event.kind();
     };
+  }
+
+  private String written() {
+    return hasJustRestarted ? "event.mended" : "event.WRITE";
   }
 
   /// While a database recovers, what is changed without a word in the log was there before, and
@@ -101,7 +120,7 @@ final class RecoveryTelling implements Telling {
       case START -> isRecovering = true;
       case COMPLETE -> isRecovering = false;
       case CRASH -> {
-        disk.crashed(content);
+        disk.crashed(content, event.tears());
         balances.clear();
       }
       case RESTART -> {
@@ -118,7 +137,8 @@ final class RecoveryTelling implements Telling {
     hasLogged =
         event.kind() == Kind.WRITE
             ? hasLogged || LOGGED.matcher(content).find()
-            : hasLogged && event.kind() == Kind.SYNC;
+            : hasLogged && event.usesDisk();
+    hasJustRestarted = event.kind() == Kind.RESTART;
     show("cell.balances", pages(balances), changes);
     show("cell.disk", pages(disk.balances()), changes);
     show("cell.log", disk.log(), changes);
@@ -153,8 +173,13 @@ final class RecoveryTelling implements Telling {
       long lsn = Long.parseLong(logged.group(1));
       disk.appended(lsn);
       records.put(lsn, new Line(index, logged.group(2)));
+    } else if (COPY.matcher(content).matches()) {
+      disk.copied();
     } else if (page.matches()) {
       disk.wrote(Integer.parseInt(page.group(1)), Long.parseLong(page.group(2)));
+      if (hasJustRestarted) {
+        balances.putAll(disk.balances());
+      }
     }
   }
 

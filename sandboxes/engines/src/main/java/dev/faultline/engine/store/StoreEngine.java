@@ -84,9 +84,12 @@ public final class StoreEngine extends CastEngine {
   }
 
   @Override
-  public List<Remains> remains(String role) {
+  public List<Remains> remains(String role, Plan plan) {
     return switch (role) {
-      case RECOVERY -> List.of(Remains.NONE, Remains.ALL, Remains.LAST);
+      case RECOVERY ->
+          Medium.of(plan).tearsPages()
+              ? List.of(Remains.values())
+              : List.of(Remains.NONE, Remains.ALL, Remains.LAST);
       case PAGER -> List.of(Remains.values());
       default -> List.of();
     };

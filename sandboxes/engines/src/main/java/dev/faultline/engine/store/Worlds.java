@@ -26,7 +26,8 @@ final class Worlds {
   /// @param what it is, such as `its pages`
   /// @throws IllegalArgumentException when the plan is none of this engine
   static int bound(Plan plan, String what) {
-    if (plan.nodeCount() != 1 || plan.bounds().size() != 1) {
+    int bounds = Medium.of(plan) == Medium.USUAL ? 1 : 2;
+    if (plan.nodeCount() != 1 || plan.bounds().size() != bounds) {
       throw new IllegalArgumentException(
           "a plan for a database has one node and one bound, %s, not %s and %s"
               .formatted(what, plan.sizes(), plan.bounds()));
@@ -47,7 +48,16 @@ final class Worlds {
   ///
   /// @param wishes what a person may ask for
   /// @param crashes whether the power may be cut
-  record ByHand(String role, List<String> wishes, boolean crashes) {
+  record ByHand(String role, List<String> wishes, boolean crashes, Medium medium) {
+
+    ByHand(String role, List<String> wishes, boolean crashes) {
+      this(role, wishes, crashes, Medium.USUAL);
+    }
+
+    /// The same on another disk.
+    ByHand on(Medium other) {
+      return new ByHand(role, wishes, crashes, other);
+    }
 
     Preset preset(String name, int bound, List<Fault> faults, String... asked) {
       List<Operation> operations = new ArrayList<>();
@@ -55,7 +65,7 @@ final class Worlds {
         operations.add(new Operation((operations.size() + 1) * MILLI, NODE, what));
       }
       FaultPlan never = new FaultPlan(NETWORK, faults, FaultPlan.NEVER, FaultPlan.NEVER + 1);
-      Plan plan = new Plan(List.of(1), List.of(bound), operations, never);
+      Plan plan = new Plan(List.of(1), medium.bounds(bound), operations, never);
       return new Preset(name, role, plan, List.of(NODE), wishes, crashes);
     }
   }

@@ -4,12 +4,20 @@
 ///   and memory for a few of them; or no log, and the blocks of a disk. Transactions add to pages,
 ///   also several at once on the same page. Pages leave memory before their transaction ends
 ///   (STEAL) and stay there after it (NO-FORCE). Logs end where the first record is missing, and
-///   blocks are torn. A root rots only by hand, never in a graded run.
+///   blocks are torn. A root rots, and a page of a recovery is torn, only by hand, never in a
+///   graded run.
 /// - *locks* and *versions*: nothing fails, and several transactions read, write, delete and search
 ///   rows at the same time.
 ///
-/// What is not modelled: pages that are written in part where there is a log, logs that rot, and
-/// locks or versions that have to survive a crash.
+/// Graded runs spend no power cut on a read. A read changes nothing, so a cut there leaves the
+/// disks that one before the next write or sync leaves, or else one at the end of the callback
+/// (`ReadCutTest`). `Store.forget` is the exception, since it is durable at once and no I/O step: a
+/// read before it is as a cut after the step before, and between two such calls with no write or
+/// sync between them no graded cut falls. By hand, the presets `page-reads` and `block-reads` offer
+/// a cut at every read.
+///
+/// What is not modelled: damage that goes unnoticed (what is torn or rotten reads as never
+/// written), logs that rot, and locks or versions that have to survive a crash.
 ///
 /// Sources: C. Mohan and others, *ARIES* (ACM TODS 17(1), 1992), for recovery; J. Gray and others,
 /// *The Recovery Manager of the System R Database Manager* (ACM Computing Surveys 13(2), 1981), for

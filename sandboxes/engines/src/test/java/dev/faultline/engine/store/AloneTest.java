@@ -168,7 +168,7 @@ class AloneTest {
   void panelOffersWorldsOfOneRoleBesideEachOther() {
     assertThat(ENGINE.presets("pager"))
         .extracting(Preset::name)
-        .containsExactly("two-roots", "torn-root", "rotten-root");
+        .containsExactly("two-roots", "torn-root", "rotten-root", "block-reads");
   }
 
   private static Hunt.Found hunt(String role, Strategy strategy) {

@@ -12,7 +12,6 @@ import dev.faultline.sim.Remains;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.TraceEvent;
-import dev.faultline.sim.TraceEvent.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -53,7 +52,17 @@ class PowerCutTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"transfer", "stolen", "checkpoint", "two-roots", "torn-root"})
+  @ValueSource(
+      strings = {
+        "transfer",
+        "stolen",
+        "checkpoint",
+        "two-roots",
+        "torn-root",
+        "doublewrite",
+        "page-reads",
+        "block-reads"
+      })
   void plainStrategySurvivesAnyTwoCutsAlsoWhileItRecovers(String name) {
     assertThat(cutEverywhere(ENGINE.preset(name).orElseThrow(), List.of(), 2)).isGreaterThan(20);
   }
@@ -78,6 +87,16 @@ class PowerCutTest {
   }
 
   @Test
+  void tornPageLosesWhatTheLogHasForgotten() {
+    RunResult first = play("torn-page", "11 power-cut.0 torn", "12 restart.0");
+    RunResult second = play("torn-page", "24 power-cut.0 torn", "25 restart.0");
+
+    assertThat(events(first)).anyMatch(TraceEvent::tears);
+    assertThat(first.outcome()).isInstanceOf(Outcome.Passed.class);
+    assertThat(second.outcome()).isInstanceOf(Outcome.Broken.class);
+  }
+
+  @Test
   void gradedRunOffersNoRot() {
     assertThat(ENGINE.asking("pager", ENGINE.plan("pager", "torn", 1)).wishes())
         .containsExactly("p0=8", "p1=9", "p0=8 p1=9");
@@ -91,9 +110,8 @@ class PowerCutTest {
     int runs = 1;
     int from = done.isEmpty() ? 0 : done.getLast().atEvent();
     for (int at = from; cuts > 0 && at < events(run).size(); at++) {
-      Kind kind = events(run).get(at).kind();
-      if (kind == Kind.WRITE || kind == Kind.SYNC) {
-        for (Remains remains : ENGINE.remains(preset.role())) {
+      if (events(run).get(at).usesDisk()) {
+        for (Remains remains : ENGINE.remains(preset.role(), preset.plan())) {
           List<Action> more = new ArrayList<>(done);
           more.add(new Action.PowerCut(at, 0, remains));
           more.add(new Action.Restart(at + 1, 0));

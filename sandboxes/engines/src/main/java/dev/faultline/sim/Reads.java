@@ -1,0 +1,23 @@
+package dev.faultline.sim;
+
+import dev.faultline.api.Disk;
+
+/// Makes a read of a disk an event, after which a person can cut the power. Reads are no events
+/// otherwise, and never among the I/O steps that a plan counts.
+public final class Reads {
+
+  /// Begins the content of such an event, which is of the kind {@link TraceEvent.Kind#EXECUTE}.
+  public static final String PREFIX = "from disk ";
+
+  private Reads() {}
+
+  /// Takes down that `what` is read.
+  ///
+  /// @param disk of a node of a simulation
+  public static void show(Disk disk, String what) {
+    if (!(disk instanceof DiskModel model)) {
+      throw Check.failed("only the disk of a simulation can show its reads");
+    }
+    model.showRead(PREFIX + what);
+  }
+}

@@ -1,0 +1,107 @@
+package dev.faultline.engine.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.sim.Action;
+import dev.faultline.sim.Engine;
+import dev.faultline.sim.Engines;
+import dev.faultline.sim.Fault;
+import dev.faultline.sim.FaultPlan;
+import dev.faultline.sim.Moments;
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.Preset;
+import dev.faultline.sim.Remains;
+import dev.faultline.sim.RunOptions;
+import dev.faultline.sim.RunResult;
+import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.TraceEvent.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Why graded runs need no power cut at a read. A disk is what was written and synced, and what
+/// each crash kept; two runs that agree in these leave the same disk.
+class ReadCutTest {
+
+  private static final Engine ENGINE = Engines.named("store");
+
+  @ParameterizedTest
+  @ValueSource(strings = {"page-reads", "block-reads"})
+  void cutAtAReadLeavesADiskThatAPlannedCrashLeavesToo(String name) {
+    Preset preset = ENGINE.preset(name).orElseThrow();
+    int end = play(preset, List.of(), List.of()).size() - 1;
+    List<Action> restart =
+        List.of(new Action.Crash(end, 0, Action.Strike.NOW), new Action.Restart(end + 1, 0));
+    List<TraceEvent> whole = play(preset, List.of(), restart);
+    int[] reads =
+        IntStream.range(0, whole.size()).filter(at -> whole.get(at).readsDisk()).toArray();
+
+    assertThat(reads).hasSizeGreaterThan(5);
+    for (int read : reads) {
+      List<Action> before = read > end ? restart : List.of();
+      List<List<String>> planned = plannedAfter(read, preset, before);
+      for (Remains remains : ENGINE.remains(preset.role(), preset.plan())) {
+        List<Action> cut = with(before, new Action.PowerCut(read, 0, remains));
+        assertThat(planned).as("%s", cut).contains(disk(play(preset, List.of(), cut)));
+      }
+    }
+  }
+
+  /// The disks that a crash can leave before the next write or sync, or at the callback's end.
+  private static List<List<String>> plannedAfter(int read, Preset preset, List<Action> before) {
+    List<TraceEvent> whole = play(preset, List.of(), before);
+    int last = Moments.of(whole).of(read).last();
+    int step = steps(whole.subList(0, read));
+    boolean hasNext = steps(whole.subList(read, last + 1)) > 0;
+    List<Fault> atStep =
+        hasNext ? List.of(new Fault.CrashAtIo(0, step, Fault.Moment.BEFORE, 1)) : List.of();
+    List<Action> atEnd =
+        hasNext ? before : with(before, new Action.Crash(last, 0, Action.Strike.NOW));
+    int crash = before.isEmpty() ? 0 : 1;
+    List<List<String>> disks = new ArrayList<>();
+    // No more than three writes are unsynced at a read of these worlds.
+    for (int lost = 0; lost < 1 << 3; lost++) {
+      List<TraceEvent> run =
+          play(preset, with(atStep, new Fault.LoseWrites(0, crash, lost)), atEnd);
+      disks.add(disk(run).subList(0, step + crash + 1));
+    }
+    return disks;
+  }
+
+  private static int steps(List<TraceEvent> events) {
+    return (int) events.stream().filter(ReadCutTest::isStep).count();
+  }
+
+  private static List<String> disk(List<TraceEvent> events) {
+    return events.stream()
+        .filter(event -> isStep(event) || event.kind() == Kind.CRASH)
+        .map(event -> event.kind() + " " + event.content())
+        .toList();
+  }
+
+  private static boolean isStep(TraceEvent event) {
+    return event.kind() == Kind.WRITE || event.kind() == Kind.SYNC;
+  }
+
+  private static <T> List<T> with(List<T> list, T last) {
+    return Stream.concat(list.stream(), Stream.of(last)).toList();
+  }
+
+  private static List<TraceEvent> play(Preset preset, List<Fault> faults, List<Action> actions) {
+    Plan calm = preset.plan();
+    FaultPlan planned =
+        new FaultPlan(calm.faults().network(), faults, FaultPlan.NEVER, FaultPlan.NEVER + 1);
+    Plan plan = new Plan(calm.sizes(), calm.bounds(), calm.operations(), planned);
+    Preset world =
+        new Preset(preset.name(), preset.role(), plan, preset.asked(), preset.wishes(), true);
+    RunResult run =
+        ENGINE.run(
+            world.setting(actions), ENGINE.plain(preset.role()), new RunOptions(1_000_000, true));
+    assertThat(run.missed()).isEmpty();
+    return Objects.requireNonNull(run.trace()).events();
+  }
+}
