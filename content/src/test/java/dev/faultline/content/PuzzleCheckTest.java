@@ -41,6 +41,18 @@ class PuzzleCheckTest {
   }
 
   @Test
+  void recordThatAPowerCutBeatsIsComplainedOf() throws InterruptedException {
+    Puzzle puzzle =
+        catalogue.puzzles().stream()
+            .filter(each -> each.id().equals("wal-aries/once-more"))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(complaints(with(puzzle, puzzle.shortest(), Tool.all(), puzzle.property())))
+        .contains("2 are enough", "power-cut.0");
+  }
+
+  @Test
   void recordThatBreaksNothingIsComplainedOf() throws InterruptedException {
     assertThat(complaints(with(List.of(new Action.Drop(7, 7)), Tool.all(), "executed-once")))
         .contains("does not break 'executed-once'");
