@@ -25,6 +25,9 @@ final class OpenStore implements Store {
   private final Wal log;
   private final Pool pool;
 
+  /// The page whose read was shown last: to look at it and then change it is shown as one read.
+  private int lastRead = -1;
+
   /// Whether a page may be written to the disk now.
   @FunctionalInterface
   interface Guard {
@@ -130,7 +133,8 @@ final class OpenStore implements Store {
   }
 
   private Page read(int number) {
-    if (scene.medium() == Medium.SHOWS_READS && !pool.isInMemory(number)) {
+    if (scene.medium() == Medium.SHOWS_READS && number != lastRead && !pool.isInMemory(number)) {
+      lastRead = number;
       Reads.show(context.disk(), "p" + number);
     }
     return pool.page(number);
