@@ -78,6 +78,17 @@ class ScriptTest {
   }
 
   @Test
+  void linkOfTheFirstVersionIsStillRead() throws BadLinkException {
+    String link =
+        "AWNYjuLyzJLUXKwuz4O4mgvZ1SDFuFxtzYVibnFJfnI20QaDVaOZzMDEwOjIyMDoxMjAxsDACnE8"
+            + "gxzU82CngDyfZ4uIO1tDRgYFTAV52oZIShgYWAJDPUMYGNggwcLIIIQa4CCdAA";
+
+    assertThat(Script.fromLink(link).steps())
+        .hasSize(6)
+        .endsWith(new Script.Step("B", "SELECT * FROM item"));
+  }
+
+  @Test
   void linkOfALaterVersionSaysSo() {
     byte[] packed = Base64.getUrlDecoder().decode(SCRIPT.toLink());
     packed[0] = 9;
