@@ -300,6 +300,12 @@ class PanelPagesTest {
   }
 
   @Test
+  void presetThatNoLessonNamesLeadsBackToThePanelThatOffersIt() {
+    assertThat(body("/en/explore/" + token("store", 1, "block-reads", List.of())))
+        .contains("Back to the lesson: Shadow paging");
+  }
+
+  @Test
   void pagesOfARecoveryAreNotTorn() {
     String path = "/en/explore/" + token("store", 1, "transfer", List.of());
     String cut = path + "/do?act=power-cut.0+3&remains=";

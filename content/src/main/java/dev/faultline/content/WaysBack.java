@@ -10,6 +10,8 @@ import dev.faultline.content.Block.SqlPlace;
 import dev.faultline.content.Block.Trace;
 import dev.faultline.content.trace.Making;
 import dev.faultline.engine.cache.replay.TraceName;
+import dev.faultline.sim.Engine;
+import dev.faultline.sim.Engines;
 import dev.faultline.sql.Isolation;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +68,7 @@ public record WaysBack(Catalogue catalogue, Language language) {
   }
 
   /// From the panel of a preset: to its place, or else to a figure that shows a run of it, or else
-  /// to the first lesson that shows anything of its engine.
+  /// to a panel that offers it, or else to the first lesson that shows anything of its engine.
   public List<Way> fromPanel(String engine, String preset) {
     return firstOf(
         List.of(
@@ -74,7 +76,18 @@ public record WaysBack(Catalogue catalogue, Language language) {
             block ->
                 makings(block)
                     .anyMatch(it -> it.engine().equals(engine) && it.preset().equals(preset)),
+            block ->
+                block instanceof SandboxPlace(String itsEngine, String itsPreset)
+                    && itsEngine.equals(engine)
+                    && offers(Engines.named(engine), itsPreset, preset),
             block -> shows(block, engine)));
+  }
+
+  /// Whether `other` can be chosen in the panel of `preset`.
+  private static boolean offers(Engine engine, String preset, String other) {
+    return engine.preset(preset).stream()
+        .flatMap(it -> engine.presets(it.role()).stream())
+        .anyMatch(it -> it.name().equals(other));
   }
 
   /// From a race on `trace`, or else on any.
