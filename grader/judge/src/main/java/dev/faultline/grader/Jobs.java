@@ -19,8 +19,8 @@ final class Jobs {
   private static final System.Logger LOG = System.getLogger(Jobs.class.getName());
   private static final int ATTEMPTS = 2;
 
-  /// A job of fewer runs is over before a second runner would be of use.
-  private static final int CUT_FROM_RUNS = 100;
+  /// A job of fewer runs is slower in two runners, each of which loads and compiles the strategy.
+  private static final int CUT_FROM_RUNS = 250;
 
   /// A second look has the time of so many first ones.
   private static final int LONG_AS_SUBMISSIONS = 20;

@@ -40,14 +40,15 @@ final class SourceCompiler {
   private static final int MAX_CLASS_BYTES = 1 << 20;
 
   private final JavaCompiler javac;
-  private final StandardJavaFileManager standard;
+  private final ListedFiles listed;
 
   SourceCompiler() {
     javac = ToolProvider.getSystemJavaCompiler();
     if (javac == null) {
       throw new IllegalStateException("this Java has no compiler; Faultline needs a JDK");
     }
-    standard = javac.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
+    StandardJavaFileManager standard =
+        javac.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
     try {
       var location = Payload.class.getProtectionDomain().getCodeSource().getLocation();
       standard.setLocationFromPaths(
@@ -57,11 +58,12 @@ final class SourceCompiler {
     } catch (URISyntaxException e) {
       throw new IllegalStateException("the learner API has no place", e);
     }
+    listed = new ListedFiles(standard);
   }
 
   /// Compiles, and checks that what was asked for is declared.
   Compilation compile(CompileRequest request) throws IOException {
-    StrategyFiles files = new StrategyFiles(standard);
+    StrategyFiles files = new StrategyFiles(listed);
     Diagnoses diagnoses = new Diagnoses(files);
     var sources = files.open(request.sources().stream().map(SourceCompiler::read).toList());
     JavacTask task =
@@ -126,7 +128,7 @@ final class SourceCompiler {
 
   /// Whether `text` can be parsed.
   private boolean isSound(String text) {
-    StrategyFiles files = new StrategyFiles(standard);
+    StrategyFiles files = new StrategyFiles(listed);
     Diagnoses diagnoses = new Diagnoses(files);
     var sources = files.open(List.of(new Source("Tried.java", text)));
     try {

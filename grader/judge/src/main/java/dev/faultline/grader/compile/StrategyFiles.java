@@ -14,15 +14,15 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
+import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
-import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import org.jspecify.annotations.Nullable;
 
 /// The files of one compilation: sources and classes in memory, and of the class path nothing but
 /// the packages of the learner API.
-final class StrategyFiles extends ForwardingJavaFileManager<StandardJavaFileManager> {
+final class StrategyFiles extends ForwardingJavaFileManager<JavaFileManager> {
 
   private static final Pattern API =
       Pattern.compile("dev\\.faultline\\.(api|engine\\.[a-z]+\\.api)");
@@ -30,7 +30,7 @@ final class StrategyFiles extends ForwardingJavaFileManager<StandardJavaFileMana
   private final Map<String, ByteArrayOutputStream> classes = new LinkedHashMap<>();
   private final Map<URI, SourceObject> sources = new LinkedHashMap<>();
 
-  StrategyFiles(StandardJavaFileManager standard) {
+  StrategyFiles(JavaFileManager standard) {
     super(standard);
   }
 

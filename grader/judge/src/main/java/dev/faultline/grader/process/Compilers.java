@@ -17,6 +17,9 @@ public final class Compilers implements AutoCloseable {
           "-Xmx512m",
           "-Xmn64m",
           "-XX:TieredStopAtLevel=1",
+          // Much of javac is called a few times for each source, and would stay interpreted for
+          // long.
+          "-XX:CompileThresholdScaling=0.1",
           "-XX:-UsePerfData",
           "-XX:+DisableAttachMechanism",
           "-XX:+DisplayVMOutputToStderr",

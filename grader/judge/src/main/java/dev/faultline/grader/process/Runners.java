@@ -141,7 +141,11 @@ public final class Runners implements AutoCloseable {
       }
       throw new IllegalStateException("a job could not be run", e.getCause());
     } finally {
-      spares.replenish();
+      if (learner.isPresent()) {
+        spares.replenishSoon();
+      } else {
+        spares.replenish();
+      }
     }
   }
 

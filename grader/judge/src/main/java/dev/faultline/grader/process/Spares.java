@@ -29,6 +29,8 @@ final class Spares implements AutoCloseable {
   /// After a start that failed, or an end in a row of ends, so long is waited.
   static final Duration PAUSE = Duration.ofMillis(500);
 
+  private static final Duration TO_ANSWER = Duration.ofMillis(50);
+
   /// So often it is looked whether those that wait would still answer.
   private static final Duration ROUND = Duration.ofMillis(500);
 
@@ -160,6 +162,12 @@ final class Spares implements AutoCloseable {
       // A platform thread: reading from a pipe would keep the carrier of a virtual one.
       Thread.ofPlatform().daemon().name("start of a child").start(this::start);
     }
+  }
+
+  /// The same, once a verdict has had the processor to be stored and sent; at once where somebody
+  /// waits for a process.
+  synchronized void replenishSoon() {
+    lookLater(waiting > 0 ? Duration.ZERO : TO_ANSWER, this::replenish);
   }
 
   /// Replaces the processes that wait to be taken.
