@@ -11,7 +11,7 @@ task:
   en: |
     It logs first, and after a power cut it repeats and takes back, as it should. When a transaction commits, it writes the commit record, and tells the client that it is done. Make it lose a transfer that was committed.
 preset: transfer
-tools: [crash, power, ask]
+tools: [crash, ask]
 property: balances
 steps: 400000
 hints:

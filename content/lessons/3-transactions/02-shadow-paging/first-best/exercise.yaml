@@ -11,7 +11,7 @@ task:
   en: |
     It writes its two roots in turn, with great care. When it starts, it looks at block 0 first, and takes the first root that can be read. Make a commit disappear.
 preset: two-roots
-tools: [crash, power, ask]
+tools: [crash, ask]
 property: whole
 steps: 400000
 hints:

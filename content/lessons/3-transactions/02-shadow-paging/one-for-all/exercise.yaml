@@ -11,7 +11,7 @@ task:
   en: |
     New contents always go to free blocks, and the old ones are not touched. A table in block 0 says which page is where. Make everything disappear that was committed.
 preset: torn-root
-tools: [crash, power, ask]
+tools: [crash, ask]
 property: whole
 steps: 400000
 hints:

@@ -355,9 +355,7 @@ same:
   "seen.written() > latest.written() → seen.written() >= latest.written()": equal stamps have equal values
   "asked > cell.promised() → asked >= cell.promised()": a Read that comes twice is answered twice
   "deaf.remove(context.self()); → nothing": it tells itself, too
-  "learnt = Optional.of(value); → nothing": whoever forgets what is chosen proposes it again, which changes nothing
   "known = Optional.of(value); → nothing": whoever forgets what is chosen proposes it again, which changes nothing
-  "done = Optional.of(value); → nothing": whoever forgets what is chosen proposes it again, which changes nothing
   "ticks++; → nothing": a timer that is out of date tries once more
   "proclaim(value, context); → nothing": the others ask
   "proclaim(learnt.get(), context); → nothing": the others ask

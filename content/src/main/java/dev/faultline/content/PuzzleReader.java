@@ -125,7 +125,8 @@ final class PuzzleReader {
 
   private Set<Tool> tools(YamlObject file) {
     if (!file.has("tools")) {
-      return Tool.all();
+      // A cut within a step undercuts most ways, so it is there only where it is asked for.
+      return EnumSet.complementOf(EnumSet.of(Tool.POWER));
     }
     Map<String, Tool> known = new LinkedHashMap<>();
     for (Tool tool : Tool.values()) {

@@ -57,10 +57,15 @@ public interface Engine {
     return Asking.like(presets(), role, plan);
   }
 
-  /// What a power cut by hand may leave where `role` is played in `plan`: in a graded plan, only
-  /// what right strategies survive. Empty where panels offer no such cuts.
-  default List<Remains> remains(String role, Plan plan) {
+  /// What a power cut by hand may leave where `role` is played: only what right strategies survive.
+  /// Empty where panels offer no such cuts.
+  default List<Remains> remains(String role) {
     return List.of();
+  }
+
+  /// The same in `plan`: a preset may offer more, to show what that does.
+  default List<Remains> remains(String role, Plan plan) {
+    return remains(role);
   }
 
   /// How a recorded trace of this engine is shown.

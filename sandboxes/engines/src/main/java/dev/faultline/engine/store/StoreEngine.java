@@ -85,11 +85,15 @@ public final class StoreEngine extends CastEngine {
 
   @Override
   public List<Remains> remains(String role, Plan plan) {
+    return role.equals(RECOVERY) && Medium.of(plan).tearsPages()
+        ? List.of(Remains.values())
+        : remains(role);
+  }
+
+  @Override
+  public List<Remains> remains(String role) {
     return switch (role) {
-      case RECOVERY ->
-          Medium.of(plan).tearsPages()
-              ? List.of(Remains.values())
-              : List.of(Remains.NONE, Remains.ALL, Remains.LAST);
+      case RECOVERY -> List.of(Remains.NONE, Remains.ALL, Remains.LAST);
       case PAGER -> List.of(Remains.values());
       default -> List.of();
     };
