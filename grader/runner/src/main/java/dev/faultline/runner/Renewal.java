@@ -3,8 +3,10 @@ package dev.faultline.runner;
 import dev.faultline.sim.Meter;
 import dev.faultline.sim.Outcome;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 
 /// Whether this process may serve its learner once more: whether it is as it was before it heard of
 /// the first submission, but for code that the virtual machine has compiled.
@@ -15,6 +17,9 @@ final class Renewal {
 
   /// So many submissions are judged at most, whatever is left by each that nobody looks for.
   private static final int MOST_JOBS = 50;
+
+  private static final int MORE_LOOKS = 5;
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(10);
 
   private final int threads = threads();
   private final List<WeakReference<ClassLoader>> loaders = new ArrayList<>();
@@ -48,11 +53,21 @@ final class Renewal {
     if (isSpent || jobs >= MOST_JOBS || threads() != threads) {
       return false;
     }
-    System.gc();
-    boolean isEmpty = loaders.stream().allMatch(loader -> loader.refersTo(null));
+    boolean isEmpty = collect();
+    // The machine holds on to a class for as long as it compiles a method of it.
+    for (int look = 0; !isEmpty && look < MORE_LOOKS; look++) {
+      LockSupport.parkNanos(FIRST_PAUSE.toNanos() << look);
+      isEmpty = collect();
+    }
     loaders.clear();
     Runtime machine = Runtime.getRuntime();
     return isEmpty && machine.totalMemory() - machine.freeMemory() <= MOST_LIVE_BYTES;
+  }
+
+  /// Whether no class of a strategy is left after a collection.
+  private boolean collect() {
+    System.gc();
+    return loaders.stream().allMatch(loader -> loader.refersTo(null));
   }
 
   /// All that run in Java.

@@ -122,6 +122,10 @@ final class Seccomp {
     41, 42, 43, 44, 45, 46, 47, 49, 50, 53, 288, 299, 307 // socket … sendmmsg
   };
 
+  /// The first step of starting a program. Where it only fails, the JDK goes on to close
+  /// descriptors at random, now and then the one that reports go over.
+  private static final int[] PIPES = {22, 293};
+
   /// Signals, but to threads of this process, and what would change other processes.
   private static final int[] OTHERS = {
     62,
@@ -147,6 +151,7 @@ final class Seccomp {
     return threadsOnly(new Filter().on(Filter.ALLOW, ALIVE))
         .on(Filter.KILL, ATTACKS)
         .on(Filter.KILL, SOCKETS)
+        .on(Filter.KILL, PIPES)
         // By this the C library does fstat from 2.33 to 2.38. A filter can not see that the path is
         // empty; docs/security.md says what that lets through.
         .allowIf(NEWFSTATAT, 3, ALL_BITS, AT_EMPTY_PATH)

@@ -128,7 +128,6 @@ class InnerJailTest {
         "16,1,0x5412,0", // ioctl: as if typed at a terminal
         "72,1,1", // fcntl
         "32,1", // dup
-        "22,0", // pipe
         "29,0,4096,512", // shmget
         "68,0,512", // msgget
         "291,0", // epoll_create1
@@ -174,6 +173,8 @@ class InnerJailTest {
       strings = {
         "57", // fork
         "58", // vfork
+        "22,0", // pipe
+        "293,0,0", // pipe2
         "59,path,0,0", // execve
         "322,-100,path,0,0,0", // execveat
         "101,0,0,0,0", // ptrace
