@@ -15,28 +15,21 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What every engine owes, of all that there are.
-public class EveryEngineTest {
-
-  public static List<String> names() throws IOException {
-    try (Stream<Path> folders = Files.list(Path.of("src/main/java/dev/faultline/engine"))) {
-      return folders.map(folder -> folder.getFileName().toString()).sorted().toList();
-    }
-  }
+class EveryEngineTest {
 
   @ParameterizedTest
-  @MethodSource("names")
+  @MethodSource("dev.faultline.sim.EngineNames#all")
   void keepsWhatItOwes(String name) {
     assertThat(Contract.complaints(Engines.named(name))).isEmpty();
   }
 
   /// One run of each family. A new engine has none to keep yet.
   @ParameterizedTest
-  @MethodSource("names")
+  @MethodSource("dev.faultline.sim.EngineNames#all")
   void digestsAreGolden(String name) throws IOException {
     Engine engine = Engines.named(name);
     List<String> digests = new ArrayList<>();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
-import dev.faultline.engine.EveryEngineTest;
 import dev.faultline.engine.remote.api.ClientContext;
 import dev.faultline.engine.remote.api.RemoteCall;
 import dev.faultline.engine.remote.api.Reply;
@@ -13,6 +12,7 @@ import dev.faultline.engine.remote.api.Request;
 import dev.faultline.engine.remote.api.ServerContext;
 import dev.faultline.sim.Chance;
 import dev.faultline.sim.Engine;
+import dev.faultline.sim.EngineNames;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Outcome;
@@ -43,7 +43,7 @@ class HuntTest {
       (setting, options) -> new RunResult(new Outcome.Passed(), 0, 0, 0, 0, 0, null);
 
   static Stream<Arguments> arenas() throws IOException {
-    return EveryEngineTest.names().stream()
+    return EngineNames.all().stream()
         .map(Engines::named)
         .flatMap(engine ->
             engine.roles().stream()
