@@ -5,9 +5,9 @@ import dev.faultline.grader.JudgeOptions;
 import dev.faultline.grader.Secret;
 import dev.faultline.shelf.Shelf;
 import dev.faultline.web.ServerOptions;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Lazy;
 
 /// The queue, and the grader behind its seam.
 @Configuration(proxyBeanMethods = false)
@@ -20,9 +20,9 @@ class GradingConfiguration {
     return new FairQueue(BOUNDS);
   }
 
-  /// Lazy, so that a test with a judge of its own starts no processes.
+  /// A test with a judge of its own starts no processes.
   @Bean
-  @Lazy
+  @ConditionalOnMissingBean(Judging.class)
   GraderProcess judging(ServerOptions options, Shelf shelf) {
     return new GraderProcess(
         () -> Judge.start(JudgeOptions.defaults()),

@@ -24,7 +24,8 @@ class AccessibilityTest {
       """
       async () => {
         const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-        const result = await axe.run(document, { runOnly: { type: 'tag', values: tags } });
+        const runOnly = { type: 'tag', values: tags };
+        const result = await axe.run(document, { runOnly, resultTypes: ['violations'] });
         return result.violations.flatMap(violation => violation.nodes.map(
             node => `${violation.id}: ${node.target.join(' ')}: ${node.failureSummary}`));
       }

@@ -6,6 +6,7 @@ import com.microsoft.playwright.ConsoleMessage;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ReducedMotion;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -98,9 +99,13 @@ final class Visitor implements AutoCloseable {
     return another(new Browser.NewContextOptions());
   }
 
-  /// The same site without script.
+  /// The same site without script. Nothing glides: Playwright waits for that with a timer of the
+  /// page, which never fires here.
   Visitor withoutScript() {
-    return another(new Browser.NewContextOptions().setJavaScriptEnabled(false));
+    return another(
+        new Browser.NewContextOptions()
+            .setJavaScriptEnabled(false)
+            .setReducedMotion(ReducedMotion.REDUCE));
   }
 
   /// Where this visitor finds the site.

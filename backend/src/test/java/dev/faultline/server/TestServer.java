@@ -194,6 +194,8 @@ public final class TestServer implements AutoCloseable {
     ReactorResourceFactory loops = new ReactorResourceFactory();
     loops.setUseGlobalResources(false);
     loops.setLoopResourcesSupplier(() -> LoopResources.create("reactor-http"));
+    // Requests have ended by then; Netty would wait two seconds for more.
+    loops.setShutdownQuietPeriod(Duration.ZERO);
     return loops;
   }
 

@@ -22,9 +22,13 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 /// The gate over every shipped exercise, through the very pipeline that learners meet.
+///
+/// `-Dgate.copies=7` proves each so often, with other strategies each time, to see what more
+/// exercises would cost.
 class GateTest {
 
   private static final int SECRETS = 3;
+  private static final int COPIES = Math.max(1, Integer.getInteger("gate.copies", 1));
 
   /// So many exercises side by side: a judge has two runners ahead.
   private static final int AT_ONCE = 2;
@@ -40,16 +44,16 @@ class GateTest {
     try (Judge judge = Judge.start(JudgeOptions.defaults());
         ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE)) {
       Gate.train(judge, exercises);
-      ProofKeeper keeper =
-          new ProofKeeper(
-              KEPT,
-              MADE,
-              print(Judge.class) + print(Engine.class),
-              Gate.fixedSecrets(SECRETS),
-              (exercise, secrets) -> new Gate().check(exercise, judge, secrets));
       List<Callable<Report>> checks = new ArrayList<>();
-      for (Exercise exercise : exercises) {
-        checks.add(() -> keeper.prove(exercise));
+      for (int copy = 0; copy < COPIES; copy++) {
+        ProofKeeper keeper =
+            new ProofKeeper(
+                KEPT,
+                MADE,
+                print(Judge.class) + print(Engine.class) + copy,
+                Gate.fixedSecrets(SECRETS),
+                (exercise, secrets) -> new Gate().check(exercise, judge, secrets));
+        exercises.forEach(exercise -> checks.add(() -> keeper.prove(exercise)));
       }
       for (Future<Report> report : threads.invokeAll(checks)) {
         isSound(report.get());

@@ -27,7 +27,7 @@ public final class CompilerMain {
   private static final long STACK_BYTES = 16L << 20;
 
   /// After so many rounds javac is about as fast as it gets.
-  private static final int WARM_UP_ROUNDS = 30;
+  private static final int WARM_UP_ROUNDS = 15;
 
   /// All rounds but the first wait so long: they take seconds of a processor, which a server needs
   /// for its start, and which a command that is over by then never wins back.
