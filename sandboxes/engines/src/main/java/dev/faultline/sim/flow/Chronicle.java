@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /// when, and what came of it. The content of an event is a sentence, with `|` between its parts.
 final class Chronicle {
 
-  /// The role stands below it, in words.
-  private static final String LANE = "flow";
+  /// It needs no name: there is no other, and its role stands at its head in words.
+  private static final String LANE = "";
 
   private Chronicle() {}
 
@@ -36,7 +36,11 @@ final class Chronicle {
         .forEach(step -> events.add(event(step.atMicros(), TraceEvent.Kind.CLIENT, step.says())));
     long judged = failure == null ? flow.nowMicros() : failure.atMicros();
     long last = Math.max(judged, events.getLast().timeMicros());
-    events.add(event(last, TraceEvent.Kind.BREAK, Sentence.of("event.BREAK")));
+    Sentence says =
+        failure == null
+            ? Sentence.of("event.BREAK")
+            : Sentence.of("flow.rule", "@property." + failure.property().property().id());
+    events.add(event(last, TraceEvent.Kind.BREAK, says));
     return events;
   }
 
