@@ -1,4 +1,5 @@
 import { copyButtons } from "./copy";
+import { showFigures } from "./film";
 import { mend } from "./mend";
 import { Projector } from "./projector";
 
@@ -10,6 +11,25 @@ const ADDRESS_MILLIS = 300;
 /** Where the graphs begin in an answer. They follow the pictures a little later, and less often. */
 const RESULTS = /(?=<div class="flow-results">)/;
 const RESULTS_MILLIS = 120;
+
+/** So many graphs change between two paints: all at once would hold up a slow phone. */
+const PIECES = 6;
+
+/** Where reading an answer takes longer, showing it is a task of its own. */
+const SLOW_MILLIS = 6;
+
+/** When an answer takes longer, the old pictures fade. */
+const STALE_MILLIS = 1_000;
+
+function sleep(millis: number): Promise<void> {
+  return new Promise((done) => setTimeout(done, millis));
+}
+
+/** Ends in a task of its own after the next paint. */
+async function painted(): Promise<void> {
+  await new Promise(requestAnimationFrame);
+  await sleep(0);
+}
 
 function parse(html: string): DocumentFragment {
   const template = document.createElement("template");
@@ -77,10 +97,11 @@ class FlowPanel {
       return;
     }
     this.busy = true;
-    this.panel.setAttribute("aria-busy", "true");
     while (this.wishes.length > 0) {
       this.last = this.wishes.shift()!;
+      const stale = setTimeout(() => this.panel.setAttribute("aria-busy", "true"), STALE_MILLIS);
       const problem = await this.send(this.last);
+      clearTimeout(stale);
       this.failure.hidden = problem === "";
       this.failure.firstElementChild!.textContent = problem;
     }
@@ -100,6 +121,7 @@ class FlowPanel {
     } catch {
       return offline;
     }
+    const began = performance.now();
     const [first = "", results = ""] = html.split(RESULTS);
     const answer = parse(first);
     const fresh = answer.querySelector<HTMLElement>(".flow");
@@ -107,15 +129,19 @@ class FlowPanel {
       const refusal = [...answer.querySelectorAll("main h1, main h1 + p")];
       return refusal.map((it) => it.textContent).join(" ") || offline;
     }
+    if (performance.now() - began > SLOW_MILLIS) {
+      await sleep(0);
+    }
     this.show(fresh, sent);
     if (this.results === "") {
-      setTimeout(() => this.showResults(), RESULTS_MILLIS);
+      void this.showResults();
     }
     this.results = results;
     return "";
   }
 
   private show(fresh: HTMLElement, sent: FormData): void {
+    showFigures(fresh, this.projector.frame);
     this.mendParts(fresh);
     const focused = document.activeElement;
     const group = this.form.contains(focused) ? focused?.closest("fieldset") : null;
@@ -129,10 +155,32 @@ class FlowPanel {
     this.followAddress();
   }
 
-  private showResults(): void {
-    this.mendParts(parse(this.results));
+  /** Goes on until the last answer's are shown. Out of sight they wait for the slider to rest. */
+  private async showResults(): Promise<void> {
+    let shown;
+    while (shown !== this.results) {
+      const before = this.results;
+      await sleep(RESULTS_MILLIS);
+      if (this.projector.showsGraphs || (!this.busy && before === this.results)) {
+        shown = this.results;
+        await this.mendResults(parse(shown));
+      }
+    }
     this.results = "";
-    this.projector.reload();
+  }
+
+  private async mendResults(fresh: ParentNode): Promise<void> {
+    const pieces = fresh.querySelectorAll("[data-piece]");
+    await painted();
+    this.mendParts(fresh);
+    for (const [index, old] of this.panel.querySelectorAll("[data-piece]").entries()) {
+      if (index % PIECES === 0) {
+        await painted();
+      }
+      showFigures(pieces[index]!, this.projector.frame);
+      mend(old, pieces[index]!);
+      this.projector.follow(old);
+    }
   }
 
   private mendParts(fresh: ParentNode): void {

@@ -1,15 +1,18 @@
 /**
  * Makes `old` like `fresh` in place: a slider stays under the finger and keeps the focus, what the
- * reader has unfolded stays open, and only what has changed is laid out anew.
+ * reader has unfolded stays open, and only what has changed is laid out anew. A `data-piece` within
+ * it is left for a call of its own.
+ *
+ * Idiomorph takes three times as long for pictures and form (4.5 ms against 1.4 for twelve services),
+ * which a slow phone can not spare. Nodes are paired by their order here, and never searched for.
  *
  * @param sent of a form: what `fresh` is the answer to; a field that was changed since stays so
  */
 export function mend(old: ChildNode, fresh: ChildNode, sent?: FormData): void {
-  if (!sent && old.isEqualNode(fresh)) {
-    return;
-  }
-  if (old.nodeName !== fresh.nodeName) {
+  if (isPiece(old) !== isPiece(fresh) || old.nodeName !== fresh.nodeName) {
     old.replaceWith(fresh);
+  } else if (old instanceof HTMLCanvasElement || (!sent && old.isEqualNode(fresh))) {
+    return;
   } else if (sent && (old instanceof HTMLInputElement || old instanceof HTMLSelectElement)) {
     const answered = fresh as typeof old;
     const isAhead = old.name === answered.name && old.value !== sent.get(old.name);
@@ -24,6 +27,10 @@ export function mend(old: ChildNode, fresh: ChildNode, sent?: FormData): void {
   } else if (old.nodeValue !== fresh.nodeValue) {
     old.nodeValue = fresh.nodeValue;
   }
+}
+
+function isPiece(node: Node): boolean {
+  return node instanceof Element && node.hasAttribute("data-piece");
 }
 
 function mendAttributes(old: Element, fresh: Element): void {
@@ -48,7 +55,9 @@ function mendChildren(old: Element, fresh: Node, sent?: FormData): void {
     ours = one?.nextSibling ?? null;
     theirs = other?.nextSibling ?? null;
     if (one && other) {
-      mend(one, other, sent);
+      if (!isPiece(one) || !isPiece(other)) {
+        mend(one, other, sent);
+      }
     } else if (other) {
       old.append(other);
     } else {

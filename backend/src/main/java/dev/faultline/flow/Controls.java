@@ -12,6 +12,7 @@ import dev.faultline.sim.flow.Script;
 import dev.faultline.sim.flow.Trouble;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -70,20 +71,20 @@ record Controls(FlowChoice choice, FlowRole<?> role, FlowWords words) {
     Trouble.Kind kind = BadScript.find(role.troubles(), trouble.kind());
     Slider.OfTrouble sliders = Slider.OfTrouble.of(role, choice.script(), index);
     List<String> targets = role.targets(choice.script(), kind);
-    String target =
-        trouble.target() < targets.size() ? targets.get(trouble.target()) : words.say("none");
     List<Range> dials =
         Stream.of(
-                range(
-                    sliders.target(),
-                    words.say("target"),
-                    target.startsWith("@") ? words.of(target.substring(1)) : target),
+                list(sliders.target(), words.say("target"), stop -> target(targets, stop)),
                 range(sliders.amount(), kind.amount()),
                 range(sliders.from(), words.say("from"), words.seconds(trouble.fromMillis())),
                 range(sliders.length(), words.say("length"), words.seconds(trouble.forMillis())))
             .filter(range -> range.last() > 0 && !choice.isFixed())
             .toList();
     return new FlowView.Ailment(words.of(role.says(choice.script(), trouble)), dials);
+  }
+
+  private String target(List<String> targets, int index) {
+    String target = index < targets.size() ? targets.get(index) : words.say("none");
+    return target.startsWith("@") ? words.of(target.substring(1)) : target;
   }
 
   private List<Option> kinds() {
@@ -114,10 +115,20 @@ record Controls(FlowChoice choice, FlowRole<?> role, FlowWords words) {
   }
 
   private Range range(Slider slider, Dial dial) {
-    return range(slider, words.of("dial." + dial.id()), words.value(dial, slider.value()));
+    String label = words.of("dial." + dial.id());
+    return dial.stops().stream().allMatch(stop -> words.isNamed(dial, stop))
+        ? list(slider, label, stop -> words.value(dial, stop))
+        : range(slider, label, words.value(dial, slider.value()));
   }
 
   private static Range range(Slider slider, String label, String says) {
-    return new Range(slider.name(), label, slider.index(), slider.stops().size() - 1, says);
+    return new Range(
+        slider.name(), label, slider.index(), slider.stops().size() - 1, says, List.of());
+  }
+
+  private static Range list(Slider slider, String label, IntFunction<String> name) {
+    List<String> names = slider.stops().stream().map(name::apply).toList();
+    return new Range(
+        slider.name(), label, slider.index(), names.size() - 1, names.get(slider.index()), names);
   }
 }

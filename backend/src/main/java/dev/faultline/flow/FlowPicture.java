@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Draws a take as two pictures over each other: the stations, which seldom change, and what moves.
+/// In a panel a canvas lies between them, for the dots while they move.
 final class FlowPicture {
 
   private static final int LINE = 11;
@@ -59,6 +60,9 @@ final class FlowPicture {
       station(xml, station);
     }
     xml.end("svg");
+    if (take.isLive()) {
+      xml.start("canvas").set("aria-hidden", "true").end("canvas");
+    }
     xml.start("svg").set("class", "flow-dots").set("viewBox", box).set("aria-hidden", "true");
     motion.legs().forEach((sign, legs) -> dots(xml, sign, legs));
     take.attribute(xml.start("path").set("class", "flow-ailment"), "d", this::ailments);

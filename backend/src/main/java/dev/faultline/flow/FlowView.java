@@ -77,7 +77,10 @@ public record FlowView(
       List<Option> presets) {}
 
   /// A slider at the stop `index`, of 0 to `last`.
-  public record Range(String name, String label, int index, int last, String says) {}
+  ///
+  /// @param names of all stops, where they are no amounts: then it is a list to choose from
+  public record Range(
+      String name, String label, int index, int last, String says, List<String> names) {}
 
   /// The choice of a policy, and its dials.
   public record Pick(String name, String label, List<Option> options, List<Range> dials) {}

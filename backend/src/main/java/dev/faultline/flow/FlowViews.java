@@ -12,23 +12,23 @@ import dev.faultline.sim.flow.Film;
 import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowRole;
 import dev.faultline.sim.flow.Tally;
-import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/// Films the engine's own policies, and makes what templates show of films.
+/// Films the engine's own policies, and makes what templates show of films. Somebody waits with a
+/// finger on a slider, so the two sides are made at once where a processor is free.
 @Component
 public final class FlowViews {
 
   private final MessageSource messages;
+
+  /// One side, and the signs that its picture uses.
+  private record Drawn(FlowView.Shown shown, List<Sign> signs) {}
 
   FlowViews(MessageSource messages) {
     this.messages = messages;
@@ -57,27 +57,11 @@ public final class FlowViews {
     List<Take> takes =
         films(choice, role, guest).map(film -> new Take(film, clock.at(), isLive)).toList();
     Graphs graphs = new Graphs(takes, choice.script(), words);
-    List<FlowView.Shown> sides = new ArrayList<>();
-    Set<Sign> signs = EnumSet.noneOf(Sign.class);
-    for (int i = 0; i < takes.size(); i++) {
-      Take take = takes.get(i);
-      Side side = choice.sides().get(i);
-      String policy = words.policy(side.policy(), choice.guest());
-      FlowPicture picture = new FlowPicture(take, words);
-      picture.signs().forEach(signs::add);
-      Tally whole = take.film().whole();
-      FlowView.@Nullable End end =
-          take.film().ending().map(it -> end(it, choice, side, words)).orElse(null);
-      sides.add(
-          new FlowView.Shown(
-              policy,
-              side.equals(Side.GUEST),
-              brief(whole, words),
-              summary(whole, words),
-              end,
-              picture.html(words.say("picture", policy)),
-              graphs.html(take)));
-    }
+    List<Drawn> sides =
+        IntStream.range(0, takes.size())
+            .parallel()
+            .mapToObj(i -> draw(choice, choice.sides().get(i), takes.get(i), graphs, words))
+            .toList();
     boolean isPreset = choice.guest() instanceof Guest.Nobody;
     return new FlowView(
         "page-flow-" + preset.name(),
@@ -89,9 +73,12 @@ public final class FlowViews {
         choice.at(OptionalInt.empty()).address(language),
         choice.at(OptionalInt.of(clock.at())).address(language),
         clock,
-        sides,
+        sides.stream().map(Drawn::shown).toList(),
         words.say("sample", takes.getFirst().film().oneIn()),
-        signs.stream()
+        sides.stream()
+            .flatMap(side -> side.signs().stream())
+            .distinct()
+            .sorted()
             .map(sign ->
                 new FlowView.Legend(
                     sign.id(), "M0 0" + sign.shape(), words.say("sign." + sign.id())))
@@ -99,12 +86,29 @@ public final class FlowViews {
         isLive ? new Controls(choice, role, words).form() : null);
   }
 
+  private static Drawn draw(
+      FlowChoice choice, Side side, Take take, Graphs graphs, FlowWords words) {
+    String policy = words.policy(side.policy(), choice.guest());
+    FlowPicture picture = new FlowPicture(take, words);
+    Tally whole = take.film().whole();
+    return new Drawn(
+        new FlowView.Shown(
+            policy,
+            side.equals(Side.GUEST),
+            brief(whole, words),
+            summary(whole, words),
+            take.film().ending().map(it -> end(it, choice, side, words)).orElse(null),
+            picture.html(words.say("picture", policy)),
+            graphs.html(take)),
+        picture.signs().toList());
+  }
+
   /// Both sides follow the same requests, so that more dots mean more calls. Victims come on top of
   /// those, and only for a guest.
   private static Stream<Film> films(FlowChoice choice, FlowRole<?> role, Optional<Film> guest) {
     List<Side> sides = choice.sides();
     List<Film> films =
-        sides.stream()
+        sides.parallelStream()
             .map(side -> side.equals(Side.GUEST) ? guest.orElseThrow() : film(choice, role, side))
             .toList();
     int oneIn = Math.max(films.getFirst().oneIn(), films.getLast().oneIn());
@@ -148,7 +152,10 @@ public final class FlowViews {
 
   private static String brief(Tally whole, FlowWords words) {
     double all = Math.max(1, whole.count());
-    String p99 = isAnswered(whole) ? words.say("millis", whole.p99Micros() / Flow.MILLI) : "–";
+    if (!isAnswered(whole)) {
+      return words.say("brief.unanswered", whole.lost() / all);
+    }
+    String p99 = words.say("millis", whole.p99Micros() / Flow.MILLI);
     return words.say(
         whole.degraded() > 0 ? "brief.degraded" : "brief",
         whole.lost() / all,

@@ -6,18 +6,21 @@ import dev.faultline.sim.Sentence;
 import dev.faultline.sim.flow.Dial;
 import dev.faultline.sim.flow.Film;
 import dev.faultline.sim.flow.Flow;
+import java.util.regex.Pattern;
 import org.springframework.context.MessageSource;
 
 /// The words of an engine and those of the view, in one language.
 record FlowWords(Messages engine, MessageSource view, Language language) {
+  /// The space between a number and its unit, where no line may break.
+  private static final Pattern BEFORE_UNIT = Pattern.compile(" (?<=\\d )(?=m?s\\b|[%毫秒个次台倍条层])");
 
   /// `flow.KEY` of the interface.
   String say(String key, Object... arguments) {
-    return view.getMessage("flow." + key, arguments, language.locale());
+    return unbroken(view.getMessage("flow." + key, arguments, language.locale()));
   }
 
   String of(Sentence sentence) {
-    return engine.render(sentence);
+    return unbroken(engine.render(sentence));
   }
 
   String of(String key) {
@@ -25,9 +28,14 @@ record FlowWords(Messages engine, MessageSource view, Language language) {
   }
 
   String value(Dial dial, int value) {
-    String own = "dial." + dial.id() + "." + value;
     return of(
-        Sentence.of(engine.text(own).equals(own) ? "dial." + dial.id() + ".value" : own, value));
+        Sentence.of("dial." + dial.id() + "." + (isNamed(dial, value) ? value : "value"), value));
+  }
+
+  /// Whether `value` has words of its own, and is not read as an amount.
+  boolean isNamed(Dial dial, int value) {
+    String own = "dial." + dial.id() + "." + value;
+    return !engine.text(own).equals(own);
   }
 
   String seconds(int millis) {
@@ -52,5 +60,9 @@ record FlowWords(Messages engine, MessageSource view, Language language) {
       return badge;
     }
     return engine.text("health." + gauge.health()) + (badge.isEmpty() ? "" : " · " + badge);
+  }
+
+  private static String unbroken(String text) {
+    return BEFORE_UNIT.matcher(text).replaceAll("\u00a0");
   }
 }

@@ -12,6 +12,9 @@ import java.util.stream.IntStream;
 /// stand outside of the drawings, which stretch to any width: a frame is one unit across.
 final class Graphs {
 
+  /// Marks what the script renews by itself, and keeps in time only while it is in sight.
+  private static final String PIECE = "data-piece";
+
   private static final int TOP = 100;
   private static final int LEAST_QUEUE = 10;
   private static final List<Integer> ROUND = List.of(10, 15, 20, 30, 40, 50, 60, 80);
@@ -48,7 +51,7 @@ final class Graphs {
     if (take.isLive()) {
       stations(xml, take);
     }
-    xml.start("svg").set("class", "flow-cursor").set("aria-hidden", "true");
+    xml.start("svg").set("class", "flow-cursor").set(PIECE, "").set("aria-hidden", "true");
     take.attribute(
         xml.start("rect").set("width", 2).set("height", "100%"), "x", frame -> frame + ".5%");
     return xml.end().end("svg").toString();
@@ -66,7 +69,7 @@ final class Graphs {
                 .filter(Double::isFinite)
                 .max()
                 .orElse(0));
-    title(xml, graph.id(), top);
+    title(chart(xml), graph.id(), top);
     xml.start("p").set("class", "flow-keys");
     for (Curve curve : graph.curves()) {
       xml.start("span")
@@ -103,7 +106,7 @@ final class Graphs {
                 .set("class", "flow-broke")
                 .set("d", "M" + across(take, it.atMillis()) + " 0V" + TOP)
                 .end());
-    xml.end("svg");
+    xml.end("svg").end("div");
   }
 
   private void stations(Xml xml, Take take) {
@@ -114,16 +117,17 @@ final class Graphs {
                 .flatMap(frame -> frame.gauges().stream())
                 .mapToInt(Film.Gauge::waiting)
                 .reduce(LEAST_QUEUE, Math::max));
-    title(xml, "stations", top);
+    title(chart(xml), "stations", top);
     xml.start("p").set("class", "flow-keys");
     for (String id : List.of("busy", "waiting")) {
       xml.start("span").set("class", "curve-" + id).text(words.say("curve." + id)).end("span");
     }
-    xml.end("p");
+    xml.end("p").end("div");
     IntStream.range(0, take.film().places().size())
         .filter(take::works)
         .forEach(station -> {
-          xml.start("p")
+          chart(xml)
+              .start("p")
               .set("class", "flow-row")
               .start("span")
               .text(words.of(take.film().places().get(station).name()) + " ");
@@ -148,8 +152,12 @@ final class Graphs {
               take.frames(),
               frame -> take.gauge(frame, station).waiting() / (double) top,
               false);
-          xml.end("svg");
+          xml.end("svg").end("div");
         });
+  }
+
+  private static Xml chart(Xml xml) {
+    return xml.start("div").set("class", "flow-chart").set(PIECE, "");
   }
 
   private void title(Xml xml, String id, long top) {
@@ -170,9 +178,18 @@ final class Graphs {
       Xml xml, String id, int frames, IntToDoubleFunction share, boolean isFilled) {
     StringBuilder path = new StringBuilder();
     int before = -1;
+    int level = 0;
     for (int frame = 0; frame <= frames; frame++) {
       double value = frame < frames ? share.applyAsDouble(frame) : Double.NaN;
       int y = Double.isNaN(value) ? -1 : (int) Math.round(TOP * (1 - value));
+      if (y >= 0 && y == before) {
+        level++;
+        continue;
+      }
+      if (level > 0) {
+        path.append('h').append(level);
+        level = 0;
+      }
       if (y >= 0 && before >= 0) {
         path.append("l1 ").append(y - before);
       } else if (y >= 0) {

@@ -36,10 +36,17 @@ record Slider(String name, List<Integer> stops, int value) {
     static OfTrouble of(FlowRole<?> role, Script script, int index) {
       Trouble trouble = script.troubles().get(index);
       Trouble.Kind kind = BadScript.find(role.troubles(), trouble.kind());
-      int targets = Math.max(role.targets(script, kind).size(), trouble.target() + 1);
+      // A target that has left the world stays the last to choose from.
+      List<Integer> targets =
+          IntStream.concat(
+                  IntStream.range(0, role.targets(script, kind).size()),
+                  IntStream.of(trouble.target()))
+              .distinct()
+              .boxed()
+              .toList();
       int frame = role.millis(script) / Film.FRAMES;
       return new OfTrouble(
-          new Slider("w" + index, steps(0, targets, 1), trouble.target()),
+          new Slider("w" + index, targets, trouble.target()),
           new Slider("h" + index, kind.amount().stops(), trouble.amount()),
           new Slider("f" + index, steps(0, Film.FRAMES, frame), trouble.fromMillis()),
           new Slider("l" + index, steps(frame, Film.FRAMES, frame), trouble.forMillis()));

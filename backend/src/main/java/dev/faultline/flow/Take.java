@@ -65,11 +65,15 @@ record Take(Film film, int atMillis, boolean isLive) {
   /// How many calls reach the stations of the last column in `frame`.
   int lastCalls(int frame) {
     List<Film.Place> places = film.places();
-    int last = places.stream().mapToInt(Film.Place::column).max().orElse(0);
-    return IntStream.range(0, places.size())
-        .filter(station -> places.get(station).column() == last)
-        .map(station -> gauge(frame, station).received())
-        .sum();
+    int last = 0;
+    for (Film.Place place : places) {
+      last = Math.max(last, place.column());
+    }
+    int calls = 0;
+    for (int station = 0; station < places.size(); station++) {
+      calls += places.get(station).column() == last ? gauge(frame, station).received() : 0;
+    }
+    return calls;
   }
 
   /// Whether more calls reach the last column than there are requests.

@@ -15,6 +15,8 @@ class FlowFrames {
 
   private static final int SLOWDOWN = 4;
   private static final int WARM_UP_ROUNDS = 300;
+  private static final String PRESETS =
+      System.getProperty("presets", "one-slow-server,slow-reviews,retry-storm");
 
   private static final String MEASURE =
       """
@@ -43,6 +45,8 @@ class FlowFrames {
           await new Promise(done => changed = done).then(frame).then(task);
           took.push(Math.round(performance.now() - before));
         }
+        // The graphs follow the last picture, and their tasks count too.
+        await new Promise(done => setTimeout(done, 1000));
         took.sort((a, b) => a - b);
         document.querySelector('.flow-play').click();
         return `${playing} | ${took[10]} (${took[2]} to ${took[18]}) | ${longest()}`;
@@ -54,7 +58,7 @@ class FlowFrames {
     Page page = visitor.withPhone(ColorScheme.LIGHT).page();
     System.out.println(
         "| preset | slowed | frames a second | long tasks | slider to paint, ms | long tasks |");
-    for (String preset : List.of("one-slow-server", "slow-reviews", "retry-storm")) {
+    for (String preset : PRESETS.split(",", -1)) {
       String panel = "/en/flow?engine=traffic&t=4000&preset=" + preset;
       for (int round = 0; round < WARM_UP_ROUNDS; round++) {
         page.request().get(panel + "&part&d.day=" + round).dispose();

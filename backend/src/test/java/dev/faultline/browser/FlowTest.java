@@ -45,7 +45,7 @@ class FlowTest {
     assertThat(page.locator(".flow-picture").first()).containsText("server 6");
     page.reload();
     assertThat(page.locator(SERVERS)).hasAttribute("aria-valuetext", "6");
-    assertThat(page.locator(".flow-time")).hasText("4.00 s");
+    assertThat(page.locator(".flow-time")).hasText("4.00\u00a0s");
   }
 
   @Test
@@ -72,13 +72,35 @@ class FlowTest {
     visitor.open(PANEL);
     Page page = visitor.page();
     Locator dots = page.locator(".flow-dots .flow-call").first();
-    assertThat(dots).not().hasAttribute("d", dots.getAttribute("d"));
+    String pixels = "document.querySelector('.flow canvas').toDataURL()";
+    assertThat(page.locator(".flow canvas").first()).isVisible();
+    // The first change may be that of its size.
+    for (int change = 0; change < 2; change++) {
+      Object before = page.evaluate(pixels);
+      page.waitForCondition(() -> !page.evaluate(pixels).equals(before));
+    }
+    assertThat(dots).isHidden();
 
     page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
     page.reload();
 
     assertThat(page.locator(".flow-play")).hasText("Play");
     assertThat(dots).hasAttribute("d", DRAWN);
+    assertThat(dots).isVisible();
+  }
+
+  @Test
+  void graphsOutOfSightEndAsThoseOfTheLink(Visitor visitor) {
+    Visitor phone = visitor.withPhone(ColorScheme.LIGHT);
+    Page page = phone.page();
+    phone.open(PANEL + "&script=servers.4_down.2.1.1000.5000&t=4000");
+    String graphs = page.locator(".flow-columns").textContent();
+    phone.open(PANEL + "&script=servers.3_down.0.1.1000.5000&t=4000");
+
+    page.locator("select[name=w0]").selectOption("3");
+    page.locator(SERVERS).press("ArrowRight");
+
+    assertThat(page.locator(".flow-columns")).hasText(graphs);
   }
 
   @Test

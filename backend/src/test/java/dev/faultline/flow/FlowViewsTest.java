@@ -14,6 +14,7 @@ import dev.faultline.sim.flow.Tally;
 import dev.faultline.sim.flow.Trouble;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.regex.MatchResult;
@@ -45,6 +46,30 @@ class FlowViewsTest {
 
     assertThat(still(0)).doesNotContain("slow", "data-frames", "data-legs");
     assertThat(still(slow.fromMillis() + slow.forMillis() / 2)).contains(">slow</");
+  }
+
+  @Test
+  void choicesAreListsAndAmountsAreSlidersThatKeepTheirUnit() {
+    FlowView.Form form =
+        Objects.requireNonNull(
+            views.panel(FlowChoice.opening(PRESET), Optional.empty(), Language.EN).form());
+    List<FlowView.Range> trouble = form.troubles().getFirst().dials();
+
+    assertThat(form.more())
+        .filteredOn(it -> !it.names().isEmpty())
+        .extracting(FlowView.Range::name)
+        .containsExactly("d.rhythm");
+    assertThat(trouble.getFirst().names()).startsWith("1", "2");
+    assertThat(trouble.getLast().says()).endsWith("\u00a0s");
+  }
+
+  @Test
+  void runWithoutAnAnswerHasNoTail() {
+    FlowChoice dead =
+        FlowChoice.opening(PRESET).with(Script.read("seconds.2_servers.1_down.0.1.0.9000"));
+
+    assertThat(views.panel(dead, Optional.empty(), Language.EN).sides().getFirst().brief())
+        .endsWith("lost, none answered");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.faultline.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.net.URI;
 import java.util.Objects;
 import java.util.UUID;
@@ -50,6 +52,13 @@ public final class Browser {
   /// Reads `path` and keeps the cookies.
   public EntityExchangeResult<String> get(String path) {
     return send(to("GET", path));
+  }
+
+  /// The page at `path`, which must be there.
+  String body(String path) {
+    EntityExchangeResult<String> page = get(path);
+    assertThat(page.getStatus().value()).as(path).isEqualTo(200);
+    return Objects.requireNonNull(page.getResponseBody());
   }
 
   /// Hands `source` in by the form of an exercise, as a page without script does.

@@ -11,14 +11,12 @@ import dev.faultline.sim.Action;
 import dev.faultline.sim.LinkToken;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,25 +33,15 @@ class FlowPagesTest {
   private static final String KEY =
       "\\?\\?|[>|\"](dial|policy|preset|trouble|station|badge|property)\\.[a-z]";
 
-  private static TestServer server;
+  @AutoClose private static TestServer server;
   private static Catalogue catalogue;
 
-  private Browser browser;
+  private final Browser browser = server.browser();
 
   @BeforeAll
   static void start(@TempDir Path data) throws ContentException {
     server = TestServer.start(data);
     catalogue = Catalogue.load(TestServer.CONTENT);
-  }
-
-  @BeforeEach
-  void visit() {
-    browser = server.browser();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   static Stream<FlowPreset> presets() {
@@ -63,7 +51,7 @@ class FlowPagesTest {
   @ParameterizedTest
   @MethodSource("presets")
   void presetLeadsToPicturesAndWords(FlowPreset preset) {
-    String page = body(location("/zh/explore/traffic/" + preset.name()));
+    String page = browser.body(location("/zh/explore/traffic/" + preset.name()));
 
     assertThat(page)
         .contains("flow-box", "curve-p99", "个请求：成功", "flow.js")
@@ -73,7 +61,7 @@ class FlowPagesTest {
 
   @Test
   void pageWithoutAFlowLoadsNothingForOne() {
-    assertThat(body("/en/lessons/hello-fault")).doesNotContain("flow.js", "flow.css");
+    assertThat(browser.body("/en/lessons/hello-fault")).doesNotContain("flow.js", "flow.css");
   }
 
   @ParameterizedTest
@@ -113,7 +101,8 @@ class FlowPagesTest {
 
   @Test
   void hundredfoldLoadEndsEarlyAndSaysSo() {
-    String part = body(PANEL + "&part&script=load.10000_seconds.120_down.99.1.600000.1&t=600000");
+    String part =
+        browser.body(PANEL + "&part&script=load.10000_seconds.120_down.99.1.600000.1&t=600000");
 
     assertThat(part).startsWith("<section").contains("The run ends early");
   }
@@ -121,14 +110,14 @@ class FlowPagesTest {
   @Test
   void linkOfAFailingRunShowsItsWorldAloneAndNotWhoseItIs() {
     UUID id = browser.submitted(balancer().id(), picking("return servers.get(0).id();"));
-    String flow = link(body(link(verdict(id), "run-link")), "run-flow");
+    String flow = link(browser.body(link(verdict(id), "run-link")), "run-flow");
 
     String page = server.browser().get(flow).getResponseBody();
 
     assertThat(page)
         .contains("The policy that failed", "data-pinned=\"true\"")
         .doesNotContain(id.toString(), id.toString().replace("-", ""), "name=\"d.load\"");
-    assertThat(body(flow + "&script=load.5&d.servers=0&add=down")).isEqualTo(page);
+    assertThat(browser.body(flow + "&script=load.5&d.servers=0&add=down")).isEqualTo(page);
   }
 
   @ParameterizedTest
@@ -137,7 +126,7 @@ class FlowPagesTest {
     String flow =
         link(verdict(browser.submitted(balancer().id(), picking(body))), "compare watch-it");
 
-    assertThat(body(flow))
+    assertThat(browser.body(flow))
         .contains("Your policy")
         .containsPattern("\"results\">\\s*<p class=\"flow-ending\"><b>" + says);
     String other = flow.replaceAll("preset=.*(&guest=\\w+).*", "preset=one-breaker$1");
@@ -151,8 +140,8 @@ class FlowPagesTest {
             .filter(it -> it.strategy().spec().engine().equals("traffic"))
             .findFirst()
             .orElseThrow();
-    assertThat(body(address(puzzle, puzzle.shortest()))).contains("class=\"hand-in\"");
-    assertThat(body(address(puzzle, List.of()) + "?script=moon.1&add=down"))
+    assertThat(browser.body(address(puzzle, puzzle.shortest()))).contains("class=\"hand-in\"");
+    assertThat(browser.body(address(puzzle, List.of()) + "?script=moon.1&add=down"))
         .doesNotContain("class=\"hand-in\"", "flow-ending");
 
     String twice = ((Action.Ask) puzzle.shortest().getFirst()).what();
@@ -164,7 +153,7 @@ class FlowPagesTest {
             new Action.Drop(9, 0))) {
       List<Action> actions = Stream.concat(puzzle.shortest().stream(), Stream.of(forged)).toList();
 
-      assertThat(body(address(puzzle, actions)))
+      assertThat(browser.body(address(puzzle, actions)))
           .contains("One action of this link")
           .doesNotContain("class=\"hand-in\"");
     }
@@ -200,7 +189,7 @@ class FlowPagesTest {
 
   private String verdict(UUID id) {
     browser.get("/en/submissions/" + id + "/events");
-    return body("/en/submissions/" + id);
+    return browser.body("/en/submissions/" + id);
   }
 
   private static String link(String page, String css) {
@@ -211,11 +200,5 @@ class FlowPagesTest {
 
   private String location(String path) {
     return String.valueOf(browser.get(path).getResponseHeaders().getLocation());
-  }
-
-  private String body(String path) {
-    EntityExchangeResult<String> page = browser.get(path);
-    assertThat(page.getStatus().value()).as(path).isEqualTo(200);
-    return Objects.requireNonNull(page.getResponseBody());
   }
 }

@@ -62,7 +62,7 @@ class PuzzlePagesTest {
 
   @Test
   void panelSaysTheGoalAndOffersTheToolsThatMayBeUsedAlone() {
-    String page = body("/en/explore/" + token(ID, List.of()) + "?at=6");
+    String page = browser.body("/en/explore/" + token(ID, List.of()) + "?at=6");
 
     assertThat(page)
         .contains("no action yet", "shortest known: 2 actions")
@@ -78,24 +78,26 @@ class PuzzlePagesTest {
     String before = "/en/explore/" + token(ID, shortest.subList(0, shortest.size() - 1));
 
     String act = ActionText.write(last).replace(" ", "&act=");
-    String solved = body(location(browser.get(before + "/do?at=" + act)));
+    String solved = browser.body(location(browser.get(before + "/do?at=" + act)));
 
     assertThat(solved).containsPattern("class=\"moment[^\"]* broken[^\"]* now");
-    assertThat(body("/en/explore/" + token(ID, shortest))).isEqualTo(solved);
+    assertThat(browser.body("/en/explore/" + token(ID, shortest))).isEqualTo(solved);
   }
 
   @Test
   void solutionIsKeptForWhoHandedItInAndForNobodyElse() {
     List<Action> shortest = puzzle(ID).shortest();
     String panel = "/en/explore/" + token(ID, shortest);
-    assertThat(body(panel)).contains("Broken, with 2 actions.", "class=\"hand-in\"");
+    assertThat(browser.body(panel)).contains("Broken, with 2 actions.", "class=\"hand-in\"");
 
     EntityExchangeResult<String> kept = handIn(browser, ID, token(ID, shortest));
 
     assertThat(kept.getStatus().value()).isEqualTo(303);
     assertThat(location(kept)).startsWith(panel + "?at=");
-    assertThat(body(panel)).contains("Your best is 2 actions.").doesNotContain("class=\"hand-in\"");
-    assertThat(body("/en/exercises/" + ID + "/best")).contains("none shorter is known");
+    assertThat(browser.body(panel))
+        .contains("Your best is 2 actions.")
+        .doesNotContain("class=\"hand-in\"");
+    assertThat(browser.body("/en/exercises/" + ID + "/best")).contains("none shorter is known");
     Browser stranger = server.browser();
     assertThat(stranger.get("/en/exercises/" + ID + "/best").getStatus().value()).isEqualTo(204);
     assertThat(stranger.get(panel).getResponseBody()).doesNotContain("Your best", "your best");
@@ -110,7 +112,7 @@ class PuzzlePagesTest {
     int status = handIn(browser, ID, token(ID, longer)).getStatus().value();
 
     assertThat(status).isIn(303, 422);
-    assertThat(body("/en/exercises/" + ID + "/best")).contains("your best: 2 actions");
+    assertThat(browser.body("/en/exercises/" + ID + "/best")).contains("your best: 2 actions");
   }
 
   @Test
@@ -202,7 +204,7 @@ class PuzzlePagesTest {
                 List.of())
             .encode();
 
-    assertThat(body("/en/explore/" + earlier))
+    assertThat(browser.body("/en/explore/" + earlier))
         .contains("another version of the engine or of the strategy");
     EntityExchangeResult<String> page = browser.get("/en/explore/" + gone);
     assertThat(page.getStatus().value()).isEqualTo(410);
@@ -212,8 +214,8 @@ class PuzzlePagesTest {
   @Test
   void noPageOrAnswerHoldsASourceOrAShortestWay() {
     for (Puzzle puzzle : catalogue.puzzles()) {
-      String lesson = body("/en/lessons/" + puzzle.lessonId());
-      String panel = body("/en/explore/" + token(puzzle.id(), List.of()));
+      String lesson = browser.body("/en/lessons/" + puzzle.lessonId());
+      String panel = browser.body("/en/explore/" + token(puzzle.id(), List.of()));
 
       for (String page : List.of(lesson, panel)) {
         assertThat(page)
@@ -244,12 +246,6 @@ class PuzzlePagesTest {
         from.to("POST", "/en/exercises/" + id + "/solutions")
             .contentType(MediaType.APPLICATION_FORM_URLENCODED)
             .bodyValue(form));
-  }
-
-  private String body(String path) {
-    EntityExchangeResult<String> page = browser.get(path);
-    assertThat(page.getStatus().value()).as(path).isEqualTo(200);
-    return Objects.requireNonNull(page.getResponseBody());
   }
 
   private static Puzzle puzzle(String id) {
