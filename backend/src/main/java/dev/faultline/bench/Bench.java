@@ -20,10 +20,9 @@ public final class Bench {
           "simulator",
           "traffic",
           "meter",
-          "verdict",
-          "verdicts",
+          "exercises",
+          "rush",
           "runner",
-          "throughput",
           "shrink",
           "check",
           "ping",
@@ -35,6 +34,10 @@ public final class Bench {
           "store",
           "room",
           "start");
+
+  /// Those that are run only when they are named: two of a made-up job, and `exercises` by another
+  /// name.
+  public static final List<String> OTHER_NAMES = List.of("verdict", "throughput", "verdicts");
 
   private static final String BEGIN = "<!-- bench:begin -->";
   private static final String END = "<!-- bench:end -->";
@@ -60,7 +63,9 @@ public final class Bench {
         case "simulator" -> figures.add(new SimulatorBench(work).run());
         case "traffic" -> figures.addAll(new TrafficBench().run());
         case "verdict" -> figures.addAll(new VerdictBench(work).run());
-        case "verdicts" -> figures.addAll(new VerdictsBench(home, catalogue).run());
+        case "exercises", "verdicts" ->
+            figures.addAll(new ExercisesBench(home, catalogue.exercises()).run());
+        case "rush" -> figures.addAll(new RushBench(home, catalogue.exercises()).run());
         case "runner" -> figures.addAll(new RunnerBench(work).run());
         case "meter" -> figures.addAll(new MeterBench().run());
         case "throughput" -> figures.add(new ThroughputBench(work).run());

@@ -52,7 +52,8 @@ record Figure(
     return String.format(Locale.ROOT, value >= 10 ? "%.1f" : value >= 1 ? "%.2f" : "%.3f", value);
   }
 
-  private static double at(double[] sorted, double share) {
+  /// What `share` of the samples do not exceed.
+  static double at(double[] sorted, double share) {
     return sorted[(int) Math.round(share * (sorted.length - 1))];
   }
 }

@@ -10,12 +10,15 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /// A whole server in this process, with the lessons as they are shipped.
 record LocalSite(ConfigurableApplicationContext server) implements AutoCloseable {
+
+  private static final Duration TO_SETTLE = Duration.ofSeconds(30);
 
   /// With a database of its own.
   static LocalSite start(Path content) throws IOException {
@@ -31,6 +34,11 @@ record LocalSite(ConfigurableApplicationContext server) implements AutoCloseable
     } catch (ContentException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /// Waits until compilers have warmed up, as those of a server have long done.
+  void settle() throws InterruptedException {
+    Thread.sleep(TO_SETTLE);
   }
 
   /// With a slash at its end.

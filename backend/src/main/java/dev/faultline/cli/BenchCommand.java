@@ -20,7 +20,7 @@ final class BenchCommand {
     Arguments arguments = Arguments.parse(words, new Arguments.Known(Set.of(), Set.of("--json")));
     List<String> names = arguments.positional();
     for (String name : names) {
-      if (!Bench.NAMES.contains(name)) {
+      if (!Bench.NAMES.contains(name) && !Bench.OTHER_NAMES.contains(name)) {
         throw new Usage("there is no benchmark '" + name + "'; there are " + Bench.NAMES);
       }
     }

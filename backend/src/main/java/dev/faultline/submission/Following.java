@@ -71,7 +71,7 @@ final class Following {
 
   private static Flux<Status> live(ProgressBoard.Track track) {
     Flux<Status> paced =
-        track.statuses().publish(shared -> Flux.merge(shared.take(1), shared.skip(1).sample(PACE)));
+        track.statuses().windowUntilChanged(Status::hasFailure).concatMap(Following::paced);
     Flux<Status> glances =
         Flux.interval(GLANCE)
             .onBackpressureDrop()
@@ -79,6 +79,11 @@ final class Following {
             .takeWhile(status -> status.state() == Status.State.QUEUED)
             .takeUntilOther(track.statuses().then());
     return Flux.merge(paced, glances);
+  }
+
+  /// The first comes at once: what a listener finds, and the first failure.
+  private static Flux<Status> paced(Flux<Status> statuses) {
+    return statuses.publish(shared -> Flux.merge(shared.take(1), shared.skip(1).sample(PACE)));
   }
 
   private Status stored(UUID id) {

@@ -27,7 +27,7 @@ import org.springframework.context.event.EventListener;
 /// page is not to wait for them. Who wants a verdict earlier waits.
 final class GraderProcess implements Judging, AutoCloseable {
 
-  private static final Duration BETWEEN_WARM_UPS = Duration.ofSeconds(15);
+  private static final Duration BETWEEN_WARM_UPS = Duration.ofSeconds(5);
 
   private final CompletableFuture<Judge> judge = new CompletableFuture<>();
   private final Warmth warmth = new Warmth(this::rehearse, BETWEEN_WARM_UPS);

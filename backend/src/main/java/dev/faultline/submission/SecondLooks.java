@@ -19,8 +19,8 @@ final class SecondLooks implements SmartLifecycle {
 
   private static final Logger LOG = LoggerFactory.getLogger(SecondLooks.class);
 
-  /// While others wait, so long passes between glances at the line.
-  private static final Duration GLANCE = Duration.ofMillis(500);
+  /// So long passes before each glance at the line; the first verdict is sent meanwhile.
+  private static final Duration GLANCE = Duration.ofMillis(100);
 
   private final Records records;
   private final Shelf shelf;
@@ -60,7 +60,7 @@ final class SecondLooks implements SmartLifecycle {
   private void work() {
     while (halt.letsWait(Duration.ZERO)) {
       Optional<UUID> next = halt.unlessCalled(due::take).flatMap(taken -> taken);
-      while (line.size() > 0 && halt.letsWait(GLANCE)) {
+      while (halt.letsWait(GLANCE) && line.size() > 0) {
         // Whoever waits for a first verdict comes first.
       }
       next.ifPresent(this::look);

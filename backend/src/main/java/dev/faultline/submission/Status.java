@@ -72,6 +72,11 @@ record Status(State state, List<Family> families, @Nullable Verdict verdict) {
     };
   }
 
+  /// Whether a family has failed.
+  boolean hasFailure() {
+    return families.stream().anyMatch(family -> family.step() == Step.FAILED);
+  }
+
   /// A worker has taken it.
   Status compiling() {
     return new Status(State.COMPILING, families, null);

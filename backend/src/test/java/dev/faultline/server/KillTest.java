@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,39 +18,73 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 class KillTest {
 
   private static final int SUBMISSIONS = 8;
+  private static final int KILLS_IN_A_LIFE = 10;
+
+  /// About as long as a verdict takes.
+  private static final int JUDGING_MILLIS = 400;
 
   @TempDir private Path folder;
 
+  /// The submissions that were acknowledged, and whose they are.
+  private final Map<UUID, String> acknowledged = new LinkedHashMap<>();
+
   @Test
   void killedServerLosesNoSubmissionAndDoublesNoVerdict() throws IOException, InterruptedException {
-    String source =
-        Files.readString(
-            TestServer.CONTENT.resolve("lessons/6-consensus/01-paxos/acceptor/Reference.java"));
-    List<UUID> ids = new ArrayList<>();
-    List<String> visitors = new ArrayList<>();
-    Path data = folder.resolve("data");
-    try (ServedProcess server = ServedProcess.start(data)) {
+    try (ServedProcess server = ServedProcess.start(folder.resolve("data"))) {
       for (int i = 0; i < SUBMISSIONS; i++) {
-        Browser browser = server.browser();
-        ids.add(browser.submitted("paxos/acceptor", source));
-        visitors.add(browser.cookie("visitor"));
+        handIn(server.browser());
       }
     }
 
-    try (TestServer again = TestServer.start(data, ScriptedGrader.willing())) {
-      for (int i = 0; i < SUBMISSIONS; i++) {
-        Browser browser = again.browser().with("visitor", visitors.get(i));
-        String events = browser.get("/en/submissions/" + ids.get(i) + "/events").getResponseBody();
-        assertThat(events).contains("event:done", "data-kind=\"passed\"");
+    eachHasOneVerdict();
+  }
+
+  /// One learner goes on handing in, so that runners are kept. Each time one of the server's
+  /// processes is killed, and at last the server itself. `-Dkills=100` takes a few minutes.
+  @Test
+  void killsAtRandomMomentsLoseNothing() throws IOException, InterruptedException {
+    Random random = new Random(1);
+    for (int kills = 0;
+        kills < Integer.getInteger("kills", KILLS_IN_A_LIFE);
+        kills += KILLS_IN_A_LIFE) {
+      try (ServedProcess server = ServedProcess.start(folder.resolve("data"))) {
+        acknowledged.forEach(
+            (id, visitor) -> passes(server.browser().with("visitor", visitor), id));
+        Browser browser = server.browser();
+        for (int kill = 1; kill < KILLS_IN_A_LIFE; kill++) {
+          UUID id = handIn(browser);
+          Thread.sleep(random.nextInt(JUDGING_MILLIS));
+          List<ProcessHandle> children = server.children();
+          children.get(random.nextInt(children.size())).destroyForcibly();
+          passes(browser, id);
+        }
+        handIn(browser);
+        Thread.sleep(random.nextInt(JUDGING_MILLIS));
       }
-      assertThat(
-              again
-                  .context()
-                  .getBean(JdbcClient.class)
-                  .sql("select count(*) from verdict")
-                  .query(Integer.class)
-                  .single())
-          .isEqualTo(SUBMISSIONS);
+    }
+
+    eachHasOneVerdict();
+  }
+
+  private UUID handIn(Browser browser) throws IOException {
+    Path reference =
+        TestServer.CONTENT.resolve("lessons/6-consensus/01-paxos/acceptor/Reference.java");
+    UUID id = browser.submitted("paxos/acceptor", Files.readString(reference));
+    acknowledged.put(id, browser.cookie("visitor"));
+    return id;
+  }
+
+  private static void passes(Browser browser, UUID id) {
+    assertThat(browser.get("/en/submissions/" + id + "/events").getResponseBody())
+        .contains("event:done", "data-kind=\"passed\"");
+  }
+
+  private void eachHasOneVerdict() throws IOException, InterruptedException {
+    try (TestServer again = TestServer.start(folder.resolve("data"), ScriptedGrader.willing())) {
+      acknowledged.forEach((id, visitor) -> passes(again.browser().with("visitor", visitor), id));
+      JdbcClient database = again.context().getBean(JdbcClient.class);
+      assertThat(database.sql("select count(*) from verdict").query(Integer.class).single())
+          .isEqualTo(acknowledged.size());
     }
   }
 }

@@ -9,6 +9,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.springframework.test.web.reactive.server.WebTestClient;
 
 /// A whole server in a process of its own, as `serve` starts it.
@@ -64,6 +65,11 @@ final class ServedProcess implements AutoCloseable {
             .responseTimeout(TestServer.PATIENCE)
             .build();
     return new Browser(client, address);
+  }
+
+  /// Its compilers and runners.
+  List<ProcessHandle> children() {
+    return process.children().toList();
   }
 
   /// Asks it to stop, as an operator does, and does not wait.

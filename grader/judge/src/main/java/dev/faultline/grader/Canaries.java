@@ -4,6 +4,7 @@ import dev.faultline.grader.process.ChildFailure;
 import dev.faultline.grader.process.Runners;
 import dev.faultline.runner.Job;
 import dev.faultline.runner.Report;
+import dev.faultline.runner.Turn;
 import dev.faultline.sim.Canary;
 import dev.faultline.sim.Outcome;
 import dev.faultline.sim.Sentence;
@@ -23,6 +24,10 @@ final class Canaries {
 
   private final Job job;
   private final int place;
+  private boolean isGiven;
+
+  /// The turn that waits while the runner is at that run.
+  private @Nullable Turn held;
 
   private Canaries(Job job, int place) {
     this.job = job;
@@ -34,10 +39,17 @@ final class Canaries {
   ///
   /// @param submissions how many are run by it
   static Runners.Work mixed(Job job, int submissions, Runners.Listener listener) {
+    return mixed(new Runners.Work(job, submissions, listener));
+  }
+
+  /// The same for any work. Each of the runners that share a job gets such a run.
+  static Runners.Work mixed(Runners.Work work) {
+    Job job = work.job();
+    Runners.Turns turns = work.turns();
     List<Job.Family> hidden =
         job.families().stream().filter(family -> !family.hiddenSeeds().isEmpty()).toList();
     if (hidden.isEmpty() || job.families().size() == Job.MAX_FAMILIES) {
-      return new Runners.Work(job, submissions, listener);
+      return work;
     }
     String family = hidden.get(RANDOM.nextInt(hidden.size())).id();
     List<Job.Family> mixed = new ArrayList<>(job.families());
@@ -46,13 +58,29 @@ final class Canaries {
     Canaries canaries = new Canaries(job.of(mixed), place);
     return new Runners.Work(
         canaries.job,
-        submissions,
+        work.submissions(),
         report -> {
           Report told = canaries.taken(report);
           if (told != null) {
-            listener.hear(told);
+            work.listener().hear(told);
           }
-        });
+        },
+        turns == null ? null : () -> canaries.next(turns));
+  }
+
+  /// The next turn in the job with that run, which is given before the first family behind it.
+  private Turn next(Runners.Turns turns) throws ChildFailure {
+    Turn turn = held == null ? turns.next() : held;
+    held = null;
+    if (turn.family() < place) {
+      return turn;
+    }
+    if (!isGiven) {
+      isGiven = true;
+      held = turn;
+      return new Turn(place, turn.mayShow());
+    }
+    return turn.equals(Turn.OVER) ? turn : new Turn(turn.family() + 1, turn.mayShow());
   }
 
   /// A report as if there were no such run; null where it is of that run alone.

@@ -25,25 +25,20 @@ record JobResult(
 
   /// The result of a job from those of its parts: the same, bit by bit, as if one runner had run
   /// all families in their order.
-  static JobResult joined(JobCut cut, List<JobResult> parts) {
-    if (parts.getFirst().last instanceof Report.NotStarted) {
-      return parts.getFirst();
-    }
+  static JobResult joined(List<JobResult> parts) {
     List<Placed> families = new ArrayList<>();
     List<Report.Recorded> recordings = new ArrayList<>();
     List<Report.Unequal> unequals = new ArrayList<>();
-    for (int i = 0; i < parts.size(); i++) {
-      JobResult part = parts.get(i);
-      List<Integer> places = cut.parts().get(i);
-      for (int family = 0; family < part.ended.size(); family++) {
-        Report.FamilyEnded ended = part.ended.get(family).ofFamily(places.get(family));
-        families.add(new Placed(ended, part.results.get(family)));
+    for (JobResult part : parts) {
+      if (part.last instanceof Report.NotStarted) {
+        return part;
       }
-      part.recorded
-          .map(recorded -> recorded.ofFamily(places.get(recorded.family())))
-          .ifPresent(recordings::add);
-      if (part.last instanceof Report.Unequal(int family, int run)) {
-        unequals.add(new Report.Unequal(places.get(family), run));
+      for (int family = 0; family < part.ended.size(); family++) {
+        families.add(new Placed(part.ended.get(family), part.results.get(family)));
+      }
+      part.recorded.ifPresent(recordings::add);
+      if (part.last instanceof Report.Unequal unequal) {
+        unequals.add(unequal);
       }
     }
     families.sort(Comparator.comparingInt(placed -> placed.ended.family()));

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Runs the jobs of submissions: each in a runner of its own, or cut into parts when it is large
-/// and other runners stand idle. What goes wrong with us is tried once more.
+/// Runs the jobs of submissions: each in a runner of its own, or shared when it is large and other
+/// runners stand idle. What goes wrong with us is tried once more.
 final class Jobs {
 
   private static final System.Logger LOG = System.getLogger(Jobs.class.getName());
@@ -21,6 +21,9 @@ final class Jobs {
 
   /// A job of fewer runs is slower in two runners, each of which loads and compiles the strategy.
   private static final int CUT_FROM_RUNS = 250;
+
+  /// Hunts are dealt out in so many portions at most. The smaller, the closer runners end together.
+  private static final int PORTIONS = 32;
 
   /// A second look has the time of so many first ones.
   private static final int LONG_AS_SUBMISSIONS = 20;
@@ -48,11 +51,15 @@ final class Jobs {
         Optional<UUID> owner = attempt == 1 ? learner : Optional.empty();
         boolean isCut = isAlone && attempt == 1 && effort >= CUT_FROM_RUNS;
         int count = isCut ? owner.map(runners::ready).orElseGet(runners::ready) : 1;
-        Portions portions = Portions.of(job, count);
-        Job dealt = portions.job();
         try {
-          return portions.together(
-              run(dealt, portions.pick(specs), JobCut.of(dealt, count), owner, told));
+          if (count < 2) {
+            RunLog log = new RunLog(job, specs, told);
+            runners.run(List.of(Canaries.mixed(job, 1, log::hear)), owner);
+            return log.result();
+          }
+          Portions portions = Portions.of(job, PORTIONS);
+          Crew crew = new Crew(count, Dealer.inOrder(portions), owner);
+          return portions.together(share(portions.job(), portions.pick(specs), crew, told));
         } catch (ChildFailure e) {
           if (!runners.isClosed()) {
             LOG.log(System.Logger.Level.ERROR, "a runner failed", e);
@@ -67,28 +74,34 @@ final class Jobs {
     }
   }
 
-  /// Runs a job, cut like this, once, in fresh runners.
-  JobResult run(Job job, List<FamilySpec> specs, JobCut cut, Progress progress)
-      throws ChildFailure, InterruptedException {
-    return run(job, specs, cut, Optional.empty(), progress);
-  }
+  /// The runners that share a job.
+  ///
+  /// @param learner whose runners may be among them, if anybody's
+  record Crew(int count, Dealer dealer, Optional<UUID> learner) {}
 
-  private JobResult run(
-      Job job, List<FamilySpec> specs, JobCut cut, Optional<UUID> learner, Progress progress)
+  /// Runs a job once, in several runners.
+  JobResult share(Job job, List<FamilySpec> specs, Crew crew, Progress progress)
       throws ChildFailure, InterruptedException {
     List<RunLog> logs = new ArrayList<>();
     List<Runners.Work> works = new ArrayList<>();
     int hunts =
         job.families().stream().filter(Job.Family::isHunted).mapToInt(Job.Family::runs).sum();
     HuntProgress shared = new HuntProgress(progress, hunts);
-    for (int part = 0; part < cut.parts().size(); part++) {
-      Job work = job.of(cut.pick(part, job.families()));
-      RunLog log = new RunLog(work, cut.pick(part, specs), shared.ofRunner());
+    for (int i = 0; i < crew.count(); i++) {
+      int runner = i;
+      RunLog log = RunLog.inTurns(job, specs, shared.ofRunner());
       logs.add(log);
-      works.add(Canaries.mixed(work, 1, log::hear));
+      Runners.Listener listener =
+          report -> {
+            log.hear(report);
+            crew.dealer().hear(report);
+          };
+      works.add(
+          Canaries.mixed(
+              new Runners.Work(job, 1, listener, () -> log.give(crew.dealer().next(runner)))));
     }
-    runners.run(works, learner);
-    return JobResult.joined(cut, logs.stream().map(RunLog::result).toList());
+    runners.run(works, crew.learner());
+    return JobResult.joined(logs.stream().map(RunLog::result).toList());
   }
 
   /// Runs a job that nobody waits for, and that is as much work as those of many submissions.

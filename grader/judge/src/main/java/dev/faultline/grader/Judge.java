@@ -89,14 +89,14 @@ public final class Judge implements AutoCloseable {
 
   private Verdict judge(
       Submission submission, Secret secret, Optional<UUID> learner, Progress progress) {
-    return judge(
-            submission,
-            List.of(secret),
-            (plans, classes, drafts) -> {
-              progress.compiled();
-              Run run = run(plans.getFirst(), classes, learner, progress);
-              return List.of(ran(drafts.getFirst(), run));
-            })
+    Stage stage =
+        (plans, classes, drafts) -> {
+          progress.compiled();
+          return List.of(ran(drafts.getFirst(), run(plans.getFirst(), classes, learner, progress)));
+        };
+    return runners
+        .rehearsals()
+        .pausedFor(() -> judge(submission, List.of(secret), stage))
         .getFirst();
   }
 

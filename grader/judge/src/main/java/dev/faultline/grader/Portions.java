@@ -17,18 +17,17 @@ record Portions(int families, Job job) {
   /// Deals out the hunts of `job` where they are its last family: what fails after them could
   /// otherwise be shown in place of theirs.
   ///
-  /// @param runners for how many
-  static Portions of(Job job, int runners) {
+  /// @param most how many portions there may be
+  static Portions of(Job job, int most) {
     List<Job.Family> families = job.families();
-    if (runners < 2 || families.isEmpty() || !families.getLast().isHunted()) {
+    if (most < 2 || families.isEmpty() || !families.getLast().isHunted()) {
       return new Portions(families.size(), job);
     }
     Job.Family hunts = families.getLast();
-    int effort = families.stream().mapToInt(Job.Family::effort).sum();
-    int each = Math.max(1, effort / runners * hunts.runs() / hunts.effort());
+    int each = Math.ceilDiv(hunts.runs(), most);
     List<Job.Family> dealt = new ArrayList<>(families.subList(0, families.size() - 1));
-    for (int from = 0; from < hunts.runs(); from += each) {
-      dealt.add(hunts.part(from, Math.min(from + each, hunts.runs())));
+    for (int hunt = 0; hunt < hunts.runs(); hunt += each) {
+      dealt.add(hunts.part(hunt, Math.min(hunt + each, hunts.runs())));
     }
     return new Portions(families.size(), job.of(dealt));
   }

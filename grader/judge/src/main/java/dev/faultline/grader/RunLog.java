@@ -3,6 +3,7 @@ package dev.faultline.grader;
 import dev.faultline.grader.process.ChildFailure;
 import dev.faultline.runner.Job;
 import dev.faultline.runner.Report;
+import dev.faultline.runner.Turn;
 import dev.faultline.sim.Outcome;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.Sentence;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// Takes down what one runner reports of its job, checks that it can be, and tells the progress.
 final class RunLog {
 
+  private static final int NONE = -1;
+
   private final Job job;
   private final List<FamilySpec> specs;
   private final Progress progress;
@@ -23,11 +26,34 @@ final class RunLog {
   private Report.@Nullable Recorded recorded;
   private Report.@Nullable Searched searched;
   private @Nullable Report last;
+  private boolean isInTurns;
+
+  /// The family that the runner is at; none between two turns.
+  private int due;
 
   RunLog(Job job, List<FamilySpec> specs, Progress progress) {
     this.job = job;
     this.specs = specs;
     this.progress = progress;
+  }
+
+  /// Of a runner that runs only the families that it is given.
+  static RunLog inTurns(Job job, List<FamilySpec> specs, Progress progress) {
+    RunLog log = new RunLog(job, specs, progress);
+    log.isInTurns = true;
+    log.due = NONE;
+    return log;
+  }
+
+  /// Takes down that the runner is given `turn`, and returns that.
+  ///
+  /// @throws ChildFailure when it has not ended the one before
+  Turn give(Turn turn) throws ChildFailure {
+    if (due != NONE) {
+      throw new ChildFailure(ChildFailure.Kind.DIED, "it asks for a turn in family " + due);
+    }
+    due = turn.family();
+    return turn;
   }
 
   /// Takes down a report.
@@ -36,25 +62,24 @@ final class RunLog {
   void hear(Report report) throws ChildFailure {
     switch (report) {
       case Report.Progress(int family, int done) -> {
-        check(family == ended.size() && done <= job.families().get(family).runs(), report);
+        check(isDue(family) && done <= job.families().get(family).runs(), report);
         progress.running(specs.get(family).id(), done, job.families().get(family).runs());
       }
       case Report.Searched found -> {
         check(
-            searched == null
-                && found.family() == ended.size()
-                && found.family() < job.families().size()
-                && isTold(job.families().get(found.family())),
+            searched == null && isDue(found.family()) && isTold(job.families().get(found.family())),
             report);
         searched = found;
       }
       case Report.FamilyEnded family -> end(family);
       case Report.Recorded heard -> {
-        check(recorded == null && heard.family() >= 0 && heard.family() < ended.size(), report);
+        check(
+            recorded == null && ended.stream().anyMatch(it -> it.family() == heard.family()),
+            report);
         recorded = heard;
       }
       case Report.Done _ -> {
-        check(ended.size() == job.families().size(), report);
+        check(due >= job.families().size(), report);
         last = report;
       }
       case Report.NotStarted _ -> last = report;
@@ -79,17 +104,22 @@ final class RunLog {
 
   private void end(Report.FamilyEnded report) throws ChildFailure {
     int family = report.family();
-    check(family == ended.size() && family < job.families().size(), report);
+    check(isDue(family), report);
     Job.Family runs = job.families().get(family);
     int made = report.digests().size();
     boolean isPassed = report.outcome() instanceof Outcome.Passed;
     check(isPassed ? made == runs.runs() : made >= 1 && made <= runs.runs(), report);
     check((searched != null) == (isPassed && isTold(runs)), report);
     ended.add(report);
+    due = isInTurns ? NONE : family + 1;
     Verdict.FamilyResult result = result(report, runs, specs.get(family));
     searched = null;
     results.add(result);
     progress.family(result);
+  }
+
+  private boolean isDue(int family) {
+    return family == due && due != NONE && due < job.families().size();
   }
 
   /// Whether a runner says how much it tried, where nothing broke.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -60,6 +61,9 @@ class AttackSuiteTest {
   private static final List<Attack> ATTACKS = Attack.all();
   private static final List<Harmless> HARMLESS = Harmless.all();
   private static final String CHOSEN = System.getProperty("attacks", "");
+
+  /// Whose runner makes all harmless programs a second time, one after the other.
+  private static final UUID LEARNER = new UUID(0, 1);
 
   private static Deaths deaths;
   private static Judge judge;
@@ -130,7 +134,7 @@ class AttackSuiteTest {
 
   private static void passes(Harmless harmless) {
     Verdict one = judge.judge(harmless.submission(), Acceptors.SECRET, Progress.NONE);
-    Verdict other = judge.judge(harmless.submission(), Acceptors.SECRET, Progress.NONE);
+    Verdict other = judge.judge(harmless.submission(), Acceptors.SECRET, LEARNER, Progress.NONE);
 
     assertThat(Walls.of(one))
         .as("%s: %s %s", harmless, one.says(), one.compile())

@@ -7,12 +7,15 @@ import dev.faultline.grader.process.ChildFailure;
 import dev.faultline.grader.process.Runners;
 import dev.faultline.runner.Job;
 import dev.faultline.runner.Report;
+import dev.faultline.runner.Turn;
 import dev.faultline.sim.Canary;
 import dev.faultline.sim.Outcome;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.Sentence;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -85,6 +88,19 @@ class CanariesTest {
             new Report.Unequal(0, 0),
             new Report.Unequal(place == 0 ? 0 : 1, 0),
             new Report.Unequal(1, 0));
+  }
+
+  @RepeatedTest(20)
+  void runnerThatSharesAJobGetsItBesideItsOwnFamilies() throws ChildFailure {
+    Iterator<Turn> dealt = List.of(new Turn(1, true), Turn.OVER).iterator();
+    Job job = mixed(FAMILIES).job().of(FAMILIES);
+    Runners.Work work = Canaries.mixed(new Runners.Work(job, 1, heard::add, dealt::next));
+    Runners.Turns turns = Objects.requireNonNull(work.turns());
+
+    assertThat(List.of(turns.next().family(), turns.next().family()))
+        .isSorted()
+        .containsOnly(place(work.job()), work.job().families().indexOf(FAMILIES.get(1)));
+    assertThat(turns.next()).isEqualTo(Turn.OVER);
   }
 
   @Test

@@ -14,10 +14,12 @@ import dev.faultline.grader.shadow.Archive;
 import dev.faultline.runner.ClassFile;
 import dev.faultline.runner.Job;
 import dev.faultline.runner.Report;
+import dev.faultline.runner.Turn;
+import dev.faultline.sim.adversary.Hunt;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -31,12 +33,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// However a job is cut, the result is that of one runner.
 class JobsTest {
 
-  private static final JobCut WHOLE = new JobCut(List.of(List.of(0, 1, 2)));
-  private static final List<JobCut> CUTS =
+  private static final List<List<Integer>> WHOLE = List.of(List.of(0, 1, 2));
+  private static final List<List<List<Integer>>> CUTS =
       List.of(
-          new JobCut(List.of(List.of(0, 1), List.of(2))),
-          new JobCut(List.of(List.of(1), List.of(0, 2))),
-          new JobCut(List.of(List.of(2), List.of(1), List.of(0))));
+          List.of(List.of(0, 1), List.of(2)),
+          List.of(List.of(1), List.of(), List.of(0, 2)),
+          List.of(List.of(2), List.of(1), List.of(0)));
 
   private static ScheduledExecutorService clock;
   private static Runners runners;
@@ -70,9 +72,11 @@ class JobsTest {
   @ParameterizedTest
   @MethodSource("sources")
   void resultDoesNotDependOnTheCut(String source) throws Exception {
-    JobResult whole = run(source, WHOLE);
+    RunLog log = new RunLog(job(source), plan(source).specs(), Progress.NONE);
+    runners.run(List.of(new Runners.Work(job(source), 1, log::hear)));
+    JobResult whole = log.result();
 
-    for (JobCut cut : CUTS) {
+    for (List<List<Integer>> cut : CUTS) {
       assertThat(run(source, cut)).isEqualTo(whole);
     }
   }
@@ -93,31 +97,41 @@ class JobsTest {
   @Test
   void lastUnequalRunIsTheOneThatIsNamed() {
     JobResult first =
-        new JobResult(List.of(), List.of(), Optional.empty(), new Report.Unequal(1, 7));
+        new JobResult(List.of(), List.of(), Optional.empty(), new Report.Unequal(2, 7));
     JobResult second =
-        new JobResult(List.of(), List.of(), Optional.empty(), new Report.Unequal(0, 3));
+        new JobResult(List.of(), List.of(), Optional.empty(), new Report.Unequal(1, 3));
 
-    JobResult joined =
-        JobResult.joined(new JobCut(List.of(List.of(0, 2), List.of(1))), List.of(first, second));
+    JobResult joined = JobResult.joined(List.of(first, second));
 
     assertThat(joined.last()).isEqualTo(new Report.Unequal(2, 7));
   }
 
-  @Test
-  void partsHoldEachFamilyOnceAndAreAboutAsLong() throws Exception {
-    Job job = job(Acceptors.RIGHT);
-    Job seven = job.of(Collections.nCopies(7, job.families().getFirst()));
+  @ParameterizedTest
+  @MethodSource("sources")
+  void resultDoesNotDependOnWhoAsksFirst(String source) throws Exception {
+    List<FamilySpec> specs =
+        List.of(new FamilySpec("calm", 2, 2, 1), FamilySpec.hunted(4 * Hunt.EVENTS, 1));
+    ExerciseSpec usual = Acceptors.exercise(ExerciseSpec.Reveal.TRACE);
+    Submission hunted =
+        Acceptors.submission(Acceptors.with(usual, specs, usual.stepBudget()), source);
+    Job job = new JobPlan(hunted, Acceptors.SECRET).job(job(source).classes());
+    RunLog alone = new RunLog(job, specs, Progress.NONE);
+    runners.run(List.of(new Runners.Work(job, 1, alone::hear)));
+    Portions portions = Portions.of(job, 4);
+    Jobs.Crew crew = new Jobs.Crew(2, Dealer.inOrder(portions), Optional.empty());
 
-    assertThat(JobCut.of(seven, 3).parts())
-        .isEqualTo(List.of(List.of(0, 3, 6), List.of(1, 4), List.of(2, 5)));
-    assertThat(JobCut.of(job, 2).parts()).isEqualTo(List.of(List.of(0, 1), List.of(2)));
-    assertThat(JobCut.of(job, 9).parts()).hasSize(3);
-    assertThat(JobCut.of(job.of(List.of()), 2).parts()).isEqualTo(List.of(List.of()));
-    assertThat(JobCut.of(job, 0).parts()).isEqualTo(List.of(List.of(0, 1, 2)));
+    JobResult shared = jobs.share(portions.job(), portions.pick(specs), crew, Progress.NONE);
+
+    assertThat(portions.together(shared)).isEqualTo(alone.result());
   }
 
-  private static JobResult run(String source, JobCut cut) throws Exception {
-    return jobs.run(job(source), plan(source).specs(), cut, Progress.NONE);
+  private static JobResult run(String source, List<List<Integer>> cut) throws Exception {
+    List<Iterator<Integer>> hands = cut.stream().map(List::iterator).toList();
+    Dealer dealer =
+        runner ->
+            hands.get(runner).hasNext() ? new Turn(hands.get(runner).next(), true) : Turn.OVER;
+    Jobs.Crew crew = new Jobs.Crew(cut.size(), dealer, Optional.empty());
+    return jobs.share(job(source), plan(source).specs(), crew, Progress.NONE);
   }
 
   private static Job job(String source) throws IOException {

@@ -27,7 +27,7 @@ class PortionsTest {
 
   @Test
   void eachHuntIsInOnePortion() {
-    Portions portions = Portions.of(job(CALM, STORM), 2);
+    Portions portions = Portions.of(job(CALM, STORM), 3);
 
     assertThat(portions.job().families())
         .containsExactly(
@@ -102,7 +102,7 @@ class PortionsTest {
   }
 
   private static Portions portions() {
-    return Portions.of(job(CALM, STORM), 2);
+    return Portions.of(job(CALM, STORM), 3);
   }
 
   private static Job job(Job.Family... families) {

@@ -59,7 +59,13 @@ public record Frame(Type type, byte[] payload) {
     ANSWER,
     /// To a runner after its job: to become as it was before, for another one of the same learner.
     /// It says READY, or ends.
-    RENEW
+    RENEW,
+    /// To a runner: a {@link Job} of which it runs the families that it is given.
+    JOB_IN_TURNS,
+    /// To a runner: like REHEARSE, but it keeps asking whether to go on.
+    REHEARSE_IN_TURNS,
+    /// From a runner that works in turns: what next? To it: the {@link Turn}.
+    TURN
   }
 
   /// Writes this frame whole, and flushes.

@@ -35,7 +35,7 @@ public record Job(
   public static final int MAX_FAMILIES = 300;
 
   private static final int RUNS_OF_A_SEARCH = 250;
-  private static final int RUNS_OF_A_HUNT = 90;
+  private static final int RUNS_OF_A_HUNT = 250;
 
   /// The longest name, in UTF-8.
   public static final int MAX_NAME_BYTES = 1_000;

@@ -50,6 +50,7 @@ final class JobRun {
   private final boolean isRehearsal;
   private final Listener listener;
   private final Renewal renewal;
+  private final Lead lead;
   private final Engine engine;
   private final Sample sample = new Sample();
   private final SearchRun searches;
@@ -61,12 +62,14 @@ final class JobRun {
   private final Map<Visible, RunResult> visible = new HashMap<>();
 
   private boolean recorded;
+  private boolean isHuntSampled;
 
   private record Visible(String family, long seed) {}
 
   /// @param isRehearsal whether families go on after a failure
   /// @param renewal hears of what may be left behind
-  JobRun(Job job, boolean isRehearsal, Listener listener, Renewal renewal) {
+  JobRun(Job job, boolean isRehearsal, Listener listener, Renewal renewal, Lead lead) {
+    this.lead = lead;
     this.job = job;
     this.isRehearsal = isRehearsal;
     this.listener = listener;
@@ -77,25 +80,33 @@ final class JobRun {
   }
 
   /// Runs all, and reports it. Whatever is thrown is our fault.
-  void run() throws IOException, ReflectiveOperationException {
+  void run() throws IOException, InterruptedException, ReflectiveOperationException {
     switch (load()) {
       case LoadedStrategy.Failed(Outcome.Stopped why) -> listener.hear(new Report.NotStarted(why));
       case LoadedStrategy.Loaded(Strategy strategy, _) -> {
         if (isRehearsal) {
           rehearse();
         }
-        for (int family = 0; family < job.families().size(); family++) {
-          Job.Family world = job.families().get(family);
-          if (world.isSearched()) {
-            search(family, strategy);
-          } else if (world.isHunted()) {
-            hunt(family, strategy);
-          } else {
-            runFamily(family, strategy);
-          }
+        for (Turn turn = lead.turn(0);
+            turn.family() < job.families().size();
+            turn = lead.turn(turn.family() + 1)) {
+          recorded |= !turn.mayShow();
+          run(turn.family(), strategy);
         }
         runSampleAgain();
       }
+    }
+  }
+
+  private void run(int family, Strategy strategy) throws IOException {
+    Job.Family world = job.families().get(family);
+    if (world.isSearched()) {
+      lead.beforeRun();
+      search(family, strategy);
+    } else if (world.isHunted()) {
+      hunt(family, strategy);
+    } else {
+      runFamily(family, strategy);
     }
   }
 
@@ -114,7 +125,7 @@ final class JobRun {
     for (int i = 0; i < REHEARSED_LOADS; i++) {
       LoadedStrategy.of(job);
     }
-    Rehearsal.of(job);
+    Rehearsal.of(job, lead);
   }
 
   private void runFamily(int family, Strategy strategy) throws IOException {
@@ -126,7 +137,9 @@ final class JobRun {
     int armedRuns = 0;
     long told = System.nanoTime();
     Outcome outcome = new Outcome.Passed();
-    for (int run = 0; run < runs && (isRehearsal || outcome instanceof Outcome.Passed); run++) {
+    for (int run = 0;
+        run < runs && (isRehearsal ? events < Rehearsal.EVENTS : outcome instanceof Outcome.Passed);
+        run++) {
       Visible seen = new Visible(world.id(), world.seed(run));
       @Nullable RunResult before = visible.get(seen);
       RunResult result = before == null ? runOnce(family, run, strategy, false) : before;
@@ -139,7 +152,7 @@ final class JobRun {
       armedRuns += result.faultsArmed() == result.faultsPlanned() ? 1 : 0;
       outcome = result.outcome();
       boolean isLast = run == runs - 1 || !(outcome instanceof Outcome.Passed);
-      if (before == null && (run == 0 || run == runs / 2 || isLast)) {
+      if (before == null && !Canary.isOne(world.seed(run)) && sample.wants(result, run, runs)) {
         int made = run;
         sample.add(
             family, run, digest(result), other -> digest(runOnce(family, made, other, false)));
@@ -188,13 +201,21 @@ final class JobRun {
     if (outcome instanceof Outcome.Passed) {
       listener.hear(new Report.Searched(family, runs, false, HuntRun.says()));
     }
-    long seed = world.seed(0);
-    ToLongFunction<Strategy> again = other -> hunts.hunt(seed, other, HuntRun.FEW_EVENTS).digest();
-    sample.add(family, 0, again.applyAsLong(strategy), again);
+    sampleHunt(family, world.seed(0), strategy);
     listener.hear(
         new Report.FamilyEnded(family, digests, maxSteps, events, digests.size(), outcome));
     if (found != null && isShown(family, digests.size() - 1, outcome)) {
       record(family, digests.size() - 1, found.last(), found.seed(), strategy);
+    }
+  }
+
+  /// One short hunt stands for all that this process makes.
+  private void sampleHunt(int family, long seed, Strategy strategy) {
+    if (!isHuntSampled && !Canary.isOne(seed)) {
+      isHuntSampled = true;
+      ToLongFunction<Strategy> again =
+          other -> hunts.hunt(seed, other, HuntRun.FEW_EVENTS).digest();
+      sample.add(family, 0, again.applyAsLong(strategy), again);
     }
   }
 
@@ -311,6 +332,7 @@ final class JobRun {
   }
 
   private RunResult runOnce(Setting setting, Strategy strategy, RunOptions options) {
+    lead.beforeRun();
     RunResult result = result(setting, strategy, options);
     renewal.ended(result.outcome());
     return result;

@@ -17,6 +17,9 @@ import java.util.List;
 /// A starter may break at its first step; these go all the way.
 final class Rehearsal {
 
+  /// After so many events of a family, what its runs need is compiled.
+  static final int EVENTS = 5_000;
+
   /// Enough for what a search loads.
   private static final int FEW_STATES = 100;
 
@@ -26,8 +29,8 @@ final class Rehearsal {
   private Rehearsal() {}
 
   /// Makes the runs of `job`, so that they are fast.
-  static void of(Job job) {
-    play(job, Hunt.EVENTS);
+  static void of(Job job, Lead lead) {
+    play(job, Hunt.EVENTS, lead);
   }
 
   /// Makes a few runs of every role there is: one AOT cache serves all exercises.
@@ -38,7 +41,8 @@ final class Rehearsal {
         List<Job.Family> families = families(engine, role);
         play(
             new Job(name, role.id(), "", List.of(), families, STEP_BUDGET, false, false),
-            HuntRun.FEW_EVENTS);
+            HuntRun.FEW_EVENTS,
+            Lead.NONE);
       }
     }
   }
@@ -56,18 +60,27 @@ final class Rehearsal {
     return new Job.Family(family, List.of(1L), List.of());
   }
 
-  private static void play(Job job, int huntEvents) {
+  private static void play(Job job, int huntEvents, Lead lead) {
     Engine engine = Engines.named(job.engine());
     Strategy plain = engine.plain(job.role());
     RunOptions options = new RunOptions(job.stepBudget(), false);
+    HuntRun.Runs led =
+        (setting, strategy, how) -> {
+          lead.beforeRun();
+          return engine.run(setting, strategy, how);
+        };
     for (Job.Family family : job.families()) {
       if (family.isSearched()) {
-        new SearchRun(job, engine).search(family, plain);
+        lead.beforeRun();
+        new SearchRun(job, engine).rehearse(family, plain);
       } else if (family.isHunted()) {
-        new HuntRun(job, engine, engine::run).hunt(family.seed(0), plain, huntEvents);
+        new HuntRun(job, engine, led).hunt(family.seed(0), plain, huntEvents);
       } else {
-        for (int run = 0; run < family.runs(); run++) {
-          engine.run(new Scenario(job.role(), family.id(), family.seed(run)), plain, options);
+        long events = 0;
+        for (int run = 0; run < family.runs() && events < EVENTS; run++) {
+          lead.beforeRun();
+          Scenario scenario = new Scenario(job.role(), family.id(), family.seed(run));
+          events += engine.run(scenario, plain, options).events();
         }
       }
     }

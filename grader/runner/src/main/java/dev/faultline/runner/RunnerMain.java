@@ -77,6 +77,7 @@ public final class RunnerMain {
   private void serve() {
     int exit = EXIT_BROKEN;
     Inbox inbox = new Inbox(in);
+    Lead shared = Lead.ofSharedJob(inbox, out);
     JobRun.Listener supervisor = report -> ReportCodec.toFrame(report).writeTo(out);
     try {
       boolean isTraining = rehearse();
@@ -93,10 +94,10 @@ public final class RunnerMain {
       } else if (frame.isPresent()) {
         inbox.open();
         Renewal renewal = new Renewal();
-        run(frame.get(), supervisor, renewal);
+        run(frame.get(), supervisor, renewal, shared);
         while (isRenewed(inbox.take(), renewal)) {
           ready.writeTo(out);
-          run(inbox.take(), supervisor, renewal);
+          run(inbox.take(), supervisor, renewal, shared);
         }
       }
       exit = EXIT_DONE;
@@ -130,13 +131,20 @@ public final class RunnerMain {
   /// Runs a first job whose reports nobody hears, so that the real one finds everything loaded.
   ///
   /// @return whether this process is there to be trained only
-  private boolean rehearse() throws IOException {
+  private boolean rehearse() throws IOException, InterruptedException {
     Frame frame = Frame.readFrom(in).orElseThrow(() -> new IOException("no first frame"));
-    if (frame.type() != Frame.Type.REHEARSE && frame.type() != Frame.Type.TRAIN) {
+    boolean isLed = frame.type() == Frame.Type.REHEARSE_IN_TURNS;
+    if (!isLed && frame.type() != Frame.Type.REHEARSE && frame.type() != Frame.Type.TRAIN) {
       throw new MalformedFrameException("a rehearsal was due, not " + frame.type());
     }
     if (frame.payload().length > 0) {
-      run(frame, true, report -> ReportCodec.from(ReportCodec.toFrame(report)), new Renewal());
+      Lead lead = isLed ? Lead.ofRehearsal(in, out) : Lead.NONE;
+      run(
+          frame,
+          true,
+          report -> ReportCodec.from(ReportCodec.toFrame(report)),
+          new Renewal(),
+          lead);
     }
     return frame.type() == Frame.Type.TRAIN;
   }
@@ -167,20 +175,23 @@ public final class RunnerMain {
     return renewal.isAsBefore();
   }
 
-  private static void run(Frame frame, JobRun.Listener supervisor, Renewal renewal)
-      throws IOException {
-    if (frame.type() != Frame.Type.JOB) {
+  private static void run(Frame frame, JobRun.Listener supervisor, Renewal renewal, Lead shared)
+      throws IOException, InterruptedException {
+    boolean isShared = frame.type() == Frame.Type.JOB_IN_TURNS;
+    if (!isShared && frame.type() != Frame.Type.JOB) {
       throw new MalformedFrameException("a job was due, not " + frame.type());
     }
-    run(frame, false, supervisor, renewal);
+    run(frame, false, supervisor, renewal, isShared ? shared : Lead.NONE);
   }
 
   @SuppressWarnings("CatchAndPrintStackTrace")
   private static void run(
-      Frame frame, boolean isRehearsal, JobRun.Listener listener, Renewal renewal)
-      throws IOException {
+      Frame frame, boolean isRehearsal, JobRun.Listener listener, Renewal renewal, Lead lead)
+      throws IOException, InterruptedException {
     try {
-      new JobRun(Job.from(frame), isRehearsal, listener, renewal).run();
+      new JobRun(Job.from(frame), isRehearsal, listener, renewal, lead).run();
+    } catch (Lead.CalledOff _) {
+      // It is as warm as there was time for.
     } catch (ReflectiveOperationException | RuntimeException | Error e) {
       renewal.spend();
       // The wall between learner code and us: whatever comes through is reported as our fault.

@@ -1,5 +1,7 @@
 package dev.faultline.runner;
 
+import dev.faultline.sim.Outcome;
+import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Strategy;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,10 +11,38 @@ import java.util.function.ToLongFunction;
 /// Some of what was made of a strategy, to be made a second time.
 final class Sample {
 
+  private static final int SHORT_EVENTS = 500;
+
+  /// Of so many events, one may be that of a long run which is made again.
+  private static final int LONG_SHARE = 10;
+
   private final List<Made> all = new ArrayList<>();
+  private long events;
+  private long longEvents;
 
   /// @param digest of what came of it
   private record Made(int family, int run, long digest, ToLongFunction<Strategy> again) {}
+
+  /// Hears of a run, and says whether it is to be among those that are made again: the first,
+  /// middle and last of a family, and any that failed. Of long runs only a family's last, which
+  /// whatever leaks has reached, and only as long as these stay a small share of all.
+  ///
+  /// @param run its number, of `runs`
+  boolean wants(RunResult result, int run, int runs) {
+    events += result.events();
+    if (!(result.outcome() instanceof Outcome.Passed)) {
+      return true;
+    }
+    if (result.events() <= SHORT_EVENTS) {
+      return run == 0 || run == runs / 2 || run == runs - 1;
+    }
+    boolean hasRoom = all.isEmpty() || (longEvents + result.events()) * LONG_SHARE <= events;
+    if (run < runs - 1 || !hasRoom) {
+      return false;
+    }
+    longEvents += result.events();
+    return true;
+  }
 
   /// @param digest of what came of run `run` of family `family`
   /// @param again makes it once more, and returns its digest

@@ -26,6 +26,7 @@ final class SearchRun {
   /// Metered steps of all callbacks together, which takes less than a second.
   private static final long MAX_STEPS = 50_000_000;
 
+  private static final long REHEARSED_STEPS = 2_000_000;
   private static final int MAX_DEPTH = 1_000;
 
   /// An eighth of what is kept is left for the programs.
@@ -57,13 +58,21 @@ final class SearchRun {
 
   /// Searches the world that `family` names.
   Found search(Job.Family family, Strategy strategy) {
+    return search(family, strategy, MAX_STEPS);
+  }
+
+  /// The same for a short while. Nothing else would stop a strategy that is not metered.
+  void rehearse(Job.Family family, Strategy strategy) {
+    Found _ = search(family, strategy, REHEARSED_STEPS);
+  }
+
+  private Found search(Job.Family family, Strategy strategy, long steps) {
     SmallWorld world =
         Searchable.world(engine, job.role(), family.id())
             .orElseThrow(() ->
                 new IllegalArgumentException(
                     "role %s has no small world '%s'".formatted(job.role(), family.id())));
-    Limits limits =
-        new Limits(MAX_STEPS, job.stepBudget(), family.mostStates(), MAX_DEPTH, MAX_WORDS);
+    Limits limits = new Limits(steps, job.stepBudget(), family.mostStates(), MAX_DEPTH, MAX_WORDS);
     return switch (new Explorer(world.of(strategy), limits, Succession.REPLAY).explore()) {
       case Answer.Holds holds ->
           passed(holds, true, digest(holds, holds.depth(), ""), holds.says());

@@ -106,10 +106,13 @@ final class EventQueue {
   private int leastOf(int first) {
     int end = Math.min(first + 4, size);
     int least = first;
+    long leastKey = keys[first];
     for (int i = first + 1; i < end; i++) {
-      if (keys[i] < keys[least]) {
-        least = i;
-      }
+      // Without a branch, which no processor could foresee. Keys are never negative.
+      long less = keys[i] - leastKey;
+      long mask = less >> (Long.SIZE - 1);
+      leastKey += less & mask;
+      least += (i - least) & (int) mask;
     }
     return least;
   }

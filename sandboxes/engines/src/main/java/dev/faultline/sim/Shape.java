@@ -81,9 +81,11 @@ public abstract class Shape {
   Object rebuild(@Nullable Object[] components) {
     try {
       for (int i = 0; i < components.length; i++) {
-        components[i] = narrow(types.get(i), components[i]);
+        if (components[i] instanceof Number) {
+          components[i] = narrow(types.get(i), components[i]);
+        }
       }
-      return constructor.invoke(components);
+      return (Object) constructor.invokeExact(components);
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable checked) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// Entries of a map are combined without order, since a learner's map may iterate as it likes.
 final class ValueDigest extends ValueSink {
 
-  private static final int KNOWN_SHAPES = 12;
+  private static final int KNOWN_SHAPES = 24;
 
   private final Class<?>[] knownTypes = new Class<?>[KNOWN_SHAPES];
   private final Shape[] knownShapes = new Shape[KNOWN_SHAPES];
@@ -100,9 +100,12 @@ final class ValueDigest extends ValueSink {
     }
     Values.checkSize(parts += text.length() >> 3);
     integer(text.length());
-    for (int i = 0; i < text.length(); i++) {
-      hash = (hash ^ text.charAt(i)) * 0x100000001B3L;
+    long mixed = hash;
+    int length = text.length();
+    for (int i = 0; i < length; i++) {
+      mixed = (mixed ^ text.charAt(i)) * 0x100000001B3L;
     }
+    hash = mixed;
   }
 
   private void bytes(byte[] bytes) {

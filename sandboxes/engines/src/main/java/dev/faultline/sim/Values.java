@@ -96,6 +96,9 @@ public final class Values {
     if (value instanceof Record record) {
       return copyRecord(record, depth);
     }
+    if (value instanceof List<?> list) {
+      return copyList(list, depth);
+    }
     return switch (value) {
       case null -> null;
       case byte[] bytes -> {
@@ -103,7 +106,6 @@ public final class Values {
         yield bytes.clone();
       }
       case Optional<?> optional -> copyOptional(optional, depth);
-      case List<?> list -> copyList(list, depth);
       case Map<?, ?> map -> copyMap(map, depth);
       default -> value;
     };
@@ -116,9 +118,9 @@ public final class Values {
     }
     Components components = new Components(shape.names().size());
     shape.read(record, components);
-    @Nullable Object[] copies = new @Nullable Object[components.values.length];
+    @Nullable Object[] copies = components.values;
     for (int i = 0; i < copies.length; i++) {
-      copies[i] = copy(components.values[i], depth + 1);
+      copies[i] = copy(copies[i], depth + 1);
     }
     return shape.rebuild(copies);
   }

@@ -50,7 +50,12 @@ final class Command {
   /// Waits until `child` is warm and behind its walls. They count as standing when a process of its
   /// kind has got through a trial behind them.
   void becomeReady(Child child) throws IOException {
-    Readiness readiness = Readiness.from(child.receive());
+    becomeReady(child, child.receive());
+  }
+
+  /// The same for one that has said `ready`.
+  void becomeReady(Child child, Frame ready) throws IOException {
+    Readiness readiness = Readiness.from(ready);
     if (!isTried) {
       child.send(Trial.frame());
       Frame answer = child.receive();

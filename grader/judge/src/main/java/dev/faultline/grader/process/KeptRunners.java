@@ -4,6 +4,7 @@ import dev.faultline.runner.Frame;
 import dev.faultline.runner.Readiness;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /// Runners that have served a learner, and wait for what the same one hands in next: they have
@@ -30,6 +32,12 @@ final class KeptRunners implements AutoCloseable {
 
   private static final Duration ROUND = Duration.ofSeconds(2);
 
+  /// The verdict has the processor for so long, before its runners clear up.
+  private static final Duration TO_ANSWER = Duration.ofMillis(25);
+
+  /// For so long one that clears up is waited for: a fresh one would lose more.
+  private static final Duration FOR_RENEWAL = Duration.ofMillis(400);
+
   /// How many, and for how long.
   ///
   /// @param most that wait at once
@@ -38,7 +46,7 @@ final class KeptRunners implements AutoCloseable {
   /// @param hasRoom whether there is memory enough for others
   record Bounds(int most, int ofOne, Duration idle, BooleanSupplier hasRoom) {
 
-    private static final int MOST_TIMES = 4;
+    private static final int MOST_TIMES = 12;
 
     /// Where `runners` stand ready for everybody: there is to be room for all of these to grow.
     static Bounds beside(int runners) {
@@ -83,7 +91,13 @@ final class KeptRunners implements AutoCloseable {
   }
 
   /// One that has served `learner` and nobody else; it is no longer kept then.
-  synchronized Optional<Child> take(UUID learner) {
+  synchronized Optional<Child> take(UUID learner) throws InterruptedException {
+    long deadline = System.nanoTime() + FOR_RENEWAL.toNanos();
+    while (ready(learner) == 0
+        && renewing.containsValue(learner)
+        && deadline - System.nanoTime() > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+    }
     Iterator<Waiting> latestFirst = waiting.descendingIterator();
     while (latestFirst.hasNext()) {
       Waiting next = latestFirst.next();
@@ -101,6 +115,11 @@ final class KeptRunners implements AutoCloseable {
   /// How many wait for `learner`.
   synchronized int ready(UUID learner) {
     return of(learner).size();
+  }
+
+  /// The same with those that still clear up.
+  synchronized int soonReady(UUID learner) {
+    return ready(learner) + Collections.frequency(renewing.values(), learner);
   }
 
   /// Keeps a runner that has just served `learner`, as soon as it says that it is as it was before;
@@ -136,6 +155,7 @@ final class KeptRunners implements AutoCloseable {
   }
 
   private void renew(Child child) {
+    LockSupport.parkNanos(TO_ANSWER.toNanos());
     try {
       child.within(
           renewalLimit,
@@ -151,6 +171,7 @@ final class KeptRunners implements AutoCloseable {
 
   private synchronized void forget(Child child) {
     renewing.remove(child);
+    notifyAll();
     child.close();
   }
 
@@ -160,10 +181,16 @@ final class KeptRunners implements AutoCloseable {
       return; // It was ended meanwhile.
     }
     waiting.addLast(new Waiting(learner, child, System.nanoTime()));
+    notifyAll();
     if (of(learner).size() > bounds.ofOne()) {
       end(of(learner).getFirst());
     } else if (waiting.size() > bounds.most()) {
-      end(waiting.getFirst());
+      // Where there is a crowd, nobody's submission is given two.
+      end(
+          waiting.stream()
+              .filter(one -> ready(one.learner()) > 1)
+              .findFirst()
+              .orElseGet(waiting::getFirst));
     }
   }
 

@@ -41,7 +41,7 @@ public final class PatientRunners implements AutoCloseable {
       child.within(
           limits.start().multipliedBy(START_FACTOR),
           runner -> {
-            runner.send(Runners.NO_REHEARSAL);
+            runner.send(Rehearsals.NONE);
             command.becomeReady(runner);
             return Duration.ZERO;
           });

@@ -5,6 +5,7 @@ import dev.faultline.runner.Job;
 import dev.faultline.runner.Report;
 import dev.faultline.runner.ReportCodec;
 import dev.faultline.runner.RunnerMain;
+import dev.faultline.runner.Turn;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,13 +17,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The runner processes: started ahead, each used for one job and then ended, or kept for what the
 /// same learner hands in next.
 public final class Runners implements AutoCloseable {
-
-  static final Frame NO_REHEARSAL = new Frame(Frame.Type.REHEARSE, new byte[0]);
 
   private final Limits limits;
   private final Command command;
@@ -33,17 +33,29 @@ public final class Runners implements AutoCloseable {
       // Platform threads: reading from a pipe would keep the carrier of a virtual one.
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("job").factory());
 
-  private volatile @Nullable Job rehearsal;
+  private final Rehearsals rehearsals;
 
   /// Hears the reports of a job.
   public interface Listener {
     void hear(Report report) throws ChildFailure;
   }
 
+  /// Answers a runner that shares its job with others, when it has nothing to do.
+  public interface Turns {
+    Turn next() throws ChildFailure;
+  }
+
   /// A job, and who hears of it.
   ///
   /// @param submissions how many are run by it: each has the time of one
-  public record Work(Job job, int submissions, Listener listener) {}
+  /// @param turns null where the runner makes all of it
+  public record Work(Job job, int submissions, Listener listener, @Nullable Turns turns) {
+
+    /// All of a job for one runner.
+    public Work(Job job, int submissions, Listener listener) {
+      this(job, submissions, listener, null);
+    }
+  }
 
   /// @param shadows the archive of the metered collections
   /// @param count how many stand ready
@@ -55,6 +67,7 @@ public final class Runners implements AutoCloseable {
   Runners(Surroundings surroundings, Path shadows, int count, Limits limits, List<String> options) {
     this.limits = limits;
     this.count = count;
+    this.rehearsals = new Rehearsals(limits.start());
     this.command =
         new Command("runner", surroundings, options, ClassPath.ofRunner(shadows), RunnerMain.class);
     this.spares =
@@ -75,8 +88,13 @@ public final class Runners implements AutoCloseable {
 
   /// What runners warm up with from now on; those that wait already are replaced.
   public void rehearse(Job job) {
-    rehearsal = job;
+    rehearsals.turnTo(job);
     spares.replaceIdle();
+  }
+
+  /// What the runners that are not ready yet are doing.
+  public Rehearsals rehearsals() {
+    return rehearsals;
   }
 
   /// Makes the AOT cache if there is none yet; runners that start after it are faster.
@@ -105,7 +123,7 @@ public final class Runners implements AutoCloseable {
 
   /// How many stand ready for `learner`, of those that there are for each.
   public int ready(UUID learner) {
-    return Math.min(count, kept.ready(learner) + spares.ready());
+    return Math.min(count, kept.soonReady(learner) + spares.ready());
   }
 
   /// How many are kept for `learner` alone.
@@ -184,7 +202,7 @@ public final class Runners implements AutoCloseable {
 
   private Callable<Report> call(Work work, Optional<UUID> learner) {
     return () -> {
-      Optional<Child> own = learner.flatMap(kept::take);
+      Optional<Child> own = learner.isPresent() ? kept.take(learner.get()) : Optional.empty();
       Child child = own.isPresent() ? own.get() : spares.take();
       boolean isSound = false;
       try {
@@ -208,9 +226,15 @@ public final class Runners implements AutoCloseable {
 
   /// Sends the job, tells all reports, and returns the last one.
   static Report exchange(Child runner, Work work) throws IOException, ChildFailure {
-    runner.send(work.job().toFrame(Frame.Type.JOB));
+    Turns turns = work.turns();
+    runner.send(work.job().toFrame(turns == null ? Frame.Type.JOB : Frame.Type.JOB_IN_TURNS));
     while (true) {
-      Report report = ReportCodec.from(runner.receive());
+      Frame frame = runner.receive();
+      if (turns != null && frame.type() == Frame.Type.TURN) {
+        runner.send(turns.next().toFrame());
+        continue;
+      }
+      Report report = ReportCodec.from(frame);
       work.listener().hear(report);
       if (isLast(report)) {
         return report;
@@ -232,22 +256,19 @@ public final class Runners implements AutoCloseable {
     };
   }
 
-  /// A rehearsal takes more of the processor than it saves: it is for the time in which nobody
-  /// waits.
-  private Child start(boolean isAwaited) throws ChildFailure {
+  private Child start(BooleanSupplier isAwaited) throws ChildFailure {
     Child child = command.start();
+    Optional<Frame> ready = rehearsals.lead(child, isAwaited);
+    if (ready.isEmpty()) {
+      child.close();
+      return start(isAwaited);
+    }
     child.within(
         limits.start(),
         runner -> {
-          runner.send(isAwaited ? NO_REHEARSAL : firstFrame());
-          command.becomeReady(runner);
+          command.becomeReady(runner, ready.get());
           return Duration.ZERO;
         });
     return child;
-  }
-
-  private Frame firstFrame() {
-    Job job = rehearsal;
-    return job == null ? NO_REHEARSAL : job.toFrame(Frame.Type.REHEARSE);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /// Processes that are started ahead, so that nobody waits for one to become ready.
 ///
@@ -21,9 +22,9 @@ final class Spares implements AutoCloseable {
 
     /// Starts one, and returns when it is ready.
     ///
-    /// @param isAwaited whether somebody waits for it already: then it should make haste, and do no
+    /// @param isAwaited whether somebody waits for it by now: then it should make haste, and do no
     ///   work that only pays when there is time for it
-    Child start(boolean isAwaited) throws ChildFailure;
+    Child start(BooleanSupplier isAwaited) throws ChildFailure;
   }
 
   /// After a start that failed, or an end in a row of ends, so long is waited.
@@ -210,14 +211,14 @@ final class Spares implements AutoCloseable {
 
   private void start() {
     try {
-      started(starter.start(isAwaited()));
+      started(starter.start(this::isAwaited));
     } catch (ChildFailure e) {
       failed(e);
     }
   }
 
   private synchronized boolean isAwaited() {
-    return waiting > 0;
+    return waiting > 0 || isClosed;
   }
 
   private synchronized void started(Child child) {

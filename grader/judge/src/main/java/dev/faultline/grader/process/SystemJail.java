@@ -6,6 +6,8 @@ import dev.faultline.runner.jail.Layer;
 import dev.faultline.runner.jail.OuterWall;
 import dev.faultline.runner.jail.SystemCalls;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.ValueLayout;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,6 +36,10 @@ final class SystemJail implements Jail {
 
   /// The niceness of whoever comes last.
   private static final long LAST = 19;
+
+  /// A processor that runs only such work counts as free. Beside work that is merely last, two
+  /// runners are often left to share the other one.
+  private static final long SCHED_IDLE = 5;
 
   /// Both see what learners wrote.
   private final Map<String, CountDownLatch> told =
@@ -70,8 +76,11 @@ final class SystemJail implements Jail {
 
   /// Where the system can not be asked, it works like all others.
   private static void giveWay() {
-    try {
-      SystemCalls.link().call(SystemCalls.SETPRIORITY, 0, 0, LAST);
+    try (Arena arena = Arena.ofConfined()) {
+      SystemCalls calls = SystemCalls.link();
+      calls.call(SystemCalls.SETPRIORITY, 0, 0, LAST);
+      long noPriority = arena.allocate(ValueLayout.JAVA_INT).address();
+      calls.call(SystemCalls.SCHED_SETSCHEDULER, 0, SCHED_IDLE, noPriority);
     } catch (UnsupportedOperationException e) {
       LOG.log(System.Logger.Level.DEBUG, "no process gives way here: {0}", e.getMessage());
     }

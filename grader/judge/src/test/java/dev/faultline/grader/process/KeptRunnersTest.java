@@ -133,6 +133,17 @@ class KeptRunnersTest {
   }
 
   @Test
+  void inACrowdWhoeverHasTwoLosesOne() throws Exception {
+    try (KeptRunners kept = kept(3, Duration.ofHours(1), () -> true)) {
+      for (UUID learner : List.of(BEN, ANN, ANN, EVE)) {
+        kept.keep(learner, likeARunner());
+      }
+
+      assertThat(List.of(ANN, BEN, EVE)).map(kept::ready).containsOnly(1);
+    }
+  }
+
+  @Test
   void nobodyHasTooMany() throws Exception {
     try (KeptRunners kept = kept(9, Duration.ofHours(1), () -> true)) {
       List<Child> children = List.of(likeARunner(), likeARunner(), likeARunner(), likeARunner());

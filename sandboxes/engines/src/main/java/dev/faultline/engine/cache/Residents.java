@@ -39,7 +39,10 @@ final class Residents {
 
   /// Request `number` is the latest, and is for `key`, which comes in unless it is here.
   void ask(long key, long number) {
-    Entry before = remove(key);
+    Entry before = entries.get(key);
+    if (before != null) {
+      leaveRank(before);
+    }
     Entry now = new Entry(key, before == null ? 1 : before.requests() + 1, number);
     entries.put(key, now);
     ranks.computeIfAbsent(rule.rank(now), _ -> new LinkedHashMap<>()).put(key, now);
@@ -49,13 +52,17 @@ final class Residents {
   @Nullable Entry remove(long key) {
     Entry entry = entries.remove(key);
     if (entry != null) {
-      Map<Long, Entry> rank = Objects.requireNonNull(ranks.get(rule.rank(entry)));
-      rank.remove(key);
-      if (rank.isEmpty()) {
-        ranks.remove(rule.rank(entry));
-      }
+      leaveRank(entry);
     }
     return entry;
+  }
+
+  private void leaveRank(Entry entry) {
+    Map<Long, Entry> rank = Objects.requireNonNull(ranks.get(rule.rank(entry)));
+    rank.remove(entry.key());
+    if (rank.isEmpty()) {
+      ranks.remove(rule.rank(entry));
+    }
   }
 
   /// Who has to leave next.

@@ -48,6 +48,11 @@ public record Health(State state, int slowness, int errorPercent) {
         script.amount(ERRORS, target, atMicros));
   }
 
+  /// Whether it is as `other` is. Asked for each request, where a record's own `equals` is slow.
+  public boolean is(Health other) {
+    return state == other.state && slowness == other.slowness && errorPercent == other.errorPercent;
+  }
+
   /// The worst of it as one word, for `health.WORD` in the kernel's bundle: `well`, `slow`,
   /// `errors`, `hung`, `down` or `absent`.
   public String word() {

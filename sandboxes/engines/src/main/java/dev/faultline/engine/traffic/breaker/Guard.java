@@ -21,6 +21,6 @@ record Guard(LongPredicate allows, Listener listener) {
 
   /// Sees how `station` is, and so needs no results.
   static Guard allSeeing(Station station) {
-    return new Guard(_ -> station.health().equals(Health.WELL), (_, _, _) -> {});
+    return new Guard(_ -> station.health().is(Health.WELL), (_, _, _) -> {});
   }
 }

@@ -88,7 +88,7 @@ final class Monolith {
     Visit call =
         pool.call(module.station, worker.request(), work, it -> returned(worker, it.fate()));
     // Most calls are sure to end in time, and are spared the cost of a timer.
-    if (timeout < work || !module.station.health().equals(Health.WELL)) {
+    if (timeout < work || !module.station.health().is(Health.WELL)) {
       flow.after(timeout, () -> call.finish(Fate.LATE));
     }
   }

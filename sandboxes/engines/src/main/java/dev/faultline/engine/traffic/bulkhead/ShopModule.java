@@ -97,7 +97,7 @@ final class ShopModule {
 
   /// Whether its station refuses calls, which it does until it has heard that a restart is over.
   boolean isAway() {
-    return station.health().equals(RESTARTING);
+    return station.health().is(RESTARTING);
   }
 
   /// The cause of what is lost by its latest restart.

@@ -51,7 +51,7 @@ final class Supervisor {
     int used = modules.stream().mapToInt(ShopModule::memoryPercent).sum();
     if (used >= 100) {
       die();
-    } else if (pool.health().equals(Health.WELL)) {
+    } else if (pool.health().is(Health.WELL)) {
       pool.badge(used >= NEARLY_FULL_PERCENT ? "badge.memory-low" : "");
     }
     for (ShopModule module : modules) {

@@ -127,7 +127,7 @@ final class Call implements ServiceCall {
     edge.attempts.add(attempt);
     askedBits |= 1 << replica;
     pending++;
-    long work = Chain.workMicros(edge.flow.script(), level(), request());
+    long work = Chain.workMicros(edge, request());
     order
         .from()
         .call(edge.replicas.get(replica), request(), work, visit -> hear(attempt, visit.fate()))

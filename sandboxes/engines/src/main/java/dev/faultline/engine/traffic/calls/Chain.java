@@ -52,12 +52,16 @@ final class Chain {
 
   private final Flow flow;
   private final Script script;
+  private final int rate;
+  private final int chosenKind;
   private final Station caller;
   private final List<Edge> edges = new ArrayList<>();
 
   Chain(Flow flow, Supplier<CallPolicy> policies) {
     this.flow = flow;
     script = flow.script();
+    rate = script.get(RATE);
+    chosenKind = script.get(KIND);
     caller = flow.station(Sentence.of("station.calls.caller"), 0);
     List<List<Station>> services =
         IntStream.range(0, script.get(LEVELS)).mapToObj(this::service).toList();
@@ -72,9 +76,9 @@ final class Chain {
     return edges;
   }
 
-  /// How long a replica at `level` takes for the next attempt of `request`, where all is well.
-  static long workMicros(Script script, int level, Request request) {
-    if (level + 1 < script.get(LEVELS)) {
+  /// How long a replica behind `edge` takes for the next attempt of `request`, where all is well.
+  static long workMicros(Edge edge, Request request) {
+    if (!edge.isLast) {
       return RELAY_WORK_MICROS;
     }
     double luck = request.luck(KIND_LUCK + 1 + request.calls());
@@ -119,7 +123,7 @@ final class Chain {
   }
 
   private double perSecond(long micros) {
-    return script.get(RATE) * (Math.max(100, script.amount(RUSH, ALL, micros)) / 100.0);
+    return rate * (Math.max(100, script.amount(RUSH, ALL, micros)) / 100.0);
   }
 
   private void arrive(Request request) {
@@ -144,7 +148,6 @@ final class Chain {
   }
 
   private CallKind kind(Request request) {
-    int chosen = script.get(KIND);
-    return KINDS.get(chosen == MIXED ? (int) (request.luck(KIND_LUCK) * MIXED) : chosen);
+    return KINDS.get(chosenKind == MIXED ? (int) (request.luck(KIND_LUCK) * MIXED) : chosenKind);
   }
 }

@@ -12,6 +12,7 @@ final class Edge {
 
   final Flow flow;
   final int level;
+  final boolean isLast;
   final List<Station> replicas;
   final CallPolicy policy;
   final SeededRandom random;
@@ -26,6 +27,7 @@ final class Edge {
   Edge(Flow flow, int level, List<Station> replicas, CallPolicy policy) {
     this.flow = flow;
     this.level = level;
+    isLast = level + 1 == flow.script().get(Chain.LEVELS);
     this.replicas = replicas;
     this.policy = policy;
     random = flow.random("jitter", level);

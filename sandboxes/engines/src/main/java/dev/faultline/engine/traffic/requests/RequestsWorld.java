@@ -83,7 +83,7 @@ final class RequestsWorld {
 
   private double trueCost(ServerReport report) {
     Station server = servers.get(report.id() - 1);
-    return server.health().equals(Health.WELL)
+    return server.health().is(Health.WELL)
         ? (server.busy() + server.waiting() + 1.0) / server.workers()
         : Double.POSITIVE_INFINITY;
   }
@@ -143,16 +143,17 @@ final class RequestsWorld {
     if (staleMicros == 0) {
       report();
     }
-    List<ServerReport> listed = new ArrayList<>();
-    for (int index = 0; index < servers.size(); index++) {
+    ServerReport[] listed = new ServerReport[reported.length];
+    int count = 0;
+    for (int index = 0; index < listed.length; index++) {
       if (isListed(index)) {
         int workers = servers.get(index).workers();
-        listed.add(
+        listed[count++] =
             new ServerReport(
-                index + 1, workers, reported[index], reportedMicros, open[balancer][index]));
+                index + 1, workers, reported[index], reportedMicros, open[balancer][index]);
       }
     }
-    return List.copyOf(listed);
+    return List.of(count == listed.length ? listed : Arrays.copyOf(listed, count));
   }
 
   private boolean isListed(int index) {

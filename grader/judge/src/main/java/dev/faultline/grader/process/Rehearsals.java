@@ -1,0 +1,88 @@
+package dev.faultline.grader.process;
+
+import dev.faultline.runner.Frame;
+import dev.faultline.runner.Job;
+import dev.faultline.runner.Turn;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Warms up runners that have just started. That takes more of the processor than it saves, so it
+/// stands still while a verdict is awaited, and ends as soon as somebody needs the runner.
+public final class Rehearsals {
+
+  static final Frame NONE = new Frame(Frame.Type.REHEARSE, new byte[0]);
+
+  /// So often one that stands still looks whether it may go on.
+  private static final Duration GLANCE = Duration.ofMillis(15);
+
+  /// One that has stood still for so long is given up: a runner is better ready than warm.
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+
+  private final AtomicInteger awaited = new AtomicInteger();
+  private final AtomicInteger changes = new AtomicInteger();
+  private final Duration limit;
+  private volatile @Nullable Job job;
+
+  /// @param limit for what a runner does between two of its questions
+  Rehearsals(Duration limit) {
+    this.limit = limit;
+  }
+
+  /// Does `work`, for which somebody waits; nobody rehearses meanwhile.
+  public <T> T pausedFor(Supplier<T> work) {
+    awaited.incrementAndGet();
+    try {
+      return work.get();
+    } finally {
+      awaited.decrementAndGet();
+    }
+  }
+
+  /// What is rehearsed from now on.
+  void turnTo(Job job) {
+    this.job = job;
+    changes.incrementAndGet();
+  }
+
+  /// Leads `child` through its rehearsal, and returns what it says then.
+  ///
+  /// @param isNeeded whether somebody waits for a runner
+  /// @return empty when something else is to be rehearsed by now, and there is time to begin anew
+  Optional<Frame> lead(Child child, BooleanSupplier isNeeded) throws ChildFailure {
+    int before = changes.get();
+    Job piece = isNeeded.getAsBoolean() ? null : job;
+    Frame said = ask(child, piece == null ? NONE : piece.toFrame(Frame.Type.REHEARSE_IN_TURNS));
+    while (said.type() == Frame.Type.TURN) {
+      if (changes.get() != before && !isNeeded.getAsBoolean()) {
+        return Optional.empty();
+      }
+      said = ask(child, (mayGoOn(isNeeded) ? Turn.GO_ON : Turn.OVER).toFrame());
+    }
+    return Optional.of(said);
+  }
+
+  private boolean mayGoOn(BooleanSupplier isNeeded) {
+    long since = System.nanoTime();
+    while (!isNeeded.getAsBoolean() && System.nanoTime() - since < LONGEST_PAUSE.toNanos()) {
+      if (awaited.get() == 0) {
+        return true;
+      }
+      LockSupport.parkNanos(GLANCE.toNanos());
+    }
+    return false;
+  }
+
+  private Frame ask(Child child, Frame frame) throws ChildFailure {
+    return child.within(
+        limit,
+        runner -> {
+          runner.send(frame);
+          return runner.receive();
+        });
+  }
+}

@@ -1,0 +1,70 @@
+package dev.faultline.grader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// All attacks and harmless programs as one learner's submissions, forwards and backwards: each
+/// gets the verdict of a fresh process, and so does a right strategy before and after it. That
+/// takes minutes, so it is run by name; `docs/security.md` has the command.
+class KeptAttacks {
+
+  private static final UUID LEARNER = new UUID(0, 1);
+  private static final Verdict.Millis NO_TIME = new Verdict.Millis(0, 0, 0);
+
+  /// @param fresh what a process said that had served nobody
+  private record Case(String name, Submission submission, Verdict fresh) {
+
+    static Case of(Judge judge, Object name, Submission submission) {
+      return new Case(
+          name.toString(), submission, judge.judge(submission, Acceptors.SECRET, Progress.NONE));
+    }
+
+    void isTheSameWhenKept(Judge judge, Case around) {
+      assertThat(
+              judge.judge(submission, Acceptors.SECRET, LEARNER, Progress.NONE).withMillis(NO_TIME))
+          .as("%s, at %s", name, around.name)
+          .isEqualTo(fresh.withMillis(NO_TIME));
+    }
+  }
+
+  @Test
+  void nothingIsLeftInARunnerThatServesAgain() {
+    try (Deaths deaths = Deaths.heard();
+        Judge judge = Judge.start(JudgeOptions.defaults())) {
+      Acceptors.train(judge);
+      Case right =
+          Case.of(judge, "right", Acceptors.submission(Acceptors.RIGHT, Submission.Mode.RUN));
+      List<Case> cases = new ArrayList<>();
+      Attack.all().forEach(it -> cases.add(Case.of(judge, it, it.submission())));
+      Harmless.all().forEach(it -> cases.add(Case.of(judge, it, it.submission())));
+      // What is rejected gets into no runner.
+      cases.removeIf(it -> it.fresh().verdict() == Verdict.Kind.REJECTED);
+      Leftovers before = Leftovers.now();
+      right.isTheSameWhenKept(judge, right);
+      int servedAgain = 0;
+      for (Case next : Stream.concat(cases.stream(), cases.reversed().stream()).toList()) {
+        Set<ProcessHandle> processes = processes();
+        next.isTheSameWhenKept(judge, next);
+        right.isTheSameWhenKept(judge, next);
+        servedAgain += processes().containsAll(processes) ? 1 : 0;
+        assertThat(Leftovers.since(before)).as(next.name()).isEqualTo(Leftovers.NONE);
+      }
+
+      System.out.printf(
+          "%d programs twice; %d times no process ended%n", cases.size(), servedAgain);
+      assertThat(servedAgain).isGreaterThan(Harmless.all().size());
+      assertThat(deaths.told()).isEmpty();
+    }
+  }
+
+  private static Set<ProcessHandle> processes() {
+    return ProcessHandle.current().children().collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,68 @@
+package dev.faultline.runner;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+
+/// Who says how a job goes on. Unless that is the supervisor, all is run in a row without a pause.
+interface Lead {
+
+  /// Nobody is asked.
+  Lead NONE = new Lead() {};
+
+  /// Which family is run next.
+  ///
+  /// @param from the first one behind those that were run
+  default Turn turn(int from) throws IOException, InterruptedException {
+    return new Turn(from, true);
+  }
+
+  /// A run is about to begin.
+  ///
+  /// @throws CalledOff when neither it nor any other is to be made
+  default void beforeRun() {}
+
+  /// Ends a rehearsal: somebody waits for this process.
+  final class CalledOff extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  /// For a job that other runners work at too.
+  static Lead ofSharedJob(Inbox inbox, OutputStream out) {
+    return new Lead() {
+      @Override
+      public Turn turn(int from) throws IOException, InterruptedException {
+        Turn.QUESTION.writeTo(out);
+        return Turn.from(inbox.take());
+      }
+    };
+  }
+
+  /// For a rehearsal that asks many times a second whether it may go on.
+  static Lead ofRehearsal(InputStream in, OutputStream out) {
+    return new Lead() {
+      private static final long TURN_NANOS = Duration.ofMillis(8).toNanos();
+
+      private long askedNanos = System.nanoTime() - TURN_NANOS;
+
+      @Override
+      public void beforeRun() {
+        if (System.nanoTime() - askedNanos < TURN_NANOS) {
+          return;
+        }
+        try {
+          Turn.QUESTION.writeTo(out);
+          Frame answer = Frame.readFrom(in).orElseThrow(CalledOff::new);
+          if (Turn.from(answer).equals(Turn.OVER)) {
+            throw new CalledOff();
+          }
+        } catch (IOException e) {
+          throw new UncheckedIOException("the supervisor is gone", e);
+        }
+        askedNanos = System.nanoTime();
+      }
+    };
+  }
+}
