@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Whether a breaker may be open, for all that it has been told. It may from the moment at which it
-/// has cause, until five calls that it let through after the last bad news have come back good.
+/// has cause, until five calls that it let through after the last bad news have come back good, or
+/// until it shows that it has closed by letting more through than probes may be.
 final class Excuse {
 
   private static final int GOOD_IN_A_ROW = 5;
@@ -20,6 +21,8 @@ final class Excuse {
   private long doubtMicros;
   private long endedMicros;
   private int good;
+  private long refusedMicros;
+  private boolean hasNewCause;
 
   boolean holds(long nowMicros) {
     while (!underWay.isEmpty()
@@ -32,13 +35,16 @@ final class Excuse {
                 >= CircuitBreaker.SLOW_MICROS;
     if (areOverdue || evidence.isCause()) {
       holds = true;
+      hasNewCause = true;
       doubt(nowMicros);
     }
     return holds;
   }
 
   /// It is not closed now, so what it was told until now is no cause once it has closed.
-  void refused() {
+  void refused(long nowMicros) {
+    refusedMicros = nowMicros;
+    hasNewCause = false;
     if (evidence.count() > 0) {
       evidence = new Evidence();
     }
@@ -46,6 +52,10 @@ final class Excuse {
 
   void allowed(Passage passage, boolean isReported) {
     underWay.add(passage);
+    if (holds && !hasNewCause && areTooManyForProbes(passage.sentMicros())) {
+      holds = false;
+      endedMicros = passage.sentMicros();
+    }
     if (!isReported && holds) {
       doubt(passage.sentMicros() + MISSING_MICROS);
     }
@@ -71,6 +81,12 @@ final class Excuse {
   /// When it last ceased to hold; 0 where it never held.
   long endedMicros() {
     return endedMicros;
+  }
+
+  private boolean areTooManyForProbes(long nowMicros) {
+    int oneTooMany = underWay.size() - 1 - Witness.MOST_UNDER_WAY;
+    long since = Math.max(refusedMicros, nowMicros - CircuitBreaker.TIMEOUT_MICROS);
+    return oneTooMany >= 0 && underWay.get(oneTooMany).sentMicros() > since;
   }
 
   private void doubt(long untilMicros) {

@@ -15,7 +15,7 @@ import java.util.List;
 /// it has an [Excuse], and it *is* open from a refusal until what may be a probe comes back good.
 final class Witness {
 
-  private static final int MOST_UNDER_WAY = 3;
+  static final int MOST_UNDER_WAY = 3;
   private static final int MOST_A_SECOND = 6;
 
   /// One that goes by the majority of its probes may close on a bad one, but not after so many.
@@ -64,7 +64,7 @@ final class Witness {
     if (!excuse.holds(now)) {
       refusedWithoutCause(request);
     }
-    excuse.refused();
+    excuse.refused(now);
     badSeconds.asked(now, /* isAllowed= */ false);
     if (!isOpen && credit == 0) {
       isOpen = true;
