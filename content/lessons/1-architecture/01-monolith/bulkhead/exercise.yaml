@@ -140,3 +140,19 @@ wrong:
       - boolean isIll = faultsInARow >= FAULTS || memoryPercent >= MEMORY_PERCENT;
       + boolean isIll = faultsInARow >= FAULTS;
 right: [LendsWhatIsFree, ShrinksWhenIll]
+same:
+  "inUse < limit → inUse <= limit": one worker more
+  "faultsInARow >= FAULTS → faultsInARow > FAULTS": another threshold that the task allows
+  "memoryPercent >= MEMORY_PERCENT → memoryPercent > MEMORY_PERCENT": another threshold that the task allows
+  "inUse < workers / 6 → inUse <= workers / 6": one worker more
+  "freeWorkers > workers / 4 → freeWorkers >= workers / 4": another threshold that the task allows
+  "Arrays.stream(memory).sum() > 50 → Arrays.stream(memory).sum() >= 50": another threshold that the task allows
+  "faultsInARow >= 8 → faultsInARow > 8": another threshold that the task allows
+  "isShort && memoryPercent > 8 → isShort || memoryPercent > 8": whoever is above 8 % is restarted at once, so a healthy module never finds memory short
+  "memory[module] = 0; → nothing": other modules that leak are restarted a little sooner
+  "inUse < (nowMicros < suspectUntilMicros[module] ? workers / 8 : workers * 2 / 5) → inUse <= (nowMicros < suspectUntilMicros[module] ? workers / 8 : workers * 2 / 5)": one worker more
+  "nowMicros < suspectUntilMicros[module] → nowMicros <= suspectUntilMicros[module]": a microsecond more or less, within what the task allows
+  "faultsInARow >= 4 → faultsInARow > 4": another threshold that the task allows
+  "nowMicros >= suspectUntilMicros[module] → nowMicros > suspectUntilMicros[module]": a microsecond more or less, within what the task allows
+  "suspectUntilMicros[module] = nowMicros + 1_000_000; → nothing": a fixed limit of two fifths is right too
+  "nowMicros + 1_000_000 → nowMicros - 1_000_000": a fixed limit of two fifths is right too

@@ -119,3 +119,25 @@ wrong:
       + isClosed = goodProbes == 5;
       + nextProbeMicros = nowMicros + 2 * PAUSE_MICROS;
 right: [TimeWindow, CallsUnderWay]
+same:
+  "nowMicros < nextProbeMicros → nowMicros <= nextProbeMicros": a microsecond more or less, within what the task allows
+  "nowMicros - tookMicros < sinceMicros → nowMicros - tookMicros <= sinceMicros": a microsecond more or less, within what the task allows
+  "nowMicros - tookMicros → nowMicros + tookMicros": good stragglers are still passed over, and bad ones only lengthen the pause
+  "window.size() >= LEAST_RESULTS → window.size() > LEAST_RESULTS": another threshold that the task allows
+  "2 * bad >= window.size() → 2 * bad > window.size()": another threshold that the task allows
+  "open(nowMicros); → nothing": it probes or opens later, and still in time
+  "goodProbes == GOOD_PROBES → goodProbes != GOOD_PROBES": one good probe is enough to close
+  "window.size() > WINDOW → window.size() >= WINDOW": another threshold that the task allows
+  "nowMicros - probedMicros > TIMEOUT_MICROS → nowMicros - probedMicros >= TIMEOUT_MICROS": a microsecond more or less, within what the task allows
+  "nowMicros < roundMicros → nowMicros <= roundMicros": a microsecond more or less, within what the task allows
+  "nowMicros - tookMicros < roundMicros → nowMicros - tookMicros <= roundMicros": a microsecond more or less, within what the task allows
+  "good < 2 → good <= 2": another threshold that the task allows
+  "badResults.size() >= 5 → badResults.size() > 5": another threshold that the task allows
+  "2 * badResults.size() >= results.size() → 2 * badResults.size() > results.size()": another threshold that the task allows
+  "nowMicros - times.peek() > WINDOW_MICROS → nowMicros - times.peek() >= WINDOW_MICROS": a microsecond more or less, within what the task allows
+  "results.clear(); → nothing": old results delay an opening by less than the window
+  "nowMicros - underWay.getFirst() > TIMEOUT_MICROS → nowMicros - underWay.getFirst() >= TIMEOUT_MICROS": a microsecond more or less, within what the task allows
+  "underWay.size() >= 5 → underWay.size() > 5": another threshold that the task allows
+  "++badInARow >= 5 → ++badInARow > 5": another threshold that the task allows
+  "nextProbeMicros = nowMicros + TRICKLE_MICROS; → nothing": the last call that was let through has set the pause
+  "nowMicros + TRICKLE_MICROS → nowMicros - TRICKLE_MICROS": the last call that was let through has set the pause

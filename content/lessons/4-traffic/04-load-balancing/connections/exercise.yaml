@@ -108,3 +108,7 @@ wrong:
       - long lot = ClientConnection.mix(hash, server.id());
       + long lot = ClientConnection.mix(hash, 31 * server.id() + server.weight());
 right: [Ring, Maglev]
+same:
+  "time < best → time <= best": it only breaks a tie
+  "point < POINTS * server.weight() → point <= POINTS * server.weight()": one point more of hundreds
+  "next[i] = Math.floorMod(ClientConnection.mix(servers.get(i).id(), 0), SLOTS); → nothing": each server still has a step of its own

@@ -113,3 +113,10 @@ wrong:
       - trusted.addAll(servers);
       + return -1;
 right: [OwnCount, MovingAverage]
+same:
+  "nowMicros >= restsUntil.getOrDefault(server.id(), 0L) → nowMicros > restsUntil.getOrDefault(server.id(), 0L)": a microsecond more or less, within what the task allows
+  "cost(second) < cost(first) → cost(second) <= cost(first)": it only breaks a tie
+  "losses.peek().untilMicros() <= nowMicros → losses.peek().untilMicros() < nowMicros": a microsecond more or less, within what the task allows
+  "server.mine() + lost[server.id()] + random.nextDouble() → server.mine() + lost[server.id()] - random.nextDouble()": chance breaks ties either way
+  "cost < least → cost <= least": it only breaks a tie
+  "random.nextDouble() * sum <= odds → random.nextDouble() * sum < odds": it only breaks a tie

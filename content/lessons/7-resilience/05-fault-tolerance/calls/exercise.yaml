@@ -172,3 +172,16 @@ wrong:
       - tokens = Math.min(MOST_TOKENS, tokens + more);
       + tokens += more;
 right: [Hedges, StaysWithWhoWorks]
+same:
+  "tokens >= 1 → tokens > 1": another threshold that the task allows
+  "call.attempts() < MOST_ATTEMPTS → call.attempts() <= MOST_ATTEMPTS": another threshold that the task allows
+  "owed.size() < MOST_OWED → owed.size() <= MOST_OWED": another threshold that the task allows
+  "call.nowMicros() < silentUntil.getOrDefault(call.turn(), 0L) → call.nowMicros() <= silentUntil.getOrDefault(call.turn(), 0L)": a microsecond more or less, within what the task allows
+  "call.wakeAfter(50_000); → nothing": without a hedge the read is tried again after its timeout, still in time
+  "secondAttempt(call, 12); → nothing": without a hedge the read is tried again after its timeout, still in time
+  "tokens >= leastTokens → tokens > leastTokens": another threshold that the task allows
+  "tokens > 20 → tokens >= 20": another threshold that the task allows
+  "call.nowMicros() >= silentUntil[replica] → call.nowMicros() > silentUntil[replica]": a microsecond more or less, within what the task allows
+  "call.nowMicros() < silentUntil → call.nowMicros() <= silentUntil": a microsecond more or less, within what the task allows
+  "credit >= 10 → credit > 10": another threshold that the task allows
+  "backlog.size() < 20 → backlog.size() <= 20": another threshold that the task allows
