@@ -23,7 +23,14 @@ import java.util.stream.IntStream;
 public final class Gate {
 
   private final int strategiesAtOnce;
-  private final boolean looksAgain;
+  private final Care care;
+
+  /// How often each strategy is judged.
+  private enum Care {
+    ONCE,
+    TWICE,
+    TWICE_AND_A_SECOND_LOOK
+  }
 
   /// Judges as many strategies at once as there are processors.
   public Gate() {
@@ -32,17 +39,22 @@ public final class Gate {
 
   /// Judges so many strategies at once.
   public Gate(int strategiesAtOnce) {
-    this(strategiesAtOnce, false);
+    this(strategiesAtOnce, Care.TWICE);
   }
 
-  private Gate(int strategiesAtOnce, boolean looksAgain) {
+  private Gate(int strategiesAtOnce, Care care) {
     this.strategiesAtOnce = strategiesAtOnce;
-    this.looksAgain = looksAgain;
+    this.care = care;
   }
 
   /// The same, but that it also looks again at what passes, under the first secret.
   public Gate lookingAgain() {
-    return new Gate(strategiesAtOnce, true);
+    return new Gate(strategiesAtOnce, Care.TWICE_AND_A_SECOND_LOOK);
+  }
+
+  /// The same, for whoever holds the digests against those of an earlier time.
+  Gate judgingOnce() {
+    return new Gate(strategiesAtOnce, Care.ONCE);
   }
 
   /// Has processes of `judge` start faster, before it is asked to check `exercises`.
@@ -85,12 +97,14 @@ public final class Gate {
         new Submission(exercise.spec(), List.of(strategy), Submission.Mode.SUBMIT);
     return () -> {
       List<Verdict> first = judge.judgeUnder(secrets, submission);
-      List<Verdict> second = judge.judgeUnder(secrets.reversed(), submission).reversed();
+      List<Verdict> second =
+          care == Care.ONCE ? first : judge.judgeUnder(secrets.reversed(), submission).reversed();
       List<GateCheck.Judgements> judged = new ArrayList<>();
       for (int i = 0; i < secrets.size(); i++) {
         judged.add(new GateCheck.Judgements(first.get(i), second.get(i)));
       }
-      if (looksAgain && first.getFirst().verdict() == Verdict.Kind.PASSED) {
+      if (care == Care.TWICE_AND_A_SECOND_LOOK
+          && first.getFirst().verdict() == Verdict.Kind.PASSED) {
         judge
             .lookAgain(submission, secrets.getFirst(), first.getFirst())
             .filter(last -> last.verdict() != Verdict.Kind.PASSED)

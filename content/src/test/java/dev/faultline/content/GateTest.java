@@ -52,13 +52,18 @@ class GateTest {
                 MADE,
                 print(Judge.class) + print(Engine.class) + copy,
                 Gate.fixedSecrets(SECRETS),
-                (exercise, secrets) -> new Gate().check(exercise, judge, secrets));
+                (exercise, secrets) -> gate(secrets).check(exercise, judge, secrets));
         exercises.forEach(exercise -> checks.add(() -> keeper.prove(exercise)));
       }
       for (Future<Report> report : threads.invokeAll(checks)) {
         isSound(report.get());
       }
     }
+  }
+
+  /// Under fewer secrets a kept proof is tested, whose digests are the second judgement.
+  private static Gate gate(List<Secret> secrets) {
+    return secrets.size() < SECRETS ? new Gate().judgingOnce() : new Gate();
   }
 
   private static void isSound(Report report) {
