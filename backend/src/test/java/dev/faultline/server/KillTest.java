@@ -20,8 +20,8 @@ class KillTest {
   private static final int SUBMISSIONS = 8;
   private static final int KILLS_IN_A_LIFE = 10;
 
-  /// About as long as a verdict takes.
-  private static final int JUDGING_MILLIS = 400;
+  /// So many take about as long as a verdict.
+  private static final int MOST_GLANCES = 40;
 
   @TempDir private Path folder;
 
@@ -53,13 +53,12 @@ class KillTest {
         Browser browser = server.browser();
         for (int kill = 1; kill < KILLS_IN_A_LIFE; kill++) {
           UUID id = handIn(browser);
-          Thread.sleep(random.nextInt(JUDGING_MILLIS));
+          glance(browser, id, random);
           List<ProcessHandle> children = server.children();
           children.get(random.nextInt(children.size())).destroyForcibly();
           passes(browser, id);
         }
-        handIn(browser);
-        Thread.sleep(random.nextInt(JUDGING_MILLIS));
+        glance(browser, handIn(browser), random);
       }
     }
 
@@ -72,6 +71,13 @@ class KillTest {
     UUID id = browser.submitted("paxos/acceptor", Files.readString(reference));
     acknowledged.put(id, browser.cookie("visitor"));
     return id;
+  }
+
+  /// Asks some times how far it has got.
+  private static void glance(Browser browser, UUID id, Random random) {
+    for (int left = random.nextInt(MOST_GLANCES); left > 0; left--) {
+      assertThat(browser.get("/api/submissions/" + id).getResponseBody()).contains(id.toString());
+    }
   }
 
   private static void passes(Browser browser, UUID id) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -26,11 +27,14 @@ class KeptAttacks {
           name.toString(), submission, judge.judge(submission, Acceptors.SECRET, Progress.NONE));
     }
 
-    void isTheSameWhenKept(Judge judge, Case around) {
-      assertThat(
-              judge.judge(submission, Acceptors.SECRET, LEARNER, Progress.NONE).withMillis(NO_TIME))
-          .as("%s, at %s", name, around.name)
-          .isEqualTo(fresh.withMillis(NO_TIME));
+    /// Code that is found to run differently each time has to be found so again, and no more.
+    Optional<String> differenceWhenKept(Judge judge) {
+      Verdict kept = judge.judge(submission, Acceptors.SECRET, LEARNER, Progress.NONE);
+      boolean isSame =
+          fresh.reason() == Verdict.Reason.NONDETERMINISTIC
+              ? kept.reason() == fresh.reason()
+              : kept.withMillis(NO_TIME).equals(fresh.withMillis(NO_TIME));
+      return isSame ? Optional.empty() : Optional.of(name + "\n" + fresh + "\n" + kept);
     }
   }
 
@@ -47,18 +51,20 @@ class KeptAttacks {
       // What is rejected gets into no runner.
       cases.removeIf(it -> it.fresh().verdict() == Verdict.Kind.REJECTED);
       Leftovers before = Leftovers.now();
-      right.isTheSameWhenKept(judge, right);
+      assertThat(right.differenceWhenKept(judge)).isEmpty();
+      List<String> differences = new ArrayList<>();
       int servedAgain = 0;
       for (Case next : Stream.concat(cases.stream(), cases.reversed().stream()).toList()) {
         Set<ProcessHandle> processes = processes();
-        next.isTheSameWhenKept(judge, next);
-        right.isTheSameWhenKept(judge, next);
+        next.differenceWhenKept(judge).ifPresent(differences::add);
+        assertThat(right.differenceWhenKept(judge)).as(next.name()).isEmpty();
         servedAgain += processes().containsAll(processes) ? 1 : 0;
         assertThat(Leftovers.since(before)).as(next.name()).isEqualTo(Leftovers.NONE);
       }
 
       System.out.printf(
           "%d programs twice; %d times no process ended%n", cases.size(), servedAgain);
+      assertThat(differences).isEmpty();
       assertThat(servedAgain).isGreaterThan(Harmless.all().size());
       assertThat(deaths.told()).isEmpty();
     }
