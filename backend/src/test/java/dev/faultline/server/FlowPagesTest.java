@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,12 +37,17 @@ class FlowPagesTest {
   @AutoClose private static TestServer server;
   private static Catalogue catalogue;
 
-  private final Browser browser = server.browser();
+  private Browser browser;
 
   @BeforeAll
   static void start(@TempDir Path data) throws ContentException {
     server = TestServer.start(data);
     catalogue = Catalogue.load(TestServer.CONTENT);
+  }
+
+  @BeforeEach
+  void visit() {
+    browser = server.browser();
   }
 
   static Stream<FlowPreset> presets() {
