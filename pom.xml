@@ -315,6 +315,7 @@
         <configuration>
           <argLine>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${faultline.tier}
             --enable-native-access=ALL-UNNAMED
+            --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
             --add-opens=java.base/java.lang=ALL-UNNAMED "-Djava.io.tmpdir=${faultline.tmp}"</argLine>
           <!-- Who ends Maven ends the tests, not only those that have not begun. -->
           <shutdown>exit</shutdown>

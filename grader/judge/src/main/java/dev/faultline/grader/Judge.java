@@ -84,7 +84,9 @@ public final class Judge implements AutoCloseable {
   ///
   /// @throws IllegalArgumentException when the exercise names an engine or role that there is not
   public Verdict judge(Submission submission, Secret secret, UUID learner, Progress progress) {
-    return judge(submission, secret, Optional.of(learner), progress);
+    Verdict verdict = judge(submission, secret, Optional.of(learner), progress);
+    compilers.readAheadSoon(runners.rehearsals()::isQuiet);
+    return verdict;
   }
 
   private Verdict judge(

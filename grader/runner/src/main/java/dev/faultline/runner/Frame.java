@@ -65,7 +65,9 @@ public record Frame(Type type, byte[] payload) {
     /// To a runner: like REHEARSE, but it keeps asking whether to go on.
     REHEARSE_IN_TURNS,
     /// From a runner that works in turns: what next? To it: the {@link Turn}.
-    TURN
+    TURN,
+    /// To a compiler: nobody waits, so it may make ready for the next sources. It does not answer.
+    READ_AHEAD
   }
 
   /// Writes this frame whole, and flushes.

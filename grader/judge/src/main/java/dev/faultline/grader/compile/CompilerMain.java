@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,8 @@ public final class CompilerMain {
 
   private final InputStream in;
   private final OutputStream out;
-  private final Answers answers = new Answers(new Pipeline(shadows()));
+  private final Pipeline pipeline = new Pipeline(shadows());
+  private final Answers answers = new Answers(pipeline);
   private final long bornNanos = System.nanoTime();
   private int warmedUp;
 
@@ -77,6 +79,11 @@ public final class CompilerMain {
     InnerJail.prepare(InnerJail.Inmate.HELPER);
     for (int i = 0; i < TRAINING_ROUNDS; i++) {
       Samples.ALL.forEach(sample -> answers.answer(sample).reply().toFrame());
+      try {
+        pipeline.readAhead();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     }
   }
 
@@ -100,6 +107,12 @@ public final class CompilerMain {
   }
 
   private boolean answer(Frame frame) throws IOException {
+    if (frame.type() == Frame.Type.READ_AHEAD) {
+      if (in.available() == 0) {
+        pipeline.readAhead();
+      }
+      return true;
+    }
     Answers.Answer answer = answers.answer(CompileRequest.from(frame));
     answer.reply().toFrame().writeTo(out);
     return answer.isSound();
@@ -115,6 +128,9 @@ public final class CompilerMain {
     while (warmedUp < all && !listener.join(pause())) {
       answers.answer(Samples.ALL.get(warmedUp % Samples.ALL.size())).reply().toFrame();
       warmedUp++;
+      if (warmedUp > Samples.ALL.size() && warmedUp % Samples.ALL.size() == 0) {
+        pipeline.readAhead();
+      }
     }
     listener.join();
   }

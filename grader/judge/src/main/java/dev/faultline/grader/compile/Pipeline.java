@@ -29,6 +29,11 @@ public final class Pipeline {
     metering = new Metering(shadows);
   }
 
+  /// Lets the next request be answered sooner, by a [ReadAhead].
+  void readAhead() throws IOException {
+    compiler.readAhead();
+  }
+
   /// Compiles `request`.
   ///
   /// @throws IOException when the JDK's own classes can not be read

@@ -41,6 +41,7 @@ final class SourceCompiler {
 
   private final JavaCompiler javac;
   private final ListedFiles listed;
+  private @Nullable ReadAhead ahead;
 
   SourceCompiler() {
     javac = ToolProvider.getSystemJavaCompiler();
@@ -61,13 +62,21 @@ final class SourceCompiler {
     listed = new ListedFiles(standard);
   }
 
+  /// Does now what the next compilation would begin with. It comes to the same either way.
+  void readAhead() throws IOException {
+    if (ahead == null) {
+      ahead = new ReadAhead(listed, OPTIONS);
+    }
+  }
+
   /// Compiles, and checks that what was asked for is declared.
   Compilation compile(CompileRequest request) throws IOException {
-    StrategyFiles files = new StrategyFiles(listed);
+    ReadAhead read = ahead;
+    ahead = null;
+    StrategyFiles files = read == null ? new StrategyFiles(listed) : read.files();
     Diagnoses diagnoses = new Diagnoses(files);
     var sources = files.open(request.sources().stream().map(SourceCompiler::read).toList());
-    JavacTask task =
-        (JavacTask) javac.getTask(Writer.nullWriter(), files, diagnoses, OPTIONS, null, sources);
+    JavacTask task = read == null ? task(files, diagnoses, sources) : read.task(diagnoses, sources);
     Trees trees = Trees.instance(task);
     Iterable<? extends CompilationUnitTree> units = task.parse();
     List<Remark> causes = diagnoses.hasErrors() ? causes(request) : List.of();
@@ -98,6 +107,11 @@ final class SourceCompiler {
     return diagnoses.hasErrors()
         ? new Compilation.Failed(diagnoses.remarks())
         : new Compilation.Done(files.classes(), lines, diagnoses.remarks());
+  }
+
+  private JavacTask task(
+      StrategyFiles files, Diagnoses diagnoses, List<StrategyFiles.SourceObject> sources) {
+    return (JavacTask) javac.getTask(Writer.nullWriter(), files, diagnoses, OPTIONS, null, sources);
   }
 
   private static Source read(Source source) {
@@ -132,8 +146,7 @@ final class SourceCompiler {
     Diagnoses diagnoses = new Diagnoses(files);
     var sources = files.open(List.of(new Source("Tried.java", text)));
     try {
-      ((JavacTask) javac.getTask(Writer.nullWriter(), files, diagnoses, OPTIONS, null, sources))
-          .parse();
+      task(files, diagnoses, sources).parse();
     } catch (IOException e) {
       throw new UncheckedIOException("a text in memory can not be read", e);
     }

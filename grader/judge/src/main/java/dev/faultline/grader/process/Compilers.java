@@ -3,10 +3,13 @@ package dev.faultline.grader.process;
 import dev.faultline.grader.compile.CompileReply;
 import dev.faultline.grader.compile.CompileRequest;
 import dev.faultline.grader.compile.CompilerMain;
+import dev.faultline.grader.compile.ReadAhead;
+import dev.faultline.runner.Frame;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// The compiler processes: one hot, the others spare.
 public final class Compilers implements AutoCloseable {
@@ -26,6 +29,7 @@ public final class Compilers implements AutoCloseable {
           "-XX:+ErrorFileToStderr",
           "-XX:-CreateCoredumpOnCrash",
           "--enable-native-access=ALL-UNNAMED",
+          ReadAhead.EXPORT,
           "-Duser.language=en",
           "-Dfile.encoding=UTF-8");
 
@@ -71,6 +75,13 @@ public final class Compilers implements AutoCloseable {
         spares.replace(child);
       }
     }
+  }
+
+  /// Lets those that stand ready prepare for their next sources, once a verdict has been sent.
+  ///
+  /// @param isQuiet whether nobody waits by then: it takes more of the processor than it saves
+  public void readAheadSoon(BooleanSupplier isQuiet) {
+    spares.tellSoon(new Frame(Frame.Type.READ_AHEAD, new byte[0]), isQuiet);
   }
 
   /// Makes the AOT cache if there is none yet; compilers that start after it are faster.

@@ -43,6 +43,11 @@ public final class Rehearsals {
     }
   }
 
+  /// Whether no verdict is awaited.
+  public boolean isQuiet() {
+    return awaited.get() == 0;
+  }
+
   /// What is rehearsed from now on.
   void turnTo(Job job) {
     this.job = job;
@@ -69,7 +74,7 @@ public final class Rehearsals {
   private boolean mayGoOn(BooleanSupplier isNeeded) {
     long since = System.nanoTime();
     while (!isNeeded.getAsBoolean() && System.nanoTime() - since < LONGEST_PAUSE.toNanos()) {
-      if (awaited.get() == 0) {
+      if (isQuiet()) {
         return true;
       }
       LockSupport.parkNanos(GLANCE.toNanos());

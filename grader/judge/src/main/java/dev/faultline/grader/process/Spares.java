@@ -1,5 +1,7 @@
 package dev.faultline.grader.process;
 
+import dev.faultline.runner.Frame;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -171,6 +173,12 @@ final class Spares implements AutoCloseable {
     lookLater(waiting > 0 ? Duration.ZERO : TO_ANSWER, this::replenish);
   }
 
+  /// Sends what needs no answer to all that stand ready once a verdict has been stored and sent, if
+  /// it `isDue` then.
+  void tellSoon(Frame frame, BooleanSupplier isDue) {
+    lookLater(TO_ANSWER, () -> tell(frame, isDue));
+  }
+
   /// Replaces the processes that wait to be taken.
   synchronized void replaceIdle() {
     List<Child> idle = List.copyOf(ready);
@@ -200,6 +208,19 @@ final class Spares implements AutoCloseable {
   public synchronized void close() {
     isClosed = true;
     List.of(ready, working, lent).forEach(children -> children.forEach(Child::close));
+  }
+
+  private synchronized void tell(Frame frame, BooleanSupplier isDue) {
+    if (!isDue.getAsBoolean()) {
+      return;
+    }
+    for (Child child : ready) {
+      try {
+        child.send(frame);
+      } catch (IOException _) {
+        child.close(); // Its end is heard, and it is replaced.
+      }
+    }
   }
 
   private synchronized void hold(Child child) {
