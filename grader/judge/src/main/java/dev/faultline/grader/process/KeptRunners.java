@@ -185,10 +185,10 @@ final class KeptRunners implements AutoCloseable {
     if (of(learner).size() > bounds.ofOne()) {
       end(of(learner).getFirst());
     } else if (waiting.size() > bounds.most()) {
-      // Where there is a crowd, nobody's submission is given two.
+      // Who has just been served is the likeliest to come again. In a crowd nobody else keeps two.
       end(
           waiting.stream()
-              .filter(one -> ready(one.learner()) > 1)
+              .filter(one -> !one.learner().equals(learner) && ready(one.learner()) > 1)
               .findFirst()
               .orElseGet(waiting::getFirst));
     }

@@ -144,6 +144,17 @@ class KeptRunnersTest {
   }
 
   @Test
+  void whoGoesOnTryingKeepsBothInThePlaceOfOneWhoHasLeft() throws Exception {
+    try (KeptRunners kept = kept(3, Duration.ofHours(1), () -> true)) {
+      for (UUID learner : List.of(BEN, EVE, ANN, ANN)) {
+        kept.keep(learner, likeARunner());
+      }
+
+      assertThat(List.of(ANN, BEN, EVE)).map(kept::ready).containsExactly(2, 0, 1);
+    }
+  }
+
+  @Test
   void nobodyHasTooMany() throws Exception {
     try (KeptRunners kept = kept(9, Duration.ofHours(1), () -> true)) {
       List<Child> children = List.of(likeARunner(), likeARunner(), likeARunner(), likeARunner());
