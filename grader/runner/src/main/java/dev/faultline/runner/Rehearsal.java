@@ -12,6 +12,7 @@ import dev.faultline.sim.search.Searchable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 
 /// Runs of engines' own strategies, for the virtual machine to load and compile what judging needs.
 /// A starter may break at its first step; these go all the way.
@@ -19,6 +20,11 @@ final class Rehearsal {
 
   /// After so many events of a family, what its runs need is compiled.
   static final int EVENTS = 5_000;
+
+  /// Much is done once a run, and is compiled after some fifty of them.
+  private static final int LED_PASSES = 3;
+
+  private static final int DRILLS = 15;
 
   /// Enough for what a search loads.
   private static final int FEW_STATES = 100;
@@ -28,13 +34,19 @@ final class Rehearsal {
 
   private Rehearsal() {}
 
-  /// Makes the runs of `job`, so that they are fast.
+  /// Makes the runs of `job`, so that they are fast. A rehearsal that is led gives way to whoever
+  /// waits, and so can afford to be thorough.
   static void of(Job job, Lead lead) {
-    play(job, Hunt.EVENTS, lead);
+    play(job, Hunt.EVENTS, 0, lead);
+    for (int pass = 1; !lead.equals(Lead.NONE) && pass <= LED_PASSES; pass++) {
+      drill(lead);
+      play(job, Hunt.EVENTS, pass, lead);
+    }
   }
 
   /// Makes a few runs of every role there is: one AOT cache serves all exercises.
   static void ofEveryEngine() throws IOException {
+    drill(Lead.NONE);
     for (String name : ClassPathJars.engines()) {
       Engine engine = Engines.named(name);
       for (Role role : engine.roles()) {
@@ -42,6 +54,7 @@ final class Rehearsal {
         play(
             new Job(name, role.id(), "", List.of(), families, STEP_BUDGET, false, false),
             HuntRun.FEW_EVENTS,
+            0,
             Lead.NONE);
       }
     }
@@ -60,7 +73,16 @@ final class Rehearsal {
     return new Job.Family(family, List.of(1L), List.of());
   }
 
-  private static void play(Job job, int huntEvents, Lead lead) {
+  private static void drill(Lead lead) {
+    IntUnaryOperator drill = Metered.make("Drill", IntUnaryOperator.class);
+    for (int round = 0; round < DRILLS; round++) {
+      lead.beforeRun();
+      int _ = drill.applyAsInt(round);
+    }
+  }
+
+  /// @param pass another one makes other runs
+  private static void play(Job job, int huntEvents, int pass, Lead lead) {
     Engine engine = Engines.named(job.engine());
     Strategy plain = engine.plain(job.role());
     RunOptions options = new RunOptions(job.stepBudget(), false);
@@ -74,12 +96,12 @@ final class Rehearsal {
         lead.beforeRun();
         new SearchRun(job, engine).rehearse(family, plain);
       } else if (family.isHunted()) {
-        new HuntRun(job, engine, led).hunt(family.seed(0), plain, huntEvents);
+        new HuntRun(job, engine, led).hunt(family.seed(0) + pass, plain, huntEvents);
       } else {
         long events = 0;
         for (int run = 0; run < family.runs() && events < EVENTS; run++) {
           lead.beforeRun();
-          Scenario scenario = new Scenario(job.role(), family.id(), family.seed(run));
+          Scenario scenario = new Scenario(job.role(), family.id(), family.seed(run) + pass);
           events += engine.run(scenario, plain, options).events();
         }
       }

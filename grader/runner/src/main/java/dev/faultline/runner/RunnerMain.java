@@ -51,7 +51,8 @@ public final class RunnerMain {
     System.setIn(InputStream.nullInputStream());
     System.setOut(new PrintStream(OutputStream.nullOutputStream()));
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
-    Values.use(meteredContainers());
+    // What strategies get from the simulator is metered too.
+    Values.use(Metered.make("MeteredContainers", Containers.class));
     RunnerMain runner = new RunnerMain(in, out, InnerJail.isAskedFor(arguments));
     if (runner.isJailed) {
       Thread.ofPlatform().daemon().name("jail").start(runner.jail);
@@ -59,19 +60,6 @@ public final class RunnerMain {
     Thread thread = new Thread(null, runner::serve, "strategy", STACK_BYTES);
     thread.start();
     thread.join();
-  }
-
-  /// What strategies get from the simulator is metered too.
-  private static Containers meteredContainers() {
-    String name = Containers.METERED_PREFIX + "MeteredContainers";
-    try {
-      return Class.forName(name)
-          .asSubclass(Containers.class)
-          .getDeclaredConstructor()
-          .newInstance();
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("the metered collections are not on the class path", e);
-    }
   }
 
   private void serve() {

@@ -4,6 +4,7 @@ import dev.faultline.grader.meter.Shadows;
 import dev.faultline.runner.metered.Basics;
 import dev.faultline.runner.metered.Bulk;
 import dev.faultline.runner.metered.DeepTexts;
+import dev.faultline.runner.metered.Drill;
 import dev.faultline.runner.metered.Lengths;
 import dev.faultline.runner.metered.MeteredContainers;
 import dev.faultline.runner.metered.StandIns;
@@ -36,6 +37,7 @@ final class Ours {
           DeepTexts.class,
           Lengths.class,
           Bulk.class,
+          Drill.class,
           MeteredContainers.class);
 
   private static final List<Class<?>> IN_PLACE =
