@@ -33,6 +33,7 @@ public final class Meter {
   private static final long FREE = Long.MAX_VALUE;
 
   private static long budget;
+  private static long memoryBudget;
   private static long left = FREE;
   private static long memoryLeft = FREE;
   private static int depth;
@@ -56,7 +57,8 @@ public final class Meter {
   public static void begin(long stepBudget) {
     budget = stepBudget;
     left = stepBudget;
-    memoryLeft = Math.clamp(stepBudget * BYTES_PER_STEP, LEAST_BYTES, MOST_BYTES);
+    memoryBudget = Math.clamp(stepBudget * BYTES_PER_STEP, LEAST_BYTES, MOST_BYTES);
+    memoryLeft = memoryBudget;
     depth = 0;
     holds = 0;
     isPaused = false;
@@ -214,6 +216,11 @@ public final class Meter {
   /// Steps spent since {@link #begin(long)}.
   public static long used() {
     return budget - (isPaused ? stepsKept : left);
+  }
+
+  /// Within a callback: whether half of the run's steps are used, or half of its memory.
+  public static boolean isHalfSpent() {
+    return left < budget / 2 || memoryLeft < memoryBudget / 2;
   }
 
   private static void spend(long steps) {

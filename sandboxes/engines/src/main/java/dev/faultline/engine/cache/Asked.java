@@ -3,11 +3,15 @@ package dev.faultline.engine.cache;
 import dev.faultline.api.Payload;
 import dev.faultline.sim.Operation;
 
-/// What the cache is asked for. As an operation it reads `get 7` or `delete 7`.
+/// What the cache is asked for. As an operation it reads `get 7`, `again 7 500` or `delete 7`.
 sealed interface Asked extends Payload {
 
   /// Somebody wants the entry `key`.
   record Get(long key) implements Asked {}
+
+  /// The entry `key`, if it is here, is wanted so many times in a row: counts and clocks outgrow
+  /// sixteen bits in a run of a few steps.
+  record Again(long key, int times) implements Asked {}
 
   /// The entry `key` is no longer true, and has to go if it is here.
   record Delete(long key) implements Asked {}
@@ -18,11 +22,18 @@ sealed interface Asked extends Payload {
   static Asked of(Operation operation) {
     String what = operation.what();
     int space = what.indexOf(' ');
-    long key = space < 0 ? -1 : number(what.substring(space + 1));
-    if (key >= 0 && what.startsWith("get ")) {
+    int second = what.indexOf(' ', space + 1);
+    long key = space < 0 ? -1 : number(what, space + 1, second < 0 ? what.length() : second);
+    if (key >= 0 && second > 0 && what.startsWith("again ")) {
+      long times = number(what, second + 1, what.length());
+      if (times >= 1 && times <= Integer.MAX_VALUE) {
+        return new Again(key, (int) times);
+      }
+    }
+    if (key >= 0 && second < 0 && what.startsWith("get ")) {
       return new Get(key);
     }
-    if (key >= 0 && what.startsWith("delete ")) {
+    if (key >= 0 && second < 0 && what.startsWith("delete ")) {
       return new Delete(key);
     }
     throw new IllegalArgumentException("'" + what + "' asks for nothing; write as 'get 7'");
@@ -33,14 +44,19 @@ sealed interface Asked extends Payload {
     return "get " + key;
   }
 
+  /// What an operation says to ask for `key` so many times more.
+  static String again(long key, long times) {
+    return "again " + key + " " + times;
+  }
+
   /// What an operation says to delete `key`.
   static String delete(long key) {
     return "delete " + key;
   }
 
-  private static long number(String text) {
+  private static long number(String text, int from, int to) {
     try {
-      return text.startsWith("+") ? -1 : Long.parseLong(text);
+      return text.startsWith("+", from) ? -1 : Long.parseLong(text, from, to, 10);
     } catch (NumberFormatException e) {
       return -1;
     }

@@ -29,6 +29,7 @@ final class CacheBout implements RoomBout {
   private static final int RARE = 60;
 
   private static final int LONG = 5;
+  private static final int IN_ROWS = 4;
 
   /// With so little, the same few entries stay for hundreds of requests.
   private static final int LITTLE_ROOM = 4;
@@ -64,7 +65,7 @@ final class CacheBout implements RoomBout {
         return new ScanBout(random, LEAST_LARGE, MOST_LARGE);
       }
       if (roll > LONG) {
-        return draw(random);
+        return roll > LONG + IN_ROWS ? draw(random) : FavouritesBout.inRows(random);
       }
       return random.index(4) == 0
           ? new CacheBout(random, true)

@@ -48,9 +48,10 @@ final class CacheMonitor extends Referee {
     return residents.size() == capacity;
   }
 
-  /// Somebody asks for `key`, which is here, or for which there is room.
-  void asked(long key) {
-    residents.ask(key, ++requests);
+  /// Somebody asks so many times for `key`, which is here, or for which there is room.
+  void asked(long key, int times) {
+    requests += times;
+    residents.ask(key, times, requests);
     if (filledAfter == NOT_FULL && isFull()) {
       filledAfter = requests;
     }
@@ -70,7 +71,7 @@ final class CacheMonitor extends Referee {
       String why = victim == key ? "newcomer" : victim < 0 ? "none" : "absent";
       Object[] facts = {key, victim, requests + 1};
       fail(event, CacheProperty.RESIDENT, "broken.resident." + why, facts);
-    } else if (!named.equals(next)) {
+    } else if (named.key() != next.key()) {
       String broken = "broken." + rule.id() + why(named, next);
       fail(event, CacheProperty.EXACT, broken, facts(key, named, next));
     }

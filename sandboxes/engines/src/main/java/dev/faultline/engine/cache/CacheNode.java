@@ -12,10 +12,14 @@ import dev.faultline.sim.cast.Host;
 /// before the policy is told of it, so that a trace shows what it failed at.
 final class CacheNode extends Host {
 
+  /// So many requests of a run may come in rows; further rows are cut short.
+  static final int MOST_IN_ROWS = 250_000;
+
   private final Eviction policy;
   private final int capacity;
   private final CacheMonitor monitor;
   private final Log log;
+  private int inRows;
 
   /// Takes down what happens.
   @FunctionalInterface
@@ -45,6 +49,7 @@ final class CacheNode extends Host {
       int event =
           switch (asked) {
             case Asked.Get(long key) -> get(key);
+            case Asked.Again(long key, int times) -> again(key, times);
             case Asked.Delete(long key) -> delete(key);
           };
       monitor.spent(event, Meter.used() - before);
@@ -54,7 +59,7 @@ final class CacheNode extends Host {
   private int get(long key) {
     if (monitor.isHere(key)) {
       int hit = log.mark(TraceEvent.Kind.COMPLETE, "hit " + key);
-      monitor.asked(key);
+      monitor.asked(key, 1);
       calls("onHit");
       policy.onHit(key);
       return hit;
@@ -66,10 +71,27 @@ final class CacheNode extends Host {
         return miss;
       }
     }
-    monitor.asked(key);
+    monitor.asked(key, 1);
     calls("onInsert");
     policy.onInsert(key);
     return miss;
+  }
+
+  /// A row ends early where the policy has used half of what a run may: it was told a limit for
+  /// each request, and none for so many. So this one is taken down afterwards.
+  private int again(long key, int times) {
+    if (!monitor.isHere(key)) {
+      return log.mark(TraceEvent.Kind.EXECUTE, "absent " + key);
+    }
+    calls("onHit");
+    int done = 0;
+    while (done < times && inRows < MOST_IN_ROWS && !Meter.isHalfSpent()) {
+      policy.onHit(key);
+      done++;
+      inRows++;
+    }
+    monitor.asked(key, done);
+    return log.mark(TraceEvent.Kind.COMPLETE, "hits " + key + " ×" + done);
   }
 
   private int makeRoom(long key) {

@@ -13,9 +13,11 @@ final class CacheTelling implements Telling {
 
   private static final Pattern ASKED = Pattern.compile("(Get|Delete)\\(key=(\\d+)\\)");
 
+  private static final Pattern AGAIN = Pattern.compile("Again\\(key=(\\d+), times=(\\d+)\\)");
+
   /// What {@link CacheNode} takes down.
   private static final Pattern MARK =
-      Pattern.compile("(room|hit|miss|evict|delete|absent) (-?\\d{1,19})");
+      Pattern.compile("(room|hits?|miss|evict|delete|absent) ((-?\\d{1,19})(?: ×(\\d{1,9}))?)");
 
   /// The most places of a queue that are shown; of a longer one its two ends are.
   private static final int MOST_PLACES = 8;
@@ -47,6 +49,10 @@ final class CacheTelling implements Telling {
     if (asked.matches()) {
       return (asked.group(1).equals("Get") ? "get " : "delete ") + asked.group(2);
     }
+    Matcher again = AGAIN.matcher(content);
+    if (again.matches()) {
+      return "get " + again.group(1) + " ×" + again.group(2);
+    }
     Matcher mark = MARK.matcher(content);
     return mark.matches() ? mark.group(2) : content;
   }
@@ -74,15 +80,16 @@ final class CacheTelling implements Telling {
     if (!mark.matches()) {
       return;
     }
-    long key = Long.parseLong(brief);
+    long key = Long.parseLong(mark.group(3));
+    int times = mark.group(4) == null ? 1 : Integer.parseInt(mark.group(4));
     boolean hasLeft = false;
     boolean hasMoved = false;
     switch (mark.group(1)) {
       case "room" -> capacity = key;
-      case "hit", "miss" -> hasMoved = asked(key);
+      case "hit", "hits", "miss" -> hasMoved = asked(key, times);
       case "evict" -> {
         hasLeft = residents.remove(key) != null;
-        hasMoved = hasLeft && asked(comes);
+        hasMoved = hasLeft && asked(comes, 1);
       }
       default -> hasLeft = residents.remove(key) != null;
     }
@@ -95,11 +102,12 @@ final class CacheTelling implements Telling {
   }
 
   /// Returns whether there is room for `key`; where there is none, it waits until somebody leaves.
-  private boolean asked(long key) {
+  private boolean asked(long key, int times) {
     comes = key;
     boolean fits = residents.get(key) != null || residents.size() < capacity;
     if (fits) {
-      residents.ask(key, ++requests);
+      requests += times;
+      residents.ask(key, times, requests);
     }
     return fits;
   }

@@ -12,11 +12,21 @@ final class FavouritesBout implements RoomBout {
   /// So many requests come at random in the end.
   private static final int FEW = 8;
 
+  /// On both sides of what sixteen bits hold, with a sign and without.
+  private static final int SHORTEST_ROW = 30_000;
+
+  private static final int LONGEST_ROW = 80_000;
+
   private final int capacity;
   private final List<String> wanted = new ArrayList<>();
   private int asked;
 
-  /// @param requests about how many there are
+  /// One in which entries are wanted in long rows.
+  static FavouritesBout inRows(SeededRandom random) {
+    return new FavouritesBout(random, 0);
+  }
+
+  /// @param requests about how many there are; 0 where they come in rows
   FavouritesBout(SeededRandom random, int requests) {
     capacity = 2 + random.index(3);
     long[] keys = Family.keys(random, capacity + 2);
@@ -32,6 +42,9 @@ final class FavouritesBout implements RoomBout {
             default -> 0;
           };
       wanted.add(Asked.get(keys[favourite]));
+    }
+    for (int i = 0; requests == 0 && i < (habit < 2 ? capacity : 1); i++) {
+      wanted.add(Asked.again(keys[i], random.between(SHORTEST_ROW, LONGEST_ROW)));
     }
     some(random, keys, habit < 2 ? capacity : 1);
     wanted.add(Asked.get(keys[capacity]));

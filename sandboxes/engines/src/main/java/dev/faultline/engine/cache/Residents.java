@@ -37,13 +37,17 @@ final class Residents {
     return entries.get(key);
   }
 
-  /// Request `number` is the latest, and is for `key`, which comes in unless it is here.
-  void ask(long key, long number) {
+  /// Request `number` is the latest, and the last of so many, 0 or more, for `key`, which comes in
+  /// unless it is here.
+  void ask(long key, int times, long number) {
+    if (times == 0) {
+      return;
+    }
     Entry before = entries.get(key);
     if (before != null) {
       leaveRank(before);
     }
-    Entry now = new Entry(key, before == null ? 1 : before.requests() + 1, number);
+    Entry now = new Entry(key, before == null ? times : before.requests() + times, number);
     entries.put(key, now);
     ranks.computeIfAbsent(rule.rank(now), _ -> new LinkedHashMap<>()).put(key, now);
   }

@@ -129,7 +129,21 @@ class CacheEngineTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "get", "get ", "get x", "get -1", "get +1", "put 1", "delete  1"})
+  @ValueSource(
+      strings = {
+        "",
+        "get",
+        "get ",
+        "get x",
+        "get -1",
+        "get +1",
+        "put 1",
+        "delete  1",
+        "get 1 2",
+        "again 1",
+        "again 1 0",
+        "again 1 9999999999"
+      })
   void operationThatAsksForNothingIsTold(String what) {
     assertThatThrownBy(() -> Asked.of(new Operation(0, 0, what)))
         .hasMessage("'" + what + "' asks for nothing; write as 'get 7'");
