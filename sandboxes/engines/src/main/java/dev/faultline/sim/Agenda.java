@@ -31,7 +31,11 @@ final class Agenda {
       grow(entries.length * 2);
     }
     int slot = free[--freeCount];
-    queue.add(timeMicros, slot);
+    if (kind == TraceEvent.Kind.CLIENT) {
+      queue.append(timeMicros, slot);
+    } else {
+      queue.add(timeMicros, slot);
+    }
     Entry entry = entries[slot];
     entry.kind = kind;
     return entry;

@@ -10,6 +10,8 @@ import java.util.function.IntPredicate;
 ///
 /// A 4-ary heap over primitive arrays. The key of an entry packs its time (41 bits of microseconds,
 /// 25 days) above its sequence number (22 bits); entries themselves are slots that the caller owns.
+/// What is planned in the order in which it happens waits in a line beside the heap, which so stays
+/// small.
 final class EventQueue {
 
   private static final int SEQUENCE_BITS = 22;
@@ -20,29 +22,41 @@ final class EventQueue {
   private int[] slots = new int[64];
   private int size;
   private int sequence;
+  private final EventLine line = new EventLine();
 
   boolean isEmpty() {
-    return size == 0;
+    return size == 0 && line.isEmpty();
   }
 
   /// Adds `slot` at `timeMicros`.
   void add(long timeMicros, int slot) {
+    insert(key(timeMicros), slot);
+  }
+
+  /// The same; faster where it is not before the last that was added this way.
+  void append(long timeMicros, int slot) {
+    long key = key(timeMicros);
+    if (!line.offer(key, slot)) {
+      insert(key, slot);
+    }
+  }
+
+  private long key(long timeMicros) {
     if (timeMicros < 0 || timeMicros > MAX_TIME_MICROS) {
       throw Check.failed("an event at " + timeMicros + " us is outside the 25 days of a run");
     }
     if (sequence == MAX_SEQUENCE) {
       throw Check.failed("more than " + MAX_SEQUENCE + " events in one run");
     }
-    if (size == keys.length) {
-      keys = Arrays.copyOf(keys, size * 2);
-      slots = Arrays.copyOf(slots, size * 2);
-    }
-    insert(timeMicros << SEQUENCE_BITS | sequence++, slot);
+    return timeMicros << SEQUENCE_BITS | sequence++;
   }
 
   /// Removes the entries that `isMeant` says yes to, and returns their times, earliest first. It
   /// takes time for all entries.
   List<Long> removeIf(IntPredicate isMeant) {
+    while (!line.isEmpty()) {
+      insert(line.firstKey(), line.take());
+    }
     long[] allKeys = Arrays.copyOf(keys, size);
     int[] allSlots = Arrays.copyOf(slots, size);
     List<Long> removed = new ArrayList<>();
@@ -59,6 +73,10 @@ final class EventQueue {
   }
 
   private void insert(long key, int slot) {
+    if (size == keys.length) {
+      keys = Arrays.copyOf(keys, size * 2);
+      slots = Arrays.copyOf(slots, size * 2);
+    }
     int hole = size++;
     while (hole > 0) {
       int parent = (hole - 1) >> 2;
@@ -75,11 +93,19 @@ final class EventQueue {
 
   /// Time of the earliest entry; the queue must not be empty.
   long timeMicros() {
-    return keys[0] >>> SEQUENCE_BITS;
+    return (isLineFirst() ? line.firstKey() : keys[0]) >>> SEQUENCE_BITS;
   }
 
   /// Takes the earliest entry's slot; the queue must not be empty.
   int take() {
+    return isLineFirst() ? line.take() : takeFromHeap();
+  }
+
+  private boolean isLineFirst() {
+    return size == 0 || line.firstKey() < keys[0];
+  }
+
+  private int takeFromHeap() {
     int taken = slots[0];
     size--;
     long key = keys[size];

@@ -1,8 +1,6 @@
 package dev.faultline.sim;
 
-import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -16,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// How the records of one class are read and rebuilt, without a call of any method that their
 /// author wrote, except the canonical constructor when a copy is due.
 ///
-/// The reading code is spun for each class as a hidden nest mate by {@link ShapeMaker}; this is
+/// The code for both is spun for each class as a hidden nest mate by {@link ShapeMaker}; this is
 /// what makes digests cheap enough to be taken of every message.
 public abstract class Shape {
 
@@ -34,7 +32,6 @@ public abstract class Shape {
   private boolean copied;
   private @Nullable Shape[] nested = new @Nullable Shape[0];
   private List<Class<?>> types = List.of();
-  private MethodHandle constructor = MethodHandles.constant(Object.class, "");
 
   /// The shape of `type`.
   ///
@@ -80,33 +77,16 @@ public abstract class Shape {
   /// as `Long`, reals as `Double`.
   Object rebuild(@Nullable Object[] components) {
     try {
-      for (int i = 0; i < components.length; i++) {
-        if (components[i] instanceof Number) {
-          components[i] = narrow(types.get(i), components[i]);
-        }
-      }
-      return (Object) constructor.invokeExact(components);
-    } catch (RuntimeException | Error e) {
+      return construct(components);
+    } catch (RuntimeException e) {
       throw e;
-    } catch (Throwable checked) {
+    } catch (Exception checked) {
       throw new IllegalArgumentException("the constructor of " + typeName + " threw", checked);
     }
   }
 
-  private static @Nullable Object narrow(Class<?> type, @Nullable Object value) {
-    if (type == int.class && value instanceof Long wide) {
-      return wide.intValue();
-    }
-    if (type == short.class && value instanceof Long wide) {
-      return wide.shortValue();
-    }
-    if (type == byte.class && value instanceof Long wide) {
-      return wide.byteValue();
-    }
-    return type == float.class && value instanceof Double wide
-        ? Float.valueOf(wide.floatValue())
-        : value;
-  }
+  /// Calls the canonical constructor.
+  protected abstract Object construct(@Nullable Object[] components);
 
   private static Shape make(Class<?> type) {
     if (!type.isRecord()) {
@@ -131,13 +111,6 @@ public abstract class Shape {
           Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
       shape.types = List.of(types);
       shape.nested = new @Nullable Shape[types.length];
-      if (shape.copied) {
-        shape.constructor =
-            inside
-                .findConstructor(type, MethodType.methodType(void.class, types))
-                .asSpreader(Object[].class, types.length)
-                .asType(MethodType.methodType(Object.class, Object[].class));
-      }
       return shape;
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("no shape of " + type.getName(), e);

@@ -9,7 +9,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodHandles.Lookup.ClassOption;
 import java.lang.reflect.RecordComponent;
 
-/// Spins the class that reads the fields of one record class.
+/// Spins the class that reads the fields of one record class, and calls its constructor.
 final class ShapeMaker {
 
   private static final ClassDesc SHAPE = ClassDesc.of("dev.faultline.sim.Shape");
@@ -18,6 +18,9 @@ final class ShapeMaker {
   private static final MethodTypeDesc NESTED = MethodTypeDesc.of(SHAPE, ConstantDescs.CD_int);
   private static final MethodTypeDesc RECORD =
       MethodTypeDesc.of(ConstantDescs.CD_void, SHAPE, ConstantDescs.CD_Object);
+
+  private static final MethodTypeDesc CONSTRUCT =
+      MethodTypeDesc.of(ConstantDescs.CD_Object, ConstantDescs.CD_Object.arrayType());
 
   private ShapeMaker() {}
 
@@ -45,7 +48,12 @@ final class ShapeMaker {
                             "read",
                             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object, SINK),
                             ClassFile.ACC_PUBLIC,
-                            code -> read(code, owner, components)));
+                            code -> read(code, owner, components))
+                        .withMethodBody(
+                            "construct",
+                            CONSTRUCT,
+                            ClassFile.ACC_PROTECTED,
+                            code -> construct(code, owner, components)));
     return inside
         .defineHiddenClass(bytes, true, ClassOption.NESTMATE)
         .lookupClass()
@@ -92,10 +100,34 @@ final class ShapeMaker {
     code.return_();
   }
 
+  private static void construct(CodeBuilder code, ClassDesc owner, RecordComponent[] components) {
+    ClassDesc[] types = new ClassDesc[components.length];
+    code.new_(owner).dup();
+    for (int i = 0; i < components.length; i++) {
+      Class<?> type = components[i].getType();
+      types[i] = type.describeConstable().orElseThrow();
+      code.aload(1).loadConstant(i).aaload();
+      if (type.isPrimitive()) {
+        ClassDesc box = boxOf(type);
+        code.checkcast(box).invokevirtual(box, type + "Value", MethodTypeDesc.of(types[i]));
+      } else {
+        code.checkcast(types[i]);
+      }
+    }
+    MethodTypeDesc canonical = MethodTypeDesc.of(ConstantDescs.CD_void, types);
+    code.invokespecial(owner, ConstantDescs.INIT_NAME, canonical).areturn();
+  }
+
+  private static ClassDesc boxOf(Class<?> primitive) {
+    if (primitive == boolean.class) {
+      return ConstantDescs.CD_Boolean;
+    }
+    return primitive == char.class ? ConstantDescs.CD_Character : ConstantDescs.CD_Number;
+  }
+
   private static void box(CodeBuilder code, Class<?> primitive) {
     ClassDesc from = primitive.describeConstable().orElseThrow();
-    ClassDesc box =
-        primitive == boolean.class ? ConstantDescs.CD_Boolean : ConstantDescs.CD_Character;
+    ClassDesc box = boxOf(primitive);
     code.invokestatic(box, "valueOf", MethodTypeDesc.of(box, from));
   }
 

@@ -26,15 +26,12 @@ public final class Timeline {
 
   /// Plans `event` for `delayMicros` from now.
   public void after(long delayMicros, Runnable event) {
-    Check.that(delayMicros >= 0, "nothing is planned for the past");
-    int slot = freeCount > 0 ? free[--freeCount] : usedCount++;
-    if (slot == slots.length) {
-      slots = Arrays.copyOf(slots, 2 * slot);
-      free = Arrays.copyOf(free, 2 * slot);
-    }
-    slots[slot] = event;
-    planned++;
-    queue.add(nowMicros + delayMicros, slot);
+    queue.add(at(delayMicros), slot(event));
+  }
+
+  /// The same for an event that is likely to come after all that were planned this way.
+  public void inLine(long delayMicros, Runnable event) {
+    queue.append(at(delayMicros), slot(event));
   }
 
   /// Lets the next event happen; false when there is none.
@@ -47,5 +44,21 @@ public final class Timeline {
     free[freeCount++] = slot;
     slots[slot].run();
     return true;
+  }
+
+  private long at(long delayMicros) {
+    Check.that(delayMicros >= 0, "nothing is planned for the past");
+    return nowMicros + delayMicros;
+  }
+
+  private int slot(Runnable event) {
+    int slot = freeCount > 0 ? free[--freeCount] : usedCount++;
+    if (slot == slots.length) {
+      slots = Arrays.copyOf(slots, 2 * slot);
+      free = Arrays.copyOf(free, 2 * slot);
+    }
+    slots[slot] = event;
+    planned++;
+    return slot;
   }
 }

@@ -24,6 +24,8 @@ public final class Values {
   /// The longest key on a disk, in characters.
   public static final int MAX_KEY_CHARACTERS = 1_000;
 
+  private static final Comparator<Keyed> BY_TEXT = Comparator.comparing(Keyed::text);
+
   private static Containers containers = Containers.PLAIN;
 
   private Values() {}
@@ -147,7 +149,7 @@ public final class Values {
       checkSize(entries.size());
       entries.add(new Keyed(render(entry.getKey()), entry.getKey(), entry.getValue()));
     }
-    entries.sort(Comparator.comparing(Keyed::text));
+    entries.sort(BY_TEXT);
     Map<Object, Object> copies = new LinkedHashMap<>();
     for (Keyed entry : entries) {
       copies.put(copy(entry.key(), depth + 1), copy(entry.value(), depth + 1));

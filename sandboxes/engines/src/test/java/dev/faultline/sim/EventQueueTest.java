@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EventQueueTest {
 
   private record Expected(long micros, int order) {}
 
-  @Test
-  void entriesComeByTimeAndThenByInsertion() {
+  @ParameterizedTest
+  @ValueSource(doubles = {0, 0.5, 1})
+  void entriesComeByTimeAndThenByInsertion(double appendedRatio) {
     SeededRandom random = SeededRandom.stream(1, StreamName.of("queue"));
     EventQueue queue = new EventQueue();
     PriorityQueue<Expected> model =
@@ -21,8 +24,13 @@ class EventQueueTest {
 
     for (int i = 0; i < 20_000; i++) {
       if (model.isEmpty() || random.chance(0.52)) {
-        long micros = random.between(0, 50);
-        queue.add(micros, i);
+        // Mostly ascending, so that the line beside the heap grows, goes round, and refuses some.
+        long micros = random.chance(0.7) ? i / 3 : random.between(0, i / 3 + 1);
+        if (random.chance(appendedRatio)) {
+          queue.append(micros, i);
+        } else {
+          queue.add(micros, i);
+        }
         model.add(new Expected(micros, i));
       } else {
         Expected expected = model.remove();
@@ -35,6 +43,17 @@ class EventQueueTest {
       assertThat(queue.take()).isEqualTo(model.remove().order());
     }
     assertThat(queue.isEmpty()).isTrue();
+  }
+
+  @Test
+  void appendedEntriesCanBeRemoved() {
+    EventQueue queue = new EventQueue();
+    for (int slot = 0; slot < 200; slot++) {
+      queue.append(slot, slot);
+    }
+
+    assertThat(queue.removeIf(slot -> slot % 100 == 0)).containsExactly(0L, 100L);
+    assertThat(queue.take()).isEqualTo(1);
   }
 
   @Test

@@ -28,7 +28,7 @@ final class CallMonitor extends Referee {
 
   private final Roster roster;
   private final int mostMessages;
-  private final Map<Key, Call> calls = new LinkedHashMap<>();
+  private final Map<CallNumber, Call> calls = new LinkedHashMap<>();
 
   /// @param troubleMicros how long there may be trouble; {@link FaultPlan#NEVER} where a person
   ///   makes it by hand
@@ -40,19 +40,19 @@ final class CallMonitor extends Referee {
 
   @Override
   public @Nullable Broken atEnd() {
-    for (Map.Entry<Key, Call> entry : calls.entrySet()) {
+    for (Map.Entry<CallNumber, Call> entry : calls.entrySet()) {
       Call call = entry.getValue();
       if (call.isDue && !call.isCompleted) {
-        Key key = entry.getKey();
+        CallNumber key = entry.getKey();
         Sentence says =
             Sentence.of(
                 "broken.answered." + call.lastKnown(),
-                Roster.name(key.client),
-                key.id,
+                Roster.name(key.client()),
+                key.id(),
                 Roster.name(Roster.SERVER),
                 call.requestsSent,
                 call.repliesSent);
-        return new Broken(CallProperty.ANSWERED.property(), key.client, Broken.NOW, says);
+        return new Broken(CallProperty.ANSWERED.property(), key.client(), Broken.NOW, says);
       }
     }
     return null;
@@ -62,7 +62,7 @@ final class CallMonitor extends Referee {
   ///
   /// @param isDue whether there is time enough for it until the run is judged
   void asked(int client, Request request, boolean isDue) {
-    calls.put(new Key(client, request.id()), new Call(request, isDue));
+    calls.put(new CallNumber(client, request.id()), new Call(request, isDue));
   }
 
   @Override
@@ -72,9 +72,9 @@ final class CallMonitor extends Referee {
     }
     Place place = new Place(event, from);
     if (from == Roster.SERVER && roster.isClient(to) && message instanceof Reply reply) {
-      sent(place, calls.get(new Key(to, reply.id())), reply.id(), to);
+      sent(place, calls.get(new CallNumber(to, reply.id())), reply.id(), to);
     } else if (to == Roster.SERVER && roster.isClient(from) && message instanceof Request request) {
-      Call call = calls.get(new Key(from, request.id()));
+      Call call = calls.get(new CallNumber(from, request.id()));
       sent(place, call != null && call.isFor(request) ? call : null, request.id(), from);
     } else if (message instanceof Reply || message instanceof Request) {
       String type = message.getClass().getSimpleName();
@@ -85,7 +85,7 @@ final class CallMonitor extends Referee {
   /// The machine made `reply` of `request`, which came from `client`.
   void executed(int event, int client, Request request, Reply reply) {
     Place place = new Place(event, Roster.SERVER);
-    Call call = calls.get(new Key(client, request.id()));
+    Call call = calls.get(new CallNumber(client, request.id()));
     String name = Roster.name(client);
     if (call == null || !call.isFor(request)) {
       fail(place, CallProperty.VALIDITY, "broken.executed-unasked", name, request.id());
@@ -100,7 +100,7 @@ final class CallMonitor extends Referee {
   /// `client` hands `reply` to a person.
   void completed(int event, int client, Reply reply) {
     Place place = new Place(event, client);
-    Call call = calls.get(new Key(client, reply.id()));
+    Call call = calls.get(new CallNumber(client, reply.id()));
     if (call == null) {
       fail(place, CallProperty.VALIDITY, "broken.completed-unasked", reply.id());
     } else if (call.isCompleted) {
@@ -113,9 +113,9 @@ final class CallMonitor extends Referee {
   }
 
   private void completedWrongly(Place place, Call call, Reply reply) {
-    for (Map.Entry<Key, Call> other : calls.entrySet()) {
+    for (Map.Entry<CallNumber, Call> other : calls.entrySet()) {
       if (reply.equals(other.getValue().executed)) {
-        String owner = Roster.name(other.getKey().client);
+        String owner = Roster.name(other.getKey().client());
         Object[] whose = {reply.id(), shown(reply), owner};
         fail(place, CallProperty.RIGHT_REPLY, "broken.completed-others", whose);
         return;
@@ -162,9 +162,6 @@ final class CallMonitor extends Referee {
     System.arraycopy(arguments, 0, all, 1, arguments.length);
     broke(property, place.node, place.event, Sentence.of(key, all));
   }
-
-  /// Clients number their calls each for itself.
-  private record Key(int client, int id) {}
 
   /// Where and when something happens.
   private record Place(int event, int node) {}

@@ -26,9 +26,6 @@ final class CallScene extends Play {
 
   private int cups;
 
-  /// A call, as its client numbers it.
-  private record CallNumber(int client, int id) {}
-
   CallScene(Plan plan, Strategy strategy) {
     healMicros = plan.faults().healMicros();
     monitor = new CallMonitor(Roster.of(plan), healMicros);

@@ -27,7 +27,12 @@ final class Registry {
   private Registry() {}
 
   static Optional<Client> client(String id) {
-    return CLIENTS.stream().filter(client -> client.id().equals(id)).findFirst();
+    for (Client client : CLIENTS) {
+      if (client.id().equals(id)) {
+        return Optional.of(client);
+      }
+    }
+    return Optional.empty();
   }
 
   /// Whether browsers may be sent to `uri` for the application `clientId`.

@@ -9,7 +9,7 @@ record Wish(String what) implements Payload {
   private static final int MOST_DIGITS = 6;
 
   boolean is(String verb) {
-    return what.equals(verb) || what.startsWith(verb + " ");
+    return what.startsWith(verb) && (what.equals(verb) || what.charAt(verb.length()) == ' ');
   }
 
   boolean has(String word) {

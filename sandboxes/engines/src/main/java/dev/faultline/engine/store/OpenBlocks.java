@@ -7,13 +7,9 @@ import dev.faultline.sim.Misuse;
 import dev.faultline.sim.Reads;
 import dev.faultline.sim.Values;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /// The blocks of a disk, while a callback lasts.
 final class OpenBlocks implements Blocks {
-
-  /// A number, but not one within a name.
-  private static final Pattern NUMBER = Pattern.compile("\\b\\d+");
 
   /// What changes at once, the same once more, and two roots.
   private static final int BEYOND_PAGES = 8;
@@ -56,7 +52,7 @@ final class OpenBlocks implements Blocks {
 
   private static void checkSize(int block, Payload content) {
     String text = Values.render(content);
-    long numbers = NUMBER.matcher(text).results().count();
+    long numbers = numbers(text);
     if (numbers > NUMBERS || text.length() > MOST_CHARACTERS) {
       throw new Misuse(
           "full-block",
@@ -66,6 +62,19 @@ final class OpenBlocks implements Blocks {
           numbers,
           NUMBERS);
     }
+  }
+
+  /// How many numbers begin in `text`, other than within a name.
+  private static int numbers(String text) {
+    int numbers = 0;
+    boolean isInWord = false;
+    for (int i = 0; i < text.length(); i++) {
+      char next = text.charAt(i);
+      boolean isDigit = next >= '0' && next <= '9';
+      numbers += isDigit && !isInWord ? 1 : 0;
+      isInWord = isDigit || next == '_' || (next < 128 && Character.isLetter(next));
+    }
+    return numbers;
   }
 
   @Override

@@ -1,7 +1,5 @@
 package dev.faultline.sim.adversary;
 
-import java.util.Arrays;
-
 /// A set of numbers, without an object for each. It only grows; zero is not one of them.
 final class Longs {
 
@@ -38,6 +36,10 @@ final class Longs {
   private void grow() {
     long[] old = places;
     places = new long[2 * old.length];
-    Arrays.stream(old).filter(number -> number != 0).forEach(it -> places[place(it)] = it);
+    for (long number : old) {
+      if (number != 0) {
+        places[place(number)] = number;
+      }
+    }
   }
 }

@@ -47,11 +47,24 @@ final class Storm {
     /// Who numbers requests does so in their order, so they stand in that of their times.
     Trouble {
       mortal = List.copyOf(mortal);
-      plan =
-          plan.with(
-              plan.operations().stream()
-                  .sorted(Comparator.comparingLong(Operation::atMicros))
-                  .toList());
+      if (!isInOrder(plan.operations())) {
+        plan =
+            plan.with(
+                plan.operations().stream()
+                    .sorted(Comparator.comparingLong(Operation::atMicros))
+                    .toList());
+      }
+    }
+
+    private static boolean isInOrder(List<Operation> operations) {
+      long last = 0;
+      for (Operation operation : operations) {
+        if (operation.atMicros() < last) {
+          return false;
+        }
+        last = operation.atMicros();
+      }
+      return true;
     }
 
     static Trouble of(Bout bout, Plan plan, long calmMicros) {

@@ -16,6 +16,7 @@ public final class Arrivals {
   private final LongToDoubleFunction perSecond;
   private final Consumer<Request> door;
   private final SeededRandom random;
+  private final Runnable arrival = this::arrive;
   private double nextMicros;
   private long sliceEndMicros;
   private double perMicro;
@@ -49,7 +50,7 @@ public final class Arrivals {
       sliceEndMicros += SLICE_MICROS;
     }
     nextMicros += left / perMicro;
-    flow.after((long) nextMicros - flow.nowMicros(), this::arrive);
+    flow.after((long) nextMicros - flow.nowMicros(), arrival);
   }
 
   private void arrive() {

@@ -24,6 +24,7 @@ public final class Flow {
   public static final int MAX_EVENTS = 400_000;
 
   private final Script script;
+  private final Trouble[] troubles;
   private final long endMicros;
   private final boolean isWatched;
   private final Timeline timeline = new Timeline();
@@ -39,6 +40,7 @@ public final class Flow {
   /// @param isWatched whether it goes on when a property has broken
   public Flow(Script script, long endMicros, boolean isWatched) {
     this.script = script;
+    this.troubles = script.troubles().toArray(Trouble[]::new);
     this.endMicros = endMicros;
     this.isWatched = isWatched;
   }
@@ -58,6 +60,15 @@ public final class Flow {
 
   public long endMicros() {
     return endMicros;
+  }
+
+  /// As [Script#amount], and fast enough to be asked for each request.
+  public int amount(Trouble.Kind kind, int target, long atMicros) {
+    int worst = 0;
+    for (Trouble trouble : troubles) {
+      worst = Math.max(worst, trouble.amountOn(kind, target, atMicros));
+    }
+    return worst;
   }
 
   /// A stream of chance of the script's day.
@@ -83,6 +94,13 @@ public final class Flow {
     }
   }
 
+  /// The same for one of many that have the same delay, such as timeouts; those cost less.
+  public void timeout(long delayMicros, Runnable event) {
+    if (delayMicros <= endMicros - nowMicros()) {
+      timeline.inLine(delayMicros, event);
+    }
+  }
+
   /// Before the run: `change` is made at its start, and whenever a trouble begins or ends.
   public void whenTroublesChange(Runnable change) {
     Set<Long> times = new TreeSet<>(List.of(0L));
@@ -102,21 +120,18 @@ public final class Flow {
   public <T> T ask(String handler, Supplier<T> callback) {
     try {
       return callback.get();
-    } catch (Check.Failed | Stopped ours) {
-      throw ours;
     } catch (Exception | Error thrown) {
-      throw new Stopped(handler, thrown);
+      throw blamed(handler, thrown);
     }
   }
 
   /// The same where there is no answer.
   public void tell(String handler, Runnable callback) {
-    ask(
-        handler,
-        () -> {
-          callback.run();
-          return true;
-        });
+    try {
+      callback.run();
+    } catch (Exception | Error thrown) {
+      throw blamed(handler, thrown);
+    }
   }
 
   /// Lets all happen.
@@ -193,6 +208,12 @@ public final class Flow {
   void mix(int who, Fate fate) {
     digest = (Long.rotateLeft(digest, 29) ^ nowMicros()) * 0x9E3779B97F4A7C15L;
     digest ^= (long) who << 32 ^ fate.name().hashCode();
+  }
+
+  private static RuntimeException blamed(String handler, Throwable thrown) {
+    return thrown instanceof Check.Failed || thrown instanceof Stopped
+        ? (RuntimeException) thrown
+        : new Stopped(handler, thrown);
   }
 
   /// How many were at the stations, summed over time, is how long each was there, summed over calls

@@ -98,14 +98,8 @@ public record Script(SortedMap<String, Integer> dials, List<Trouble> troubles) {
   /// How hard the worst trouble of `kind` strikes `target` at a time; 0 where none does.
   public int amount(Trouble.Kind kind, int target, long atMicros) {
     int worst = 0;
-    for (int i = 0; i < troubles.size(); i++) {
-      Trouble trouble = troubles.get(i);
-      if (trouble.target() == target
-          && trouble.fromMicros() <= atMicros
-          && atMicros < trouble.untilMicros()
-          && trouble.kind().equals(kind.id())) {
-        worst = Math.max(worst, trouble.amount());
-      }
+    for (Trouble trouble : troubles) {
+      worst = Math.max(worst, trouble.amountOn(kind, target, atMicros));
     }
     return worst;
   }

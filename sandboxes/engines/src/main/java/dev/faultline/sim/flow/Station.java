@@ -79,7 +79,7 @@ public final class Station {
     if (to.linkMicros == 0) {
       to.receive(visit);
     } else {
-      flow.after(to.linkMicros, () -> to.receive(visit));
+      visit.after(to.linkMicros, Visit.Step.ARRIVE);
     }
     return visit;
   }
@@ -168,7 +168,7 @@ public final class Station {
     }
   }
 
-  private void receive(Visit visit) {
+  void receive(Visit visit) {
     received++;
     boolean isAway = health.state() == Health.State.DOWN || health.state() == Health.State.ABSENT;
     if (isAway || visit.hasLeft() || (busy() >= workers && waiting >= room)) {
@@ -200,13 +200,13 @@ public final class Station {
     if (health.state() == Health.State.HUNG) {
       stuck.add(visit);
     } else if (health.errorPercent() > 0 && 100 * visit.luck() < health.errorPercent()) {
-      flow.after(0, () -> visit.finish(Fate.FAILED));
+      visit.after(0, Visit.Step.FINISH);
     } else {
-      flow.after(visit.workMicros() * health.slowness(), () -> worked(visit));
+      visit.after(visit.workMicros() * health.slowness(), Visit.Step.WORKED);
     }
   }
 
-  private void worked(Visit visit) {
+  void worked(Visit visit) {
     if (!visit.hasLeft()) {
       rest.accept(visit);
     }

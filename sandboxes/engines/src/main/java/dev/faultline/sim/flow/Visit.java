@@ -71,7 +71,7 @@ public final class Visit {
   /// Its caller hears [Fate#LATE] after so long without an answer. The station knows nothing of
   /// that, and goes on.
   public void giveUpAfter(long micros) {
-    to.flow().after(micros, () -> answer(Fate.LATE));
+    to.flow().timeout(micros, new Later(Step.ANSWER, Fate.LATE));
   }
 
   /// Its station is done with it, unless it was before: its worker or its place in the queue is
@@ -79,9 +79,14 @@ public final class Visit {
   public void finish(Fate how) {
     if (!hasLeft()) {
       leftMicros = nowMicros();
-      to.flow().after(to.linkMicros(), () -> answer(how));
+      to.flow().after(to.linkMicros(), new Later(Step.ANSWER, how));
       to.release(this);
     }
+  }
+
+  /// Plans its next step.
+  void after(long micros, Step step) {
+    to.flow().after(micros, new Later(step, Fate.FAILED));
   }
 
   long workMicros() {
@@ -112,5 +117,35 @@ public final class Visit {
 
   private long nowMicros() {
     return to.flow().nowMicros();
+  }
+
+  /// What may happen to a call.
+  enum Step {
+    ARRIVE,
+    WORKED,
+    FINISH,
+    ANSWER
+  }
+
+  /// No lambda: in a runner, one that captures takes several times as long to be made.
+  private final class Later implements Runnable {
+
+    private final Step step;
+    private final Fate how;
+
+    Later(Step step, Fate how) {
+      this.step = step;
+      this.how = how;
+    }
+
+    @Override
+    public void run() {
+      switch (step) {
+        case ARRIVE -> to.receive(Visit.this);
+        case WORKED -> to.worked(Visit.this);
+        case FINISH -> finish(how);
+        case ANSWER -> answer(how);
+      }
+    }
   }
 }

@@ -189,6 +189,11 @@ final class Encoder {
   }
 
   private int number(Class<?> type) {
-    return classes.computeIfAbsent(type, t -> FIRST_CLASS + classes.size());
+    Integer number = classes.get(type);
+    if (number == null) {
+      number = FIRST_CLASS + classes.size();
+      classes.put(type, number);
+    }
+    return number;
   }
 }

@@ -73,6 +73,7 @@ final class Shop {
   private static final int PAGE_LUCK = 300;
 
   private final Flow flow;
+  private final int reviewMillis;
   private final Map<Service, Station> stations = new EnumMap<>(Service.class);
 
   /// A breaker before the calls to `callee`, and who watches it.
@@ -80,6 +81,7 @@ final class Shop {
 
   private Shop(Flow flow) {
     this.flow = flow;
+    reviewMillis = flow.script().get(REVIEW_MILLIS);
   }
 
   /// Builds the shop of the flow's script.
@@ -114,7 +116,7 @@ final class Shop {
     int rate = script.get(RATE);
     Arrivals.start(
         flow,
-        micros -> rate * Math.max(1, script.amount(SALE, 0, micros)),
+        micros -> rate * Math.max(1, flow.amount(SALE, 0, micros)),
         request -> call(users, services.getFirst(), request, it -> request.end(it.fate())));
   }
 
@@ -183,7 +185,7 @@ final class Shop {
 
   private boolean strikes(Trouble.Kind kind, int luck, Service callee, Request request) {
     int target = TARGETS.indexOf(callee);
-    int percent = flow.script().amount(kind, target, flow.nowMicros());
+    int percent = flow.amount(kind, target, flow.nowMicros());
     return percent > 0 && 100 * request.luck(luck + target) < percent;
   }
 
@@ -195,7 +197,7 @@ final class Shop {
   }
 
   private Visit call(Station from, Service to, Request request, Consumer<Visit> caller) {
-    int millis = to == Service.REVIEWS ? flow.script().get(REVIEW_MILLIS) : to.workMillis;
+    int millis = to == Service.REVIEWS ? reviewMillis : to.workMillis;
     double factor = 1 + SPREAD * (request.luck(WORK_LUCK + TARGETS.indexOf(to)) - 0.5);
     return from.call(station(to), request, Math.round(factor * millis * Flow.MILLI), caller);
   }

@@ -20,6 +20,9 @@ import java.util.function.Supplier;
 /// One process: a request takes a worker of the pool, and holds it while it calls its module.
 final class Monolith {
 
+  private static final Comparator<ShopModule> BY_WORKERS =
+      Comparator.comparingInt(module -> module.station.busy());
+
   private final Flow flow;
   private final Station users;
   private final Station pool;
@@ -48,7 +51,7 @@ final class Monolith {
     for (ShopModule module : modules) {
       Arrivals.start(
           flow,
-          micros -> usual * Math.max(1, script.amount(Shop.RUSH, module.index, micros)),
+          micros -> usual * Math.max(1, flow.amount(Shop.RUSH, module.index, micros)),
           this::arrive);
     }
     Supervisor supervisor = new Supervisor(flow, bulkhead, pool, modules);
@@ -67,7 +70,7 @@ final class Monolith {
         "admit", () -> bulkhead.admit(module.index, module.inUse, free, flow.nowMicros()))) {
       module.inUse++;
       Visit worker = users.call(pool, request, 0, this::leave);
-      flow.after(Shop.PATIENCE_MICROS, () -> giveUp(worker));
+      flow.timeout(Shop.PATIENCE_MICROS, () -> giveUp(worker));
     } else {
       lose(request, Fate.REFUSED, Loss.Cause.REFUSED);
     }
@@ -131,7 +134,7 @@ final class Monolith {
   private void lose(Request request, Fate how, Loss.Cause cause) {
     if (request.fate() == Fate.OPEN) {
       request.end(how);
-      ShopModule hog = Collections.max(modules, Comparator.comparingInt(it -> it.station.busy()));
+      ShopModule hog = Collections.max(modules, BY_WORKERS);
       int inUse = modules.get(request.group()).inUse;
       losses.add(new Loss(request, cause, inUse, hog.index, hog.station.busy()));
     }

@@ -123,7 +123,7 @@ final class Chain {
   }
 
   private double perSecond(long micros) {
-    return rate * (Math.max(100, script.amount(RUSH, ALL, micros)) / 100.0);
+    return rate * (Math.max(100, flow.amount(RUSH, ALL, micros)) / 100.0);
   }
 
   private void arrive(Request request) {

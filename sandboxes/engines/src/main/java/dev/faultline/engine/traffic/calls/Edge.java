@@ -39,7 +39,7 @@ final class Edge {
     calls.add(call);
     rules.came(call);
     // An answer right at the deadline is in time.
-    flow.after(order.withinMicros() + 1, call::expire);
+    flow.timeout(order.withinMicros() + 1, call::expire);
     flow.tell("onCall", () -> policy.onCall(call));
   }
 }

@@ -7,6 +7,7 @@ import dev.faultline.sim.flow.Fate;
 import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.Request;
 import dev.faultline.sim.flow.Script;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -75,11 +76,13 @@ final class Floors {
 
   /// Looks at the calls of `kind` around which at most `ill` replicas were ill.
   private void served(List<Call> calls, CallKind kind, int ill) {
-    List<Call> counted =
-        calls.stream()
-            .filter(call -> call.kind() == kind && call.deadlineMicros() < flow.endMicros())
-            .filter(call -> illness.around(call) <= ill && !illness.changesNear(call))
-            .toList();
+    List<Call> counted = new ArrayList<>();
+    for (Call call : calls) {
+      boolean isMeant = call.kind() == kind && call.deadlineMicros() < flow.endMicros();
+      if (isMeant && illness.around(call) <= ill && !illness.changesNear(call)) {
+        counted.add(call);
+      }
+    }
     int[] missed =
         IntStream.range(0, counted.size()).filter(i -> isMissed(counted.get(i))).toArray();
     for (int i = 0; i + MOST_MISSED < missed.length; i++) {

@@ -7,9 +7,11 @@ import dev.faultline.sim.Sentence;
 import dev.faultline.sim.cast.Must;
 import dev.faultline.sim.flow.Failure;
 import dev.faultline.sim.flow.Flow;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,9 @@ final class Routes {
   private static final int SPARE_PERCENT = 30;
 
   private final Flow flow;
-  private final List<ClientConnection> connections;
+
+  /// By connection, where its packets go. Each is asked again and again.
+  private final List<Supplier<Integer>> questions = new ArrayList<>();
 
   /// By connection, the id of the server that its last packet went to.
   private final int[] routes = new int[Pool.CONNECTIONS];
@@ -43,7 +47,9 @@ final class Routes {
     this.flow = flow;
     this.balancer = balancer;
     Pool pool = new Pool(flow.script());
-    connections = pool.connections(flow.random("connections", 0));
+    for (ClientConnection connection : pool.connections(flow.random("connections", 0))) {
+      questions.add(() -> this.balancer.pick(connection));
+    }
     for (int server = 0; server < pool.servers(); server++) {
       weights[server + 1] = pool.weight(server, 0);
     }
@@ -121,7 +127,7 @@ final class Routes {
     if (listed.isEmpty()) {
       return NOWHERE;
     }
-    int id = flow.ask("pick", () -> balancer.pick(connections.get(connection)));
+    int id = flow.ask("pick", questions.get(connection));
     if (id >= 0 && id < weights.length && weights[id] > 0) {
       return id;
     }
