@@ -16,7 +16,7 @@ task:
 
     必须做到：
 
-    - 投过赞成票，就要熬得过崩溃，也不再改口；没有听到结果，就不自己决定；
+    - 投过赞成票，就要熬得过崩溃，照办结果之前不能改口；没有听到结果，就不自己决定；
     - 照办过的结果不反悔；确认之后，协调者就可能忘掉这个事务，对迟到的询问一律回答中止；
     - 没有故障时能提交的要提交，每个事务最多同步两次磁盘；一切恢复正常之后，十秒之内有结果。
   en: |
@@ -30,7 +30,7 @@ task:
 
     What must hold:
 
-    - A yes survives a crash, and is never changed. Who has said yes and heard nothing does not decide.
+    - A yes survives a crash, and stands until you have carried out the outcome. Who has said yes and heard nothing does not decide.
     - What you have carried out stands. Once you have acknowledged it, the coordinator may forget the transaction, and answer an old inquiry with abort.
     - When nothing fails, what can be committed is, with at most two syncs for each transaction. Ten seconds after all is well again, you have decided.
 steps: 50000000

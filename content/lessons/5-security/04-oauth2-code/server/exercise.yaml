@@ -16,7 +16,7 @@ task:
 
     客户端装在人们的手机上，守不住秘密：`clientId` 只是自称。请求里的每个字，都可能是攻击者写的。
 
-    要记住的事放进 `context.store()`。服务器会崩溃，也可能不止一台；数据库不会崩溃，大家共用。有两台的时候，发令牌的请求只能写一次。授权码至少 30 秒有效，最多 600 秒，上限按兑换它的那台服务器的时钟算；有人拿它配着错误的证明来过之后，可以提前作废。用过的授权码或刷新令牌在签发后 30 秒内再次出现，这次登录的所有令牌都要作废；来得更晚，拒绝它即可。
+    要记住的事放进 `context.store()`。服务器会崩溃，也可能不止一台；数据库不会崩溃，大家共用。有两台的时候，发令牌的请求只能写一次。授权码至少 30 秒有效，最多 600 秒，上限按兑换它的那台服务器的时钟算；有人拿它配着错误的证明来过之后，可以提前作废。用过的授权码或刷新令牌在签发后 30 秒内再次出现，这次登录的所有令牌都要作废；来得更晚、请求里别处就有错，或者头一个请求还没答完，拒绝它即可。
   en: |
     Write the **policy** of an authorization server: `MyServer implements AuthorizationServer`. Each method answers one kind of HTTP request.
 
@@ -27,7 +27,7 @@ task:
 
     Clients run on people's phones and keep no secret, so `clientId` is what they say, and no proof. Every word of a request can be an attacker's.
 
-    What has to be remembered goes into `context.store()`. Servers crash, and there may be two of them; they share the database, which does not crash. Where there are two, a request that gives tokens writes once. A code is good for 30 seconds at least, and for 600 at most by the clock of the server that redeems it. You may end it early once somebody has shown it with a wrong proof. A code or refresh token that is used up and comes again within 30 seconds of its making ends all tokens of that sign-in; later it is enough to refuse it.
+    What has to be remembered goes into `context.store()`. Servers crash, and there may be two of them; they share the database, which does not crash. Where there are two, a request that gives tokens writes once. A code is good for 30 seconds at least, and for 600 at most by the clock of the server that redeems it. You may end it early once somebody has shown it with a wrong proof. A code or refresh token that is used up and comes again within 30 seconds of its making ends all tokens of that sign-in; later it is enough to refuse it, and so it is where something else is wrong with the request, or while the first one is still being answered.
 steps: 20000000
 reveal: trace
 stages:

@@ -14,7 +14,7 @@ task:
 
     编号太低的请求，可以回 `Nack`，也可以不理；`Nack` 只是给提案者的提示，里面写什么不作评判。消息会丢、会重复、会迟到；写入之后没有 `sync` 的东西，崩溃时可能全丢，也可能只丢一部分。提案者和学习者不用你写，它们没有错；提案者每次重试都换新编号。
 
-    你说过的话必须一直算数；只要多数接受者在，就要能选定一个值。
+    你说过的话必须一直算数；只要多数接受者在，就要能选定一个值。做到了这一点，多拒绝几次不算错。
   en: |
     Write a Paxos **acceptor**: `MyAcceptor implements Acceptor`.
 
@@ -24,7 +24,7 @@ task:
 
     Refuse a ballot that is too low with a `Nack`, or ignore it; a `Nack` is a hint for the proposer, and what it says is not judged. Messages get lost, repeated, delayed; of what is written but not synced, a crash may take all or any part. Proposers and learners are given; a proposer that tries again takes a new ballot.
 
-    Never break your word, and let a value be chosen while a majority is up.
+    Never break your word, and let a value be chosen while a majority is up. As long as one is, to refuse more than you must is no fault.
 steps: 20000000
 reveal: trace
 stages:
