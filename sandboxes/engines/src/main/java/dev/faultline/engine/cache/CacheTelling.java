@@ -13,7 +13,7 @@ final class CacheTelling implements Telling {
 
   private static final Pattern ASKED = Pattern.compile("(Get|Delete)\\(key=(\\d+)\\)");
 
-  private static final Pattern AGAIN = Pattern.compile("Again\\(key=(\\d+), times=(\\d+)\\)");
+  private static final Pattern AGAIN = Pattern.compile("Again\\(key=(\\d+), times=\\d+\\)");
 
   /// What {@link CacheNode} takes down.
   private static final Pattern MARK =
@@ -51,7 +51,8 @@ final class CacheTelling implements Telling {
     }
     Matcher again = AGAIN.matcher(content);
     if (again.matches()) {
-      return "get " + again.group(1) + " ×" + again.group(2);
+      // How many of them were made is told by what follows.
+      return "get " + again.group(1) + " …";
     }
     Matcher mark = MARK.matcher(content);
     return mark.matches() ? mark.group(2) : content;
@@ -65,7 +66,7 @@ final class CacheTelling implements Telling {
       return brief;
     }
     String what = mark.group(1);
-    return what.equals("hit") || what.equals("miss") ? what : event.content();
+    return what.startsWith("hit") || what.equals("miss") ? what : event.content();
   }
 
   @Override
