@@ -1,8 +1,5 @@
 package dev.faultline.engine.consensus;
 
-import dev.faultline.engine.consensus.api.Accept;
-import dev.faultline.engine.consensus.api.Ballot;
-import dev.faultline.engine.consensus.api.Proposal;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Operation;
@@ -10,9 +7,7 @@ import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.Bout;
 import dev.faultline.sim.adversary.Suspicion;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /// Whole nodes, any of which may be asked for any value, again and again.
 final class NodeBout implements Bout {
@@ -90,14 +85,9 @@ final class NodeBout implements Bout {
     return clocks;
   }
 
-  /// One ballot with two values. What messages mean is up to a strategy, so that alone breaks
-  /// nothing.
   @Override
   public Suspicion suspicion() {
-    Map<Ballot, String> values = new LinkedHashMap<>();
-    return message ->
-        message instanceof Accept(Proposal(Ballot ballot, String value))
-            && !values.computeIfAbsent(ballot, _ -> value).equals(value);
+    return new OddOffers();
   }
 
   @Override

@@ -6,10 +6,14 @@ import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /// Leaves somebody alone in the midst of a request, for ever longer while that costs little. Who
 /// tries ever more seldom, or gives up, makes few events, and so is soon left alone for minutes.
+///
+/// Where some can be spared, a companion may be shut in too, who is needed when the other is gone:
+/// so those outside have to catch up with all that happened within.
 final class Siege implements Tactic {
 
   private static final long SECOND = 1_000_000;
@@ -41,14 +45,38 @@ final class Siege implements Tactic {
     long hop = bout.network().maxDelayMicros();
     List<Operation> asked = asked(bout, hop);
     List<Fault> faults = faults(bout, asked.getFirst(), hop + random.between(1, MOST_HOPS * hop));
+    boolean isInherited = bout.spare() > 0 && bout.asksAnew() && random.nextBoolean();
     long events = 0;
     for (long span = random.between(SECOND, LONGER * SECOND);
         span <= MOST_MICROS && events < CHEAP_EVENTS && !chase.isOver();
         span *= LONGER) {
       FaultPlan siege = new FaultPlan(bout.network(), faults, span, span + bout.patienceMicros());
-      Plan plan = new Plan(bout.sizes(), bout.bounds(), asked, siege);
+      Plan plan =
+          isInherited
+              ? inherited(bout, asked.getFirst(), span)
+              : new Plan(bout.sizes(), bout.bounds(), asked, siege);
       events = chase.judge(plan, random.nextLong(), null).events();
     }
+  }
+
+  /// After `span` whoever was asked is gone for good, with as many outside as can be spared, and
+  /// the next outside is asked.
+  private Plan inherited(Bout bout, Operation first, long span) {
+    List<Integer> nodes = new ArrayList<>(bout.mortal());
+    Collections.rotate(nodes, -nodes.indexOf(first.node()));
+    int within = nodes.size() / 2;
+    List<Fault> faults = new ArrayList<>();
+    faults.add(new Fault.Partition(nodes.subList(0, within), 0, span));
+    faults.add(new Fault.Kill(first.node(), span - SECOND / 2));
+    for (int gone = 1; gone < bout.spare(); gone++) {
+      faults.add(new Fault.Kill(nodes.get(within + gone), span - SECOND / 2));
+    }
+    long due = span + bout.patienceMicros();
+    return new Plan(
+        bout.sizes(),
+        bout.bounds(),
+        List.of(first, bout.askAgain(span, nodes.get(within))),
+        new FaultPlan(bout.network(), faults, due, due + 1));
   }
 
   /// Whoever hears nothing may ask again and again.

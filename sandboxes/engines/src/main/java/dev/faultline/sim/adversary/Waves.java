@@ -20,6 +20,7 @@ final class Waves {
   /// After how many hops a wave breaks off; a run takes them from one of these.
   private static final int[][] LENGTHS = {{1, 2, 3, 3, 4, 4, 5, 8}, {2, 4}, {3, 3, 4}, {2, 3, 4}};
 
+  private static final int SECOND_QUESTION = 3;
   private static final int WHOLE = 8;
   private static final double[] OLD_MAIL = {0.05, 0.2, 0.6};
 
@@ -64,7 +65,13 @@ final class Waves {
   /// @param outside who hears nothing of it; who began it still hears the others
   /// @param later the same after the first round trip
   /// @param last who hears what is sent as hop `length`
-  private record Wave(int origin, int outside, int later, int length, int last) {
+  /// @param isAnswered whether what those say to it still reaches the origin
+  private record Wave(
+      int origin, int outside, int later, int length, int last, boolean isAnswered) {
+
+    Wave(int origin, int outside, int later, int length) {
+      this(origin, outside, later, length, 0, false);
+    }
 
     int outside(int hop) {
       return hop <= 2 ? outside : later;
@@ -161,7 +168,7 @@ final class Waves {
       levers.hold();
       lonely = lonely < 0 && place.hop > 2 ? to : lonely;
       if (levers.nowMicros() < lastMicros && random.nextBoolean()) {
-        put(letter, new Place(new Wave(from, 0, 0, WHOLE, 0), 1));
+        put(letter, new Place(new Wave(from, 0, 0, WHOLE), 1));
         levers.release(letter, lastMicros + random.between(1, hopMicros));
       } else if (!has(knowing, from)) {
         held.add(letter);
@@ -170,7 +177,7 @@ final class Waves {
   }
 
   private Place begin(int node) {
-    Wave wave = node == lonely && lonelyWaves-- > 0 ? new Wave(node, 0, 0, 1, 0) : wave(node);
+    Wave wave = node == lonely && lonelyWaves-- > 0 ? new Wave(node, 0, 0, 1) : wave(node);
     count++;
     crashes.begins(node, wave.length, has(wave.outside, node));
     if (random.chance(knowing == 0 ? oldMail / 2 : 4 * oldMail)) {
@@ -198,7 +205,7 @@ final class Waves {
     int later = random.index(3) == 0 ? outside(origin) : outside;
     if (knowing != 0 && random.index(4) != 0) {
       // Somebody knows an outcome: now for another.
-      return new Wave(origin, outside, later, WHOLE, 0);
+      return new Wave(origin, outside, later, WHOLE);
     }
     int last =
         switch (random.index(3)) {
@@ -206,7 +213,10 @@ final class Waves {
           case 1 -> 1 << random.index(nodes);
           default -> random.index(1 << nodes);
         };
-    return new Wave(origin, outside, later, lengths[random.index(lengths.length)], last);
+    int length = lengths[random.index(lengths.length)];
+    // Where a majority is enough, whoever has too few answers may add them to the next.
+    boolean isAnswered = spare > 0 && length == SECOND_QUESTION && random.nextBoolean();
+    return new Wave(origin, outside, later, length, last, isAnswered);
   }
 
   private boolean passes(Place place, int from, int to) {
@@ -220,6 +230,9 @@ final class Waves {
     if (has(knowing, from)
         || (has(wave.outside(place.hop), to) && (to != wave.origin || from == to))) {
       return false;
+    }
+    if (wave.isAnswered && place.hop == wave.length + 1) {
+      return to == wave.origin;
     }
     // Of answers, which all go to one, those of some arrive.
     int judged = place.hop == 2 ? from : to;

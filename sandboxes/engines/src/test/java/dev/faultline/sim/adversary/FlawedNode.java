@@ -30,6 +30,10 @@ final class FlawedNode implements PaxosNode {
     COUNTS_OLD_PROMISES,
     /// It leaves it to its own acceptor to write a new ballot down.
     USES_A_BALLOT_TWICE,
+    /// It counts the votes for its present ballot, on top of those for its earlier ones.
+    ADDS_UP_ITS_VOTES,
+    /// It climbs by one round for each attempt, whatever it is told.
+    IGNORES_REFUSALS,
     DOUBLES_FOR_EVER
   }
 
@@ -91,13 +95,13 @@ final class FlawedNode implements PaxosNode {
       case Promise promise when asking.isPresent() -> count(from, promise, asking.get(), context);
       case Accept(Proposal proposal) when !proposal.ballot().isBelow(state.promised) ->
           accept(proposal, context);
-      case Accepted(Proposal proposal) -> {
-        Set<NodeId> voters = votes.computeIfAbsent(proposal.ballot(), _ -> new TreeSet<>());
-        if (voters.add(from) && voters.size() > context.nodeCount() / 2) {
-          learn(proposal.value(), context);
-        }
-      }
-      case Nack nack -> round = Math.max(round, nack.promised().round());
+      case Accepted(Proposal proposal) when flaw != Flaw.ADDS_UP_ITS_VOTES ->
+          vote(from, proposal.ballot(), proposal.value(), context);
+      case Accepted(Proposal(Ballot ballot, String value))
+          when ballot.equals(new Ballot(round, context.self().index())) ->
+          vote(from, new Ballot(0, 0), value, context);
+      case Nack nack when flaw != Flaw.IGNORES_REFUSALS ->
+          round = Math.max(round, nack.promised().round());
       case Chosen(String value) -> learn(value, context);
       default -> {
         // It is too late, or there is nothing to say.
@@ -128,6 +132,13 @@ final class FlawedNode implements PaxosNode {
           .map(Proposal::value)
           .or(this::wanted)
           .ifPresent(value -> tellAll(new Accept(new Proposal(ballot, value)), context));
+    }
+  }
+
+  private void vote(NodeId from, Ballot box, String value, PaxosContext context) {
+    Set<NodeId> voters = votes.computeIfAbsent(box, _ -> new TreeSet<>());
+    if (voters.add(from) && voters.size() > context.nodeCount() / 2) {
+      learn(value, context);
     }
   }
 

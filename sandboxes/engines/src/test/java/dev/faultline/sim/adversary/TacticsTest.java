@@ -32,7 +32,11 @@ class TacticsTest {
       (setting, options) -> ENGINE.run(setting, ENGINE.plain(ROLE), options);
 
   @ParameterizedTest
-  @CsvSource({"COUNTS_OLD_PROMISES, 500000", "USES_A_BALLOT_TWICE, 10000000"})
+  @CsvSource({
+    "COUNTS_OLD_PROMISES, 500000",
+    "USES_A_BALLOT_TWICE, 10000000",
+    "ADDS_UP_ITS_VOTES, 10000000"
+  })
   void ambushBringsTwoValuesAboutInARunThatNeedsNoOnlooker(Flaw flaw, int events) {
     Hunt.Found found = hunt(Ambush::new, runs(flaw), 1, events);
 
@@ -72,6 +76,11 @@ class TacticsTest {
     breaks(hunt(Siege::new, runs(Flaw.DOUBLES_FOR_EVER), 1, 10_000), "learns");
     assertThat(hunt(Siege::new, runs(Flaw.NONE), 1, 100_000).outcome())
         .isInstanceOf(Outcome.Passed.class);
+  }
+
+  @Test
+  void siegeLeavesAnHeirWhomTheOthersMustCatchUpWith() {
+    breaks(hunt(Siege::new, runs(Flaw.IGNORES_REFUSALS), 1, 100_000), "learns");
   }
 
   @Test
