@@ -28,7 +28,8 @@ import java.util.Set;
 final class CheckCommand {
 
   private static final Arguments.Known KNOWN =
-      new Arguments.Known(Set.of("--secrets", "--content"), Set.of("--json", "--mutants"));
+      new Arguments.Known(
+          Set.of("--secrets", "--content"), Set.of("--json", "--mutants", "--quick"));
 
   private static final int FIXED_SECRETS = 20;
   private static final int MAX_SECRETS = 100_000;
@@ -44,6 +45,7 @@ final class CheckCommand {
     Arguments arguments = Arguments.parse(words, KNOWN);
     int more = arguments.number("--secrets", 0, 0, MAX_SECRETS);
     refuseBoth(arguments, "--mutants", "--json");
+    refuseBoth(arguments, "--mutants", "--quick");
     ContentFolders folders = folders(arguments);
     Optional<Catalogue> catalogue = Contents.load(folders, console);
     if (catalogue.isEmpty()) {
@@ -63,11 +65,13 @@ final class CheckCommand {
     List<Report> reports = new ArrayList<>();
     Map<Puzzle, List<String>> complaints = new LinkedHashMap<>();
     List<Lesson> lessons = choice.lessonsOf(arguments.positional());
+    Gate thorough = new Gate().lookingAgain();
+    Gate gate = arguments.has("--quick") ? thorough.quickAfter(FIXED_SECRETS) : thorough;
     CheckFigures figures;
     try (Judge judge = Judge.start(JudgeOptions.defaults())) {
       Gate.train(judge, exercises);
       for (Exercise exercise : exercises) {
-        Report report = new Gate().lookingAgain().check(exercise, judge, secrets);
+        Report report = gate.check(exercise, judge, secrets);
         reports.add(report);
         if (!arguments.has("--json")) {
           console.out().println(CheckText.of(report));

@@ -24,6 +24,7 @@ public final class Gate {
 
   private final int strategiesAtOnce;
   private final Care care;
+  private final int thoroughSecrets;
 
   /// How often each strategy is judged.
   private enum Care {
@@ -39,22 +40,29 @@ public final class Gate {
 
   /// Judges so many strategies at once.
   public Gate(int strategiesAtOnce) {
-    this(strategiesAtOnce, Care.TWICE);
+    this(strategiesAtOnce, Care.TWICE, Integer.MAX_VALUE);
   }
 
-  private Gate(int strategiesAtOnce, Care care) {
+  private Gate(int strategiesAtOnce, Care care, int thoroughSecrets) {
     this.strategiesAtOnce = strategiesAtOnce;
     this.care = care;
+    this.thoroughSecrets = thoroughSecrets;
   }
 
   /// The same, but that it also looks again at what passes, under the first secret.
   public Gate lookingAgain() {
-    return new Gate(strategiesAtOnce, Care.TWICE_AND_A_SECOND_LOOK);
+    return new Gate(strategiesAtOnce, Care.TWICE_AND_A_SECOND_LOOK, thoroughSecrets);
+  }
+
+  /// The same, but that under the secrets after the first `count` it only counts errors: each
+  /// strategy is judged once, and not much further than to the family that catches it.
+  public Gate quickAfter(int count) {
+    return new Gate(strategiesAtOnce, care, count);
   }
 
   /// The same, for whoever holds the digests against those of an earlier time.
   Gate judgingOnce() {
-    return new Gate(strategiesAtOnce, Care.ONCE);
+    return new Gate(strategiesAtOnce, Care.ONCE, thoroughSecrets);
   }
 
   /// Has processes of `judge` start faster, before it is asked to check `exercises`.
@@ -92,9 +100,11 @@ public final class Gate {
   }
 
   private Callable<List<GateCheck.Judgements>> task(
-      Exercise exercise, SourceFile strategy, Judge judge, List<Secret> secrets) {
+      Exercise exercise, SourceFile strategy, Judge judge, List<Secret> all) {
     Submission submission =
         new Submission(exercise.spec(), List.of(strategy), Submission.Mode.SUBMIT);
+    List<Secret> secrets = all.subList(0, Math.min(thoroughSecrets, all.size()));
+    List<Secret> further = all.subList(secrets.size(), all.size());
     return () -> {
       List<Verdict> first = judge.judgeUnder(secrets, submission);
       List<Verdict> second =
@@ -109,6 +119,10 @@ public final class Gate {
             .lookAgain(submission, secrets.getFirst(), first.getFirst())
             .filter(last -> last.verdict() != Verdict.Kind.PASSED)
             .ifPresent(last -> judged.set(0, new GateCheck.Judgements(last, last)));
+      }
+      if (!further.isEmpty()) {
+        FirstFailure.under(further, submission, first, judge::judgeUnder)
+            .forEach(once -> judged.add(new GateCheck.Judgements(once, once)));
       }
       return judged;
     };

@@ -219,7 +219,7 @@ class GateCheckTest {
     };
   }
 
-  private static Verdict verdict(
+  static Verdict verdict(
       Kind kind, Reason reason, @Nullable String property, long steps, String digest) {
     Sentence says = Sentence.of("k");
     Property.Kind broken = property == null ? null : Property.Kind.SAFETY;
@@ -246,7 +246,7 @@ class GateCheckTest {
         new Verdict.Millis(0, 0, 0));
   }
 
-  private static Verdict with(Verdict verdict, List<FamilyResult> families) {
+  static Verdict with(Verdict verdict, List<FamilyResult> families) {
     return new Verdict(
         verdict.exercise(),
         verdict.exerciseVersion(),

@@ -28,6 +28,12 @@ public record ExerciseSpec(
     families = List.copyOf(families);
   }
 
+  /// The same with its first `count` families, whose runs are as they were.
+  public ExerciseSpec upTo(int count) {
+    return new ExerciseSpec(
+        id, version, engine, role, className, families.subList(0, count), stepBudget, reveal);
+  }
+
   /// The role of `engine` that it is about.
   ///
   /// @throws IllegalArgumentException when the engine has no such role
