@@ -1,0 +1,22 @@
+package dev.faultline.check.linear;
+
+/// One access of a history. Times are of any one clock; calls that touch count as overlapping.
+///
+/// @param to when it was answered, or [#UNANSWERED]
+public record Call(String key, Access access, long from, long to) {
+
+  /// Such a call takes effect at any time after its beginning, or never.
+  public static final long UNANSWERED = Long.MAX_VALUE;
+
+  public Call {
+    if (to < from) {
+      throw new IllegalArgumentException(
+          "key '%s': %s is answered at %d, before it begins at %d; use one clock for both"
+              .formatted(key, access, to, from));
+    }
+  }
+
+  boolean isAnswered() {
+    return to != UNANSWERED;
+  }
+}
