@@ -126,6 +126,10 @@
               <excludes>
                 <exclude>**/PackageTest.java</exclude>
               </excludes>
+              <systemPropertyVariables>
+                <!-- A test leaves no quiet moment for it. Servers in processes of their own do rehearse. -->
+                <faultline.rehearse>false</faultline.rehearse>
+              </systemPropertyVariables>
             </configuration>
           </execution>
           <execution>

@@ -34,9 +34,16 @@ final class GraderProcess implements Judging, AutoCloseable {
   private final Supplier<Judge> starter;
   private final Secret secret;
   private final Supplier<Optional<Exercise>> likely;
+  private final boolean rehearses;
 
   /// @param likely the exercise that is likely to be answered first
-  GraderProcess(Supplier<Judge> starter, Secret secret, Supplier<Optional<Exercise>> likely) {
+  /// @param rehearses whether runners warm up while nobody waits; no verdict depends on it
+  GraderProcess(
+      Supplier<Judge> starter,
+      Secret secret,
+      Supplier<Optional<Exercise>> likely,
+      boolean rehearses) {
+    this.rehearses = rehearses;
     this.starter = starter;
     this.secret = secret;
     this.likely = likely;
@@ -110,6 +117,10 @@ final class GraderProcess implements Judging, AutoCloseable {
 
   private void rehearse(Exercise exercise) {
     SourceFile source = new SourceFile(exercise.spec().className() + ".java", exercise.starter());
-    judge.join().expect(exercise.spec(), List.of(source));
+    if (rehearses) {
+      judge.join().expect(exercise.spec(), List.of(source));
+    } else {
+      judge.join().train(exercise.spec(), List.of(source));
+    }
   }
 }

@@ -5,6 +5,7 @@ import dev.faultline.grader.JudgeOptions;
 import dev.faultline.grader.Secret;
 import dev.faultline.shelf.Shelf;
 import dev.faultline.web.ServerOptions;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -23,10 +24,12 @@ class GradingConfiguration {
   /// A test with a judge of its own starts no processes.
   @Bean
   @ConditionalOnMissingBean(Judging.class)
-  GraderProcess judging(ServerOptions options, Shelf shelf) {
+  GraderProcess judging(
+      ServerOptions options, Shelf shelf, @Value("${faultline.rehearse:true}") boolean rehearses) {
     return new GraderProcess(
         () -> Judge.start(JudgeOptions.defaults()),
         Secret.loadOrCreate(options.data().resolve("grading.secret")),
-        () -> shelf.current().catalogue().exercises().stream().findFirst());
+        () -> shelf.current().catalogue().exercises().stream().findFirst(),
+        rehearses);
   }
 }
