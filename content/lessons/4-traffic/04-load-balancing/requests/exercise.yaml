@@ -49,7 +49,7 @@ stages:
     families:
       - { id: instant-errors, visible: 1, hidden: 4, points: 10 }
       - { id: server-recovers, visible: 1, hidden: 6, points: 10 }
-      - { id: nobody-well, visible: 1, hidden: 5, points: 5 }
+      - { id: nobody-well, visible: 1, hidden: 11, points: 5 }
   - title: { zh: 什么都可能发生, en: Anything goes }
     families:
       - { id: storm, adversary: 100000, points: 25 }
