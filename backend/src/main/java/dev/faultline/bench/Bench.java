@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /// Runs benchmarks and tells their figures.
 public final class Bench {
@@ -29,8 +30,10 @@ public final class Bench {
           "diagram",
           "panel",
           "flow",
+          "frames",
           "replay",
           "explore",
+          "linear",
           "store",
           "room",
           "start");
@@ -39,19 +42,36 @@ public final class Bench {
   /// name.
   public static final List<String> OTHER_NAMES = List.of("verdict", "throughput", "verdicts");
 
+  private static final String CHROMIUM = "FAULTLINE_CHROMIUM";
+  private static final String PORCUPINE = "FAULTLINE_PORCUPINE";
   private static final String BEGIN = "<!-- bench:begin -->";
   private static final String END = "<!-- bench:end -->";
 
   private final Path home;
   private final Catalogue catalogue;
+  private final List<Exercise> chosen;
   private final Work work;
 
   /// @param home the folder of the launcher
   /// @param catalogue whose exercises are the work
-  public Bench(Path home, Catalogue catalogue) {
+  /// @param chosen those that `exercises` hands in
+  public Bench(Path home, Catalogue catalogue, List<Exercise> chosen) {
+    this.chosen = List.copyOf(chosen);
     this.home = home;
     this.catalogue = catalogue;
     work = new Work(exercise("paxos/acceptor"));
+  }
+
+  /// What the benchmark `name` needs and this machine has not.
+  public static Optional<String> lack(String name) {
+    if (name.equals("frames") && place(CHROMIUM).isEmpty()) {
+      return Optional.of("Chromium: install it, or set " + CHROMIUM + " to one");
+    }
+    if (name.equals("linear") && place(PORCUPINE).isEmpty()) {
+      return Optional.of(
+          "Go, and a checkout of anishathalye/porcupine: set " + PORCUPINE + " to it");
+    }
+    return Optional.empty();
   }
 
   /// Runs the benchmarks `names` and returns their report, as Markdown or JSON.
@@ -63,8 +83,7 @@ public final class Bench {
         case "simulator" -> figures.add(new SimulatorBench(work).run());
         case "traffic" -> figures.addAll(new TrafficBench().run());
         case "verdict" -> figures.addAll(new VerdictBench(work).run());
-        case "exercises", "verdicts" ->
-            figures.addAll(new ExercisesBench(home, catalogue.exercises()).run());
+        case "exercises", "verdicts" -> figures.addAll(new ExercisesBench(home, chosen).run());
         case "rush" -> figures.addAll(new RushBench(home, catalogue.exercises()).run());
         case "runner" -> figures.addAll(new RunnerBench(work).run());
         case "meter" -> figures.addAll(new MeterBench().run());
@@ -75,8 +94,10 @@ public final class Bench {
         case "diagram" -> figures.add(new DiagramBench().run());
         case "panel" -> figures.addAll(new PanelBench(home, catalogue).run());
         case "flow" -> figures.add(new FlowBench(home).run());
+        case "frames" -> figures.addAll(new FramesBench(home, place(CHROMIUM).orElseThrow()).run());
         case "replay" -> figures.addAll(new ReplayBench().run());
         case "explore" -> figures.addAll(new ExploreBench(home).run());
+        case "linear" -> figures.addAll(new LinearBench(place(PORCUPINE).orElseThrow()).run());
         case "store" ->
             figures.addAll(new StoreBench(new Work(exercise("wal-aries/recovery"))).run());
         case "room" -> figures.addAll(new RoomBench(home, catalogue).run());
@@ -94,6 +115,13 @@ public final class Bench {
     int from = text.indexOf(BEGIN) + BEGIN.length();
     String after = text.substring(text.indexOf(END));
     Files.writeString(file, text.substring(0, from) + "\n" + report + after);
+  }
+
+  private static Optional<Path> place(String variable) {
+    return Optional.ofNullable(System.getenv(variable))
+        .filter(path -> !path.isEmpty())
+        .map(Path::of)
+        .filter(Files::exists);
   }
 
   private Exercise exercise(String id) {

@@ -40,19 +40,24 @@ final class FlowBench {
     try (LocalSite site = LocalSite.start(content);
         HttpClient client = HttpClient.newHttpClient()) {
       for (int round = 0; round < samples.length; round++) {
-        URI moved =
-            site.address().resolve(panels.get(round % panels.size()) + "&part&d.day=" + round);
-        HttpRequest request =
-            HttpRequest.newBuilder(moved).header("Accept-Encoding", "gzip").build();
-        long before = System.nanoTime();
-        int status = client.send(request, HttpResponse.BodyHandlers.ofByteArray()).statusCode();
-        samples[round] = (System.nanoTime() - before) / 1e6;
-        if (status != 200) {
-          throw new IllegalStateException(moved + " answers " + status);
-        }
+        samples[round] =
+            move(client, site.address().resolve(panels.get(round % panels.size())), round);
       }
     }
     return Figure.of(
         "flow", "ms", Arrays.copyOfRange(samples, WARM_UP_ROUNDS, samples.length), GOAL);
+  }
+
+  /// Asks for `panel` on another day; milliseconds.
+  static double move(HttpClient client, URI panel, int day)
+      throws IOException, InterruptedException {
+    URI moved = URI.create(panel + "&part&d.day=" + day);
+    HttpRequest request = HttpRequest.newBuilder(moved).header("Accept-Encoding", "gzip").build();
+    long before = System.nanoTime();
+    int status = client.send(request, HttpResponse.BodyHandlers.ofByteArray()).statusCode();
+    if (status != 200) {
+      throw new IllegalStateException(moved + " answers " + status);
+    }
+    return (System.nanoTime() - before) / 1e6;
   }
 }

@@ -2,13 +2,19 @@ package dev.faultline.cli;
 
 import dev.faultline.bench.Bench;
 import dev.faultline.content.Catalogue;
+import dev.faultline.content.ContentFolders;
+import dev.faultline.content.Exercise;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /// `bench`: the benchmarks of `docs/benchmarks.md`. All of them together are also written there.
 final class BenchCommand {
+
+  private static final Arguments.Known KNOWN =
+      new Arguments.Known(Set.of("--only"), Set.of("--json"));
 
   private final Console console;
 
@@ -17,22 +23,38 @@ final class BenchCommand {
   }
 
   int run(List<String> words) throws Usage {
-    Arguments arguments = Arguments.parse(words, new Arguments.Known(Set.of(), Set.of("--json")));
-    List<String> names = arguments.positional();
+    Arguments arguments = Arguments.parse(words, KNOWN);
+    boolean all = arguments.positional().isEmpty();
+    List<String> names = all ? Bench.NAMES : arguments.positional();
     for (String name : names) {
       if (!Bench.NAMES.contains(name) && !Bench.OTHER_NAMES.contains(name)) {
         throw new Usage("there is no benchmark '" + name + "'; there are " + Bench.NAMES);
       }
     }
-    Optional<Catalogue> catalogue = Contents.load(Contents.folders(Optional.empty()), console);
+    List<String> only = arguments.value("--only").stream().toList();
+    if (!only.isEmpty() && !names.equals(List.of("exercises"))) {
+      throw new Usage("--only goes with 'bench exercises' alone");
+    }
+    List<String> possible = new ArrayList<>();
+    for (String name : names) {
+      Bench.lack(name)
+          .ifPresentOrElse(
+              lack -> console.err().println("'" + name + "' is left out, for want of " + lack),
+              () -> possible.add(name));
+    }
+    if (possible.isEmpty()) {
+      return Exit.FAILED;
+    }
+    ContentFolders folders = Contents.folders(Optional.empty());
+    Optional<Catalogue> catalogue = Contents.load(folders, console);
     if (catalogue.isEmpty()) {
       return Exit.FAILED;
     }
-    Bench bench = new Bench(Home.folder(), catalogue.get());
+    List<Exercise> chosen = new ExerciseChoice(catalogue.get(), folders).of(only);
+    Bench bench = new Bench(Home.folder(), catalogue.get(), chosen);
     try {
-      boolean all = names.isEmpty();
       boolean json = arguments.has("--json");
-      String report = bench.run(all ? Bench.NAMES : names, json);
+      String report = bench.run(possible, json);
       console.out().print(report);
       if (all && !json) {
         bench.write(report);

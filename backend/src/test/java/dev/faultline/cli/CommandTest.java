@@ -72,6 +72,8 @@ class CommandTest {
         "grade a b --lang en --lang zh     | --lang stands there twice",
         "check --secrets many              | --secrets 'many' is not a whole number in [0, 100000]",
         "check --mutants --json            | --mutants and --json do not go together",
+        "check --mutants --quick           | --mutants and --quick do not go together",
+        "bench rush --only paxos           | --only goes with 'bench exercises' alone",
         "check --secrets -1                | --secrets '-1' is not a whole number",
         "serve here                        | serve takes no 'here'",
         "serve --port 70000                | --port '70000' is not a whole number in [0, 65535]",
