@@ -15,8 +15,8 @@ const RESULTS_MILLIS = 120;
 /** So many graphs change between two paints: all at once would hold up a slow phone. */
 const PIECES = 6;
 
-/** Where reading an answer takes longer, showing it is a task of its own. */
-const SLOW_MILLIS = 6;
+/** Where reading an answer takes longer, each step of showing it is a task of its own. */
+const SLOW_MILLIS = 3;
 
 /** When an answer takes longer, the old pictures fade. */
 const STALE_MILLIS = 1_000;
@@ -129,10 +129,13 @@ class FlowPanel {
       const refusal = [...answer.querySelectorAll("main h1, main h1 + p")];
       return refusal.map((it) => it.textContent).join(" ") || offline;
     }
-    if (performance.now() - began > SLOW_MILLIS) {
-      await sleep(0);
+    const isSlow = performance.now() - began > SLOW_MILLIS;
+    for (const step of [() => this.showForm(fresh, sent), () => this.showPictures(fresh)]) {
+      if (isSlow) {
+        await sleep(0);
+      }
+      step();
     }
-    this.show(fresh, sent);
     if (this.results === "") {
       void this.showResults();
     }
@@ -140,15 +143,18 @@ class FlowPanel {
     return "";
   }
 
-  private show(fresh: HTMLElement, sent: FormData): void {
-    showFigures(fresh, this.projector.frame);
-    this.mendParts(fresh);
+  private showForm(fresh: HTMLElement, sent: FormData): void {
     const focused = document.activeElement;
     const group = this.form.contains(focused) ? focused?.closest("fieldset") : null;
     mend(this.form, fresh.querySelector(".flow-form")!, sent);
     if (!focused?.isConnected || focused.matches(":disabled")) {
       group?.querySelector("button")?.focus();
     }
+  }
+
+  private showPictures(fresh: HTMLElement): void {
+    showFigures(fresh, this.projector.frame);
+    this.mendParts(fresh);
     this.panel.dataset["url"] = fresh.dataset["url"];
     this.projector.reload(Number(fresh.dataset["millis"]));
     this.panel.querySelector(".hand-in")?.scrollIntoView({ block: "nearest" });
