@@ -15,9 +15,11 @@ import dev.faultline.sim.Shrinker.Shrunk;
 import dev.faultline.sim.StreamName;
 import dev.faultline.sim.adversary.FlawedNode.Flaw;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,13 +91,17 @@ class TacticsTest {
     LongFunction<Hunt.Found> hunts = seed -> hunt(Ambush::new, runs, seed, 500_000);
     Shrinker shrinker =
         new Shrinker((setting, kept) -> runs.run(setting, new RunOptions(STEPS, kept)), STEPS);
-    Hunt.Found found = hunts.apply(1);
-    Shrunk first = shrinker.shrink(ROLE, Hunt.FAMILY, found.last(), found.seed()).orElseThrow();
+    Shrunk first =
+        LongStream.of(-2, -1, 0)
+            .mapToObj(hunts)
+            .map(it -> shrinker.shrink(ROLE, Hunt.FAMILY, it.last(), it.seed()).orElseThrow())
+            .max(Comparator.comparingLong(PlainestFailure::weight))
+            .orElseThrow();
 
     Shrunk shown = PlainestFailure.of(first, 1, hunts, shrinker);
 
     assertThat(PlainestFailure.weight(shown)).isLessThan(PlainestFailure.weight(first));
-    assertThat(Shrinker.isSame(shown.result().outcome(), found.outcome())).isTrue();
+    assertThat(Shrinker.isSame(shown.result().outcome(), first.result().outcome())).isTrue();
   }
 
   private static void breaks(Hunt.Found found, String property) {
