@@ -60,18 +60,15 @@ final class CheckCommand {
     if (arguments.has("--mutants")) {
       return new MutantReport(console).of(exercises, more);
     }
-    List<Secret> secrets = new ArrayList<>(Gate.fixedSecrets(FIXED_SECRETS));
-    secrets.addAll(random(more));
+    List<Secret> secrets = secrets(more);
     List<Report> reports = new ArrayList<>();
     Map<Puzzle, List<String>> complaints = new LinkedHashMap<>();
     List<Lesson> lessons = choice.lessonsOf(arguments.positional());
-    Gate thorough = new Gate().lookingAgain();
-    Gate gate = arguments.has("--quick") ? thorough.quickAfter(FIXED_SECRETS) : thorough;
     CheckFigures figures;
     try (Judge judge = Judge.start(JudgeOptions.defaults())) {
       Gate.train(judge, exercises);
       for (Exercise exercise : exercises) {
-        Report report = gate.check(exercise, judge, secrets);
+        Report report = gate(arguments).check(exercise, judge, secrets);
         reports.add(report);
         if (!arguments.has("--json")) {
           console.out().println(CheckText.of(report));
@@ -104,6 +101,11 @@ final class CheckCommand {
     return isSound ? Exit.OK : Exit.FAILED;
   }
 
+  private static Gate gate(Arguments arguments) {
+    Gate thorough = new Gate().lookingAgain();
+    return arguments.has("--quick") ? thorough.quickAfter(FIXED_SECRETS) : thorough;
+  }
+
   private static void refuseBoth(Arguments arguments, String one, String other) throws Usage {
     if (arguments.has(one) && arguments.has(other)) {
       throw new Usage("%s and %s do not go together; leave one out".formatted(one, other));
@@ -128,9 +130,10 @@ final class CheckCommand {
     return Contents.folders(named.stream().findFirst());
   }
 
-  private static List<Secret> random(int count) {
+  /// The fixed ones, and `count` random ones.
+  private static List<Secret> secrets(int count) {
     SecureRandom random = new SecureRandom();
-    List<Secret> secrets = new ArrayList<>(count);
+    List<Secret> secrets = new ArrayList<>(Gate.fixedSecrets(FIXED_SECRETS));
     for (int i = 0; i < count; i++) {
       byte[] bytes = new byte[SECRET_BYTES];
       random.nextBytes(bytes);
