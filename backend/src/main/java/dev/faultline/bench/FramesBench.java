@@ -56,9 +56,8 @@ final class FramesBench {
           }
           // The graphs follow the last picture, and their tasks count too.
           await sleep(700);
-          seen.task.push(longest);
-          longest = 0;
         }
+        seen.task.push(longest);
         return seen;
       })()
       """;
@@ -87,7 +86,7 @@ final class FramesBench {
         figures.add(figure(name + ", slider", "ms", watch(page, site, preset, 1), "paint", PAINT));
         JsonNode slow = watch(page, site, preset, SLOWDOWN);
         figures.add(figure(name + ", slowed", "frames a second", slow, "frames", FRAMES));
-        figures.add(figure(name + ", slowed, long task", "ms; 0 is none", slow, "task", TASK));
+        figures.add(figure(name + ", slowed, longest task", "ms; 0 is none", slow, "task", TASK));
       }
     }
     return figures;
