@@ -16,10 +16,10 @@ class SecondLookTest {
   private static final FamilySpec STORM = FamilySpec.hunted(Hunt.EVENTS, 25);
   private static final long STEPS = 50_000_000;
 
-  /// Right, until a ballot is so high that hardly a run gets there.
+  /// Right, until a ballot is so high that the first look does not get there under this secret.
   private static final String RARELY_WRONG =
       Acceptors.RIGHT.replace(
-          "state = saved;", "if (saved.promised().round() < 14) state = saved;");
+          "state = saved;", "if (saved.promised().round() < 7) state = saved;");
 
   private static Judge judge;
 
