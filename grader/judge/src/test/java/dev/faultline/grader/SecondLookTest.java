@@ -18,8 +18,7 @@ class SecondLookTest {
 
   /// Right, until a ballot is so high that the first look does not get there under this secret.
   private static final String RARELY_WRONG =
-      Acceptors.RIGHT.replace(
-          "state = saved;", "if (saved.promised().round() < 7) state = saved;");
+      Acceptors.RIGHT.replace("state = saved;", "if (saved.promised().round() < 7) state = saved;");
 
   private static Judge judge;
 
