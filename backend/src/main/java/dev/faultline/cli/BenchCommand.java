@@ -51,6 +51,9 @@ final class BenchCommand {
       return Exit.FAILED;
     }
     List<Exercise> chosen = new ExerciseChoice(catalogue.get(), folders).of(only);
+    if (chosen.isEmpty()) {
+      throw new Usage("--only %s names no exercise with code to hand in; name one".formatted(only));
+    }
     Bench bench = new Bench(Home.folder(), catalogue.get(), chosen);
     try {
       boolean json = arguments.has("--json");
