@@ -18,7 +18,7 @@ import java.util.Optional;
 /// @param mostBytes of what the searches remember; while an array grows, up to three times as many
 public record Linearizability(long mostSteps, long mostBytes) {
 
-  /// A few seconds, and room within a heap of 512 MB.
+  /// For a heap of 512 MB.
   public static final Linearizability USUAL = new Linearizability(500_000_000, 96 << 20);
 
   /// A key's turn has so many steps, and so many more for each answer: most need one turn.
