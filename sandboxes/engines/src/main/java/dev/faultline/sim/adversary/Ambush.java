@@ -58,6 +58,10 @@ final class Ambush implements Tactic {
     long hop = bout.network().minDelayMicros();
     List<Operation> asked = asked(bout, hop);
     Meddler.End end = end(bout);
+    if (end == Meddler.End.SOME_STAY_AWAY && random.nextBoolean()) {
+      // A later request would do the work of those who have to go on by themselves.
+      asked = asked.subList(0, 1);
+    }
     long calm =
         asked.getLast().atMicros()
             + (end == Meddler.End.CUT_SHORT

@@ -131,8 +131,20 @@ final class Crashes {
     if (spare > 0 && random.nextBoolean()) {
       spare--;
       crash(node, new Fault.Kill(node, at));
+      if (random.nextBoolean()) {
+        powerCut(at + random.scaled(1, 3 * hopMicros));
+      }
     } else {
       crash(node, new Fault.Crash(node, at, down(at)));
+    }
+  }
+
+  /// All others go down too, and come back: what is left to do for them, their disks have to tell.
+  private void powerCut(long atMicros) {
+    for (int node = 0; node < isExposed.length && atMicros < calmMicros; node++) {
+      if (isExposed[node]) {
+        crash(node, new Fault.Crash(node, atMicros, down(atMicros)));
+      }
     }
   }
 

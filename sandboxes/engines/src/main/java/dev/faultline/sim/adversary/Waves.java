@@ -215,7 +215,8 @@ final class Waves {
         };
     int length = lengths[random.index(lengths.length)];
     // Where a majority is enough, whoever has too few answers may add them to the next.
-    boolean isAnswered = spare > 0 && length == SECOND_QUESTION && random.nextBoolean();
+    boolean isAnswered =
+        spare > 0 && !crashes.isLasting() && length == SECOND_QUESTION && random.nextBoolean();
     return new Wave(origin, outside, later, length, last, isAnswered);
   }
 

@@ -32,6 +32,8 @@ final class FlawedNode implements PaxosNode {
     USES_A_BALLOT_TWICE,
     /// It counts the votes for its present ballot, on top of those for its earlier ones.
     ADDS_UP_ITS_VOTES,
+    /// It sees through what it has accepted, unless it has crashed since.
+    IDLES_AFTER_A_CRASH,
     /// It climbs by one round for each attempt, whatever it is told.
     IGNORES_REFUSALS,
     DOUBLES_FOR_EVER
@@ -54,6 +56,7 @@ final class FlawedNode implements PaxosNode {
   private Optional<String> learnt = Optional.empty();
   private long pauseMicros = 100_000;
   private int round;
+  private boolean isIdle;
 
   FlawedNode(Flaw flaw) {
     this.flaw = flaw;
@@ -62,6 +65,7 @@ final class FlawedNode implements PaxosNode {
   @Override
   public void start(PaxosContext context) {
     context.disk().get("state").ifPresent(saved -> state = (State) saved);
+    isIdle = flaw == Flaw.IDLES_AFTER_A_CRASH;
     rest(context);
   }
 
@@ -143,6 +147,7 @@ final class FlawedNode implements PaxosNode {
   }
 
   private void accept(Proposal proposal, PaxosContext context) {
+    isIdle = false;
     boolean isPromise = flaw != Flaw.AS_IN_THE_PAPER && flaw != Flaw.KEEPS_THE_LAST;
     Optional<Proposal> higher =
         state.accepted.filter(
@@ -155,7 +160,7 @@ final class FlawedNode implements PaxosNode {
   }
 
   private Optional<String> wanted() {
-    return state.wish.or(() -> state.accepted.map(Proposal::value));
+    return state.wish.or(() -> state.accepted.filter(_ -> !isIdle).map(Proposal::value));
   }
 
   private void learn(String value, PaxosContext context) {

@@ -48,6 +48,18 @@ class TacticsTest {
         .isEqualTo(found.outcome());
   }
 
+  /// Chance alone finds these too, in four and in fifteen times as many events.
+  @ParameterizedTest
+  @CsvSource({"ADDS_UP_ITS_VOTES, agreement, 26000000", "IDLES_AFTER_A_CRASH, learns, 2000000"})
+  void ambushAimsWellEnoughToFindItEightTimes(Flaw flaw, String property, int events) {
+    int left = events;
+    for (int seed = 1; seed <= 8; seed++) {
+      Hunt.Found found = hunt(Ambush::new, runs(flaw), seed, left);
+      breaks(found, property);
+      left -= (int) found.events();
+    }
+  }
+
   @Test
   void acceptorOfThePaperIsSafeOnlyWhileItKeepsTheHighestProposal() {
     breaks(huntWithAll(Flaw.KEEPS_THE_LAST), "agreement");
