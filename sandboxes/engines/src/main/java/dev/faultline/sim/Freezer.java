@@ -24,12 +24,12 @@ final class Freezer {
       last = shape.isCopied() ? null : value;
     }
     node.charge(values.parts());
-    return shape.isCopied() ? Values.copy(value) : value;
+    return (Payload) ValueCopy.ofRecord(shape, value, 0);
   }
 
   /// A copy of `value` where it can change, else `value`.
   Payload copy(Payload value) {
-    return values.shapeOf(value).isCopied() ? Values.copy(value) : value;
+    return (Payload) ValueCopy.ofRecord(values.shapeOf(value), value, 0);
   }
 
   /// The shape of the value that was frozen last.

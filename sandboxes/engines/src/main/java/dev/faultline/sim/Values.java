@@ -1,12 +1,6 @@
 package dev.faultline.sim;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The value model: what may be in a message, a timer's tag or on a disk, and how it is copied.
@@ -24,8 +18,6 @@ public final class Values {
   /// The longest key on a disk, in characters.
   public static final int MAX_KEY_CHARACTERS = 1_000;
 
-  private static final Comparator<Keyed> BY_TEXT = Comparator.comparing(Keyed::text);
-
   private static Containers containers = Containers.PLAIN;
 
   private Values() {}
@@ -41,7 +33,7 @@ public final class Values {
   /// @throws IllegalArgumentException when `value` is not of the value model
   public static <T> T copy(T value) {
     @SuppressWarnings("unchecked") // a copy has the class of its original, or its interface
-    T copied = (T) Objects.requireNonNull(copy(value, 0));
+    T copied = (T) Objects.requireNonNull(ValueCopy.of(value, 0));
     return copied;
   }
 
@@ -62,6 +54,10 @@ public final class Values {
               + " characters: put what is long into the value",
           MAX_KEY_CHARACTERS);
     }
+  }
+
+  static Containers containers() {
+    return containers;
   }
 
   static void checkDepth(int depth) {
@@ -87,102 +83,5 @@ public final class Values {
         || number instanceof Long
         || number instanceof Short
         || number instanceof Byte;
-  }
-
-  private static @Nullable Object copy(@Nullable Object value, int depth) {
-    checkDepth(depth);
-    // Most are, and a switch would ask for every other type first.
-    if (value instanceof String || value instanceof Long) {
-      return value;
-    }
-    if (value instanceof Record record) {
-      return copyRecord(record, depth);
-    }
-    if (value instanceof List<?> list) {
-      return copyList(list, depth);
-    }
-    return switch (value) {
-      case null -> null;
-      case byte[] bytes -> {
-        Meter.array(bytes.length, 1);
-        yield bytes.clone();
-      }
-      case Optional<?> optional -> copyOptional(optional, depth);
-      case Map<?, ?> map -> copyMap(map, depth);
-      default -> value;
-    };
-  }
-
-  private static Object copyRecord(Record record, int depth) {
-    Shape shape = Shape.of(record.getClass());
-    if (!shape.isCopied()) {
-      return record;
-    }
-    Components components = new Components(shape.names().size());
-    shape.read(record, components);
-    @Nullable Object[] copies = components.values;
-    for (int i = 0; i < copies.length; i++) {
-      copies[i] = copy(copies[i], depth + 1);
-    }
-    return shape.rebuild(copies);
-  }
-
-  @SuppressWarnings("ReferenceEquality") // the very same object means that nothing was copied
-  private static Object copyOptional(Optional<?> optional, int depth) {
-    Object before = optional.orElse(null);
-    Object after = copy(before, depth + 1);
-    return before == after ? optional : Optional.ofNullable(after);
-  }
-
-  private static List<?> copyList(List<?> list, int depth) {
-    List<Object> copies = new ArrayList<>();
-    for (Object element : list) {
-      checkSize(copies.size());
-      copies.add(copy(element, depth + 1));
-    }
-    return containers.list(copies);
-  }
-
-  private static Map<?, ?> copyMap(Map<?, ?> map, int depth) {
-    List<Keyed> entries = new ArrayList<>();
-    for (Map.Entry<?, ?> entry : map.entrySet()) {
-      checkSize(entries.size());
-      entries.add(new Keyed(render(entry.getKey()), entry.getKey(), entry.getValue()));
-    }
-    entries.sort(BY_TEXT);
-    Map<Object, Object> copies = new LinkedHashMap<>();
-    for (Keyed entry : entries) {
-      copies.put(copy(entry.key(), depth + 1), copy(entry.value(), depth + 1));
-    }
-    return containers.map(copies);
-  }
-
-  /// An entry of a map, and what its key looks like.
-  private record Keyed(String text, @Nullable Object key, @Nullable Object value) {}
-
-  /// Takes the components of a record apart.
-  private static final class Components extends ValueSink {
-
-    private final @Nullable Object[] values;
-    private int next;
-
-    Components(int count) {
-      values = new @Nullable Object[count];
-    }
-
-    @Override
-    public void integer(long value) {
-      values[next++] = value;
-    }
-
-    @Override
-    public void real(double value) {
-      values[next++] = value;
-    }
-
-    @Override
-    public void value(@Nullable Object value) {
-      values[next++] = value;
-    }
   }
 }

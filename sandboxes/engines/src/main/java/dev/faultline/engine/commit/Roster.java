@@ -3,8 +3,8 @@ package dev.faultline.engine.commit;
 import dev.faultline.api.NodeId;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
+import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// Who takes part: the coordinator is node 0, participants are those after it.
 ///
@@ -36,7 +36,9 @@ record Roster(int participants) {
 
   /// All participants.
   List<NodeId> ids() {
-    return IntStream.rangeClosed(FIRST_PARTICIPANT, participants).mapToObj(NodeId::new).toList();
+    NodeId[] ids = new NodeId[participants];
+    Arrays.setAll(ids, index -> new NodeId(FIRST_PARTICIPANT + index));
+    return List.of(ids);
   }
 
   boolean isParticipant(int node) {

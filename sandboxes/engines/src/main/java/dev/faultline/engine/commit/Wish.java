@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// A client wants a transaction committed. As an operation it reads `1`, or `2 -p1 -p3` where p1
@@ -52,6 +51,10 @@ record Wish(int transaction, List<Integer> unable) {
 
   /// What an operation says.
   String what() {
-    return transaction + unable.stream().map(node -> " -p" + node).collect(Collectors.joining());
+    StringBuilder what = new StringBuilder().append(transaction);
+    for (int node : unable) {
+      what.append(" -p").append(node);
+    }
+    return what.toString();
   }
 }

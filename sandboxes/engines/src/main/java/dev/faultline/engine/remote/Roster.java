@@ -2,8 +2,8 @@ package dev.faultline.engine.remote;
 
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.adversary.Bout;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// Who takes part: the server is node 0, clients are those after it.
 ///
@@ -34,7 +34,7 @@ record Roster(int clients) {
 
   /// Indices of all clients.
   List<Integer> allClients() {
-    return IntStream.range(FIRST_CLIENT, FIRST_CLIENT + clients).boxed().toList();
+    return Bout.nodes(FIRST_CLIENT, clients);
   }
 
   boolean isClient(int node) {

@@ -80,10 +80,15 @@ final class RequestStore implements Store {
   }
 
   private void commit(Map<String, Payload> values) {
-    Map<String, Payload> kept = Values.copy(values);
+    Map<String, Payload> kept = new LinkedHashMap<>();
+    for (Map.Entry<String, Payload> entry : values.entrySet()) {
+      kept.put(entry.getKey(), Values.copy(entry.getValue()));
+    }
     shared.commit(kept, context, nowMicros);
     commits++;
-    kept.keySet().forEach(key -> read.put(key, number(shared.now(key))));
+    for (String key : kept.keySet()) {
+      read.put(key, number(shared.now(key)));
+    }
   }
 
   private static int number(SharedStore.@Nullable Entry entry) {

@@ -42,7 +42,7 @@ final class ServerNode extends Host {
   private void answer(NodeId from, int exchange, Payload request, String key, Context context) {
     AtServer door = new AtServer(context, scene, key);
     scene.monitor().begins(new Asked(request, key, door.nowSeconds(), scene.nowMicros()));
-    Payload answer = Values.copy(answer(request, door));
+    Payload answer = Values.copy(answer(Values.copy(request), door));
     scene.monitor().commits(door.commits());
     context.send(from, new Http(exchange, answer));
   }

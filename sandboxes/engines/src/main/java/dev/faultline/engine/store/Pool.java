@@ -81,7 +81,7 @@ final class Pool {
   }
 
   private Page onDisk(int number) {
-    return disk.get(key(number)).map(Page.class::cast).orElse(NEW);
+    return (Page) disk.get(key(number)).orElse(NEW);
   }
 
   private static String key(int number) {

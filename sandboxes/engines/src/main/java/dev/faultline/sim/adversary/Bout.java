@@ -6,7 +6,6 @@ import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// One world that the adversary makes trouble in, and those who want something there. It is used
 /// for one plan.
@@ -106,6 +105,10 @@ public interface Bout {
 
   /// The indices of `count` nodes from `first` on.
   static List<Integer> nodes(int first, int count) {
-    return IntStream.range(first, first + count).boxed().toList();
+    Integer[] nodes = new Integer[count];
+    for (int i = 0; i < count; i++) {
+      nodes[i] = first + i;
+    }
+    return List.of(nodes);
   }
 }

@@ -24,7 +24,6 @@ public final class Flow {
   public static final int MAX_EVENTS = 400_000;
 
   private final Script script;
-  private final Trouble[] troubles;
   private final long endMicros;
   private final boolean isWatched;
   private final Timeline timeline = new Timeline();
@@ -40,7 +39,6 @@ public final class Flow {
   /// @param isWatched whether it goes on when a property has broken
   public Flow(Script script, long endMicros, boolean isWatched) {
     this.script = script;
-    this.troubles = script.troubles().toArray(Trouble[]::new);
     this.endMicros = endMicros;
     this.isWatched = isWatched;
   }
@@ -60,15 +58,6 @@ public final class Flow {
 
   public long endMicros() {
     return endMicros;
-  }
-
-  /// As [Script#amount], and fast enough to be asked for each request.
-  public int amount(Trouble.Kind kind, int target, long atMicros) {
-    int worst = 0;
-    for (Trouble trouble : troubles) {
-      worst = Math.max(worst, trouble.amountOn(kind, target, atMicros));
-    }
-    return worst;
   }
 
   /// A stream of chance of the script's day.
@@ -134,6 +123,14 @@ public final class Flow {
     }
   }
 
+  /// What [#ask] and [#tell] throw. Whoever calls the strategy for each request catches by itself:
+  /// in a runner, a lambda that captures takes as long as the request.
+  public static RuntimeException blamed(String handler, Throwable thrown) {
+    return thrown instanceof Check.Failed || thrown instanceof Stopped
+        ? (RuntimeException) thrown
+        : new Stopped(handler, thrown);
+  }
+
   /// Lets all happen.
   ///
   /// @return whether it came to its end with nothing broken, so that its quality can be judged
@@ -197,8 +194,9 @@ public final class Flow {
   }
 
   Request newRequest(int group, long luck) {
-    requests.add(new Request(this, requests.size(), group, luck));
-    return requests.getLast();
+    Request request = new Request(this, requests.size(), group, luck);
+    requests.add(request);
+    return request;
   }
 
   void sent(Visit visit) {
@@ -208,12 +206,6 @@ public final class Flow {
   void mix(int who, Fate fate) {
     digest = (Long.rotateLeft(digest, 29) ^ nowMicros()) * 0x9E3779B97F4A7C15L;
     digest ^= (long) who << 32 ^ fate.name().hashCode();
-  }
-
-  private static RuntimeException blamed(String handler, Throwable thrown) {
-    return thrown instanceof Check.Failed || thrown instanceof Stopped
-        ? (RuntimeException) thrown
-        : new Stopped(handler, thrown);
   }
 
   /// How many were at the stations, summed over time, is how long each was there, summed over calls

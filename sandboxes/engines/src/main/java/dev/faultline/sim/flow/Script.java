@@ -98,8 +98,8 @@ public record Script(SortedMap<String, Integer> dials, List<Trouble> troubles) {
   /// How hard the worst trouble of `kind` strikes `target` at a time; 0 where none does.
   public int amount(Trouble.Kind kind, int target, long atMicros) {
     int worst = 0;
-    for (Trouble trouble : troubles) {
-      worst = Math.max(worst, trouble.amountOn(kind, target, atMicros));
+    for (int i = 0; i < troubles.size(); i++) {
+      worst = Math.max(worst, troubles.get(i).amountOn(kind, target, atMicros));
     }
     return worst;
   }

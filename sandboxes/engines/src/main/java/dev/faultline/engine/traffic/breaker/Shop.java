@@ -116,7 +116,7 @@ final class Shop {
     int rate = script.get(RATE);
     Arrivals.start(
         flow,
-        micros -> rate * Math.max(1, flow.amount(SALE, 0, micros)),
+        micros -> rate * Math.max(1, flow.script().amount(SALE, 0, micros)),
         request -> call(users, services.getFirst(), request, it -> request.end(it.fate())));
   }
 
@@ -185,7 +185,7 @@ final class Shop {
 
   private boolean strikes(Trouble.Kind kind, int luck, Service callee, Request request) {
     int target = TARGETS.indexOf(callee);
-    int percent = flow.amount(kind, target, flow.nowMicros());
+    int percent = flow.script().amount(kind, target, flow.nowMicros());
     return percent > 0 && 100 * request.luck(luck + target) < percent;
   }
 

@@ -51,7 +51,7 @@ final class Monolith {
     for (ShopModule module : modules) {
       Arrivals.start(
           flow,
-          micros -> usual * Math.max(1, flow.amount(Shop.RUSH, module.index, micros)),
+          micros -> usual * Math.max(1, flow.script().amount(Shop.RUSH, module.index, micros)),
           this::arrive);
     }
     Supervisor supervisor = new Supervisor(flow, bulkhead, pool, modules);

@@ -106,6 +106,6 @@ final class ShopModule {
   }
 
   private int amount(Trouble.Kind kind) {
-    return flow.amount(kind, index, flow.nowMicros());
+    return flow.script().amount(kind, index, flow.nowMicros());
   }
 }

@@ -4,11 +4,13 @@ import dev.faultline.engine.traffic.api.CallKind;
 import dev.faultline.engine.traffic.api.CallReply;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.flow.Failure;
+import dev.faultline.sim.flow.Visit;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// One try of a call at one replica.
-final class Attempt {
+final class Attempt implements Consumer<Visit> {
 
   final Call call;
   final int replica;
@@ -31,6 +33,11 @@ final class Attempt {
     sentMicros = call.nowMicros();
     boolean fansOut = call.kind() == CallKind.QUOTE || call.kind() == CallKind.FLUSH;
     isRetry = fansOut ? call.wasSentTo(replica) : call.attempts() > 0;
+  }
+
+  @Override
+  public void accept(Visit ended) {
+    call.hear(this, ended.fate());
   }
 
   /// Whether it counts against the budget. Messages do not: their backlog bounds them.

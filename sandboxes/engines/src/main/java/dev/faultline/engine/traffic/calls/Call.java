@@ -10,9 +10,9 @@ import dev.faultline.sim.flow.Fate;
 import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.Request;
 import dev.faultline.sim.flow.Station;
+import dev.faultline.sim.flow.Visit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A call as its policy has it in hand. It checks what it is given, and tells the rules.
@@ -27,13 +27,14 @@ final class Call implements ServiceCall {
   /// What is wanted.
   ///
   /// @param withinMicros the time until its deadline
-  /// @param caller hears the answer
+  /// @param relayed the call that waits for the answer; null where the request itself does
   record Order(
-      Request request, CallKind kind, Station from, long withinMicros, Consumer<Fate> caller) {}
+      Request request, CallKind kind, Station from, long withinMicros, @Nullable Visit relayed) {}
 
   private final Edge edge;
   private final int id;
   private final Order order;
+  private final CallKind kind;
   private final long cameMicros;
   private final List<Attempt> tried = new ArrayList<>(1);
   private int askedBits;
@@ -49,6 +50,7 @@ final class Call implements ServiceCall {
     this.edge = edge;
     this.id = id;
     this.order = order;
+    kind = order.kind();
     cameMicros = edge.flow.nowMicros();
   }
 
@@ -59,7 +61,7 @@ final class Call implements ServiceCall {
 
   @Override
   public CallKind kind() {
-    return order.kind();
+    return kind;
   }
 
   @Override
@@ -130,7 +132,7 @@ final class Call implements ServiceCall {
     long work = Chain.workMicros(edge, request());
     order
         .from()
-        .call(edge.replicas.get(replica), request(), work, visit -> hear(attempt, visit.fate()))
+        .call(edge.replicas.get(replica), request(), work, attempt)
         .giveUpAfter(timeoutMicros);
   }
 
@@ -143,7 +145,7 @@ final class Call implements ServiceCall {
     if (wakes > MOST_WAKES_A_SECOND) {
       throw new Misuse("calls.restless", "wakes without end", toString(), MOST_WAKES_A_SECOND);
     }
-    edge.flow.after(delayMicros, () -> edge.flow.tell("onWake", () -> edge.policy.onWake(this)));
+    edge.flow.after(delayMicros, new Alarm(/* isDeadline= */ false));
   }
 
   @Override
@@ -228,10 +230,15 @@ final class Call implements ServiceCall {
     return steps;
   }
 
-  /// Its deadline has passed.
-  void expire() {
-    answer(Fate.LATE);
-    edge.rules.expired(this);
+  /// Hands it to its policy.
+  void begin() {
+    // An answer right at the deadline is in time.
+    edge.flow.timeout(order.withinMicros() + 1, new Alarm(/* isDeadline= */ true));
+    try {
+      edge.policy.onCall(this);
+    } catch (Exception | Error thrown) {
+      throw Flow.blamed("onCall", thrown);
+    }
   }
 
   private static void checkWait(long micros) {
@@ -240,7 +247,8 @@ final class Call implements ServiceCall {
     }
   }
 
-  private void hear(Attempt attempt, Fate how) {
+  /// `attempt` has ended so.
+  void hear(Attempt attempt, Fate how) {
     CallReply reply =
         switch (how) {
           case SERVED, DEGRADED -> CallReply.OK;
@@ -260,14 +268,51 @@ final class Call implements ServiceCall {
       }
     }
     edge.rules.heard(attempt);
-    edge.flow.tell("onReply", () -> edge.policy.onReply(this, attempt.replica, reply));
+    try {
+      edge.policy.onReply(this, attempt.replica, reply);
+    } catch (Exception | Error thrown) {
+      throw Flow.blamed("onReply", thrown);
+    }
+  }
+
+  private void wake() {
+    try {
+      edge.policy.onWake(this);
+    } catch (Exception | Error thrown) {
+      throw Flow.blamed("onWake", thrown);
+    }
   }
 
   private void answer(Fate how) {
     if (!isAnswered()) {
       fate = how;
       edge.rules.answered(this);
-      order.caller().accept(how == Fate.SERVED && isDegradedBelow ? Fate.DEGRADED : how);
+      Fate told = how == Fate.SERVED && isDegradedBelow ? Fate.DEGRADED : how;
+      Visit relayed = order.relayed();
+      if (relayed == null) {
+        request().end(told);
+      } else {
+        relayed.finish(told);
+      }
+    }
+  }
+
+  /// The deadline, or a time that the policy has asked for.
+  private final class Alarm implements Runnable {
+    private final boolean isDeadline;
+
+    Alarm(boolean isDeadline) {
+      this.isDeadline = isDeadline;
+    }
+
+    @Override
+    public void run() {
+      if (isDeadline) {
+        answer(Fate.LATE);
+        edge.rules.expired(Call.this);
+      } else {
+        wake();
+      }
     }
   }
 }

@@ -123,14 +123,12 @@ final class Chain {
   }
 
   private double perSecond(long micros) {
-    return rate * (Math.max(100, flow.amount(RUSH, ALL, micros)) / 100.0);
+    return rate * (Math.max(100, script.amount(RUSH, ALL, micros)) / 100.0);
   }
 
   private void arrive(Request request) {
     CallKind kind = kind(request);
-    edges
-        .getFirst()
-        .begin(new Call.Order(request, kind, caller, deadlineMicros(kind), request::end));
+    edges.getFirst().begin(new Call.Order(request, kind, caller, deadlineMicros(kind), null));
   }
 
   /// The deadline is handed down the chain, less the time that the answer needs for its way back. A
@@ -143,7 +141,7 @@ final class Chain {
     if (left <= 0) {
       visit.finish(Fate.FAILED);
     } else {
-      edges.get(level).begin(new Call.Order(request, kind, visit.to(), left, visit::finish));
+      edges.get(level).begin(new Call.Order(request, kind, visit.to(), left, visit));
     }
   }
 

@@ -38,8 +38,6 @@ final class Edge {
     Call call = new Call(this, calls.size(), order);
     calls.add(call);
     rules.came(call);
-    // An answer right at the deadline is in time.
-    flow.timeout(order.withinMicros() + 1, call::expire);
-    flow.tell("onCall", () -> policy.onCall(call));
+    call.begin();
   }
 }

@@ -8,7 +8,9 @@ import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.Request;
 import dev.faultline.sim.flow.Script;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /// What is judged when a run is over.
@@ -45,21 +47,23 @@ final class Floors {
     boolean readsOnly = script.get(Chain.KIND) == Chain.KINDS.indexOf(CallKind.READ);
     List<Call> calls = edges.getFirst().calls;
     if (edges.size() == 1 && isRoomy) {
-      drained(calls);
-      Chain.KINDS.forEach(kind -> served(calls, kind, 0));
-      served(calls, CallKind.READ, 1);
-      served(calls, CallKind.QUOTE, 1);
+      Map<CallKind, List<Call>> byKind = new EnumMap<>(CallKind.class);
+      calls.forEach(call -> byKind.computeIfAbsent(call.kind(), _ -> new ArrayList<>()).add(call));
+      drained(byKind.getOrDefault(CallKind.NOTIFY, List.of()));
+      byKind.values().forEach(ofKind -> served(ofKind, 0));
+      served(byKind.getOrDefault(CallKind.READ, List.of()), 1);
+      served(byKind.getOrDefault(CallKind.QUOTE, List.of()), 1);
     } else if (edges.size() == 1 && readsOnly && busy <= BEARABLE * script.get(Chain.REPLICAS)) {
-      served(calls, CallKind.READ, 0);
+      served(calls, 0);
     }
     if (isRoomy) {
       edges.reversed().forEach(this::budgeted);
     }
   }
 
-  private void drained(List<Call> calls) {
-    for (Call call : calls) {
-      if (call.kind() == CallKind.NOTIFY && call.fate() == Fate.DEGRADED) {
+  private void drained(List<Call> notices) {
+    for (Call call : notices) {
+      if (call.fate() == Fate.DEGRADED) {
         long due = illness.recoveredAfter(call.deadlineMicros());
         if (due <= flow.endMicros() && !call.wasDoneBy(due)) {
           String promised = Flow.seconds(call.request().endedMicros());
@@ -74,12 +78,12 @@ final class Floors {
     }
   }
 
-  /// Looks at the calls of `kind` around which at most `ill` replicas were ill.
-  private void served(List<Call> calls, CallKind kind, int ill) {
+  /// Looks at those of `calls`, all of one kind, around which at most `ill` replicas were ill.
+  private void served(List<Call> calls, int ill) {
     List<Call> counted = new ArrayList<>();
     for (Call call : calls) {
-      boolean isMeant = call.kind() == kind && call.deadlineMicros() < flow.endMicros();
-      if (isMeant && illness.around(call) <= ill && !illness.changesNear(call)) {
+      boolean isOver = call.deadlineMicros() < flow.endMicros();
+      if (isOver && illness.around(call) <= ill && !illness.changesNear(call)) {
         counted.add(call);
       }
     }

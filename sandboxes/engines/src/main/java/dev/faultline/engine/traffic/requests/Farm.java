@@ -102,7 +102,7 @@ record Farm(Script script) {
   }
 
   private boolean isBearable(long atMicros) {
-    IntPredicate isWell = server -> Health.of(script, server, atMicros).equals(Health.WELL);
+    IntPredicate isWell = server -> Health.of(script, server, atMicros).is(Health.WELL);
     int listed = listedWorkers(atMicros);
     return suffice(isWell) && AILING_ONE_IN * (listed - workersOf(isWell)) <= listed;
   }
@@ -119,6 +119,10 @@ record Farm(Script script) {
   }
 
   private int workersOf(IntPredicate these) {
-    return IntStream.range(0, servers()).filter(these).map(this::workers).sum();
+    int sum = 0;
+    for (int server = servers() - 1; server >= 0; server--) {
+      sum += these.test(server) ? workers(server) : 0;
+    }
+    return sum;
   }
 }

@@ -13,10 +13,10 @@ import dev.faultline.sim.flow.Request;
 import dev.faultline.sim.flow.Rhythm;
 import dev.faultline.sim.flow.Station;
 import dev.faultline.sim.flow.Visit;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -36,13 +36,8 @@ final class RequestsWorld {
   private final Farm farm;
   private final long staleMicros;
   private final Station door;
-  private final List<Station> servers = new ArrayList<>();
-  private final List<RequestBalancer> balancers = new ArrayList<>();
-  private final List<RandomGenerator> randoms = new ArrayList<>();
-
-  /// Requests that have not ended, by balancer and server.
-  private final int[][] open;
-
+  private final Station[] servers;
+  private final Balancer[] balancers;
   private final int[] reported;
   private long reportedMicros;
 
@@ -51,21 +46,18 @@ final class RequestsWorld {
     farm = new Farm(flow.script());
     staleMicros = farm.staleMicros();
     int count = flow.script().get(Farm.BALANCERS);
-    open = new int[count][farm.servers()];
+    balancers = new Balancer[count];
     reported = new int[farm.servers()];
     door =
         flow.station(Sentence.of(count == 1 ? "station.balancer" : "station.balancers", count), 0);
-    for (int index = 0; index < farm.servers(); index++) {
-      servers.add(server(index));
-    }
+    servers = new Station[farm.servers()];
+    Arrays.setAll(servers, this::server);
   }
 
   /// Lets all happen, and answers as [Flow#run].
   boolean run(Supplier<RequestBalancer> strategies) {
-    for (int index = 0; index < open.length; index++) {
-      balancers.add(strategies.get());
-      randoms.add(flow.random("balancer", index));
-    }
+    Arrays.setAll(
+        balancers, index -> new Balancer(strategies.get(), flow.random("balancer", index)));
     if (staleMicros > 0) {
       keepReporting();
     }
@@ -82,7 +74,7 @@ final class RequestsWorld {
   }
 
   private double trueCost(ServerReport report) {
-    Station server = servers.get(report.id() - 1);
+    Station server = servers[report.id() - 1];
     return server.health().is(Health.WELL)
         ? (server.busy() + server.waiting() + 1.0) / server.workers()
         : Double.POSITIVE_INFINITY;
@@ -108,19 +100,20 @@ final class RequestsWorld {
 
   private void report() {
     reportedMicros = flow.nowMicros();
-    Arrays.setAll(reported, index -> servers.get(index).busy() + servers.get(index).waiting());
+    for (int index = 0; index < reported.length; index++) {
+      reported[index] = servers[index].busy() + servers[index].waiting();
+    }
   }
 
   private void arrive(Request request) {
-    int by = (int) (request.luck(LUCK_OF_BALANCER) * balancers.size());
-    List<ServerReport> listed = listFor(by);
+    Balancer balancer = balancers[(int) (request.luck(LUCK_OF_BALANCER) * balancers.length)];
+    List<ServerReport> listed = listFor(balancer);
     if (listed.isEmpty()) {
       request.end(Fate.REFUSED);
       return;
     }
-    int id =
-        flow.ask("pick", () -> balancers.get(by).pick(listed, flow.nowMicros(), randoms.get(by)));
-    if (id < 1 || id > servers.size() || !isListed(id - 1)) {
+    int id = balancer.pick(listed);
+    if (id < 1 || id > servers.length || !isListed(id - 1)) {
       request.end(Fate.REFUSED);
       List<Integer> ids = listed.stream().map(ServerReport::id).toList();
       Sentence says = Sentence.of("broken.listed-server", Flow.seconds(flow.nowMicros()), id, ids);
@@ -128,18 +121,14 @@ final class RequestsWorld {
           new Failure(RequestsProperty.LISTED_SERVER, flow.nowMicros(), says, List.of(request)));
       return;
     }
-    open[by][id - 1]++;
+    balancer.open[id - 1]++;
     long work =
         Farm.WORK_MICROS / 2 + request.exponentialMicros(LUCK_OF_WORK, Farm.WORK_MICROS / 2);
-    door.call(
-            servers.get(id - 1),
-            request,
-            Math.min(work, MOST_WORK_MICROS),
-            visit -> done(by, id, visit))
+    door.call(servers[id - 1], request, Math.min(work, MOST_WORK_MICROS), balancer)
         .giveUpAfter(Farm.TIMEOUT_MICROS);
   }
 
-  private List<ServerReport> listFor(int balancer) {
+  private List<ServerReport> listFor(Balancer balancer) {
     if (staleMicros == 0) {
       report();
     }
@@ -147,25 +136,50 @@ final class RequestsWorld {
     int count = 0;
     for (int index = 0; index < listed.length; index++) {
       if (isListed(index)) {
-        int workers = servers.get(index).workers();
+        int workers = servers[index].workers();
         listed[count++] =
             new ServerReport(
-                index + 1, workers, reported[index], reportedMicros, open[balancer][index]);
+                index + 1, workers, reported[index], reportedMicros, balancer.open[index]);
       }
     }
     return List.of(count == listed.length ? listed : Arrays.copyOf(listed, count));
   }
 
   private boolean isListed(int index) {
-    return servers.get(index).health().state() != Health.State.DOWN;
+    return servers[index].health().state() != Health.State.DOWN;
   }
 
-  private void done(int by, int id, Visit visit) {
-    open[by][id - 1]--;
-    visit.request().end(visit.fate());
-    boolean isServed = visit.fate() == Fate.SERVED;
-    flow.tell(
-        "onDone",
-        () -> balancers.get(by).onDone(id, isServed, visit.tookMicros(), flow.nowMicros()));
+  /// One strategy, which hears of the end of its own requests.
+  private final class Balancer implements Consumer<Visit> {
+    private final RequestBalancer strategy;
+    private final RandomGenerator random;
+
+    /// Its requests that have not ended, by server.
+    private final int[] open = new int[servers.length];
+
+    Balancer(RequestBalancer strategy, RandomGenerator random) {
+      this.strategy = strategy;
+      this.random = random;
+    }
+
+    int pick(List<ServerReport> listed) {
+      try {
+        return strategy.pick(listed, flow.nowMicros(), random);
+      } catch (Exception | Error thrown) {
+        throw Flow.blamed("pick", thrown);
+      }
+    }
+
+    @Override
+    public void accept(Visit visit) {
+      int id = visit.to().index();
+      open[id - 1]--;
+      visit.request().end(visit.fate());
+      try {
+        strategy.onDone(id, visit.fate() == Fate.SERVED, visit.tookMicros(), flow.nowMicros());
+      } catch (Exception | Error thrown) {
+        throw Flow.blamed("onDone", thrown);
+      }
+    }
   }
 }

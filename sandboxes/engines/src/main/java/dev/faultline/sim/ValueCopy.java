@@ -1,0 +1,117 @@
+package dev.faultline.sim;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Copies the components of one record, as [Values#copy] tells.
+@SuppressWarnings("ReferenceEquality") // the very same object means that nothing was copied
+final class ValueCopy extends ValueSink {
+
+  private static final Comparator<Keyed> BY_TEXT = Comparator.comparing(Keyed::text);
+
+  private final @Nullable Object[] copies;
+  private final int depth;
+  private int next;
+  private boolean isChanged;
+
+  /// An entry of a map, and what its key looks like.
+  private record Keyed(String text, @Nullable Object key, @Nullable Object value) {}
+
+  private ValueCopy(int components, int depth) {
+    copies = new @Nullable Object[components];
+    this.depth = depth;
+  }
+
+  /// @param depth how many records and collections are around `value`
+  @SuppressWarnings("IfChainToSwitch") // a pattern switch goes through invokedynamic
+  static @Nullable Object of(@Nullable Object value, int depth) {
+    Values.checkDepth(depth);
+    // Classes first: whether something implements an interface takes much longer to find out.
+    if (value == null || value instanceof String || value instanceof Number) {
+      return value;
+    } else if (value instanceof Record) {
+      return ofRecord(Shape.of(value.getClass()), value, depth);
+    } else if (value instanceof Optional<?> optional) {
+      Object before = optional.orElse(null);
+      Object after = of(before, depth + 1);
+      return before == after ? optional : Optional.ofNullable(after);
+    } else if (value instanceof byte[] bytes) {
+      Meter.array(bytes.length, 1);
+      return bytes.clone();
+    } else if (value instanceof Boolean || value instanceof Enum) {
+      return value;
+    } else if (value instanceof List<?> list) {
+      return ofList(list, depth);
+    }
+    return value instanceof Map<?, ?> map ? ofMap(map, depth) : value;
+  }
+
+  /// `record` itself where nothing in it can change.
+  static Object ofRecord(Shape shape, Object record, int depth) {
+    if (!shape.isCopied()) {
+      return record;
+    }
+    Values.checkDepth(depth + 1);
+    ValueCopy components = new ValueCopy(shape.names().size(), depth + 1);
+    shape.read(record, components);
+    return components.isChanged ? shape.rebuild(components.copies) : record;
+  }
+
+  @Override
+  public void integer(long value) {
+    copies[next++] = value;
+  }
+
+  @Override
+  public void real(double value) {
+    copies[next++] = value;
+  }
+
+  @Override
+  public void text(@Nullable String value) {
+    copies[next++] = value;
+  }
+
+  @Override
+  public void value(@Nullable Object value) {
+    add(value, of(value, depth));
+  }
+
+  @Override
+  public void record(Shape shape, @Nullable Object value) {
+    add(value, value == null ? null : ofRecord(shape, value, depth));
+  }
+
+  private void add(@Nullable Object value, @Nullable Object copy) {
+    copies[next++] = copy;
+    isChanged |= copy != value;
+  }
+
+  private static List<?> ofList(List<?> list, int depth) {
+    List<Object> copies = new ArrayList<>();
+    for (Object element : list) {
+      Values.checkSize(copies.size());
+      copies.add(of(element, depth + 1));
+    }
+    return Values.containers().list(copies);
+  }
+
+  private static Map<?, ?> ofMap(Map<?, ?> map, int depth) {
+    List<Keyed> entries = new ArrayList<>();
+    for (Map.Entry<?, ?> entry : map.entrySet()) {
+      Values.checkSize(entries.size());
+      entries.add(new Keyed(Values.render(entry.getKey()), entry.getKey(), entry.getValue()));
+    }
+    entries.sort(BY_TEXT);
+    Map<Object, Object> copies = new LinkedHashMap<>();
+    for (Keyed entry : entries) {
+      copies.put(of(entry.key(), depth + 1), of(entry.value(), depth + 1));
+    }
+    return Values.containers().map(copies);
+  }
+}
