@@ -23,8 +23,14 @@ final class GateCheck {
   private final Function<SourceFile, Judgements> judge;
   private final List<Row> rows = new ArrayList<>();
 
-  /// Two judgements of one strategy, made in different order.
-  record Judgements(Verdict first, Verdict second) {}
+  /// Two judgements of one strategy, made in different order; or one that stands for both.
+  record Judgements(Verdict first, Verdict second) {
+
+    @SuppressWarnings("ReferenceEquality") // an equal verdict may well be a second judgement
+    List<String> digests() {
+      return first == second ? List.of(first.digest()) : List.of(first.digest(), second.digest());
+    }
+  }
 
   /// @param judge knows the judgements under the secret
   GateCheck(Exercise exercise, Function<SourceFile, Judgements> judge) {
@@ -56,7 +62,7 @@ final class GateCheck {
             first.secret(),
             expected,
             seen(first),
-            List.of(first.digest(), second.digest()),
+            judgements.digests(),
             Math.max(first.steps().used(), second.steps().used()),
             exercise.spec().stepBudget(),
             first.verdict() == Verdict.Kind.PASSED,

@@ -124,7 +124,7 @@ public record Report(String exercise, String exerciseVersion, List<Row> rows) {
   /// @param secret the secret's fingerprint
   /// @param expected `passed`, `failed`, or `failed on PROPERTY`
   /// @param seen the same, or how else it ended
-  /// @param digests those of the two judgements; they must be equal
+  /// @param digests one for each judgement; they must be equal
   /// @param steps the most that one run used, out of `budget`
   /// @param passed whether it passed
   /// @param broke the property that broke in each family, in order; empty text where none did
