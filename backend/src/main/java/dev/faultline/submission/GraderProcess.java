@@ -71,6 +71,13 @@ final class GraderProcess implements Judging, AutoCloseable {
   }
 
   @Override
+  public void makeWay() {
+    if (judge.isDone()) {
+      judge.join().makeWay();
+    }
+  }
+
+  @Override
   public Optional<Verdict> lookAgain(Submission submission, Verdict first) {
     return judge.join().lookAgain(submission, secret, first);
   }

@@ -23,6 +23,9 @@ public interface Judging {
     return judge(submission, progress);
   }
 
+  /// A submission is being stored, and its learner waits already.
+  default void makeWay() {}
+
   /// Looks again, for much longer, at what passed with `first`; returns the verdict that counts
   /// from now on, or nothing when that is not known, which is our fault.
   Optional<Verdict> lookAgain(Submission submission, Verdict first);

@@ -246,6 +246,11 @@ public final class Judge implements AutoCloseable {
     prepare(exercise, starter, /* isNext= */ true);
   }
 
+  /// Says that a submission is about to come: what nobody waits for stands still for a moment.
+  public void makeWay() {
+    runners.rehearsals().hush();
+  }
+
   /// Makes the caches that let processes start faster, where there are none yet. That takes
   /// seconds, which a few dozen submissions win back. None are made when the starter does not
   /// compile.

@@ -61,6 +61,9 @@ final class JobRun {
   /// once.
   private final Map<Visible, RunResult> visible = new HashMap<>();
 
+  /// All that is static in the strategy; empty where runs can leave something there.
+  private Optional<List<String>> constants = Optional.empty();
+
   private boolean recorded;
   private boolean isHuntSampled;
 
@@ -83,7 +86,8 @@ final class JobRun {
   void run() throws IOException, InterruptedException, ReflectiveOperationException {
     switch (load()) {
       case LoadedStrategy.Failed(Outcome.Stopped why) -> listener.hear(new Report.NotStarted(why));
-      case LoadedStrategy.Loaded(Strategy strategy, _) -> {
+      case LoadedStrategy.Loaded loaded -> {
+        constants = Statics.constants(loaded.classes());
         if (isRehearsal) {
           rehearse();
         }
@@ -91,9 +95,9 @@ final class JobRun {
             turn.family() < job.families().size();
             turn = lead.turn(turn.family() + 1)) {
           recorded |= !turn.mayShow();
-          run(turn.family(), strategy);
+          run(turn.family(), loaded.strategy());
         }
-        runSampleAgain();
+        runSampleAgain(loaded.strategy());
       }
     }
   }
@@ -115,7 +119,7 @@ final class JobRun {
     LoadedStrategy loaded = LoadedStrategy.of(job);
     switch (loaded) {
       case LoadedStrategy.Failed _ -> renewal.spend();
-      case LoadedStrategy.Loaded(_, ClassLoader loader) -> renewal.loaded(loader);
+      case LoadedStrategy.Loaded(_, ClassLoader loader, _) -> renewal.loaded(loader);
     }
     return loaded;
   }
@@ -209,9 +213,9 @@ final class JobRun {
     }
   }
 
-  /// One short hunt stands for all that this process makes.
+  /// One short hunt stands for all that this process makes, where they can leave something behind.
   private void sampleHunt(int family, long seed, Strategy strategy) {
-    if (!isHuntSampled && !Canary.isOne(seed)) {
+    if (!isHuntSampled && constants.isEmpty() && !Canary.isOne(seed)) {
       isHuntSampled = true;
       ToLongFunction<Strategy> again =
           other -> hunts.hunt(seed, other, HuntRun.FEW_EVENTS).digest();
@@ -301,10 +305,13 @@ final class JobRun {
   }
 
   /// Makes the sampled runs again, in a fresh class loader and in reverse order: state that leaks
-  /// from one run into the next shows.
-  private void runSampleAgain() throws IOException, ReflectiveOperationException {
-    if (load() instanceof LoadedStrategy.Loaded(Strategy strategy, _)) {
-      Optional<Report> unequal = sample.unequal(strategy);
+  /// from one run into the next shows. Classes that hold the same constants as fresh ones, and
+  /// nothing else, stand in for those: they are compiled already.
+  private void runSampleAgain(Strategy used) throws IOException, ReflectiveOperationException {
+    if (load() instanceof LoadedStrategy.Loaded fresh) {
+      boolean isAsNew =
+          constants.isPresent() && constants.equals(Statics.constants(fresh.classes()));
+      Optional<Report> unequal = sample.unequal(isAsNew ? used : fresh.strategy());
       unequal.ifPresent(_ -> renewal.spend());
       listener.hear(unequal.orElseGet(Report.Done::new));
     } else {

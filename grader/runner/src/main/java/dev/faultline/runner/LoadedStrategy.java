@@ -8,6 +8,8 @@ import dev.faultline.sim.Strategy;
 import dev.faultline.sim.StrategyLoader;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,9 @@ sealed interface LoadedStrategy {
   /// It can be run.
   ///
   /// @param loader of its classes
-  record Loaded(Strategy strategy, ClassLoader loader) implements LoadedStrategy {}
+  /// @param classes in the order of their names
+  record Loaded(Strategy strategy, ClassLoader loader, List<Class<?>> classes)
+      implements LoadedStrategy {}
 
   /// A static initialiser was stopped.
   record Failed(Outcome.Stopped why) implements LoadedStrategy {}
@@ -33,11 +37,13 @@ sealed interface LoadedStrategy {
     Map<String, byte[]> classes = new TreeMap<>();
     job.classes().forEach(file -> classes.put(file.name(), file.bytes()));
     StrategyLoader loader = new StrategyLoader(classes);
+    List<Class<?>> loaded = new ArrayList<>();
     for (String name : classes.keySet()) {
       Meter.begin(job.stepBudget());
       try {
         Class<?> type = Class.forName(name, true, loader);
         Identity.fix(type);
+        loaded.add(type);
       } catch (ExceptionInInitializerError e) {
         return failed(Outcome.Why.THREW, name, nameOf(e.getCause()));
       } catch (Signal signal) {
@@ -56,7 +62,7 @@ sealed interface LoadedStrategy {
     Constructor<?> constructor =
         Class.forName(job.className(), true, loader).getDeclaredConstructor();
     constructor.setAccessible(true);
-    return new Loaded(() -> create(constructor), loader);
+    return new Loaded(() -> create(constructor), loader, loaded);
   }
 
   private static Failed failed(Outcome.Why why, String className, String thrown) {

@@ -41,7 +41,7 @@ final class PlayRun {
           supervisor.hear(new Report.NotStarted(why));
         }
       }
-      case LoadedStrategy.Loaded(Strategy strategy, _) -> {
+      case LoadedStrategy.Loaded(Strategy strategy, _, _) -> {
         for (Optional<Frame> frame = Frame.readFrom(in);
             frame.isPresent();
             frame = Frame.readFrom(in)) {

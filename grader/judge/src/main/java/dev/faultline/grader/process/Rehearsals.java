@@ -23,10 +23,14 @@ public final class Rehearsals {
   /// One that has stood still for so long is given up: a runner is better ready than warm.
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
+  /// About so long it takes to store a submission, or to store and send a verdict.
+  private static final Duration HUSH = Duration.ofMillis(40);
+
   private final AtomicInteger awaited = new AtomicInteger();
   private final AtomicInteger changes = new AtomicInteger();
   private final Duration limit;
   private volatile @Nullable Job job;
+  private volatile long hushedUntilNanos = System.nanoTime();
 
   /// @param limit for what a runner does between two of its questions
   Rehearsals(Duration limit) {
@@ -39,8 +43,14 @@ public final class Rehearsals {
     try {
       return work.get();
     } finally {
+      hush();
       awaited.decrementAndGet();
     }
+  }
+
+  /// Nobody rehearses for a moment, in which a learner waits for something else than the judge.
+  public void hush() {
+    hushedUntilNanos = System.nanoTime() + HUSH.toNanos();
   }
 
   /// Whether no verdict is awaited.
@@ -74,7 +84,7 @@ public final class Rehearsals {
   private boolean mayGoOn(BooleanSupplier isNeeded) {
     long since = System.nanoTime();
     while (!isNeeded.getAsBoolean() && System.nanoTime() - since < LONGEST_PAUSE.toNanos()) {
-      if (isQuiet()) {
+      if (isQuiet() && System.nanoTime() - hushedUntilNanos >= 0) {
         return true;
       }
       LockSupport.parkNanos(GLANCE.toNanos());
