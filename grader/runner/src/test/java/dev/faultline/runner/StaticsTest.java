@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.sim.Values;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,7 @@ class StaticsTest {
   }
 
   private static final class Closure {
-    private static final IntSupplier NEXT = () -> 1;
+    private static final IntSupplier NEXT = new AtomicInteger()::incrementAndGet;
   }
 
   private static final class Deep {

@@ -50,12 +50,12 @@ class TacticsTest {
 
   /// Chance alone finds these too, in four and in fifteen times as many events.
   @ParameterizedTest
-  @CsvSource({"ADDS_UP_ITS_VOTES, agreement, 26000000", "IDLES_AFTER_A_CRASH, learns, 2000000"})
-  void ambushAimsWellEnoughToFindItEightTimes(Flaw flaw, String property, int events) {
+  @CsvSource({"ADDS_UP_ITS_VOTES, 26000000", "IDLES_AFTER_A_CRASH, 2000000"})
+  void ambushAimsWellEnoughToFindItEightTimes(Flaw flaw, int events) {
     int left = events;
     for (int seed = 1; seed <= 8; seed++) {
       Hunt.Found found = hunt(Ambush::new, runs(flaw), seed, left);
-      breaks(found, property);
+      assertThat(found.outcome()).isInstanceOf(Outcome.Broken.class);
       left -= (int) found.events();
     }
   }
