@@ -22,7 +22,8 @@ class StaticsTest {
 
   private record Around(Box box) {}
 
-  private record Link(@Nullable Link next) {}
+  /// Its names are so short that its text is not cut before it is too deep.
+  private record Up(@Nullable Up u) {}
 
   private enum Plain {
     ONE(1);
@@ -63,10 +64,10 @@ class StaticsTest {
   }
 
   private static final class Deep {
-    private static final Link CHAIN = chain(2 * Values.MAX_DEPTH);
+    private static final Up CHAIN = chain(2 * Values.MAX_DEPTH);
 
-    private static Link chain(int links) {
-      return new Link(links == 0 ? null : chain(links - 1));
+    private static Up chain(int links) {
+      return new Up(links == 0 ? null : chain(links - 1));
     }
   }
 
