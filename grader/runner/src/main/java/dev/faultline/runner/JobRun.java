@@ -4,6 +4,7 @@ import dev.faultline.sim.Canary;
 import dev.faultline.sim.Chance;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
+import dev.faultline.sim.Meter;
 import dev.faultline.sim.Outcome;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RunOptions;
@@ -64,6 +65,7 @@ final class JobRun {
   /// All that is static in the strategy; empty where runs can leave something there.
   private Optional<List<String>> constants = Optional.empty();
 
+  private final long catchesBefore = Meter.catches();
   private boolean recorded;
   private boolean isHuntSampled;
 
@@ -213,9 +215,9 @@ final class JobRun {
     }
   }
 
-  /// One short hunt stands for all that this process makes, where they can leave something behind.
+  /// One short hunt stands for all that this process makes, where fresh classes can differ.
   private void sampleHunt(int family, long seed, Strategy strategy) {
-    if (!isHuntSampled && constants.isEmpty() && !Canary.isOne(seed)) {
+    if (!isHuntSampled && needsFreshClasses() && !Canary.isOne(seed)) {
       isHuntSampled = true;
       ToLongFunction<Strategy> again =
           other -> hunts.hunt(seed, other, HuntRun.FEW_EVENTS).digest();
@@ -309,14 +311,19 @@ final class JobRun {
   /// nothing else, stand in for those: they are compiled already.
   private void runSampleAgain(Strategy used) throws IOException, ReflectiveOperationException {
     if (load() instanceof LoadedStrategy.Loaded fresh) {
-      boolean isAsNew =
-          constants.isPresent() && constants.equals(Statics.constants(fresh.classes()));
+      boolean isAsNew = !needsFreshClasses() && constants.equals(Statics.constants(fresh.classes()));
       Optional<Report> unequal = sample.unequal(isAsNew ? used : fresh.strategy());
       unequal.ifPresent(_ -> renewal.spend());
       listener.hear(unequal.orElseGet(Report.Done::new));
     } else {
       listener.hear(new Report.Unequal(0, 0));
     }
+  }
+
+  /// Whether a run can have told these classes from others: by what an earlier one left in them, or
+  /// by the address of their loader, which stands in messages of the virtual machine.
+  private boolean needsFreshClasses() {
+    return constants.isEmpty() || Meter.catches() != catchesBefore;
   }
 
   /// Over all of a run that has to be the same each time.

@@ -37,6 +37,7 @@ public final class Meter {
   private static long left = FREE;
   private static long memoryLeft = FREE;
   private static int depth;
+  private static long catches;
 
   /// What is left, while the meter is paused.
   private static long stepsKept;
@@ -210,7 +211,13 @@ public final class Meter {
     if (caught instanceof VirtualMachineError error) {
       throw error;
     }
+    catches++;
     tick(CATCH_COST);
+  }
+
+  /// How many exceptions metered code has caught in this process.
+  public static long catches() {
+    return catches;
   }
 
   /// Steps spent since {@link #begin(long)}.
