@@ -93,7 +93,11 @@ public final class Admission implements WebFilter {
     if (isKnockingWithToken(request)) {
       return letIn(exchange.getResponse());
     }
-    if (!runsCode(request) || isWeakerJailAllowed || holdsToken(request)) {
+    if (!runsCode(request)) {
+      return chain.filter(exchange);
+    }
+    judging.makeWay();
+    if (isWeakerJailAllowed || holdsToken(request)) {
       return chain.filter(exchange);
     }
     return Mono.fromCallable(this::walls)

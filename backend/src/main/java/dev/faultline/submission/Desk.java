@@ -20,21 +20,13 @@ final class Desk {
   private final FairQueue queue;
   private final ProgressBoard board;
   private final SubmissionStamp stamp;
-  private final Judging judging;
 
-  Desk(
-      Shelf shelf,
-      Records records,
-      FairQueue queue,
-      ProgressBoard board,
-      SubmissionStamp stamp,
-      Judging judging) {
+  Desk(Shelf shelf, Records records, FairQueue queue, ProgressBoard board, SubmissionStamp stamp) {
     this.shelf = shelf;
     this.records = records;
     this.queue = queue;
     this.board = board;
     this.stamp = stamp;
-    this.judging = judging;
   }
 
   /// Takes `files` as `visitor`'s answer to an exercise.
@@ -44,7 +36,6 @@ final class Desk {
   ///   full
   StoredSubmission handIn(
       UUID visitor, String exerciseId, List<SourceFile> files, Submission.Mode mode) {
-    judging.makeWay();
     Edition edition = shelf.current();
     Exercise exercise = edition.catalogue().exercise(exerciseId).orElseThrow(Refusal::notFound);
     if (!edition.isOpen(exercise)) {

@@ -27,7 +27,7 @@ class GradingConfiguration {
   GraderProcess judging(
       ServerOptions options, Shelf shelf, @Value("${faultline.rehearse:true}") boolean rehearses) {
     return new GraderProcess(
-        () -> Judge.start(JudgeOptions.defaults()),
+        () -> Judge.start(JudgeOptions.defaults().withCompilers(rehearses ? 2 : 1)),
         Secret.loadOrCreate(options.data().resolve("grading.secret")),
         () -> shelf.current().catalogue().exercises().stream().findFirst(),
         rehearses);

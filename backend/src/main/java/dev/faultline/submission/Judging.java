@@ -23,7 +23,7 @@ public interface Judging {
     return judge(submission, progress);
   }
 
-  /// A submission is being stored, and its learner waits already.
+  /// Code is about to come, and its learner waits already. Never blocks.
   default void makeWay() {}
 
   /// Looks again, for much longer, at what passed with `first`; returns the verdict that counts

@@ -275,6 +275,7 @@ public final class Judge implements AutoCloseable {
       Job rehearsal = new JobPlan(submission, Secret.PUBLIC).rehearsal(classes);
       if (isNext) {
         runners.rehearse(rehearsal);
+        compilers.warmUp();
       }
       runners.train(rehearsal);
       compilers.train();

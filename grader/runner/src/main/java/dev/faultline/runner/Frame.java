@@ -25,7 +25,8 @@ public record Frame(Type type, byte[] payload) {
 
   /// What a frame carries. The order is part of the format: add at the end.
   public enum Type {
-    /// To a runner: a {@link Job} to warm up with; its reports are thrown away.
+    /// To a runner: a {@link Job} to warm up with; its reports are thrown away. To a compiler: that
+    /// it is to warm up.
     REHEARSE,
     /// To a runner: like REHEARSE, then an orderly exit, so that an AOT cache is written.
     TRAIN,

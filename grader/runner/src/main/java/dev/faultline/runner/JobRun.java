@@ -311,7 +311,8 @@ final class JobRun {
   /// nothing else, stand in for those: they are compiled already.
   private void runSampleAgain(Strategy used) throws IOException, ReflectiveOperationException {
     if (load() instanceof LoadedStrategy.Loaded fresh) {
-      boolean isAsNew = !needsFreshClasses() && constants.equals(Statics.constants(fresh.classes()));
+      boolean isAsNew =
+          !needsFreshClasses() && constants.equals(Statics.constants(fresh.classes()));
       Optional<Report> unequal = sample.unequal(isAsNew ? used : fresh.strategy());
       unequal.ifPresent(_ -> renewal.spend());
       listener.hear(unequal.orElseGet(Report.Done::new));

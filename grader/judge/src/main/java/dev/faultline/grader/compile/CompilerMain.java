@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 
 /// The main class of a compiler process: says READY, and answers one request after another. It
-/// warms up while nothing is asked.
+/// warms up while nothing is asked: for one round, and for all where it is told to.
 public final class CompilerMain {
 
   /// Deep enough for what people write; what is deeper is refused.
@@ -31,7 +31,7 @@ public final class CompilerMain {
   private static final int WARM_UP_ROUNDS = 15;
 
   /// All rounds but the first wait so long: they take seconds of a processor, which a server needs
-  /// for its start, and which a command that is over by then never wins back.
+  /// for its start.
   private static final Duration BEFORE_WARM_UP = Duration.ofSeconds(10);
 
   /// The argument with which it warms up and ends, so that an AOT cache is written.
@@ -45,6 +45,7 @@ public final class CompilerMain {
   private final Pipeline pipeline = new Pipeline(shadows());
   private final Answers answers = new Answers(pipeline);
   private final long bornNanos = System.nanoTime();
+  private int rounds = 1;
   private int warmedUp;
 
   private CompilerMain(InputStream in, OutputStream out) {
@@ -107,6 +108,10 @@ public final class CompilerMain {
   }
 
   private boolean answer(Frame frame) throws IOException {
+    if (frame.type() == Frame.Type.REHEARSE) {
+      rounds = WARM_UP_ROUNDS;
+      return true;
+    }
     if (frame.type() == Frame.Type.READ_AHEAD) {
       if (in.available() == 0) {
         pipeline.readAhead();
@@ -120,7 +125,7 @@ public final class CompilerMain {
 
   /// Goes on warming up where it was last interrupted.
   private void warmUpWhileIdle() throws IOException, InterruptedException {
-    int all = WARM_UP_ROUNDS * Samples.ALL.size();
+    int all = rounds * Samples.ALL.size();
     if (warmedUp == all || in.available() > 0) {
       return;
     }

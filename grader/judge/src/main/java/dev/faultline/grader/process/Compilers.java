@@ -36,6 +36,7 @@ public final class Compilers implements AutoCloseable {
   private final Limits limits;
   private final Command command;
   private final Spares spares;
+  private volatile boolean isWarmed;
 
   /// @param shadows the archive of the metered collections
   /// @param count how many there are
@@ -84,6 +85,13 @@ public final class Compilers implements AutoCloseable {
     spares.tellSoon(new Frame(Frame.Type.READ_AHEAD, new byte[0]), isQuiet);
   }
 
+  /// Lets these, and all that follow them, warm up while nothing is asked. That takes each some
+  /// seconds of a processor, which only pays where people wait for single verdicts.
+  public void warmUp() {
+    isWarmed = true;
+    spares.tellSoon(Rehearsals.NONE, () -> true);
+  }
+
   /// Makes the AOT cache if there is none yet; compilers that start after it are faster.
   public void train() throws ChildFailure, InterruptedException {
     Optional<Command.Training> training = command.train(CompilerMain.TRAIN);
@@ -113,6 +121,9 @@ public final class Compilers implements AutoCloseable {
         limits.start(),
         compiler -> {
           command.becomeReady(compiler);
+          if (isWarmed) {
+            compiler.send(Rehearsals.NONE);
+          }
           return Duration.ZERO;
         });
     return child;
