@@ -22,7 +22,7 @@ final class Jobs {
   /// A job of fewer runs is slower in two runners, each of which loads and compiles the strategy.
   private static final int CUT_FROM_RUNS = 250;
 
-  /// Hunts are dealt out in so many portions at most. The smaller, the closer runners end together.
+  /// Hunts are dealt out in so many portions at most.
   private static final int PORTIONS = 32;
 
   /// A second look has the time of so many first ones.
@@ -57,7 +57,7 @@ final class Jobs {
             runners.run(List.of(Canaries.mixed(job, 1, log::hear)), owner);
             return log.result();
           }
-          Portions portions = Portions.of(job, PORTIONS);
+          Portions portions = Portions.of(job, PORTIONS, count);
           Crew crew = new Crew(count, Dealer.inOrder(portions), owner);
           return portions.together(share(portions.job(), portions.pick(specs), crew, told));
         } catch (ChildFailure e) {

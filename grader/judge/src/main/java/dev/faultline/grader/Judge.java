@@ -57,7 +57,7 @@ public final class Judge implements AutoCloseable {
     Path shadows = ClassPath.shadows(options.cacheFolder());
     this.compilers = new Compilers(surroundings, shadows, options.compilers(), limits);
     this.runners = new Runners(surroundings, shadows, options.runnersAhead(), limits);
-    this.patient = new PatientRunners(surroundings, shadows, limits);
+    this.patient = new PatientRunners(surroundings, shadows, limits, runners.rehearsals());
     this.jobs = new Jobs(runners);
   }
 

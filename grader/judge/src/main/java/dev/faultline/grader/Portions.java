@@ -17,17 +17,22 @@ record Portions(int families, Job job) {
   /// Deals out the hunts of `job` where they are its last family: what fails after them could
   /// otherwise be shown in place of theirs.
   ///
+  /// The first are larger, since each turn costs a wait; the smaller the last, the closer runners
+  /// end together.
+  ///
   /// @param most how many portions there may be
-  static Portions of(Job job, int most) {
+  /// @param runners how many share them
+  static Portions of(Job job, int most, int runners) {
     List<Job.Family> families = job.families();
     if (most < 2 || families.isEmpty() || !families.getLast().isHunted()) {
       return new Portions(families.size(), job);
     }
     Job.Family hunts = families.getLast();
-    int each = Math.ceilDiv(hunts.runs(), most);
+    int least = Math.ceilDiv(hunts.runs(), most);
     List<Job.Family> dealt = new ArrayList<>(families.subList(0, families.size() - 1));
-    for (int hunt = 0; hunt < hunts.runs(); hunt += each) {
-      dealt.add(hunts.part(hunt, Math.min(hunt + each, hunts.runs())));
+    for (int from = 0, to; from < hunts.runs(); from = to) {
+      to = Math.min(from + Math.max(least, (hunts.runs() - from) / (2 * runners)), hunts.runs());
+      dealt.add(hunts.part(from, to));
     }
     return new Portions(families.size(), job.of(dealt));
   }

@@ -26,7 +26,7 @@ class DealerTest {
           new Job.Family(Hunt.FAMILY, List.of(2L), List.of(3L)));
   private static final Job JOB = new Job("e", "r", "C", List.of(), FAMILIES, 1, true, true);
 
-  private final Dealer dealer = Dealer.inOrder(Portions.of(JOB, 2));
+  private final Dealer dealer = Dealer.inOrder(Portions.of(JOB, 2, 2));
   private final RunLog log =
       RunLog.inTurns(
           JOB,

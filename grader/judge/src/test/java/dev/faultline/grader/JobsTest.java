@@ -117,7 +117,7 @@ class JobsTest {
     Job job = new JobPlan(hunted, Acceptors.SECRET).job(job(source).classes());
     RunLog alone = new RunLog(job, specs, Progress.NONE);
     runners.run(List.of(new Runners.Work(job, 1, alone::hear)));
-    Portions portions = Portions.of(job, 4);
+    Portions portions = Portions.of(job, 4, 2);
     Jobs.Crew crew = new Jobs.Crew(2, Dealer.inOrder(portions), Optional.empty());
 
     JobResult shared = jobs.share(portions.job(), portions.pick(specs), crew, Progress.NONE);

@@ -11,6 +11,7 @@ import dev.faultline.sim.adversary.Hunt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /// Hunts that several runners share come to what one runner would have said.
@@ -27,7 +28,7 @@ class PortionsTest {
 
   @Test
   void eachHuntIsInOnePortion() {
-    Portions portions = Portions.of(job(CALM, STORM), 3);
+    Portions portions = Portions.of(job(CALM, STORM), 3, 2);
 
     assertThat(portions.job().families())
         .containsExactly(
@@ -39,11 +40,22 @@ class PortionsTest {
   }
 
   @Test
+  void portionsShrinkToSingleHunts() {
+    List<Long> seeds = LongStream.range(0, 20).boxed().toList();
+
+    Portions portions = Portions.of(job(new Job.Family(Hunt.FAMILY, List.of(), seeds)), 32, 2);
+
+    List<Job.Family> dealt = portions.job().families();
+    assertThat(dealt).map(Job.Family::runs).containsExactly(5, 3, 3, 2, 1, 1, 1, 1, 1, 1, 1);
+    assertThat(dealt).flatMap(Job.Family::hiddenSeeds).isEqualTo(seeds);
+  }
+
+  @Test
   void nothingIsDealtForOneRunnerOrWithoutHuntsAtTheEnd() {
     for (Job whole : List.of(job(), job(CALM), job(STORM, CALM))) {
-      assertThat(Portions.of(whole, 2).job()).isEqualTo(whole);
+      assertThat(Portions.of(whole, 2, 2).job()).isEqualTo(whole);
     }
-    assertThat(Portions.of(job(CALM, STORM), 1).job()).isEqualTo(job(CALM, STORM));
+    assertThat(Portions.of(job(CALM, STORM), 1, 2).job()).isEqualTo(job(CALM, STORM));
   }
 
   @Test
@@ -102,7 +114,7 @@ class PortionsTest {
   }
 
   private static Portions portions() {
-    return Portions.of(job(CALM, STORM), 3);
+    return Portions.of(job(CALM, STORM), 3, 2);
   }
 
   private static Job job(Job.Family... families) {

@@ -68,7 +68,9 @@ public record Frame(Type type, byte[] payload) {
     /// From a runner that works in turns: what next? To it: the {@link Turn}.
     TURN,
     /// To a compiler: nobody waits, so it may make ready for the next sources. It does not answer.
-    READ_AHEAD
+    READ_AHEAD,
+    /// To a runner: like JOB, but it keeps asking whether to go on.
+    JOB_GIVING_WAY
   }
 
   /// Writes this frame whole, and flushes.

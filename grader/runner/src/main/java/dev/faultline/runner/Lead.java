@@ -1,7 +1,6 @@
 package dev.faultline.runner;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -40,8 +39,13 @@ interface Lead {
     };
   }
 
-  /// For a rehearsal that asks many times a second whether it may go on.
-  static Lead ofRehearsal(InputStream in, OutputStream out) {
+  /// Where answers come from.
+  interface Answers {
+    Frame next() throws IOException, InterruptedException;
+  }
+
+  /// For work that nobody waits for: it asks many times a second whether it may go on.
+  static Lead givingWay(Answers answers, OutputStream out) {
     return new Lead() {
       private static final long TURN_NANOS = Duration.ofMillis(8).toNanos();
 
@@ -54,12 +58,13 @@ interface Lead {
         }
         try {
           Turn.QUESTION.writeTo(out);
-          Frame answer = Frame.readFrom(in).orElseThrow(CalledOff::new);
-          if (Turn.from(answer).equals(Turn.OVER)) {
+          if (Turn.from(answers.next()).equals(Turn.OVER)) {
             throw new CalledOff();
           }
         } catch (IOException e) {
           throw new UncheckedIOException("the supervisor is gone", e);
+        } catch (InterruptedException e) {
+          throw new IllegalStateException("nobody interrupts a runner", e);
         }
         askedNanos = System.nanoTime();
       }

@@ -13,7 +13,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -65,7 +67,10 @@ public final class RunnerMain {
   private void serve() {
     int exit = EXIT_BROKEN;
     Inbox inbox = new Inbox(in);
-    Lead shared = Lead.ofSharedJob(inbox, out);
+    Map<Frame.Type, Lead> leads = new EnumMap<>(Frame.Type.class);
+    leads.put(Frame.Type.JOB, Lead.NONE);
+    leads.put(Frame.Type.JOB_IN_TURNS, Lead.ofSharedJob(inbox, out));
+    leads.put(Frame.Type.JOB_GIVING_WAY, Lead.givingWay(inbox::take, out));
     JobRun.Listener supervisor = report -> ReportCodec.toFrame(report).writeTo(out);
     try {
       boolean isTraining = rehearse();
@@ -82,10 +87,10 @@ public final class RunnerMain {
       } else if (frame.isPresent()) {
         inbox.open();
         Renewal renewal = new Renewal();
-        run(frame.get(), supervisor, renewal, shared);
+        run(frame.get(), supervisor, renewal, leads);
         while (isRenewed(inbox.take(), renewal)) {
           ready.writeTo(out);
-          run(inbox.take(), supervisor, renewal, shared);
+          run(inbox.take(), supervisor, renewal, leads);
         }
       }
       exit = EXIT_DONE;
@@ -126,7 +131,10 @@ public final class RunnerMain {
       throw new MalformedFrameException("a rehearsal was due, not " + frame.type());
     }
     if (frame.payload().length > 0) {
-      Lead lead = isLed ? Lead.ofRehearsal(in, out) : Lead.NONE;
+      Lead lead =
+          isLed
+              ? Lead.givingWay(() -> Frame.readFrom(in).orElseThrow(Lead.CalledOff::new), out)
+              : Lead.NONE;
       run(
           frame,
           true,
@@ -163,13 +171,14 @@ public final class RunnerMain {
     return renewal.isAsBefore();
   }
 
-  private static void run(Frame frame, JobRun.Listener supervisor, Renewal renewal, Lead shared)
+  private static void run(
+      Frame frame, JobRun.Listener supervisor, Renewal renewal, Map<Frame.Type, Lead> leads)
       throws IOException, InterruptedException {
-    boolean isShared = frame.type() == Frame.Type.JOB_IN_TURNS;
-    if (!isShared && frame.type() != Frame.Type.JOB) {
+    Lead lead = leads.get(frame.type());
+    if (lead == null) {
       throw new MalformedFrameException("a job was due, not " + frame.type());
     }
-    run(frame, false, supervisor, renewal, isShared ? shared : Lead.NONE);
+    run(frame, false, supervisor, renewal, lead);
   }
 
   @SuppressWarnings("CatchAndPrintStackTrace")

@@ -12,7 +12,7 @@ public record Turn(int family, boolean mayShow) {
   /// Nothing is left to do.
   public static final Turn OVER = new Turn(Integer.MAX_VALUE, false);
 
-  /// A rehearsal goes on.
+  /// What gives way goes on.
   public static final Turn GO_ON = new Turn(0, false);
 
   /// The answer to a runner.

@@ -76,14 +76,17 @@ public final class Rehearsals {
       if (changes.get() != before && !isNeeded.getAsBoolean()) {
         return Optional.empty();
       }
-      said = ask(child, (mayGoOn(isNeeded) ? Turn.GO_ON : Turn.OVER).toFrame());
+      said = ask(child, (mayGoOn(isNeeded, LONGEST_PAUSE) ? Turn.GO_ON : Turn.OVER).toFrame());
     }
     return Optional.of(said);
   }
 
-  private boolean mayGoOn(BooleanSupplier isNeeded) {
+  /// Waits until nobody waits for the processors.
+  ///
+  /// @return false when that has not come about within `patience`, or before `isNeeded`
+  boolean mayGoOn(BooleanSupplier isNeeded, Duration patience) {
     long since = System.nanoTime();
-    while (!isNeeded.getAsBoolean() && System.nanoTime() - since < LONGEST_PAUSE.toNanos()) {
+    while (!isNeeded.getAsBoolean() && System.nanoTime() - since < patience.toNanos()) {
       if (isQuiet() && System.nanoTime() - hushedUntilNanos >= 0) {
         return true;
       }

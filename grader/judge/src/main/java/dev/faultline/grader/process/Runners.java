@@ -226,8 +226,14 @@ public final class Runners implements AutoCloseable {
 
   /// Sends the job, tells all reports, and returns the last one.
   static Report exchange(Child runner, Work work) throws IOException, ChildFailure {
+    return exchange(runner, work.turns() == null ? Frame.Type.JOB : Frame.Type.JOB_IN_TURNS, work);
+  }
+
+  /// The same with a frame of `type`.
+  static Report exchange(Child runner, Frame.Type type, Work work)
+      throws IOException, ChildFailure {
     Turns turns = work.turns();
-    runner.send(work.job().toFrame(turns == null ? Frame.Type.JOB : Frame.Type.JOB_IN_TURNS));
+    runner.send(work.job().toFrame(type));
     while (true) {
       Frame frame = runner.receive();
       if (turns != null && frame.type() == Frame.Type.TURN) {

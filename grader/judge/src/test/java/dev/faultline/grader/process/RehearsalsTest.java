@@ -10,6 +10,7 @@ import dev.faultline.runner.Job;
 import dev.faultline.runner.Report;
 import dev.faultline.runner.RunnerMain;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -80,6 +81,34 @@ class RehearsalsTest {
             Duration.ofSeconds(60),
             child -> Runners.exchange(child, new Runners.Work(JOB, 1, _ -> {})));
     assertThat(last).isEqualTo(new Report.Done());
+  }
+
+  /// Nothing but its patience ends the pause.
+  @Test
+  void patientRunnerStandsStillForAVerdictButNotForEver() {
+    Duration limit = Duration.ofMillis(700);
+    Limits limits = new Limits(Duration.ofSeconds(60), limit, limit);
+    Surroundings surroundings = new Surroundings(Jail.system(), clock, Optional.empty());
+    List<Report> heard = new ArrayList<>();
+
+    try (PatientRunners patient =
+        new PatientRunners(surroundings, Archive.FILE, limits, rehearsals)) {
+      Duration took =
+          rehearsals.pausedFor(() -> timed(patient, new Runners.Work(JOB, 100, heard::add)));
+
+      assertThat(took).isGreaterThanOrEqualTo(limit.multipliedBy(3));
+    }
+    assertThat(heard).last().isEqualTo(new Report.Done());
+  }
+
+  private static Duration timed(PatientRunners patient, Runners.Work work) {
+    long before = System.nanoTime();
+    try {
+      patient.run(work);
+    } catch (ChildFailure e) {
+      throw new AssertionError(e);
+    }
+    return Duration.ofNanos(System.nanoTime() - before);
   }
 
   @Test
