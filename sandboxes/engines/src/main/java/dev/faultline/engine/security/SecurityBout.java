@@ -76,7 +76,9 @@ final class SecurityBout implements Bout {
   /// Then everybody tries what they hold.
   private void session() {
     tell(Roster.APPLICATION, "habits scopes=photos,albums" + pick("", "", " bare"));
-    tell(Roster.BROWSER, "sign-in");
+    // Where clocks can differ, the last seconds of a code are worth a session of their own.
+    boolean dawdles = roster.hasSecondServer() && random.index(4) == 0;
+    tell(Roster.BROWSER, "sign-in" + (dawdles ? " pause=" + MOST_PAUSE_SECONDS : ""));
     renewals(random.index(2));
     tell(Roster.APPLICATION, "leak");
     renewals((int) random.scaled(1, MOST_RENEWALS) - random.index(2));
