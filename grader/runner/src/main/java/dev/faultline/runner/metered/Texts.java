@@ -111,6 +111,12 @@ public final class Texts {
     return text.toUpperCase(Locale.ROOT);
   }
 
+  /// In place of `text.compareToIgnoreCase(other)`: to fold a letter takes as long as a step.
+  public static int compareToIgnoreCase(String text, String other) {
+    Meter.tick(Math.min(text.length(), other.length()));
+    return text.compareToIgnoreCase(other);
+  }
+
   /// In place of `text.toLowerCase()`.
   public static String toLowerCase(String text) {
     chargeCase(text);
