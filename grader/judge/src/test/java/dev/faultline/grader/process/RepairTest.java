@@ -143,10 +143,10 @@ class RepairTest {
     }
   }
 
-  /// One whose first family is soon over, and whose second never is: on a busy machine, whatever
-  /// ends by itself may have ended before somebody gets round to killing it.
+  /// One whose first family is soon over, and a later one never is: on a busy machine, whatever
+  /// ends by itself may have ended before somebody gets round to killing it. Each family ends with
+  /// its first run, which fails, and no budget of steps is ever used up.
   private static Job longJob() {
-    List<Long> many = LongStream.range(0, 100).boxed().toList();
     return new Job(
         "consensus",
         "acceptor",
@@ -162,7 +162,8 @@ class RepairTest {
               static int starts;
 
               public void start(Context context) {
-                while (++starts > 20) {
+                starts++;
+                while (starts > 20) {
                   Thread.onSpinWait();
                 }
               }
@@ -171,10 +172,10 @@ class RepairTest {
               public void onPrepare(NodeId from, Prepare prepare, Context context) {}
             }
             """),
-        List.of(
-            new Job.Family("calm", List.of(1L), List.of()),
-            new Job.Family("lossy", many, List.of())),
-        200_000,
+        LongStream.range(0, 30)
+            .mapToObj(seed -> new Job.Family("calm", List.of(seed), List.of()))
+            .toList(),
+        1L << 50,
         false,
         false);
   }
