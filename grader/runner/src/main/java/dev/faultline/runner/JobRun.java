@@ -158,7 +158,9 @@ final class JobRun {
       armedRuns += result.faultsArmed() == result.faultsPlanned() ? 1 : 0;
       outcome = result.outcome();
       boolean isLast = run == runs - 1 || !(outcome instanceof Outcome.Passed);
-      if (before == null && !Canary.isOne(world.seed(run)) && sample.wants(result, run, runs)) {
+      if (before == null
+          && !Canary.isOne(world.seed(run))
+          && sample.wants(result, run, runs, needsFreshClasses())) {
         int made = run;
         sample.add(
             family, run, digest(result), other -> digest(runOnce(family, made, other, false)));

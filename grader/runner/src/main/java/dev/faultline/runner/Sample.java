@@ -13,6 +13,9 @@ final class Sample {
 
   private static final int SHORT_EVENTS = 500;
 
+  /// So many steps take about as long as an event.
+  private static final int STEPS_OF_AN_EVENT = 500;
+
   /// Of so many events, one may be that of a long run which is made again.
   private static final int LONG_SHARE = 10;
 
@@ -28,19 +31,22 @@ final class Sample {
   /// whatever leaks has reached, and only as long as these stay a small share of all.
   ///
   /// @param run its number, of `runs`
-  boolean wants(RunResult result, int run, int runs) {
-    events += result.events();
+  /// @param mayLeak whether the strategy has a place where a run could leave something. Where it
+  ///   has none, a run of few events that takes many steps is a long one too
+  boolean wants(RunResult result, int run, int runs, boolean mayLeak) {
+    long length = Math.max(result.events(), mayLeak ? 0 : result.steps() / STEPS_OF_AN_EVENT);
+    events += length;
     if (!(result.outcome() instanceof Outcome.Passed)) {
       return true;
     }
-    if (result.events() <= SHORT_EVENTS) {
+    if (length <= SHORT_EVENTS) {
       return run == 0 || run == runs / 2 || run == runs - 1;
     }
-    boolean hasRoom = all.isEmpty() || (longEvents + result.events()) * LONG_SHARE <= events;
+    boolean hasRoom = all.isEmpty() || (longEvents + length) * LONG_SHARE <= events;
     if (run < runs - 1 || !hasRoom) {
       return false;
     }
-    longEvents += result.events();
+    longEvents += length;
     return true;
   }
 

@@ -31,15 +31,27 @@ class SampleTest {
   }
 
   @Test
+  void runOfFewEventsAndManyStepsIsLongUnlessSomethingCanLeak() {
+    RunResult wholeTrace = new RunResult(PASSED, 0, 10, 3_000_000, 0, 0, null);
+    assertThat(wanted(2, wholeTrace, /* mayLeak= */ false)).containsExactly(1);
+    assertThat(wanted(2, wholeTrace, /* mayLeak= */ false)).isEmpty();
+    assertThat(wanted(2, wholeTrace, /* mayLeak= */ true)).containsExactly(0, 1);
+  }
+
+  @Test
   void failureAlways() {
     Outcome broken = new Outcome.Broken("kept", Property.Kind.SAFETY, 3, Sentence.of("broke"));
     assertThat(wanted(2, 9_000, broken)).containsExactly(0, 1);
   }
 
   private List<Integer> wanted(int runs, int events, Outcome outcome) {
+    return wanted(runs, new RunResult(outcome, 0, events, 0, 0, 0, null), /* mayLeak= */ true);
+  }
+
+  private List<Integer> wanted(int runs, RunResult each, boolean mayLeak) {
     List<Integer> wanted = new ArrayList<>();
     for (int run = 0; run < runs; run++) {
-      if (sample.wants(new RunResult(outcome, 0, events, 0, 0, 0, null), run, runs)) {
+      if (sample.wants(each, run, runs, mayLeak)) {
         sample.add(0, run, 0, _ -> 0);
         wanted.add(run);
       }
