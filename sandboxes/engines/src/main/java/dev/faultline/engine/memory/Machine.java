@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Two processes on one memory. It knows what can happen next, and judges nothing.
-final class Machine {
+final class Machine implements Words.Calls {
 
   private final List<Behaviour> behaviours;
   private final Words words;
@@ -83,16 +83,15 @@ final class Machine {
       }
       row.add(-1).add(points[side].id());
     }
-    words.write(row, this::unsettled);
+    words.write(row, this);
   }
 
   private int begun(int side) {
     return words.clock(side) - points[side].made();
   }
 
-  /// How many accesses of `side`, behind its first `settled`, are of calls that can have late
-  /// loads.
-  private int unsettled(int side, int settled) {
+  @Override
+  public int unsettled(int side, int settled) {
     int count = words.clock(side) - Math.max(settled, begun(side));
     for (Past past = pasts[side]; past != null && past.ended() > settled; past = past.before()) {
       count += past.hasTaken() ? past.ended() - Math.max(settled, past.begun()) : 0;

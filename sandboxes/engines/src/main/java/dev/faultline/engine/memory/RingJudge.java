@@ -1,7 +1,6 @@
 package dev.faultline.engine.memory;
 
 import dev.faultline.sim.Sentence;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +39,8 @@ final class RingJudge {
   RingJudge(RingJudge other) {
     capacity = other.capacity;
     ledger = new Ledger(other.ledger);
-    isBound = Arrays.copyOf(other.isBound, 2);
-    failures = Arrays.copyOf(other.failures, 2);
+    isBound = new boolean[] {other.isBound[0], other.isBound[1]};
+    failures = new int[] {other.failures[0], other.failures[1]};
     breach = other.breach;
   }
 
@@ -81,7 +80,7 @@ final class RingJudge {
       } else {
         unless(ledger.take(result.message()), side);
       }
-      Sides.BOTH.forEach(this::disturb);
+      disturbBoth();
     } else if (call.isPut()) {
       unless(ledger.refuse(), side);
       if (failsOnceTooOften(side)) {
@@ -117,12 +116,17 @@ final class RingJudge {
     } else if (call != null && call.isTake()) {
       ledger.killTake();
     }
-    Sides.BOTH.forEach(this::disturb);
+    disturbBoth();
   }
 
   void write(Row row) {
     ledger.write(row);
     row.add(isBound[0]).add(isBound[1]).add(failures[0]).add(failures[1]);
+  }
+
+  private void disturbBoth() {
+    disturb(Sides.PRODUCER);
+    disturb(Sides.CONSUMER);
   }
 
   private void disturb(int side) {

@@ -11,10 +11,8 @@ import dev.faultline.sim.search.Survey;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Searches a {@link RingWorld} breadth first: every interleaving, every store that a load may see,
@@ -32,7 +30,7 @@ final class RingSearch implements Survey {
   private final RingWorld world;
   private final List<Likeness<Point>> likenesses = List.of(new Likeness<>(), new Likeness<>());
   private final List<Behaviour> behaviours;
-  private final Set<String> met = new LinkedHashSet<>();
+  private final Rows met = new Rows();
   private final Deque<State> open = new ArrayDeque<>();
   private final Row row = new Row();
   private long steps;
@@ -149,11 +147,10 @@ final class RingSearch implements Survey {
   }
 
   private void meet(State state) {
-    state.pair().write(row.add(state.killed()));
-    String written = row.take();
-    steps += written.length();
-    if (met.add(written)) {
-      words += WORDS_OF_A_STATE + written.length() / Long.BYTES;
+    state.pair().write(row.clear().add(state.killed()));
+    steps += row.size();
+    if (met.add(row)) {
+      words += WORDS_OF_A_STATE + row.size() / Long.BYTES;
       open.add(state);
     }
   }

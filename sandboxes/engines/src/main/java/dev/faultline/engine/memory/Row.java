@@ -1,6 +1,5 @@
 package dev.faultline.engine.memory;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /// A state of the world, written out as numbers. Small ones take one byte.
@@ -10,8 +9,10 @@ final class Row {
 
   private byte[] bytes = new byte[256];
   private int size;
+  private long hash;
 
   Row add(int number) {
+    hash = (hash + number + 1) * 0x9E3779B97F4A7C15L;
     if (size + MOST_BYTES_OF_A_NUMBER > bytes.length) {
       bytes = Arrays.copyOf(bytes, 2 * bytes.length);
     }
@@ -28,10 +29,29 @@ final class Row {
     return add(flag ? 1 : 0);
   }
 
-  /// All that was added, as something that is compared in full; then the row is empty again.
-  String take() {
-    String all = new String(bytes, 0, size, StandardCharsets.ISO_8859_1);
+  /// Makes it empty again.
+  Row clear() {
     size = 0;
-    return all;
+    hash = 0;
+    return this;
+  }
+
+  /// How many bytes it has.
+  int size() {
+    return size;
+  }
+
+  /// The same for rows with the same numbers.
+  int hash() {
+    return (int) (hash >>> Integer.SIZE);
+  }
+
+  /// Whether `others` has just its bytes from `from` up to before `to`.
+  boolean isAt(byte[] others, int from, int to) {
+    return Arrays.equals(bytes, 0, size, others, from, to);
+  }
+
+  void copyTo(byte[] others, int from) {
+    System.arraycopy(bytes, 0, others, from, size);
   }
 }

@@ -2,7 +2,6 @@ package dev.faultline.engine.memory;
 
 import dev.faultline.sim.Check;
 import java.util.Arrays;
-import java.util.function.IntBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The shared memory: for each word all its stores, in the order in which they were made, and for
@@ -18,6 +17,14 @@ final class Words {
 
   /// How many accesses each side has made.
   private final int[] clocks;
+
+  /// The calls by which accesses were made.
+  interface Calls {
+
+    /// How many accesses of `side`, behind its first `settled`, are of calls that can have late
+    /// loads.
+    int unsettled(int side, int settled);
+  }
 
   /// One store.
   static final class Store {
@@ -62,7 +69,8 @@ final class Words {
     clocks = new int[2];
   }
 
-  /// A copy. A search makes one for each step, and `clone()` is slow in a runner.
+  /// A copy. A search makes one for each step; in a runner `clone()` is slow, and so is
+  /// `Arrays.copyOf` for objects.
   Words(Words other) {
     stores = other.stores;
     views = new int[][] {other.views[0], other.views[1]};
@@ -126,25 +134,25 @@ final class Words {
   }
 
   /// Writes all that can still make a difference.
-  ///
-  /// @param unsettled what it comes to, for a side, that so many of its accesses are ordered
-  void write(Row row, IntBinaryOperator unsettled) {
-    for (int word = 0; word < size(); word++) {
-      int first = Math.min(views[0][word], views[1][word]);
-      int apart = views[0][word] - views[1][word];
-      row.add(apart).add(newest(word) - first);
-      for (int index = first; index <= newest(word); index++) {
-        Store store = stores[word][index];
+  void write(Row row, Calls calls) {
+    int[] producers = views[Sides.PRODUCER];
+    int[] consumers = views[Sides.CONSUMER];
+    for (int word = 0; word < stores.length; word++) {
+      Store[] all = stores[word];
+      int first = Math.min(producers[word], consumers[word]);
+      row.add(producers[word] - consumers[word]).add(all.length - 1 - first);
+      for (int index = first; index < all.length; index++) {
+        Store store = all[index];
         row.add(store.value);
         if (store.released != null && index > oldest(Sides.other(store.by), word)) {
           writeGain(row, store.released, Sides.other(store.by));
           int ordered = Math.max(store.released[size()], ordered(store.by));
-          row.add(size() + 1 + unsettled.applyAsInt(store.by, ordered));
+          row.add(size() + 1 + calls.unsettled(store.by, ordered));
         }
         row.add(0);
       }
     }
-    row.add(unsettled.applyAsInt(0, ordered(0))).add(unsettled.applyAsInt(1, ordered(1)));
+    row.add(calls.unsettled(0, ordered(0))).add(calls.unsettled(1, ordered(1)));
   }
 
   private void acquire(int side, int word, int index) {
@@ -169,8 +177,11 @@ final class Words {
       released = Arrays.copyOf(view, view.length);
       released[size()] = clocks[side];
     }
-    stores = stores.clone();
-    stores[word] = Arrays.copyOf(stores[word], index + 1);
+    Store[][] before = stores;
+    stores = new Store[before.length][];
+    System.arraycopy(before, 0, stores, 0, before.length);
+    stores[word] = new Store[index + 1];
+    System.arraycopy(before[word], 0, stores[word], 0, index);
     stores[word][index] = new Store(value, side, released, view[size()], clocks[Sides.other(side)]);
   }
 
