@@ -2,6 +2,7 @@ package dev.faultline.engine.cache.edge.http;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /// What a response tells a CDN's cache (RFC 9111, 5.2; RFC 9213, 2.2).
@@ -39,12 +40,8 @@ public record Directives(Fields all, boolean isTargeted) {
 
   /// The argument of the first of that name; 0 where it is no number.
   public OptionalLong seconds(String name) {
-    for (Fields.Line line : all.lines()) {
-      if (line.name().equalsIgnoreCase(name)) {
-        return OptionalLong.of(number(line.value()));
-      }
-    }
-    return OptionalLong.empty();
+    Optional<String> first = all.first(name);
+    return first.isEmpty() ? OptionalLong.empty() : OptionalLong.of(number(first.get()));
   }
 
   /// The seconds that `digits` stand for; 0 where it is anything but digits.

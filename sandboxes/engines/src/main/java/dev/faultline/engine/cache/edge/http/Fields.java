@@ -1,11 +1,14 @@
 package dev.faultline.engine.cache.edge.http;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// The header lines of a message, in their order. Names are compared without regard to case.
-public record Fields(List<Line> lines) {
+public final class Fields {
 
   /// No header at all.
   public static final Fields NONE = new Fields(List.of());
@@ -13,10 +16,14 @@ public record Fields(List<Line> lines) {
   /// What stands between lines in [#text()].
   public static final String BETWEEN = " | ";
 
-  private static final int USUAL_LINE = 40;
+  private static final String AFTER_NAME = ": ";
 
-  public Fields {
-    lines = List.copyOf(lines);
+  /// No list: to look for a name is what a run does most, and calls by way of an interface are slow
+  /// in a runner.
+  private final Line[] lines;
+
+  public Fields(List<Line> lines) {
+    this.lines = lines.toArray(new Line[lines.size()]);
   }
 
   /// One line, such as `Vary: Cookie`.
@@ -28,23 +35,39 @@ public record Fields(List<Line> lines) {
   public static Fields parse(String text) {
     List<Line> lines = new ArrayList<>();
     for (int from = 0; from < text.length(); ) {
-      int next = text.indexOf(BETWEEN, from);
-      int end = next < 0 ? text.length() : next;
+      int end = endOfLine(text, from);
       int colon = text.indexOf(':', from, end);
       if (colon < 0) {
         throw new IllegalArgumentException("a header of '" + text + "' is not 'Name: value'");
       }
-      lines.add(new Line(text.substring(from, colon), text.substring(colon + 1, end).strip()));
+      int value = colon + 1 < end && text.charAt(colon + 1) == ' ' ? colon + 2 : colon + 1;
+      lines.add(new Line(text.substring(from, colon), text.substring(value, end).strip()));
       from = end + BETWEEN.length();
     }
     return new Fields(lines);
+  }
+
+  /// All of them.
+  public List<Line> lines() {
+    return List.of(lines);
+  }
+
+  /// How many lines there are.
+  public int size() {
+    return lines.length;
+  }
+
+  /// The value of the first line of that name.
+  public Optional<String> first(String name) {
+    int at = next(name, 0);
+    return at < 0 ? Optional.empty() : Optional.of(lines[at].value);
   }
 
   /// The values of all lines of that name, joined by commas.
   public Optional<String> get(String name) {
     String found = null;
     for (int at = next(name, 0); at >= 0; at = next(name, at + 1)) {
-      String value = lines.get(at).value;
+      String value = lines[at].value;
       found = found == null ? value : found + ", " + value;
     }
     return Optional.ofNullable(found);
@@ -62,35 +85,66 @@ public record Fields(List<Line> lines) {
 
   /// With no line of that name.
   public Fields without(String name) {
-    if (!has(name)) {
-      return this;
-    }
-    List<Line> others = new ArrayList<>(lines);
-    others.removeIf(line -> line.name.equalsIgnoreCase(name));
-    return new Fields(others);
+    return has(name) ? new Fields(notIn(new Fields(List.of(new Line(name, ""))))) : this;
   }
 
   /// With the lines of `newer` in the place of those of the same names.
   public Fields updatedBy(Fields newer) {
-    List<Line> all = new ArrayList<>(lines);
-    all.removeIf(line -> newer.has(line.name));
-    all.addAll(newer.lines);
+    List<Line> all = notIn(newer);
+    Collections.addAll(all, newer.lines);
     return new Fields(all);
   }
 
   /// As [#parse] reads it, if no value has [#BETWEEN] in it.
   public String text() {
-    StringBuilder text = new StringBuilder(USUAL_LINE * lines.size());
+    int length = 0;
     for (Line line : lines) {
-      text.append(text.isEmpty() ? "" : BETWEEN).append(line.name).append(": ").append(line.value);
+      length += line.name.length() + AFTER_NAME.length() + line.value.length() + BETWEEN.length();
     }
-    return text.toString();
+    StringBuilder text = new StringBuilder(length);
+    for (Line line : lines) {
+      text.append(line.name).append(AFTER_NAME).append(line.value).append(BETWEEN);
+    }
+    return text.substring(0, Math.max(0, length - BETWEEN.length()));
   }
 
-  /// The index of the first line of that name from `from` on, or -1. It is what a run does most.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Fields that && Arrays.equals(lines, that.lines);
+  }
+
+  @Override
+  public int hashCode() {
+    return Arrays.hashCode(lines);
+  }
+
+  @Override
+  public String toString() {
+    return text();
+  }
+
+  private List<Line> notIn(Fields others) {
+    List<Line> left = new ArrayList<>(lines.length + others.lines.length);
+    for (Line line : lines) {
+      if (!others.has(line.name)) {
+        left.add(line);
+      }
+    }
+    return left;
+  }
+
+  private static int endOfLine(String text, int from) {
+    int bar = text.indexOf('|', from + 1);
+    while (bar >= 0 && !text.startsWith(BETWEEN, bar - 1)) {
+      bar = text.indexOf('|', bar + 1);
+    }
+    return bar < 0 ? text.length() : bar - 1;
+  }
+
+  /// The index of the first line of that name from `from` on, or -1.
   private int next(String name, int from) {
-    for (int at = from, count = lines.size(); at < count; at++) {
-      String its = lines.get(at).name;
+    for (int at = from; at < lines.length; at++) {
+      String its = lines[at].name;
       if (its.length() == name.length() && (its.equals(name) || its.equalsIgnoreCase(name))) {
         return at;
       }

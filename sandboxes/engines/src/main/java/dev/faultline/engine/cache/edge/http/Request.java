@@ -15,17 +15,17 @@ public record Request(int id, String method, String url, Fields fields) implemen
 
   @Override
   public Optional<String> header(String name) {
-    Meter.tick(fields.lines().size());
+    Meter.tick(fields.size());
     return fields.get(Misuse.given("header", name));
   }
 
   @Override
   public Request with(String name, String value) {
     int length = Misuse.given("with", name).length() + Misuse.given("with", value).length();
-    if (length > MOST || fields.lines().size() > MOST || value.contains(Fields.BETWEEN)) {
+    if (length > MOST || fields.size() > MOST || value.contains(Fields.BETWEEN)) {
       throw new Misuse("edge-header", "with: the header is too long, or has ' | ' in it", MOST);
     }
-    Meter.array(fields.lines().size(), Long.BYTES);
+    Meter.array(fields.size(), Long.BYTES);
     return new Request(id, method, url, fields.with(name, value));
   }
 

@@ -3,7 +3,6 @@ package dev.faultline.engine.cache.edge.http;
 import dev.faultline.engine.cache.api.EdgeResponse;
 import dev.faultline.sim.Meter;
 import dev.faultline.sim.Misuse;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -86,7 +85,7 @@ public record Response(int status, Fields fields, String body, Directives direct
       return List.of();
     }
     Meter.text(vary.get().length());
-    List<String> names = new ArrayList<>(Fields.members(vary.get().toLowerCase(Locale.ROOT)));
+    List<String> names = Fields.members(vary.get().toLowerCase(Locale.ROOT));
     names.removeIf(String::isEmpty);
     return List.copyOf(names);
   }
@@ -105,7 +104,7 @@ public record Response(int status, Fields fields, String body, Directives direct
     if (newer.status != NOT_MODIFIED) {
       throw new Misuse("edge-no-304", "updatedBy: " + newer.status + " is no 304", newer.status);
     }
-    Meter.tick(LOOK_COST * fields.lines().size(), COPY_BYTES);
+    Meter.tick(LOOK_COST * fields.size(), COPY_BYTES);
     Fields all = fields.without("Age").updatedBy(newer.fields.without("Content-Length"));
     Source both = new Source(source.body, newer.source.head);
     return new Response(status, all, body, Directives.of(all), both);
