@@ -8,14 +8,15 @@ import org.jspecify.annotations.Nullable;
 /// What will happen, with its particulars, in entries that are used again.
 final class Agenda {
 
+  private static final int USUAL_ENTRIES = 64;
+
   private final EventQueue queue = new EventQueue();
-  private Entry[] entries = new Entry[0];
-  private int[] free = new int[0];
+  private Entry[] entries = new Entry[USUAL_ENTRIES];
+  private int[] free = new int[USUAL_ENTRIES];
   private int freeCount;
 
-  Agenda() {
-    grow(32);
-  }
+  /// How many entries there are; each is made when no other is free.
+  private int made;
 
   boolean isEmpty() {
     return queue.isEmpty();
@@ -27,10 +28,7 @@ final class Agenda {
 
   /// Plans an event and returns its entry, to be filled in by the caller.
   Entry plan(long timeMicros, TraceEvent.Kind kind) {
-    if (freeCount == 0) {
-      grow(entries.length * 2);
-    }
-    int slot = free[--freeCount];
+    int slot = freeCount == 0 ? make() : free[--freeCount];
     if (kind == TraceEvent.Kind.CLIENT) {
       queue.append(timeMicros, slot);
     } else {
@@ -61,14 +59,13 @@ final class Agenda {
     });
   }
 
-  private void grow(int size) {
-    int before = entries.length;
-    entries = Arrays.copyOf(entries, size);
-    free = Arrays.copyOf(free, size);
-    for (int slot = size - 1; slot >= before; slot--) {
-      entries[slot] = new Entry();
-      free[freeCount++] = slot;
+  private int make() {
+    if (made == entries.length) {
+      entries = Arrays.copyOf(entries, 2 * made);
+      free = Arrays.copyOf(free, 2 * made);
     }
+    entries[made] = new Entry();
+    return made++;
   }
 
   /// A planned event.

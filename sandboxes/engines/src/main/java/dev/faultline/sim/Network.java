@@ -1,6 +1,7 @@
 package dev.faultline.sim;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -13,14 +14,20 @@ final class Network {
   /// An arrival that never comes.
   static final long LOST = -1;
 
+  private static final Comparator<Spell> BY_START =
+      Comparator.comparingLong(spell -> spell.startMicros);
+
   private final NetworkModel model;
   private final int nodeCount;
   private final Fates fates;
   private final long[] lastArrivals;
   private final @Nullable List<Directed>[] directed;
 
-  /// Those that are not over, the first to begin first: time never goes back.
-  private final List<Spell> spells;
+  /// The first to begin first. Time never goes back, so those that are over make room.
+  private final Spell[] spells;
+
+  /// How many of them are left.
+  private int spellsLeft;
 
   /// When the next of them is over.
   private long spellEndsMicros = Long.MIN_VALUE;
@@ -33,8 +40,9 @@ final class Network {
   /// @param spells in which links are cut or slow
   Network(
       NetworkModel model, int nodeCount, List<Directed> faults, List<Spell> spells, Fates fates) {
-    this.spells = new ArrayList<>(spells);
-    this.spells.sort(Comparator.comparingLong(spell -> spell.startMicros));
+    spellsLeft = spells.size();
+    this.spells = spells.toArray(new Spell[spellsLeft]);
+    Arrays.sort(this.spells, BY_START);
     this.model = model;
     this.nodeCount = nodeCount;
     this.fates = fates;
@@ -73,7 +81,7 @@ final class Network {
       return LOST;
     }
     long arrival = nowMicros + fates.delayMicros();
-    if (!spells.isEmpty()) {
+    if (spellsLeft > 0) {
       arrival += slowness(nowMicros, from, to);
     }
     if (fates.overtakes()) {
@@ -101,16 +109,16 @@ final class Network {
 
   /// Whether a message that arrives now is lost because its link is cut.
   boolean isCut(long nowMicros, int from, int to) {
-    if (healed || (spells.isEmpty() && cutsByHand.isEmpty())) {
+    if (healed) {
       return false;
     }
     boolean cut = false;
-    for (BitSet group : cutsByHand) {
-      cut |= group.get(from) != group.get(to);
+    for (int i = 0; i < cutsByHand.size(); i++) {
+      cut |= cutsByHand.get(i).get(from) != cutsByHand.get(i).get(to);
     }
     forgetOver(nowMicros);
-    for (int i = 0; i < spells.size() && spells.get(i).startMicros <= nowMicros; i++) {
-      Spell spell = spells.get(i);
+    for (int i = 0; i < spellsLeft && spells[i].startMicros <= nowMicros; i++) {
+      Spell spell = spells[i];
       cut |= spell.isCut() && spell.meets(from, to);
     }
     return cut;
@@ -134,8 +142,8 @@ final class Network {
     }
     long extra = 0;
     forgetOver(nowMicros);
-    for (int i = 0; i < spells.size() && spells.get(i).startMicros <= nowMicros; i++) {
-      Spell spell = spells.get(i);
+    for (int i = 0; i < spellsLeft && spells[i].startMicros <= nowMicros; i++) {
+      Spell spell = spells[i];
       if (!spell.isCut() && spell.meets(from, to)) {
         extra += spell.extraMicros;
       }
@@ -144,14 +152,21 @@ final class Network {
   }
 
   private void forgetOver(long nowMicros) {
-    if (nowMicros < spellEndsMicros) {
-      return;
+    if (nowMicros >= spellEndsMicros) {
+      keepWhatGoesOn(nowMicros);
     }
-    spells.removeIf(spell -> spell.endMicros <= nowMicros);
+  }
+
+  private void keepWhatGoesOn(long nowMicros) {
+    int kept = 0;
     spellEndsMicros = Long.MAX_VALUE;
-    for (Spell spell : spells) {
-      spellEndsMicros = Math.min(spellEndsMicros, spell.endMicros);
+    for (int i = 0; i < spellsLeft; i++) {
+      if (spells[i].endMicros > nowMicros) {
+        spellEndsMicros = Math.min(spellEndsMicros, spells[i].endMicros);
+        spells[kept++] = spells[i];
+      }
     }
+    spellsLeft = kept;
   }
 
   void heal() {

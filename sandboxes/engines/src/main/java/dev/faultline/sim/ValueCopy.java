@@ -113,12 +113,19 @@ final class ValueCopy extends ValueSink {
 
   private static Map<?, ?> ofMap(Map<?, ?> map, int depth) {
     List<Keyed> entries = new ArrayList<>();
+    String before = "";
+    boolean isInOrder = true;
     for (Map.Entry<?, ?> entry : map.entrySet()) {
       Values.checkSize(entries.size());
       Object key = entry.getKey();
-      entries.add(new Keyed(Values.render(key), key, entry.getValue()));
+      String text = Values.render(key);
+      entries.add(new Keyed(text, key, entry.getValue()));
+      isInOrder &= before.compareTo(text) <= 0;
+      before = text;
     }
-    entries.sort(BY_TEXT);
+    if (!isInOrder) {
+      entries.sort(BY_TEXT);
+    }
     @Nullable Object[] copies = new Object[2 * entries.size()];
     for (int i = 0; i < entries.size(); i++) {
       copies[2 * i] = of(entries.get(i).key(), depth + 1);

@@ -114,6 +114,15 @@ class ValuesTest {
   }
 
   @Test
+  void copyOfAMapIsInTheOrderOfItsRenderedKeys() {
+    for (List<Integer> keys : List.of(List.of(1, 10, 9), List.of(1, 9, 10), List.of(9, 1, 10))) {
+      Map<Integer, String> map = new LinkedHashMap<>();
+      keys.forEach(key -> map.put(key, "v"));
+      assertThat(Values.copy(map).keySet()).containsExactly(1, 10, 9);
+    }
+  }
+
+  @Test
   void digestOfAMapDoesNotDependOnItsOrder() {
     Map<String, Colour> one = new LinkedHashMap<>();
     one.put("a", Colour.RED);
