@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /// The calls of one key that are open just before an answer comes. Each has a slot while it is
 /// open, so a set of them is a few bits, however long the history is. Calls go by their index in
@@ -14,6 +13,9 @@ import java.util.stream.IntStream;
 final class Window {
 
   static final int EMPTY = -1;
+
+  private static final Comparator<Call> BY_BEGINNING =
+      (one, other) -> Long.compare(one.from(), other.from());
 
   private final List<Call> calls;
 
@@ -30,14 +32,8 @@ final class Window {
   Window(List<Call> ofKey) {
     calls = new ArrayList<>(ofKey);
     calls.removeIf(call -> !call.isAnswered() && call.access().onlyLooks());
-    calls.sort(Comparator.comparingLong(Call::from));
-    answers =
-        IntStream.range(0, calls.size())
-            .filter(call -> calls.get(call).isAnswered())
-            .boxed()
-            .sorted(Comparator.comparingLong(call -> calls.get(call).to()))
-            .mapToInt(Integer::intValue)
-            .toArray();
+    calls.sort(BY_BEGINNING);
+    answers = byAnswers(calls);
     begun = new int[answers.length];
     slots = new int[calls.size()];
     occupants = new int[assignSlots()];
@@ -82,6 +78,21 @@ final class Window {
       }
       occupants[slotOfAnswer(answer - 1)] = answers[answer - 1];
     }
+  }
+
+  private static int[] byAnswers(List<Call> calls) {
+    List<Integer> answered = new ArrayList<>(calls.size());
+    for (int call = 0; call < calls.size(); call++) {
+      if (calls.get(call).isAnswered()) {
+        answered.add(call);
+      }
+    }
+    answered.sort((one, other) -> Long.compare(calls.get(one).to(), calls.get(other).to()));
+    int[] answers = new int[answered.size()];
+    for (int i = 0; i < answers.length; i++) {
+      answers[i] = answered.get(i);
+    }
+    return answers;
   }
 
   /// Returns how many there are. Unanswered calls get the last ones, and so are tried last.

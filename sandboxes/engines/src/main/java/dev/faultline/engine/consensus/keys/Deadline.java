@@ -24,10 +24,10 @@ record Deadline(long calmMicros, int inTouch) {
 
   static Deadline of(Plan plan) {
     FaultPlan faults = plan.faults();
-    long asked =
-        plan.operations().stream()
-            .mapToLong(Operation::atMicros)
-            .reduce(Math.max(0, faults.endMicros() - RUN_ON_MICROS), Math::max);
+    long asked = Math.max(0, faults.endMicros() - RUN_ON_MICROS);
+    for (Operation operation : plan.operations()) {
+      asked = Math.max(asked, operation.atMicros());
+    }
     long heal = faults.healMicros();
     boolean isLasting = heal > faults.endMicros() - SLACK_MICROS;
     NetworkModel network = faults.network();

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -175,11 +176,12 @@ final class KeyMonitor extends Referee {
 
   private void readsAvailable(int node, String key, String value, int event) {
     String client = client(node);
-    causes
-        .overwriting(client, key, value)
-        .map(newer ->
-            Sentence.of("broken.causal-order", name(node), key, shown(value), client, newer))
-        .ifPresent(says -> broke(KeyProperty.CAUSAL_ORDER, node, event, says));
+    Optional<String> newer = causes.overwriting(client, key, value);
+    if (newer.isPresent()) {
+      Sentence says =
+          Sentence.of("broken.causal-order", name(node), key, shown(value), client, newer.get());
+      broke(KeyProperty.CAUSAL_ORDER, node, event, says);
+    }
     causes.sees(client, key, value);
     surveys.told(node, key, value);
   }

@@ -5,8 +5,6 @@ import dev.faultline.engine.consensus.api.Get;
 import dev.faultline.engine.consensus.api.Put;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Makes the requests of one run from what operations say: `s:x=7` writes, and `s:x?` reads.
 ///
@@ -14,7 +12,7 @@ import java.util.regex.Pattern;
 /// counts for itself, and not in order.
 final class Requests {
 
-  private static final Pattern WHAT = Pattern.compile("([sa]:\\w{1,12})(?:\\?|=(\\w{1,12}))");
+  private static final int LONGEST_WORD = 12;
   private static final int SCRAMBLE = 5;
 
   private final int[] counts;
@@ -39,20 +37,34 @@ final class Requests {
   /// A value that is written again becomes `7.2`, `7.3`, … Whatever else a link asks for is a read
   /// of `s:x`.
   Payload of(int node, String what) {
-    Matcher matcher = WHAT.matcher(what);
-    if (!matcher.matches()) {
+    int sign = what.startsWith("s:") || what.startsWith("a:") ? wordEnd(what, 2) : -1;
+    if (sign > 0 && sign == what.length() - 1 && what.charAt(sign) == '?') {
+      return get(node, what.substring(0, sign));
+    }
+    if (!what.startsWith("=", sign) || wordEnd(what, sign + 1) != what.length()) {
       return get(node, "s:x");
     }
-    String value = matcher.group(2);
-    if (value == null) {
-      return get(node, matcher.group(1));
-    }
+    String value = what.substring(sign + 1);
     int times = written.merge(what, 1, Integer::sum);
-    return new Put(id(node), matcher.group(1), times == 1 ? value : value + "." + times);
+    return new Put(id(node), what.substring(0, sign), times == 1 ? value : value + "." + times);
   }
 
   Get get(int node, String key) {
     return new Get(id(node), key);
+  }
+
+  /// Where the word at `from` ends; -1 where there is none, or too long a one. A pattern would take
+  /// as long as a message does.
+  private static int wordEnd(String text, int from) {
+    int end = from;
+    while (end < text.length() && isOfWord(text.charAt(end))) {
+      end++;
+    }
+    return end == from || end - from > LONGEST_WORD ? -1 : end;
+  }
+
+  private static boolean isOfWord(char letter) {
+    return letter == '_' || (letter <= 'z' && Character.isLetterOrDigit(letter));
   }
 
   private int id(int node) {
