@@ -53,6 +53,7 @@ public final class ReadAhead {
               """)
           + imports("java.util.function", "Consumer Function Predicate Supplier")
           + imports("java.util.random", "RandomGenerator")
+          + imports("java.util.stream", "BaseStream IntStream Stream")
           + imports("dev.faultline.api", "Context Disk NodeId Payload");
 
   private final StrategyFiles files;

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -22,6 +23,9 @@ final class Known {
 
   private final AllowList allowed;
   private final Map<String, ClassNode> own = new LinkedHashMap<>();
+
+  /// A submission calls the same few classes again and again.
+  private final Map<String, Set<String>> ancestries = new LinkedHashMap<>();
 
   Known(AllowList allowed, List<ClassNode> submission) {
     this.allowed = allowed;
@@ -109,6 +113,10 @@ final class Known {
 
   /// `name` and all its supertypes, nearer ones first.
   Set<String> withSupertypes(String name) {
+    return ancestries.computeIfAbsent(name, this::ancestry);
+  }
+
+  private Set<String> ancestry(String name) {
     Set<String> found = new LinkedHashSet<>();
     Deque<String> open = new ArrayDeque<>(List.of(name));
     while (!open.isEmpty()) {
@@ -118,7 +126,7 @@ final class Known {
       }
     }
     found.add("java/lang/Object");
-    return found;
+    return Collections.unmodifiableSet(found);
   }
 
   private List<String> supertypes(String name) {
