@@ -68,7 +68,9 @@ class KillTest {
   private UUID handIn(Browser browser) throws IOException {
     Path reference =
         TestServer.CONTENT.resolve("lessons/6-consensus/01-paxos/acceptor/Reference.java");
-    UUID id = browser.submitted("paxos/acceptor", Files.readString(reference));
+    // Another text each time, so that each has to be compiled.
+    String source = Files.readString(reference) + "// " + acknowledged.size();
+    UUID id = browser.submitted("paxos/acceptor", source);
     acknowledged.put(id, browser.cookie("visitor"));
     return id;
   }

@@ -10,6 +10,7 @@ import dev.faultline.sim.Role;
 import dev.faultline.sim.Sentence;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /// Has submissions compiled, and says whose fault it is when a compiler fails.
 final class Compiling {
@@ -17,6 +18,10 @@ final class Compiling {
   private static final System.Logger LOG = System.getLogger(Judge.class.getName());
   private static final int ATTEMPTS = 2;
 
+  /// Room for some hundred submissions.
+  private static final long KEPT_BYTES = 8L << 20;
+
+  private final LastCompiled last = new LastCompiled(KEPT_BYTES);
   private final Compilers compilers;
   private final Duration limit;
 
@@ -49,6 +54,17 @@ final class Compiling {
         return new CompileReply.Broken("twice");
       }
     }
+  }
+
+  /// The same, unless that very text has compiled a short while ago.
+  CompileReply compileOnce(Submission submission, Role role) throws InterruptedException {
+    CompileRequest request = request(submission, role);
+    Optional<CompileReply.Compiled> known = last.of(request);
+    CompileReply reply = known.isPresent() ? known.get() : compile(submission, role);
+    if (reply instanceof CompileReply.Compiled compiled) {
+      last.keep(request, compiled);
+    }
+    return reply;
   }
 
   private Remark tooSlow(CompileRequest request) {

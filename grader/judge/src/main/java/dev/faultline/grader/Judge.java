@@ -84,7 +84,7 @@ public final class Judge implements AutoCloseable {
   /// @throws IllegalArgumentException when the exercise names an engine or role that there is not
   public Verdict judge(Submission submission, Secret secret, UUID learner, Progress progress) {
     Verdict verdict = judge(submission, secret, Optional.of(learner), progress);
-    compilers.readAheadSoon(runners.rehearsals()::isQuiet);
+    readAheadSoon();
     return verdict;
   }
 
@@ -95,9 +95,10 @@ public final class Judge implements AutoCloseable {
           progress.compiled();
           return List.of(ran(drafts.getFirst(), run(plans.getFirst(), classes, learner, progress)));
         };
+    Build build = learner.isPresent() ? compiling::compileOnce : compiling::compile;
     return runners
         .rehearsals()
-        .pausedFor(() -> judge(submission, List.of(secret), stage))
+        .pausedFor(() -> judge(submission, List.of(secret), build, stage))
         .getFirst();
   }
 
@@ -108,12 +109,12 @@ public final class Judge implements AutoCloseable {
   /// @return a verdict for each secret, in their order
   /// @throws IllegalArgumentException when the exercise names an engine or role that there is not
   public List<Verdict> judgeUnder(List<Secret> secrets, Submission submission) {
-    return judge(submission, secrets, together(Optional.empty()));
+    return judge(submission, secrets, compiling::compile, together(Optional.empty()));
   }
 
   /// The same, but sooner from the second submission of `author` on: a runner is kept for that.
   public List<Verdict> judgeUnder(List<Secret> secrets, Submission submission, UUID author) {
-    return judge(submission, secrets, together(Optional.of(author)));
+    return judge(submission, secrets, compiling::compile, together(Optional.of(author)));
   }
 
   /// Ends the runners that are kept for `author`, who hands in nothing more.
@@ -145,7 +146,9 @@ public final class Judge implements AutoCloseable {
         judge(
                 again,
                 List.of(secret),
+                compiling::compileOnce,
                 (plans, classes, drafts) -> {
+                  readAheadSoon();
                   JobPlan plan = plans.getFirst();
                   return List.of(
                       ran(
@@ -158,13 +161,24 @@ public final class Judge implements AutoCloseable {
     return SecondLook.outcome(first, second);
   }
 
+  /// Whatever compiles uses up what a compiler had read ahead for the next who waits.
+  private void readAheadSoon() {
+    compilers.readAheadSoon(runners.rehearsals()::isQuiet);
+  }
+
+  /// Makes classes of a submission.
+  private interface Build {
+    CompileReply of(Submission submission, Role role) throws InterruptedException;
+  }
+
   /// Runs what was compiled, under one or more secrets.
   private interface Stage {
     List<Verdict> run(List<JobPlan> plans, List<ClassFile> classes, List<VerdictDraft> drafts)
         throws InterruptedException;
   }
 
-  private List<Verdict> judge(Submission submission, List<Secret> secrets, Stage stage) {
+  private List<Verdict> judge(
+      Submission submission, List<Secret> secrets, Build build, Stage stage) {
     ExerciseSpec exercise = submission.exercise();
     Engine engine = Engines.named(exercise.engine());
     Role role = exercise.roleIn(engine);
@@ -177,7 +191,7 @@ public final class Judge implements AutoCloseable {
       return rejected(drafts, Verdict.Reason.COMPILE, List.of(refused.get()));
     }
     try {
-      CompileReply reply = compiling.compile(submission, role);
+      CompileReply reply = build.of(submission, role);
       drafts.forEach(VerdictDraft::compiled);
       return switch (reply) {
         case CompileReply.Faulty(List<Remark> remarks) ->
@@ -228,7 +242,7 @@ public final class Judge implements AutoCloseable {
     if (refused.isPresent()) {
       return new Opening.Refused(List.of(refused.get()));
     }
-    return switch (compiling.compile(submission, role)) {
+    return switch (compiling.compileOnce(submission, role)) {
       case CompileReply.Faulty(List<Remark> remarks) -> new Opening.Refused(remarks);
       case CompileReply.Forbidden(List<Remark> remarks) -> new Opening.Refused(remarks);
       case CompileReply.Broken _ -> new Opening.Failed();
@@ -285,6 +299,7 @@ public final class Judge implements AutoCloseable {
       if (isNext) {
         runners.rehearse(rehearsal);
         compilers.warmUp();
+        readAheadSoon();
       }
       runners.train(rehearsal);
       compilers.train();
