@@ -85,12 +85,22 @@ public final class Fields {
 
   /// With no line of that name.
   public Fields without(String name) {
-    return has(name) ? new Fields(notIn(new Fields(List.of(new Line(name, ""))))) : this;
+    if (!has(name)) {
+      return this;
+    }
+    List<Line> others = new ArrayList<>(lines());
+    others.removeIf(line -> line.name.equalsIgnoreCase(name));
+    return new Fields(others);
   }
 
   /// With the lines of `newer` in the place of those of the same names.
   public Fields updatedBy(Fields newer) {
-    List<Line> all = notIn(newer);
+    List<Line> all = new ArrayList<>(lines.length + newer.lines.length);
+    for (Line line : lines) {
+      if (!newer.has(line.name)) {
+        all.add(line);
+      }
+    }
     Collections.addAll(all, newer.lines);
     return new Fields(all);
   }
@@ -118,19 +128,10 @@ public final class Fields {
     return Arrays.hashCode(lines);
   }
 
+  /// As a record's: a strategy may print what holds it, and pays for each letter.
   @Override
   public String toString() {
-    return text();
-  }
-
-  private List<Line> notIn(Fields others) {
-    List<Line> left = new ArrayList<>(lines.length + others.lines.length);
-    for (Line line : lines) {
-      if (!others.has(line.name)) {
-        left.add(line);
-      }
-    }
-    return left;
+    return "Fields[lines=" + lines() + "]";
   }
 
   private static int endOfLine(String text, int from) {

@@ -40,6 +40,7 @@ class FieldsTest {
     assertThat(Fields.parse(fields.text())).isEqualTo(fields).hasSameHashCodeAs(fields);
     assertThat(Fields.parse("Vary: a|c | ETag: ")).isNotEqualTo(fields);
     assertThat(Fields.NONE.text()).isEmpty();
+    assertThat(Fields.parse("Age: 1")).hasToString("Fields[lines=[Line[name=Age, value=1]]]");
   }
 
   @Test
