@@ -97,11 +97,12 @@ public record Script(SortedMap<String, Integer> dials, List<Trouble> troubles) {
 
   /// How hard the worst trouble of `kind` strikes `target` at a time; 0 where none does.
   public int amount(Trouble.Kind kind, int target, long atMicros) {
-    int worst = 0;
-    for (int i = 0; i < troubles.size(); i++) {
-      worst = Math.max(worst, troubles.get(i).amountOn(kind, target, atMicros));
-    }
-    return worst;
+    return affliction(kind, target).amountAt(atMicros);
+  }
+
+  /// The same for whoever asks at many times.
+  public Affliction affliction(Trouble.Kind kind, int target) {
+    return new Affliction(troubles, kind, target);
   }
 
   /// What [#read] reads.

@@ -38,12 +38,6 @@ public record Trouble(String kind, int target, int amount, int fromMillis, int f
     return fromMicros() + forMillis * Flow.MILLI;
   }
 
-  /// Its amount, where it is of `asked` and strikes `whom` at that time; else 0.
-  int amountOn(Kind asked, int whom, long atMicros) {
-    boolean strikes = target == whom && fromMicros() <= atMicros && atMicros < untilMicros();
-    return strikes && kind.equals(asked.id()) ? amount : 0;
-  }
-
   /// As it stands in a script, such as `slow.2.10.3000.4000`.
   public String word() {
     return kind + "." + target + "." + amount + "." + fromMillis + "." + forMillis;

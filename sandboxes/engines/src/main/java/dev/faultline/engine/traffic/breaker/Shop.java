@@ -3,6 +3,7 @@ package dev.faultline.engine.traffic.breaker;
 import dev.faultline.engine.traffic.api.CircuitBreaker;
 import dev.faultline.engine.traffic.api.CircuitBreaker.Result;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.flow.Affliction;
 import dev.faultline.sim.flow.Arrivals;
 import dev.faultline.sim.flow.Dial;
 import dev.faultline.sim.flow.Fate;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// The world: twelve services, or just the product page and its reviews. A service holds its worker
 /// until those whom it calls have answered. A call that times out is cancelled.
@@ -76,8 +78,9 @@ final class Shop {
   private final int reviewMillis;
   private final Map<Service, Station> stations = new EnumMap<>(Service.class);
 
-  /// A breaker before the calls to `callee`, and who watches it.
-  private record Line(Service callee, Guard guard, Witness witness) {}
+  /// A breaker before the calls to `callee`, who watches it, and what befalls them.
+  private record Line(
+      Service callee, Guard guard, Witness witness, Affliction wrong, Affliction unreported) {}
 
   private Shop(Flow flow) {
     this.flow = flow;
@@ -114,10 +117,11 @@ final class Shop {
     targets(script).forEach(it -> flow.expose(station(it), TARGETS.indexOf(it)));
     services.forEach(it -> connect(it, breakers));
     int rate = script.get(RATE);
+    Affliction sale = script.affliction(SALE, 0);
     Arrivals.start(
         flow,
-        micros -> rate * Math.max(1, flow.script().amount(SALE, 0, micros)),
-        request -> call(users, services.getFirst(), request, it -> request.end(it.fate())));
+        micros -> rate * Math.max(1, sale.amountAt(micros)),
+        request -> call(users, services.getFirst(), request, it -> it.request().end(it.fate())));
   }
 
   private void connect(Service caller, Function<Station, Guard> breakers) {
@@ -125,11 +129,17 @@ final class Shop {
     for (Service callee : caller.callees()) {
       if (stations.containsKey(callee)) {
         Station station = station(callee).link(Flow.MILLI);
-        lines.add(new Line(callee, breakers.apply(station), new Witness(flow, callee)));
+        lines.add(
+            new Line(
+                callee,
+                breakers.apply(station),
+                new Witness(flow, callee),
+                flow.script().affliction(WRONG_REQUESTS, TARGETS.indexOf(callee)),
+                flow.script().affliction(UNREPORTED, TARGETS.indexOf(callee))));
       }
     }
     station(caller)
-        .then(caller == Service.GATEWAY ? this::route : it -> goOn(it, lines, Fate.SERVED));
+        .then(caller == Service.GATEWAY ? this::route : it -> goOn(it, lines, 0, Fate.SERVED));
   }
 
   private void route(Visit visit) {
@@ -137,56 +147,18 @@ final class Shop {
     call(visit.to(), page, visit.request(), it -> visit.finish(it.fate()));
   }
 
-  /// Makes the calls that are `left` for `visit`, and then answers it.
-  private void goOn(Visit visit, List<Line> left, Fate soFar) {
-    if (left.isEmpty() || soFar.isLost() || visit.leftMicros() >= 0) {
+  /// Makes the calls for `visit` from line `next` on, and then answers it.
+  private void goOn(Visit visit, List<Line> lines, int next, Fate soFar) {
+    if (next == lines.size() || soFar.isLost() || visit.leftMicros() >= 0) {
       visit.finish(soFar);
-      return;
+    } else {
+      new GuardedCall(visit, lines, next, soFar).make();
     }
-    Line line = left.getFirst();
-    Fate without = line.callee() == Service.REVIEWS ? Fate.DEGRADED : Fate.FAILED;
-    guard(
-        visit,
-        line,
-        fate -> goOn(visit, left.subList(1, left.size()), fate.isLost() ? without : soFar));
   }
 
-  private void guard(Visit visit, Line line, Consumer<Fate> then) {
-    Request request = visit.request();
-    if (!flow.ask("allow", () -> line.guard().allows().test(flow.nowMicros()))) {
-      line.witness().refused(request);
-      station(line.callee()).badge("badge.breaker.open");
-      then.accept(Fate.REFUSED);
-      return;
-    }
-    boolean isWrong = strikes(WRONG_REQUESTS, WRONG_LUCK, line.callee(), request);
-    boolean isReported = !strikes(UNREPORTED, REPORT_LUCK, line.callee(), request);
-    Passage passage = line.witness().allowed(request, isReported);
-    station(line.callee()).badge(line.witness().isOpen() ? "badge.breaker.probing" : "");
-    Consumer<Visit> ended =
-        made -> {
-          // This cancels what has timed out, and does nothing to a call that was answered.
-          made.finish(Fate.FAILED);
-          if (isReported) {
-            Result result = result(made.fate(), isWrong);
-            line.witness()
-                .told(
-                    passage,
-                    made.fate().isLost() || made.tookMicros() > CircuitBreaker.SLOW_MICROS);
-            flow.tell(
-                "onResult",
-                () ->
-                    line.guard().listener().onResult(flow.nowMicros(), made.tookMicros(), result));
-          }
-          then.accept(made.fate());
-        };
-    call(visit.to(), line.callee(), request, ended).giveUpAfter(CircuitBreaker.TIMEOUT_MICROS);
-  }
-
-  private boolean strikes(Trouble.Kind kind, int luck, Service callee, Request request) {
-    int target = TARGETS.indexOf(callee);
-    int percent = flow.script().amount(kind, target, flow.nowMicros());
-    return percent > 0 && 100 * request.luck(luck + target) < percent;
+  private boolean strikes(Affliction affliction, int luck, Service callee, Request request) {
+    int percent = affliction.amountAt(flow.nowMicros());
+    return percent > 0 && 100 * request.luck(luck + TARGETS.indexOf(callee)) < percent;
   }
 
   private static Result result(Fate fate, boolean isWrong) {
@@ -204,5 +176,59 @@ final class Shop {
 
   private Station station(Service service) {
     return Objects.requireNonNull(stations.get(service));
+  }
+
+  /// One call through a breaker, for a visit that waits for it.
+  private final class GuardedCall implements Consumer<Visit> {
+    private final Visit visit;
+    private final List<Line> lines;
+    private final int index;
+    private final Line line;
+    private final Fate soFar;
+    private boolean isWrong;
+
+    /// Null where the breaker is not told how it ends.
+    private @Nullable Passage reported;
+
+    GuardedCall(Visit visit, List<Line> lines, int index, Fate soFar) {
+      this.visit = visit;
+      this.lines = lines;
+      this.index = index;
+      this.line = lines.get(index);
+      this.soFar = soFar;
+    }
+
+    void make() {
+      Request request = visit.request();
+      if (!line.guard().allow(flow.nowMicros())) {
+        line.witness().refused(request);
+        station(line.callee()).badge("badge.breaker.open");
+        end(Fate.REFUSED);
+        return;
+      }
+      isWrong = strikes(line.wrong(), WRONG_LUCK, line.callee(), request);
+      boolean isReported = !strikes(line.unreported(), REPORT_LUCK, line.callee(), request);
+      Passage passage = line.witness().allowed(request, isReported);
+      reported = isReported ? passage : null;
+      station(line.callee()).badge(line.witness().isOpen() ? "badge.breaker.probing" : "");
+      call(visit.to(), line.callee(), request, this).giveUpAfter(CircuitBreaker.TIMEOUT_MICROS);
+    }
+
+    @Override
+    public void accept(Visit made) {
+      // This cancels what has timed out, and does nothing to a call that was answered.
+      made.finish(Fate.FAILED);
+      if (reported != null) {
+        boolean isBad = made.fate().isLost() || made.tookMicros() > CircuitBreaker.SLOW_MICROS;
+        line.witness().told(reported, isBad);
+        line.guard().tell(flow.nowMicros(), made.tookMicros(), result(made.fate(), isWrong));
+      }
+      end(made.fate());
+    }
+
+    private void end(Fate fate) {
+      Fate without = line.callee() == Service.REVIEWS ? Fate.DEGRADED : Fate.FAILED;
+      goOn(visit, lines, index + 1, fate.isLost() ? without : soFar);
+    }
   }
 }

@@ -2,11 +2,11 @@ package dev.faultline.engine.traffic.bulkhead;
 
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.flow.Affliction;
 import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.Health;
 import dev.faultline.sim.flow.Request;
 import dev.faultline.sim.flow.Station;
-import dev.faultline.sim.flow.Trouble;
 
 /// One module of the monolith, with what ails it.
 final class ShopModule {
@@ -29,6 +29,9 @@ final class ShopModule {
 
   private final Flow flow;
   private final SeededRandom random;
+  private final Affliction crash;
+  private final Affliction leak;
+  private final Affliction badInput;
   private int neededPercent;
   private long leakedPermille;
   private boolean isCrashed;
@@ -40,6 +43,9 @@ final class ShopModule {
     this.flow = flow;
     this.index = index;
     random = flow.random("memory", index);
+    crash = flow.script().affliction(Shop.CRASH, index);
+    leak = flow.script().affliction(Shop.LEAK, index);
+    badInput = flow.script().affliction(Shop.BAD_INPUT, index);
     station = flow.station(Sentence.of(Shop.MODULES.get(index)), 2);
     station.workers(flow.script().get(Shop.WORKERS)).neverWakes();
   }
@@ -51,19 +57,20 @@ final class ShopModule {
       station.badge("badge.module-restarting");
       return;
     }
-    if (!isCrashed && amount(Shop.CRASH) > 0) {
+    if (!isCrashed && crash.amountAt(flow.nowMicros()) > 0) {
       isCrashed = true;
       station.crash();
     }
     station.health(isCrashed ? CRASHED : Health.of(flow.script(), index, flow.nowMicros()));
-    station.badge(leakedPermille > 0 || amount(Shop.LEAK) > 0 ? "badge.module-leaked" : "");
+    station.badge(
+        leakedPermille > 0 || leak.amountAt(flow.nowMicros()) > 0 ? "badge.module-leaked" : "");
   }
 
   /// Its memory changes as it does in so long a time.
   void age(long micros) {
     neededPercent = (int) random.between(LEAST_MEMORY_PERCENT, MOST_MEMORY_PERCENT);
     if (!isRestarting()) {
-      leakedPermille += 10 * micros * amount(Shop.LEAK) / Flow.SECOND;
+      leakedPermille += 10 * micros * leak.amountAt(flow.nowMicros()) / Flow.SECOND;
     }
   }
 
@@ -73,7 +80,8 @@ final class ShopModule {
 
   /// Whether the call for `request`, which has just done its work, fails on bad input.
   boolean rejects(Request request) {
-    return faultsInARow < MOST_HARMLESS_FAULTS && 100 * request.luck(1) < amount(Shop.BAD_INPUT);
+    return faultsInARow < MOST_HARMLESS_FAULTS
+        && 100 * request.luck(1) < badInput.amountAt(flow.nowMicros());
   }
 
   boolean hasReasonToRestart() {
@@ -103,9 +111,5 @@ final class ShopModule {
   /// The cause of what is lost by its latest restart.
   Loss.Cause restartCause() {
     return restart;
-  }
-
-  private int amount(Trouble.Kind kind) {
-    return flow.script().amount(kind, index, flow.nowMicros());
   }
 }
