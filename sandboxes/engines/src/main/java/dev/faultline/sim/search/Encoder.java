@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Writes out everything that a program can see of an object, from its fields: two objects that are
@@ -36,12 +37,16 @@ final class Encoder {
   private static final int PRESENT = 4;
   private static final int FIRST_CLASS = 16;
 
-  private final Map<Class<?>, Integer> classes = new LinkedHashMap<>();
+  private final Map<Class<?>, Known> classes = new LinkedHashMap<>();
+  private final Consumer<@Nullable Object> writer = this::value;
   private long[] words = new long[256];
   private int size;
   private Object[] met = new Object[64];
   private int metCount;
   private int depth;
+
+  /// A class that was met.
+  private record Known(int number, boolean isOfTheWorld) {}
 
   /// Begins anew.
   void begin() {
@@ -72,38 +77,53 @@ final class Encoder {
 
   /// The fields of `whole` itself, also where it belongs to the world.
   void object(Object whole) {
-    typed(whole);
+    typed(whole, known(whole));
   }
 
   void value(@Nullable Object value) {
     if (++depth > MAX_DEPTH) {
       throw new Unsearchable("deep", MAX_DEPTH);
     }
-    switch (value) {
-      case null -> word(NULL);
-      case Desk _, Store _, Dice _, Scene _, Monitor _, Marks _, Strategy _, Likeness.Outside _ ->
-          word(WORLD);
-      case Optional<?> optional -> {
-        word(optional.isPresent() ? PRESENT : EMPTY);
-        optional.ifPresent(this::value);
+    if (value == null) {
+      word(NULL);
+    } else if (value instanceof Optional<?> optional) {
+      word(optional.isPresent() ? PRESENT : EMPTY);
+      optional.ifPresent(writer);
+    } else {
+      Known known = known(value);
+      if (known.isOfTheWorld()) {
+        word(WORLD);
+      } else {
+        typed(value, known);
       }
-      default -> typed(value);
     }
     depth--;
   }
 
-  @SuppressWarnings("EnumOrdinal") // it is compared within one process alone
-  private void typed(Object value) {
-    word(number(value.getClass()));
+  // An ordinal is compared within one process alone. A pattern switch goes through invokedynamic.
+  @SuppressWarnings({"EnumOrdinal", "IfChainToSwitch"})
+  private void typed(Object value, Known known) {
+    word(known.number());
+    if (value instanceof Record) {
+      fields(value, Form.of(value.getClass()));
+    } else if (value instanceof Integer number) {
+      word(number);
+    } else if (value instanceof String text) {
+      text(text);
+    } else if (value instanceof Enum<?> constant) {
+      word(constant.ordinal());
+    } else {
+      rarer(value);
+    }
+  }
+
+  private void rarer(Object value) {
     switch (value) {
-      case String text -> text(text);
-      case Enum<?> constant -> word(constant.ordinal());
       case Boolean bool -> word(bool ? 1 : 0);
+      case Long _, Short _, Byte _ -> word(((Number) value).longValue());
       case Character character -> word(character);
       case Double real -> word(Double.doubleToRawLongBits(real));
       case Float real -> word(Float.floatToRawIntBits(real));
-      case Integer _, Long _, Short _, Byte _ -> word(((Number) value).longValue());
-      case Record _ -> fields(value);
       default -> changeable(value);
     }
   }
@@ -127,7 +147,7 @@ final class Encoder {
     met[metCount++] = value;
     Form form = Form.of(value.getClass());
     if (form.isReadable()) {
-      fields(value);
+      fields(value, form);
     } else {
       ofTheJdk(value, form);
     }
@@ -137,7 +157,7 @@ final class Encoder {
     switch (value) {
       case Collection<?> collection -> {
         word(collection.size());
-        collection.forEach(this::value);
+        collection.forEach(writer);
       }
       case Map<?, ?> map -> {
         word(map.size());
@@ -167,8 +187,7 @@ final class Encoder {
     }
   }
 
-  private void fields(Object value) {
-    Form form = Form.of(value.getClass());
+  private void fields(Object value, Form form) {
     for (int i = 0; i < form.size(); i++) {
       value(form.get(value, i));
     }
@@ -189,12 +208,20 @@ final class Encoder {
     }
   }
 
-  private int number(Class<?> type) {
-    Integer number = classes.get(type);
-    if (number == null) {
-      number = FIRST_CLASS + classes.size();
-      classes.put(type, number);
+  private Known known(Object value) {
+    Known known = classes.get(value.getClass());
+    if (known == null) {
+      known = new Known(FIRST_CLASS + classes.size(), isOfTheWorld(value));
+      classes.put(value.getClass(), known);
     }
-    return number;
+    return known;
+  }
+
+  private static boolean isOfTheWorld(Object value) {
+    return switch (value) {
+      case Desk _, Store _, Dice _, Scene _, Monitor _, Marks _, Strategy _, Likeness.Outside _ ->
+          true;
+      default -> false;
+    };
   }
 }

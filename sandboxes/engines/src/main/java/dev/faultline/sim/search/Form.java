@@ -5,6 +5,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -23,13 +24,15 @@ final class Form {
       };
 
   private final Class<?> type;
-  private final List<Field> fields = new ArrayList<>();
+  private final Field[] fields;
   private final boolean isOurs;
 
   private Form(Class<?> type) {
     this.type = type;
     isOurs = type.getClassLoader() != null && !type.isArray() && !isMeteredCollection(type);
-    collect(type);
+    List<Field> all = new ArrayList<>();
+    collect(type, all);
+    fields = all.toArray(Field[]::new);
   }
 
   /// A metered copy of a collection of the JDK counts as the JDK's: by what it holds, not by how.
@@ -50,24 +53,24 @@ final class Form {
 
   /// Whether an object of it is like any other, since it has no fields: a comparator, mostly.
   boolean isStateless() {
-    return fields.isEmpty();
+    return fields.length == 0;
   }
 
   int size() {
-    return fields.size();
+    return fields.length;
   }
 
   String name(int field) {
-    return fields.get(field).getName();
+    return fields[field].getName();
   }
 
   boolean isPrimitive(int field) {
-    return fields.get(field).getType().isPrimitive();
+    return fields[field].getType().isPrimitive();
   }
 
   @Nullable Object get(Object object, int field) {
     try {
-      return fields.get(field).get(object);
+      return fields[field].get(object);
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(place(field) + " can not be read", e);
     }
@@ -75,7 +78,7 @@ final class Form {
 
   void set(Object object, int field, @Nullable Object value) {
     try {
-      fields.get(field).set(object, value);
+      fields[field].set(object, value);
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(place(field) + " can not be set", e);
     }
@@ -94,7 +97,7 @@ final class Form {
 
   /// A record of it with these components.
   Object rebuild(@Nullable Object[] components) {
-    Class<?>[] types = fields.stream().map(Field::getType).toArray(Class<?>[]::new);
+    Class<?>[] types = Arrays.stream(fields).map(Field::getType).toArray(Class<?>[]::new);
     try {
       Constructor<?> constructor = type.getDeclaredConstructor(types);
       constructor.setAccessible(true);
@@ -108,10 +111,10 @@ final class Form {
     return type.getName() + "." + name(field);
   }
 
-  private void collect(Class<?> from) {
+  private void collect(Class<?> from, List<Field> all) {
     Class<?> above = from.getSuperclass();
     if (above != null && above != Object.class) {
-      collect(above);
+      collect(above, all);
     }
     for (Field field : from.getDeclaredFields()) {
       if (!Modifier.isStatic(field.getModifiers())) {
@@ -120,7 +123,7 @@ final class Form {
         } else if (isOurs) {
           throw new Unsearchable("extends", type.getName(), from.getName());
         }
-        fields.add(field);
+        all.add(field);
       }
     }
   }
