@@ -2,6 +2,7 @@ package dev.faultline.runner;
 
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
+import dev.faultline.sim.Meter;
 import dev.faultline.sim.Role;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.Scenario;
@@ -10,6 +11,7 @@ import dev.faultline.sim.adversary.Assailable;
 import dev.faultline.sim.adversary.Hunt;
 import dev.faultline.sim.search.Searchable;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -23,6 +25,12 @@ final class Rehearsal {
 
   /// Much is done once a run, and is compiled after some fifty of them.
   private static final int LED_PASSES = 3;
+
+  /// What is done once a hunt needs so many. They are made where they are quick: until a runner is
+  /// ready it gets no share of a job.
+  private static final int MOST_LED_PASSES = 10;
+
+  private static final long QUICK_NANOS = Duration.ofMillis(400).toNanos();
 
   private static final int DRILLS = 15;
 
@@ -38,7 +46,11 @@ final class Rehearsal {
   /// waits, and so can afford to be thorough.
   static void of(Job job, Lead lead) {
     play(job, Hunt.EVENTS, 0, lead);
-    for (int pass = 1; !lead.equals(Lead.NONE) && pass <= LED_PASSES; pass++) {
+    long begin = System.nanoTime();
+    for (int pass = 1; !lead.equals(Lead.NONE) && pass <= MOST_LED_PASSES; pass++) {
+      if (pass > LED_PASSES && System.nanoTime() - begin > QUICK_NANOS) {
+        return;
+      }
       drill(lead);
       play(job, Hunt.EVENTS, pass, lead);
     }
@@ -75,6 +87,8 @@ final class Rehearsal {
 
   private static void drill(Lead lead) {
     IntUnaryOperator drill = Metered.make("Drill", IntUnaryOperator.class);
+    // What is left of the last budget may not be enough.
+    Meter.pause();
     for (int round = 0; round < DRILLS; round++) {
       lead.beforeRun();
       int _ = drill.applyAsInt(round);

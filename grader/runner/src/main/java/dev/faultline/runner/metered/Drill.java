@@ -3,6 +3,7 @@ package dev.faultline.runner.metered;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,7 +30,9 @@ public final class Drill implements IntUnaryOperator {
         + use(new ArrayDeque<>(), round)
         + use(new HashSet<>(), round)
         + use(new LinkedHashSet<>(), round)
-        + use(new TreeSet<>(), round);
+        + use(new TreeSet<>(), round)
+        + useWithTexts(new HashMap<>())
+        + useWithTexts(new TreeMap<>());
   }
 
   private static int use(Map<Long, Integer> map, int round) {
@@ -50,6 +53,25 @@ public final class Drill implements IntUnaryOperator {
       map.remove(key);
     }
     return map.isEmpty() ? sum : 0;
+  }
+
+  private static int useWithTexts(Map<String, Integer> map) {
+    for (int key = 0; key < KEYS; key++) {
+      map.merge(String.valueOf(key / 2), key, (old, added) -> old + added);
+    }
+    List<Integer> values = new ArrayList<>();
+    map.forEach((key, value) -> values.add(key.startsWith("1") ? -value : value));
+    map.values().forEach(value -> values.add(value));
+    values.removeIf(value -> value < 0);
+    values.sort(Comparator.comparingInt(value -> -value));
+    return stream(map.values()) + stream(values);
+  }
+
+  /// The first stream loads three dozen classes.
+  private static int stream(Collection<Integer> values) {
+    List<Integer> even = values.stream().filter(value -> value % 2 == 0).toList();
+    List<Integer> next = values.stream().map(value -> value + 1).toList();
+    return next.stream().anyMatch(value -> value < 0) ? 0 : even.size();
   }
 
   private static int use(Collection<Integer> collection, int round) {
