@@ -10,7 +10,7 @@ import java.util.List;
 /// `exercises`: from click to verdict over HTTP, for the reference of each exercise: all its runs,
 /// whose number no other strategy exceeds. Once for a learner who hands in something for the first
 /// time, and once for the fifth that the same one hands in, and those after it. And how soon that
-/// one hears that a wrong strategy fails.
+/// one hears that a wrong strategy fails, and has its verdict with the failing run.
 final class ExercisesBench {
 
   private static final int ROUNDS = 5;
@@ -74,25 +74,28 @@ final class ExercisesBench {
     figures.add(Figure.of(name, "ms", first, isWhole ? SUBMIT : RUN));
     figures.add(Figure.of(name + ", fifth", "ms", fifth, isWhole ? SUBMIT_AGAIN : RUN));
     if (!isWhole) {
-      figures.add(
-          Figure.of(name + ", first red", "ms", reds(learners.getLast(), exercise), FIRST_RED));
+      List<Learner.Heard> failures = failures(learners.getLast(), exercise);
+      double[] red = failures.stream().mapToDouble(it -> it.redMillis().orElseThrow()).toArray();
+      double[] whole = failures.stream().mapToDouble(Learner.Heard::millis).toArray();
+      figures.add(Figure.of(name + ", first red", "ms", red, FIRST_RED));
+      figures.add(Figure.of(name + ", failed", "ms", whole, RUN));
     }
     return figures;
   }
 
-  /// For the first few of the exercise's wrong strategies that *Run* finds out.
-  private static double[] reds(Learner learner, Exercise exercise)
+  /// Of the first few of the exercise's wrong strategies that *Run* finds out.
+  private static List<Learner.Heard> failures(Learner learner, Exercise exercise)
       throws IOException, InterruptedException {
-    List<Double> reds = new ArrayList<>();
+    List<Learner.Heard> failures = new ArrayList<>();
     for (WrongStrategy wrong : exercise.wrong()) {
-      if (reds.size() < ROUNDS) {
+      if (failures.size() < ROUNDS) {
         Thread.sleep(THINK_MILLIS);
-        learner
-            .handIn(exercise.id(), wrong.source().text(), "run")
-            .redMillis()
-            .ifPresent(reds::add);
+        Learner.Heard heard = learner.handIn(exercise.id(), wrong.source().text(), "run");
+        if (heard.redMillis().isPresent()) {
+          failures.add(heard);
+        }
       }
     }
-    return reds.stream().mapToDouble(Double::doubleValue).toArray();
+    return failures;
   }
 }
