@@ -78,6 +78,11 @@ final class GraderProcess implements Judging, AutoCloseable {
   }
 
   @Override
+  public Optional<Verdict> confirm(Submission submission, UUID visitor, Verdict first) {
+    return judge.join().confirm(submission, secret, visitor, first);
+  }
+
+  @Override
   public Optional<Verdict> lookAgain(Submission submission, Verdict first) {
     return judge.join().lookAgain(submission, secret, first);
   }

@@ -26,6 +26,10 @@ public interface Judging {
   /// Code is about to come, and its learner waits already. Never blocks.
   default void makeWay() {}
 
+  /// Judges in a fresh process what passed with `first` in those that are kept for `visitor`, if
+  /// any are; returns the verdict that counts from now on, or nothing when that is not known.
+  Optional<Verdict> confirm(Submission submission, UUID visitor, Verdict first);
+
   /// Looks again, for much longer, at what passed with `first`; returns the verdict that counts
   /// from now on, or nothing when that is not known, which is our fault.
   Optional<Verdict> lookAgain(Submission submission, Verdict first);

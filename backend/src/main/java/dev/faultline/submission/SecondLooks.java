@@ -95,7 +95,7 @@ final class SecondLooks implements SmartLifecycle {
     }
     Submission again = new Submission(exercise.get().spec(), submission.files(), submission.mode());
     Verdict before = first.get();
-    halt.unlessCalled(() -> judging.lookAgain(again, before))
+    halt.unlessCalled(() -> lastWord(again, submission.visitor(), before))
         .flatMap(verdict -> verdict)
         .ifPresent(verdict -> {
           if (verdict.verdict() == Verdict.Kind.PASSED) {
@@ -104,5 +104,15 @@ final class SecondLooks implements SmartLifecycle {
             records.takenBack(submission, verdict);
           }
         });
+  }
+
+  /// The same runs in a fresh process; and where these hold, the longer hunts.
+  private Optional<Verdict> lastWord(Submission submission, UUID visitor, Verdict first) {
+    return judging
+        .confirm(submission, visitor, first)
+        .flatMap(verdict ->
+            verdict.verdict() == Verdict.Kind.PASSED
+                ? judging.lookAgain(submission, verdict)
+                : Optional.of(verdict));
   }
 }

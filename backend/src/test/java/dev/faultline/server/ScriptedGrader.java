@@ -14,6 +14,7 @@ import dev.faultline.submission.Judging;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -32,6 +33,7 @@ public final class ScriptedGrader implements Judging {
   private volatile Walls walls = WHOLE;
   private final BlockingQueue<Submission> lookedAt = new LinkedBlockingQueue<>();
   private volatile BiFunction<Submission, Verdict, Verdict> secondLook = (_, first) -> first;
+  private volatile BiFunction<Submission, Verdict, Verdict> fresh = (_, first) -> first;
   private volatile List<String> complaints = List.of();
 
   private ScriptedGrader(Function<Submission, Verdict> verdicts, int permits) {
@@ -79,6 +81,16 @@ public final class ScriptedGrader implements Judging {
     Verdict verdict = verdicts.apply(submission);
     verdict.families().forEach(progress::family);
     return verdict;
+  }
+
+  /// What a fresh process says of a pass from now on; until then the same.
+  public void confirmWith(BiFunction<Submission, Verdict, Verdict> found) {
+    fresh = found;
+  }
+
+  @Override
+  public Optional<Verdict> confirm(Submission submission, UUID visitor, Verdict first) {
+    return Optional.of(fresh.apply(submission, first));
   }
 
   /// What a second look comes to from now on, given what the first did; until then it finds

@@ -91,6 +91,22 @@ class SecondLooksTest {
   }
 
   @Test
+  void passThatFailsInAFreshProcessIsTakenBackWithoutAHunt() throws InterruptedException {
+    ScriptedGrader grader = ScriptedGrader.willing();
+    grader.confirmWith(SecondLooksTest::found);
+    try (TestServer server = TestServer.start(data, grader)) {
+      Browser learner = server.browser();
+      UUID forged = judged(learner, SUBTLE);
+      judged(server.browser(), RIGHT);
+
+      assertThat(grader.lookedAt().files().getFirst().text()).isEqualTo(RIGHT);
+      assertThat(page(learner, forged)).contains("data-kind=\"failed\"", "data-look=\"broke\"");
+      assertThat(learner.get("/api/progress").getResponseBody())
+          .doesNotContain("\"state\":\"done\"");
+    }
+  }
+
+  @Test
   void whatWasRightBeforeStaysReached() throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.willing();
     grader.lookAgainWith(SecondLooksTest::found);

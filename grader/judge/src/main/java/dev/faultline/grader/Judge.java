@@ -20,11 +20,11 @@ import dev.faultline.sim.Role;
 import dev.faultline.sim.Sentence;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.UnaryOperator;
 
 /// Judges submissions: compiles, verifies, meters and runs them in processes of their own.
 ///
@@ -38,17 +38,15 @@ public final class Judge implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(Judge.class.getName());
 
   private final Jail jail;
-  private final JudgeOptions options;
   private final ScheduledExecutorService clock;
   private final Compilers compilers;
   private final Compiling compiling;
   private final Runners runners;
   private final PatientRunners patient;
-  private final Jobs jobs;
+  private final Running running;
 
   private Judge(Jail jail, JudgeOptions options) {
     this.jail = jail;
-    this.options = options;
     this.clock = Surroundings.clock("judge-clock");
     Limits limits = new Limits(options.startLimit(), options.compileLimit(), options.runLimit());
     Surroundings surroundings = new Surroundings(jail, clock, options.cacheFolder());
@@ -57,7 +55,7 @@ public final class Judge implements AutoCloseable {
     this.compiling = new Compiling(compilers, options.compileLimit());
     this.runners = new Runners(surroundings, shadows, options.runnersAhead(), limits);
     this.patient = new PatientRunners(surroundings, shadows, limits, runners.rehearsals());
-    this.jobs = new Jobs(runners);
+    this.running = new Running(new Jobs(runners), patient, options.runLimit());
   }
 
   /// Starts the processes, without waiting for them, behind all the walls that this system has.
@@ -90,11 +88,7 @@ public final class Judge implements AutoCloseable {
 
   private Verdict judge(
       Submission submission, Secret secret, Optional<UUID> learner, Progress progress) {
-    Stage stage =
-        (plans, classes, drafts) -> {
-          progress.compiled();
-          return List.of(ran(drafts.getFirst(), run(plans.getFirst(), classes, learner, progress)));
-        };
+    Running.Stage stage = running.awaited(learner, progress);
     Build build = learner.isPresent() ? compiling::compileOnce : compiling::compile;
     return runners
         .rehearsals()
@@ -109,12 +103,12 @@ public final class Judge implements AutoCloseable {
   /// @return a verdict for each secret, in their order
   /// @throws IllegalArgumentException when the exercise names an engine or role that there is not
   public List<Verdict> judgeUnder(List<Secret> secrets, Submission submission) {
-    return judge(submission, secrets, compiling::compile, together(Optional.empty()));
+    return judge(submission, secrets, compiling::compile, running.together(Optional.empty()));
   }
 
   /// The same, but sooner from the second submission of `author` on: a runner is kept for that.
   public List<Verdict> judgeUnder(List<Secret> secrets, Submission submission, UUID author) {
-    return judge(submission, secrets, compiling::compile, together(Optional.of(author)));
+    return judge(submission, secrets, compiling::compile, running.together(Optional.of(author)));
   }
 
   /// Ends the runners that are kept for `author`, who hands in nothing more.
@@ -142,23 +136,30 @@ public final class Judge implements AutoCloseable {
     if (new JobPlan(again, secret).specs().isEmpty()) {
       return Optional.of(first);
     }
-    Verdict second =
-        judge(
-                again,
-                List.of(secret),
-                compiling::compileOnce,
-                (plans, classes, drafts) -> {
-                  readAheadSoon();
-                  JobPlan plan = plans.getFirst();
-                  return List.of(
-                      ran(
-                          drafts.getFirst(),
-                          () ->
-                              jobs.runPatiently(
-                                  patient, plan.job(classes).patient(), plan.specs())));
-                })
-            .getFirst();
-    return SecondLook.outcome(first, second);
+    return SecondLook.outcome(first, judgePatiently(again, secret, Job::patient));
+  }
+
+  /// Judges once more what has passed in the runners of `learner`, in a fresh one that gives way to
+  /// whatever else is judged. Where anything comes out differently, the log says so, and those that
+  /// are kept for `learner` end.
+  ///
+  /// @param first the verdict that it has
+  /// @return the verdict that counts from now on: `first`, unless it fails now; empty when nothing
+  ///   can be said, which is our fault
+  public Optional<Verdict> confirm(
+      Submission submission, Secret secret, UUID learner, Verdict first) {
+    Verdict fresh = judgePatiently(submission, secret, UnaryOperator.identity());
+    return Confirmation.outcome(first, fresh, () -> dismiss(learner));
+  }
+
+  private Verdict judgePatiently(Submission submission, Secret secret, UnaryOperator<Job> change) {
+    Build build =
+        (sources, role) -> {
+          CompileReply reply = compiling.compileOnce(sources, role);
+          readAheadSoon();
+          return reply;
+        };
+    return judge(submission, List.of(secret), build, running.patiently(change)).getFirst();
   }
 
   /// Whatever compiles uses up what a compiler had read ahead for the next who waits.
@@ -171,14 +172,8 @@ public final class Judge implements AutoCloseable {
     CompileReply of(Submission submission, Role role) throws InterruptedException;
   }
 
-  /// Runs what was compiled, under one or more secrets.
-  private interface Stage {
-    List<Verdict> run(List<JobPlan> plans, List<ClassFile> classes, List<VerdictDraft> drafts)
-        throws InterruptedException;
-  }
-
   private List<Verdict> judge(
-      Submission submission, List<Secret> secrets, Build build, Stage stage) {
+      Submission submission, List<Secret> secrets, Build build, Running.Stage stage) {
     ExerciseSpec exercise = submission.exercise();
     Engine engine = Engines.named(exercise.engine());
     Role role = exercise.roleIn(engine);
@@ -329,62 +324,5 @@ public final class Judge implements AutoCloseable {
     runners.close();
     patient.close();
     clock.shutdownNow();
-  }
-
-  /// Runs a job.
-  private interface Run {
-    JobResult result() throws ChildFailure, InterruptedException;
-  }
-
-  private Run run(
-      JobPlan plan, List<ClassFile> classes, Optional<UUID> learner, Progress progress) {
-    return () -> jobs.run(plan.job(classes), plan.specs(), learner, progress);
-  }
-
-  private Verdict ran(VerdictDraft draft, Run run) throws InterruptedException {
-    try {
-      return ran(draft, run.result());
-    } catch (ChildFailure e) {
-      draft.ran();
-      String fault =
-          switch (e.kind()) {
-            case TOO_SLOW, STUCK, STARVED -> "grader.ours.clock";
-            case LIED -> "grader.held";
-            case DIED -> "grader.ours.runner";
-          };
-      return draft.inconclusive(Sentence.of(fault, options.runLimit().toSeconds()));
-    }
-  }
-
-  private Stage together(Optional<UUID> author) {
-    return (plans, classes, drafts) -> runTogether(plans, classes, drafts, author);
-  }
-
-  private List<Verdict> runTogether(
-      List<JobPlan> plans,
-      List<ClassFile> classes,
-      List<VerdictDraft> drafts,
-      Optional<UUID> author)
-      throws InterruptedException {
-    List<Verdict> verdicts = new ArrayList<>();
-    List<FamilySpec> specs = plans.getFirst().specs();
-    int atOnce = Math.max(1, Job.MAX_FAMILIES / Math.max(1, specs.size()));
-    for (int from = 0; from < plans.size(); from += atOnce) {
-      int to = Math.min(from + atOnce, plans.size());
-      List<Job> together = plans.subList(from, to).stream().map(plan -> plan.job(classes)).toList();
-      Optional<List<JobResult>> results = jobs.runTogether(together, specs, author);
-      for (int i = from; i < to; i++) {
-        verdicts.add(
-            results.isPresent()
-                ? ran(drafts.get(i), results.get().get(i - from))
-                : ran(drafts.get(i), run(plans.get(i), classes, Optional.empty(), Progress.NONE)));
-      }
-    }
-    return verdicts;
-  }
-
-  private static Verdict ran(VerdictDraft draft, JobResult result) {
-    draft.ran();
-    return draft.of(result);
   }
 }
