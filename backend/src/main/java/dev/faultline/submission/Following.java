@@ -15,9 +15,6 @@ import reactor.core.scheduler.Scheduler;
 @Component
 final class Following {
 
-  /// Statuses that come faster than this are left out: nobody could read them.
-  private static final Duration PACE = Duration.ofMillis(60);
-
   /// The place in line changes without the submission's doing.
   private static final Duration GLANCE = Duration.ofSeconds(1);
 
@@ -70,20 +67,13 @@ final class Following {
   }
 
   private static Flux<Status> live(ProgressBoard.Track track) {
-    Flux<Status> paced =
-        track.statuses().windowUntilChanged(Status::hasFailure).concatMap(Following::paced);
     Flux<Status> glances =
         Flux.interval(GLANCE)
             .onBackpressureDrop()
             .map(_ -> track.latest())
             .takeWhile(status -> status.state() == Status.State.QUEUED)
             .takeUntilOther(track.statuses().then());
-    return Flux.merge(paced, glances);
-  }
-
-  /// The first comes at once: what a listener finds, and the first failure.
-  private static Flux<Status> paced(Flux<Status> statuses) {
-    return statuses.publish(shared -> Flux.merge(shared.take(1), shared.skip(1).sample(PACE)));
+    return Flux.merge(Pace.of(track.statuses()), glances);
   }
 
   private Status stored(UUID id) {
