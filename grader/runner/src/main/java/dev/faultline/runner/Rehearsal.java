@@ -11,7 +11,6 @@ import dev.faultline.sim.adversary.Assailable;
 import dev.faultline.sim.adversary.Hunt;
 import dev.faultline.sim.search.Searchable;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -25,12 +24,6 @@ final class Rehearsal {
 
   /// Much is done once a run, and is compiled after some fifty of them.
   private static final int LED_PASSES = 3;
-
-  /// What is done once a hunt needs so many. They are made where they are quick: until a runner is
-  /// ready it gets no share of a job.
-  private static final int MOST_LED_PASSES = 10;
-
-  private static final long QUICK_NANOS = Duration.ofMillis(400).toNanos();
 
   private static final int DRILLS = 15;
 
@@ -46,11 +39,7 @@ final class Rehearsal {
   /// waits, and so can afford to be thorough.
   static void of(Job job, Lead lead) {
     play(job, Hunt.EVENTS, 0, lead);
-    long begin = System.nanoTime();
-    for (int pass = 1; !lead.equals(Lead.NONE) && pass <= MOST_LED_PASSES; pass++) {
-      if (pass > LED_PASSES && System.nanoTime() - begin > QUICK_NANOS) {
-        return;
-      }
+    for (int pass = 1; !lead.equals(Lead.NONE) && pass <= LED_PASSES; pass++) {
       drill(lead);
       play(job, Hunt.EVENTS, pass, lead);
     }
