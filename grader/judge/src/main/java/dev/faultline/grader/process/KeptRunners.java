@@ -125,7 +125,7 @@ final class KeptRunners implements AutoCloseable {
   /// Keeps a runner that has just served `learner`, as soon as it says that it is as it was before;
   /// it ends if it is not. That takes some hundredths of a second.
   synchronized void keep(UUID learner, Child child) {
-    if (isClosed || !bounds.hasRoom().getAsBoolean()) {
+    if (isClosed) {
       child.close();
       return;
     }
@@ -156,6 +156,10 @@ final class KeptRunners implements AutoCloseable {
 
   private void renew(Child child) {
     LockSupport.parkNanos(TO_ANSWER.toNanos());
+    if (!bounds.hasRoom().getAsBoolean()) {
+      forget(child);
+      return;
+    }
     try {
       child.within(
           renewalLimit,
