@@ -4,7 +4,6 @@ import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import dev.faultline.progress.ProgressTable;
 import dev.faultline.progress.Reached;
-import dev.faultline.sim.adversary.Hunt;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -57,11 +56,9 @@ record Records(
         .toList();
   }
 
-  /// What passed where the adversary hunts is looked at again.
+  /// Every pass that counts is looked at again.
   private static @Nullable Look look(StoredSubmission submission, Verdict verdict) {
-    return submission.mode() == Submission.Mode.SUBMIT
-            && verdict.verdict() == Verdict.Kind.PASSED
-            && verdict.families().stream().anyMatch(family -> family.id().equals(Hunt.FAMILY))
+    return submission.mode() == Submission.Mode.SUBMIT && verdict.verdict() == Verdict.Kind.PASSED
         ? Look.DUE
         : null;
   }

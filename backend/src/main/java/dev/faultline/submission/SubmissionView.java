@@ -1,5 +1,6 @@
 package dev.faultline.submission;
 
+import dev.faultline.sim.adversary.Hunt;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,14 @@ public record SubmissionView(
 
   public SubmissionView {
     families = List.copyOf(families);
+  }
+
+  /// The key of what is said of the second look. Without an adversary it only confirms the pass.
+  public String secondLookKey() {
+    boolean isHunted =
+        families.stream()
+            .anyMatch(family -> family.id().equals(Hunt.FAMILY) && family.state().equals("passed"));
+    return (isHunted || secondLook.equals("broke") ? "secondLook." : "confirmation.") + secondLook;
   }
 
   /// The same as others see it under `address`: without what leads to the submission or quotes it.

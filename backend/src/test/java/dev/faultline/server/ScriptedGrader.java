@@ -10,6 +10,7 @@ import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.FamilyResult;
 import dev.faultline.grader.process.Walls;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.adversary.Hunt;
 import dev.faultline.submission.Judging;
 import java.time.Duration;
 import java.util.List;
@@ -142,7 +143,17 @@ public final class ScriptedGrader implements Judging {
 
   /// All held.
   public static Verdict passed(Submission submission) {
+    return passed(submission.exercise(), submission.exercise().families());
+  }
+
+  /// The same, as if the exercise had no adversary.
+  static Verdict passedUnhunted(Submission submission) {
     ExerciseSpec exercise = submission.exercise();
+    return passed(
+        exercise, exercise.families().stream().filter(it -> !it.id().equals(Hunt.FAMILY)).toList());
+  }
+
+  private static Verdict passed(ExerciseSpec exercise, List<FamilySpec> families) {
     return new Verdict(
         exercise.id(),
         exercise.version(),
@@ -155,7 +166,7 @@ public final class ScriptedGrader implements Judging {
         Verdict.Reason.NONE,
         100,
         List.of(),
-        exercise.families().stream().map(ScriptedGrader::passed).toList(),
+        families.stream().map(ScriptedGrader::passed).toList(),
         null,
         Sentence.of("passed"),
         new Verdict.Steps(17, exercise.stepBudget(), 100),

@@ -58,7 +58,9 @@ class SecondLooksTest {
       var held = learner.get("/en/submissions/" + right + "/second-look");
       var broke = learner.get("/en/submissions/" + subtle + "/second-look");
 
-      assertThat(held.getResponseBody()).contains("data-look=\"held\"").doesNotContain("hx-get");
+      assertThat(held.getResponseBody())
+          .contains("data-look=\"held\"", "The adversary then hunted")
+          .doesNotContain("hx-get");
       assertThat(held.getResponseHeaders().containsHeader("HX-Retarget")).isFalse();
       assertThat(broke.getResponseBody()).contains("data-kind=\"failed\"");
       assertThat(broke.getResponseHeaders().getFirst("HX-Retarget"))
@@ -103,6 +105,25 @@ class SecondLooksTest {
       assertThat(page(learner, forged)).contains("data-kind=\"failed\"", "data-look=\"broke\"");
       assertThat(learner.get("/api/progress").getResponseBody())
           .doesNotContain("\"state\":\"done\"");
+    }
+  }
+
+  @Test
+  void passWithoutAnAdversaryIsConfirmedTooAndNothingIsSaidOfOne() throws InterruptedException {
+    ScriptedGrader grader = ScriptedGrader.willing(ScriptedGrader::passedUnhunted);
+    grader.confirmWith(SecondLooksTest::found);
+    try (TestServer server = TestServer.start(data, grader)) {
+      Browser learner = server.browser();
+      UUID forged = judged(learner, SUBTLE);
+      UUID right = judged(learner, RIGHT);
+      assertThat(page(learner, right)).contains("data-look=");
+      grader.lookedAt();
+      grader.confirmWith(SecondLooksTest::waitsForTheEnd);
+      UUID due = judged(learner, RIGHT + " ");
+
+      assertThat(page(learner, forged))
+          .contains("data-kind=\"failed\"", "did not hold at a second look");
+      assertThat(page(learner, due)).contains("All runs are being made once more");
     }
   }
 

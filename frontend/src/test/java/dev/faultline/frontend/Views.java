@@ -112,7 +112,12 @@ final class Views {
       @Nullable Verdict verdict,
       String secondLook,
       @Nullable Sequel sequel,
-      @Nullable Sharing sharing) {}
+      @Nullable Sharing sharing) {
+
+    public String secondLookKey() {
+      return "secondLook." + secondLook;
+    }
+  }
 
   record Sharing(String id, String url, String address) {}
 

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.adversary.Hunt;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,21 @@ class ConfirmationTest {
     assertThat(last.verdict()).isEqualTo(Verdict.Kind.FAILED);
     assertThat(last.counterexample()).isNotNull();
     assertThat(last).isEqualTo(fresh(WRONG).withMillis(pass.millis()));
+  }
+
+  @Test
+  void runnersOfWhoeverForgedAPassEnd() {
+    UUID forger = new UUID(0, 2);
+    judge.judge(RIGHT, Acceptors.SECRET, forger, Progress.NONE);
+    CompletableFuture<?>[] ends =
+        ProcessHandle.current()
+            .children()
+            .map(ProcessHandle::onExit)
+            .toArray(CompletableFuture<?>[]::new);
+
+    assertThat(judge.confirm(WRONG, Acceptors.SECRET, forger, pass)).isPresent();
+
+    assertThat(CompletableFuture.anyOf(ends)).succeedsWithin(Duration.ofSeconds(20));
   }
 
   @Test
