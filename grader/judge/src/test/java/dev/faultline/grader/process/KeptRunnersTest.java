@@ -178,6 +178,7 @@ class KeptRunnersTest {
         KeptRunners full = kept(9, Duration.ofHours(1), () -> false)) {
       impatient.keep(ANN, late);
       full.keep(ANN, large);
+      assertThat(full.soonReady(ANN)).isZero();
 
       await(() -> !late.isAlive() && !large.isAlive());
       assertThat(impatient.ready(ANN) + full.ready(ANN)).isZero();
