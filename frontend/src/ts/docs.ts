@@ -1,7 +1,7 @@
 import { type Extension, StateEffect, StateField } from "@codemirror/state";
 import {
   closeHoverTooltips,
-  type EditorView,
+  EditorView,
   hoverTooltip,
   keymap,
   showTooltip,
@@ -30,12 +30,21 @@ const asked = StateField.define<Tooltip | null>({
 /**
  * Documentation of the API where the pointer rests on a name of it, and by a key where the cursor stands.
  * One box at a time: the key's stays, since a click leaves the pointer on the very same name.
+ * After Escape a pointer has to move before it asks again.
  */
 export function documentation(api: ApiSource): Extension {
+  let isDismissed = false;
+  const pointedAt = (view: EditorView, at: number) =>
+    isDismissed || isAsked(view) ? null : tooltip(view, at, api);
+  const dismiss = (view: EditorView) => {
+    isDismissed = true;
+    return close(view);
+  };
   return [
-    hoverTooltip((view, at) => (isAsked(view) ? null : tooltip(view, at, api)), { hideOnChange: true }),
+    hoverTooltip(pointedAt, { hideOnChange: true }),
     asked,
-    keymap.of([{ key: "Escape", run: close }]),
+    keymap.of([{ key: "Escape", run: dismiss }]),
+    EditorView.domEventObservers({ mousemove: () => (isDismissed = false) }),
   ];
 }
 
@@ -92,10 +101,9 @@ function isAsked(view: EditorView): boolean {
   return view.state.field(asked, false) != null;
 }
 
+/** Only the key's box uses the key up: a pointer that lies about must not keep anybody in the editor. */
 function close(view: EditorView): boolean {
-  const isOpen = isAsked(view);
-  if (isOpen) {
-    view.dispatch({ effects: show.of(null) });
-  }
-  return isOpen;
+  const wasAsked = isAsked(view);
+  view.dispatch({ effects: [closeHoverTooltips, show.of(null)] });
+  return wasAsked;
 }

@@ -21,6 +21,17 @@ class CompletionTest {
   /// Longer than a pointer has to rest, by the page's own timers, which end in their order.
   private static final String POINTER_RESTS = "() => new Promise(rests => setTimeout(rests, 700))";
 
+  /// Both at one moment of the page, however slow the machine is.
+  private static final String ESCAPE_BEFORE_POINTER_RESTS =
+      """
+      name => {
+        const { x, y, height } = name.getBoundingClientRect();
+        const pointer = { bubbles: true, clientX: x + 10, clientY: y + height / 2 };
+        name.dispatchEvent(new MouseEvent("mousemove", pointer));
+        name.dispatchEvent(new KeyboardEvent("keydown", { bubbles: true, key: "Escape" }));
+      }
+      """;
+
   private static final String CLASS =
       """
       import dev.faultline.engine.consensus.api.Acceptor;
@@ -234,6 +245,25 @@ class CompletionTest {
     name.hover();
     visitor.page().evaluate(POINTER_RESTS);
 
+    assertThat(documentation).hasCount(1);
+    keyboard(panel).press("Escape");
+    assertThat(documentation).hasCount(0);
+  }
+
+  @Test
+  void escapeKeepsTheBoxAwayUntilThePointerMoves(Visitor visitor) {
+    AcceptorPanel panel = open(visitor);
+    Locator documentation = panel.find(".cm-tooltip .api-signature");
+    Locator name = panel.line(17).getByText("Prepare").first();
+    name.click();
+    keyboard(panel).press("Shift+Alt+d");
+    assertThat(documentation).hasCount(1);
+
+    name.evaluate(ESCAPE_BEFORE_POINTER_RESTS);
+    visitor.page().evaluate(POINTER_RESTS);
+    assertThat(documentation).hasCount(0);
+
+    name.hover(new Locator.HoverOptions().setPosition(20, 5));
     assertThat(documentation).hasCount(1);
     keyboard(panel).press("Escape");
     assertThat(documentation).hasCount(0);
