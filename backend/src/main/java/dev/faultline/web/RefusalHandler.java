@@ -2,6 +2,8 @@ package dev.faultline.web;
 
 import dev.faultline.content.Language;
 import dev.faultline.storage.Outage;
+import io.netty.channel.unix.Errors.NativeIoException;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,6 +22,7 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebExceptionHandler;
 import org.springframework.web.util.DisconnectedClientHelper;
 import reactor.core.publisher.Mono;
+import reactor.netty.channel.AbortedException;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Answers every request that went wrong: programs get problem details (RFC 9457), people a page in
@@ -44,9 +47,13 @@ final class RefusalHandler implements WebExceptionHandler {
 
   @Override
   public Mono<Void> handle(ServerWebExchange exchange, Throwable thrown) {
-    if (exchange.getResponse().isCommitted()
-        || DisconnectedClientHelper.isClientDisconnectedException(thrown)) {
+    if (exchange.getResponse().isCommitted()) {
       return Mono.error(thrown);
+    }
+    if (isBrokenOff(thrown)) {
+      // Nobody is left to read an answer, and there is nothing that an operator could mend.
+      exchange.getResponse().setStatusCode(HttpStatus.BAD_REQUEST);
+      return Mono.empty();
     }
     if (thrown instanceof ErrorResponse response) {
       exchange.getResponse().getHeaders().putAll(response.getHeaders());
@@ -144,6 +151,14 @@ final class RefusalHandler implements WebExceptionHandler {
           default -> "malformed";
         };
     return Refusal.of(status, key, exchange.getRequest().getMethod());
+  }
+
+  /// Whether the connection ended before the request was whole. The end of a file or of a pipe to
+  /// one of our processes reads much the same, and is ours.
+  private static boolean isBrokenOff(Throwable thrown) {
+    return thrown instanceof AbortedException
+        || ((thrown instanceof SocketException || thrown instanceof NativeIoException)
+            && DisconnectedClientHelper.isClientDisconnectedException(thrown));
   }
 
   /// Decoders wrap it.

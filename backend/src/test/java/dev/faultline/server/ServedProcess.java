@@ -57,6 +57,10 @@ final class ServedProcess implements AutoCloseable {
     return new ServedProcess(process, URI.create(line.substring(READY.length())), reports);
   }
 
+  URI address() {
+    return address;
+  }
+
   /// A visitor whom it does not know yet.
   Browser browser() {
     WebTestClient client =

@@ -1,0 +1,88 @@
+package dev.faultline.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A learner's train enters a tunnel while something is being sent.
+class LostConnectionTest {
+
+  private static final String DRAFT = "/drafts/paxos/acceptor";
+
+  private enum Ending {
+    CLOSED,
+    RESET
+  }
+
+  private enum Upload {
+    OF_DRAFT("PUT " + DRAFT, "application/json", "{\"source\":\"half\"}"),
+    OF_FORM(
+        "POST /en/exercises/paxos/acceptor/submissions",
+        "application/x-www-form-urlencoded",
+        "mode=submit&source=half");
+
+    private final String target;
+    private final String type;
+    private final String beginning;
+
+    Upload(String target, String type, String beginning) {
+      this.target = target;
+      this.type = type;
+      this.beginning = beginning;
+    }
+  }
+
+  @TempDir private Path folder;
+
+  @Test
+  void halfARequestChangesNothingAndWakesNoOperator() throws Exception {
+    try (ServedProcess server = ServedProcess.start(folder.resolve("data"))) {
+      Browser learner = server.browser();
+      learner.get(DRAFT);
+      learner.sendJson("PUT", DRAFT, "{\"source\":\"whole\"}");
+
+      for (Upload upload : Upload.values()) {
+        for (Ending ending : Ending.values()) {
+          breakOff(server.address(), learner, upload, ending);
+        }
+      }
+
+      assertThat(learner.body(DRAFT)).contains("whole");
+      server.stop();
+      assertThat(server.reportedUntilItsEnd()).doesNotContain("Exception", "ERROR", "WARN");
+    }
+  }
+
+  /// Goes away when the server has begun to read the body.
+  private static void breakOff(URI site, Browser learner, Upload upload, Ending ending)
+      throws IOException {
+    String head =
+        String.join(
+            "\r\n",
+            upload.target + " HTTP/1.1",
+            "Host: " + site.getAuthority(),
+            "Cookie: visitor=" + learner.cookie("visitor") + "; XSRF-TOKEN=" + learner.csrf(),
+            "X-XSRF-TOKEN: " + learner.csrf(),
+            "Content-Type: " + upload.type,
+            "Content-Length: 1000",
+            "Expect: 100-continue",
+            "\r\n");
+    try (Socket socket = new Socket(site.getHost(), site.getPort())) {
+      socket.setSoTimeout((int) TestServer.PATIENCE.toMillis());
+      socket.setSoLinger(ending == Ending.RESET, 0);
+      socket.getOutputStream().write(head.getBytes(UTF_8));
+      BufferedReader answer =
+          new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+      assertThat(answer.readLine()).isEqualTo("HTTP/1.1 100 Continue");
+      socket.getOutputStream().write(upload.beginning.getBytes(UTF_8));
+    }
+  }
+}
