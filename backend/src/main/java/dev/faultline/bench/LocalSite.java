@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -28,6 +29,8 @@ record LocalSite(ConfigurableApplicationContext server) implements AutoCloseable
   static LocalSite start(Path content, Path data) {
     ServerOptions options =
         new ServerOptions(0, "127.0.0.1", 0, data, new ServerOptions.Content(false, false), false);
+    // Or the database's thread and this one set logging up at once, which warns of that.
+    LoggerFactory.getILoggerFactory();
     try {
       Library library = Library.open(ContentFolders.only(content));
       return new LocalSite(FaultlineServer.start(options, library, Database.opening(data)));
