@@ -13,11 +13,15 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
 /// Looks again at what has passed, one after another, while no submission waits. What was due when
-/// the server stopped is so after the next start.
+/// the server stopped is so after the next start; what ends in a fault of ours is tried again
+/// later.
 @Component
 final class SecondLooks implements SmartLifecycle {
 
   private static final Logger LOG = LoggerFactory.getLogger(SecondLooks.class);
+
+  private static final String PUT_OFF =
+      "the second look at submission {} came to nothing; the pass stands, next try in {} s";
 
   /// So long passes before each glance at the line; the first verdict is sent meanwhile.
   private static final Duration GLANCE = Duration.ofMillis(100);
@@ -59,21 +63,31 @@ final class SecondLooks implements SmartLifecycle {
 
   private void work() {
     while (halt.letsWait(Duration.ZERO)) {
-      Optional<UUID> next = halt.unlessCalled(due::take).flatMap(taken -> taken);
+      Optional<DueLooks.Due> next = halt.unlessCalled(due::take).flatMap(taken -> taken);
       while (halt.letsWait(GLANCE) && line.size() > 0) {
         // Whoever waits for a first verdict comes first.
       }
-      next.ifPresent(this::look);
+      next.filter(_ -> running).ifPresent(this::look);
     }
   }
 
-  private void look(UUID id) {
+  private boolean isDue(UUID id) {
+    return records.verdicts().look(id).filter(Look.DUE::equals).isPresent();
+  }
+
+  private void look(DueLooks.Due next) {
+    UUID id = next.submission();
     try {
-      if (records.verdicts().look(id).filter(Look.DUE::equals).isPresent()) {
+      if (isDue(id)) {
         records.submissions().find(id).ifPresent(this::look);
       }
+      if (running && isDue(id)) {
+        LOG.warn(PUT_OFF, id, next.nextPause().toSeconds());
+        due.putOff(next);
+      }
     } catch (RuntimeException e) {
-      LOG.error("submission {} is looked at again after the next start", id, e);
+      LOG.error(PUT_OFF, id, next.nextPause().toSeconds(), e);
+      due.putOff(next);
     }
   }
 

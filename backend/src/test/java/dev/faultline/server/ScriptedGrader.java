@@ -31,6 +31,7 @@ public final class ScriptedGrader implements Judging {
   private final Function<Submission, Verdict> verdicts;
   private final BlockingQueue<Submission> begun = new LinkedBlockingQueue<>();
   private final Semaphore permits;
+  private final Semaphore lostConfirmations = new Semaphore(0);
   private volatile Walls walls = WHOLE;
   private final BlockingQueue<Submission> lookedAt = new LinkedBlockingQueue<>();
   private volatile BiFunction<Submission, Verdict, Verdict> secondLook = (_, first) -> first;
@@ -84,6 +85,11 @@ public final class ScriptedGrader implements Judging {
     return verdict;
   }
 
+  /// Lets the next confirmation come to nothing, as when its runner dies.
+  void loseConfirmation() {
+    lostConfirmations.release();
+  }
+
   /// What a fresh process says of a pass from now on; until then the same.
   public void confirmWith(BiFunction<Submission, Verdict, Verdict> found) {
     fresh = found;
@@ -91,7 +97,9 @@ public final class ScriptedGrader implements Judging {
 
   @Override
   public Optional<Verdict> confirm(Submission submission, UUID visitor, Verdict first) {
-    return Optional.of(fresh.apply(submission, first));
+    return lostConfirmations.tryAcquire()
+        ? Optional.empty()
+        : Optional.of(fresh.apply(submission, first));
   }
 
   /// What a second look comes to from now on, given what the first did; until then it finds

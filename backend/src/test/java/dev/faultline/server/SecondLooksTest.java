@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What passed is looked at again, and may be taken back.
@@ -116,14 +118,40 @@ class SecondLooksTest {
       Browser learner = server.browser();
       UUID forged = judged(learner, SUBTLE);
       UUID right = judged(learner, RIGHT);
-      assertThat(page(learner, right)).contains("data-look=");
+      grader.lookedAt();
+      judged(server.browser(), RIGHT);
       grader.lookedAt();
       grader.confirmWith(SecondLooksTest::waitsForTheEnd);
       UUID due = judged(learner, RIGHT + " ");
 
       assertThat(page(learner, forged))
           .contains("data-kind=\"failed\"", "did not hold at a second look");
+      assertThat(page(learner, right)).contains("A second look found nothing against it");
       assertThat(page(learner, due)).contains("All runs are being made once more");
+    }
+  }
+
+  @Test
+  @Timeout(120)
+  void looksThatEndInAFaultOfOursAreMadeAgainWithoutARestart() throws InterruptedException {
+    ScriptedGrader grader = ScriptedGrader.willing();
+    AtomicBoolean hasThrown = new AtomicBoolean();
+    grader.loseConfirmation();
+    grader.confirmWith((submission, first) -> {
+      if (submission.files().getFirst().text().equals(RIGHT) && !hasThrown.getAndSet(true)) {
+        throw new IllegalStateException("ours");
+      }
+      return first;
+    });
+    grader.lookAgainWith(SecondLooksTest::found);
+    try (TestServer server = TestServer.start(data, grader)) {
+      Browser learner = server.browser();
+      UUID lost = judged(learner, SUBTLE);
+      UUID thrown = judged(learner, RIGHT);
+      awaitLooks(grader, server);
+
+      assertThat(page(learner, lost)).contains("data-look=\"broke\"");
+      assertThat(page(learner, thrown)).contains("data-look=\"held\"");
     }
   }
 
@@ -144,10 +172,10 @@ class SecondLooksTest {
   /// Looks come one after another: when that at a third begins, those at the others are over.
   private static void awaitLooks(ScriptedGrader grader, TestServer server)
       throws InterruptedException {
+    grader.lookedAt();
+    grader.lookedAt();
     judged(server.browser(), RIGHT);
-    for (int i = 0; i < 3; i++) {
-      grader.lookedAt();
-    }
+    grader.lookedAt();
   }
 
   private static Verdict found(Submission submission, Verdict first) {
