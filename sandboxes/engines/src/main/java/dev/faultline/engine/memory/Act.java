@@ -55,7 +55,27 @@ sealed interface Act {
   ///
   /// @param isDone whether a message was put, or taken
   /// @param message that was taken; else empty
-  record Return(boolean isDone, List<Integer> message) implements Act {}
+  record Return(boolean isDone, List<Integer> message) implements Act {
+
+    // As for an access; and a list's own makes an iterator.
+    @Override
+    public boolean equals(@Nullable Object other) {
+      if (!(other instanceof Return that) || isDone != that.isDone) {
+        return false;
+      }
+      int length = message.size();
+      boolean isEqual = length == that.message.size();
+      for (int i = 0; isEqual && i < length; i++) {
+        isEqual = message.get(i).equals(that.message.get(i));
+      }
+      return isEqual;
+    }
+
+    @Override
+    public int hashCode() {
+      return message.hashCode();
+    }
+  }
 
   /// It would make more accesses than a call may, if the other did nothing more.
   ///

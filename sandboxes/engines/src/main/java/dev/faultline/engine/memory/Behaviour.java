@@ -7,7 +7,6 @@ import dev.faultline.sim.Misuse;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.search.Likeness;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -55,13 +54,13 @@ final class Behaviour {
 
   /// Where `call` begins.
   Point begin(Point rest, Call call, Words words) {
-    Point known = rest.next().get(call);
+    Point known = rest.next(call);
     return known != null ? known : grow(rest, call, 0, words);
   }
 
   /// Where the process is when the access at `point` has loaded `loaded`.
   Point after(Point point, int loaded, Words words) {
-    Point known = point.next().get(loaded);
+    Point known = point.next(loaded);
     return known != null ? known : grow(point, point.call(), loaded, words);
   }
 
@@ -83,19 +82,19 @@ final class Behaviour {
       last.restsAt(likeness == null ? own : likeness.first(Objects.requireNonNull(ring), own));
       ringAt = last.rest().id();
     }
-    return Objects.requireNonNull(from.next().get(from.isAtRest() ? call : (Object) loaded));
+    return Objects.requireNonNull(from.next(from.isAtRest() ? call : (Object) loaded));
   }
 
   private Point add(Point parent, Act act, Call call, int loaded) {
     Point point = new Point(points++, parent, act, call, loaded);
-    parent.next().put(parent.isAtRest() ? call : (Object) loaded, point);
+    parent.leadsTo(point);
     return point;
   }
 
   /// Runs `call` to its end, which is returned; the tape has what it did behind `from`.
   private Act ahead(Point from, Call call, int loaded, Words words) {
-    List<Point> trail = from.isAtRest() ? List.of() : from.trail();
-    Point rest = from.isAtRest() ? from : Objects.requireNonNull(trail.getFirst().parent());
+    Point[] trail = from.isAtRest() ? Tape.NO_TRAIL : from.trail();
+    Point rest = from.isAtRest() ? from : Objects.requireNonNull(trail[0].parent());
     Act failure = ringAt == rest.id() ? null : relive(rest);
     ringAt = -1;
     tape.begin(trail, loaded, words.values());
@@ -104,17 +103,18 @@ final class Behaviour {
 
   /// Brings a new object to `rest`; returns null, or what it did instead.
   private @Nullable Act relive(Point rest) {
-    Deque<List<Point>> calls = new ArrayDeque<>();
+    Deque<Point[]> calls = new ArrayDeque<>();
     Point end = rest.parent();
     while (end != null) {
       calls.addFirst(end.trail());
-      end = Objects.requireNonNull(calls.getFirst().getFirst().parent()).parent();
+      end = Objects.requireNonNull(calls.getFirst()[0].parent()).parent();
     }
     ring = null;
-    for (List<Point> trail : calls) {
+    for (Point[] trail : calls) {
+      Point last = trail[trail.length - 1];
       tape.repeat(trail);
-      Act again = run(trail.getLast().call());
-      if (!again.equals(trail.getLast().act())) {
+      Act again = run(last.call());
+      if (!again.equals(last.act())) {
         return again instanceof Act.Throw ? again : Tape.unsteady();
       }
     }
@@ -140,7 +140,9 @@ final class Behaviour {
   private Act.Return answer(Ring called, Call call) {
     if (call.isPut()) {
       int[] message = new int[call.message().size()];
-      Arrays.setAll(message, call.message()::get);
+      for (int i = 0; i < message.length; i++) {
+        message[i] = call.message().get(i);
+      }
       return new Act.Return(called.tryPut(message, tape), List.of());
     }
     if (!call.isTake()) {
@@ -151,10 +153,15 @@ final class Behaviour {
     if (taken == null) {
       throw new Misuse("null-taken", "tryTake has returned null");
     }
+    if (taken.isEmpty()) {
+      return new Act.Return(false, List.of());
+    }
+    int[] all = taken.get();
     // One number too many shows that it is no message.
-    Integer[] message =
-        new Integer[Math.min(taken.map(all -> all.length).orElse(0), tape.longest() + 1)];
-    Arrays.setAll(message, i -> taken.orElseThrow()[i]);
-    return new Act.Return(taken.isPresent(), List.of(message));
+    Integer[] message = new Integer[Math.min(all.length, tape.longest() + 1)];
+    for (int i = 0; i < message.length; i++) {
+      message[i] = all[i];
+    }
+    return new Act.Return(true, List.of(message));
   }
 }

@@ -44,7 +44,7 @@ final class LateLoads {
   /// @param begun how many accesses the side had made before this call
   List<Late> open(Point now, int begun) {
     List<Late> all = new ArrayList<>(0);
-    List<Point> trail = now.made() < 2 ? List.of() : now.trail();
+    List<Point> trail = now.made() < 2 ? List.of() : List.of(now.trail());
     boolean isOvertaken = false;
     for (int i = trail.size() - 2; i >= 0; i--) {
       Act.Access access = (Act.Access) trail.get(i).act();
@@ -63,7 +63,7 @@ final class LateLoads {
   @Nullable Late returned(@Nullable Past last, Point now, int since) {
     int settled = Math.max(since, store.ordered());
     for (Past past = last; past != null && past.ended() > settled; past = past.before()) {
-      List<Point> trail = past.hasTaken() ? past.end().trail() : List.of();
+      List<Point> trail = past.hasTaken() ? List.of(past.end().trail()) : List.of();
       for (int i = 0; i < trail.size() - 1; i++) {
         Point end = instead(trail, i, past.begun());
         if (end != null
@@ -120,7 +120,7 @@ final class LateLoads {
       if (!(point.act() instanceof Act.Return)) {
         return false;
       }
-      point = along(behaviour.begin(point.rest(), call.call(), words), call.trail(), 0);
+      point = along(behaviour.begin(point.rest(), call.call(), words), List.of(call.trail()), 0);
       if (point == null) {
         return false;
       }

@@ -1,7 +1,6 @@
 package dev.faultline.engine.memory;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +16,13 @@ final class Point {
   private final int loaded;
   private final int made;
 
-  /// By call where the process rests, by loaded value where it makes an access.
-  private final Map<Object, Point> next = new LinkedHashMap<>(2);
+  /// Most points have no other branch than this.
+  private @Nullable Point first;
+
+  private @Nullable Map<Object, Point> others;
 
   private @Nullable Point rest;
+  private @Nullable String says;
 
   /// @param id no other point of its tree has it
   /// @param parent null where the object is new
@@ -47,6 +49,20 @@ final class Point {
     return act;
   }
 
+  /// What is done here, as it stands in a program. A run tells of it several times.
+  String says() {
+    if (says == null) {
+      says =
+          switch (act) {
+            case Act.Access access -> access.says();
+            case Act.Return _ -> "return";
+            case Act.Wait(Act.Access last) -> last.says() + " …";
+            case Act.Rest _, Act.Throw _ -> "";
+          };
+    }
+    return says;
+  }
+
   boolean isAtRest() {
     return call == null;
   }
@@ -64,8 +80,30 @@ final class Point {
     return made;
   }
 
-  Map<Object, Point> next() {
-    return next;
+  /// Where a branch is known to lead; else null.
+  ///
+  /// @param branch a call where the process rests, a loaded value where it makes an access
+  @Nullable Point next(Object branch) {
+    if (first == null || branchTo(first).equals(branch)) {
+      return first;
+    }
+    return others == null ? null : others.get(branch);
+  }
+
+  /// Adds a branch that was not known.
+  void leadsTo(Point next) {
+    if (first == null) {
+      first = next;
+      return;
+    }
+    if (others == null) {
+      others = new LinkedHashMap<>(2);
+    }
+    others.put(branchTo(next), next);
+  }
+
+  private Object branchTo(Point next) {
+    return isAtRest() ? next.call() : (Object) next.loaded;
   }
 
   /// Where a process is that has returned from here.
@@ -78,13 +116,13 @@ final class Point {
   }
 
   /// The points of the call that is under way, up to this one.
-  List<Point> trail() {
+  Point[] trail() {
     Point[] trail = new Point[made + 1];
     Point point = this;
     for (int i = made; i >= 0; i--) {
       trail[i] = point;
       point = Objects.requireNonNull(point.parent);
     }
-    return List.of(trail);
+    return trail;
   }
 }

@@ -64,7 +64,7 @@ final class ProcessNode extends Host {
       }
     } else if (message.equals(awaited)) {
       // A late load may have changed what comes next.
-      if (awaited.says().equals(next())) {
+      if (awaited.says().equals(at().says())) {
         step(context);
       }
       goOn(context);
@@ -93,18 +93,9 @@ final class ProcessNode extends Host {
       ProcessNode.<RuntimeException>rethrow(failure.thrown());
     }
     if (!at().isAtRest()) {
-      awaited = new Next(numbers.getAsInt(), next());
+      awaited = new Next(numbers.getAsInt(), at().says());
       context.send(context.self(), awaited);
     }
-  }
-
-  private String next() {
-    return switch (at().act()) {
-      case Act.Access access -> access.says();
-      case Act.Return _ -> "return";
-      case Act.Wait(Act.Access last) -> last.says() + " …";
-      case Act.Rest _, Act.Throw _ -> "";
-    };
   }
 
   private void step(Context context) {

@@ -5,7 +5,7 @@ import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.cast.Play;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -44,10 +44,13 @@ final class RingScene extends Play {
 
   /// The numbers that stand in `text`, with spaces between them.
   static List<Integer> numbers(String text) {
-    return Arrays.stream(text.split(" ", -1))
-        .filter(part -> !part.isEmpty())
-        .map(Integer::valueOf)
-        .toList();
+    List<Integer> numbers = new ArrayList<>();
+    for (String part : text.split(" ", -1)) {
+      if (!part.isEmpty()) {
+        numbers.add(Integer.valueOf(part));
+      }
+    }
+    return List.copyOf(numbers);
   }
 
   /// @throws IllegalArgumentException when the operation does not read as one

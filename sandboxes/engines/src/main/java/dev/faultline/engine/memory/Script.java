@@ -9,7 +9,6 @@ import dev.faultline.sim.SeededRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// Writes one plan: calls, their messages, and kills.
@@ -62,8 +61,11 @@ final class Script {
       int length = isLong ? extent.longest() : random.index(extent.longest() + 1);
       message = isOdd ? odd(length) : RingScene.numbered(puts++, length);
     }
-    String numbers = message.stream().map(number -> " " + number).collect(Collectors.joining());
-    return new Operation(atMicros, side, RingScene.PUT + numbers);
+    StringBuilder what = new StringBuilder(RingScene.PUT);
+    for (int number : message) {
+      what.append(' ').append(number);
+    }
+    return new Operation(atMicros, side, what.toString());
   }
 
   /// So many calls of `side`, each when all before it is over.

@@ -18,11 +18,17 @@ final class Tape implements Memory, Likeness.Outside {
   /// The most accesses of one call.
   static final int MOST_ACCESSES = 200;
 
+  static final Point[] NO_TRAIL = {};
+
   private static final int[] NO_GUESS = {};
 
   private final Extent extent;
   private final List<Made> made = new ArrayList<>();
-  private List<Point> known = List.of();
+  private Point[] trail = NO_TRAIL;
+
+  /// How many accesses of the trail are played back.
+  private int known;
+
   private int lastLoaded;
   private int[] guess = NO_GUESS;
   private int count;
@@ -36,15 +42,17 @@ final class Tape implements Memory, Likeness.Outside {
   }
 
   /// For a call that has been made before, to its end.
-  void repeat(List<Point> trail) {
-    begin(trail.subList(0, trail.size() - 1), trail.getLast().loaded(), NO_GUESS);
+  void repeat(Point[] trail) {
+    begin(trail, trail[trail.length - 1].loaded(), NO_GUESS);
+    known = trail.length - 1;
   }
 
   /// For a call whose first accesses are those of `trail`, the last of which loads `loaded`.
   ///
   /// @param values of the words from there on; it is kept, and changed
-  void begin(List<Point> trail, int loaded, int[] values) {
-    known = trail;
+  void begin(Point[] trail, int loaded, int[] values) {
+    this.trail = trail;
+    known = trail.length;
     lastLoaded = loaded;
     guess = values;
     count = 0;
@@ -61,7 +69,7 @@ final class Tape implements Memory, Likeness.Outside {
     if (cut != null) {
       return cut;
     }
-    return count < known.size() && said instanceof Act.Return ? unsteady() : said;
+    return count < known && said instanceof Act.Return ? unsteady() : said;
   }
 
   static Act unsteady() {
@@ -121,8 +129,8 @@ final class Tape implements Memory, Likeness.Outside {
     if (cut != null) {
       throw Signal.CRASH;
     }
-    if (++count <= known.size()) {
-      return count < known.size() ? known.get(count).loaded() : lastLoaded;
+    if (++count <= known) {
+      return count < known ? trail[count].loaded() : lastLoaded;
     }
     int loaded = access.loads() ? guess[word] : 0;
     if (access.stores(loaded)) {
@@ -134,7 +142,7 @@ final class Tape implements Memory, Likeness.Outside {
 
   /// Why the call ends at `access`; null where it goes on.
   private @Nullable Act refusal(Access access) {
-    if (count < known.size() ? !access.equals(known.get(count).act()) : guess.length == 0) {
+    if (count < known ? !access.equals(trail[count].act()) : guess.length == 0) {
       return unsteady();
     }
     return count == MOST_ACCESSES ? new Act.Wait(access) : null;
