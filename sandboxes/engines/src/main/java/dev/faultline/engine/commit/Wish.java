@@ -1,11 +1,10 @@
 package dev.faultline.engine.commit;
 
 import dev.faultline.sim.Operation;
+import dev.faultline.sim.Phrase;
 import dev.faultline.sim.Plan;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// A client wants a transaction committed. As an operation it reads `1`, or `2 -p1 -p3` where p1
@@ -14,25 +13,23 @@ import java.util.stream.IntStream;
 /// @param unable indices of the nodes that can not commit
 record Wish(int transaction, List<Integer> unable) {
 
-  private static final Pattern FORM = Pattern.compile("(\\d{1,6})((?: -p\\d{1,2})*)");
-
   Wish {
     unable = List.copyOf(unable);
   }
 
   /// @throws IllegalArgumentException when the operation does not read so
   static Wish of(Operation operation) {
-    Matcher matcher = FORM.matcher(operation.what());
-    if (!matcher.matches()) {
+    Phrase phrase = new Phrase(operation.what());
+    int transaction = (int) phrase.number(6);
+    List<Integer> unable = new ArrayList<>();
+    while (phrase.takes(" -p")) {
+      unable.add((int) phrase.number(2));
+    }
+    if (!phrase.isUnderstood()) {
       throw new IllegalArgumentException(
           "'" + operation.what() + "' is no transaction; write as '1', or as '2 -p1'");
     }
-    String[] nodes = matcher.group(2).replace("-p", "").split(" ", -1);
-    List<Integer> unable = new ArrayList<>();
-    for (int i = 1; i < nodes.length; i++) {
-      unable.add(Integer.parseInt(nodes[i]));
-    }
-    return new Wish(Integer.parseInt(matcher.group(1)), unable);
+    return new Wish(transaction, unable);
   }
 
   /// What may be asked for beyond `plan`: a transaction that all can commit, and for each of the

@@ -1,8 +1,7 @@
 package dev.faultline.engine.store;
 
 import dev.faultline.api.Payload;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import dev.faultline.sim.Phrase;
 
 /// What clients of a database ask for.
 sealed interface Wish extends Payload {
@@ -19,11 +18,10 @@ sealed interface Wish extends Payload {
   /// Old parts of the log are to be thrown away.
   record Checkpoint() implements Wish {}
 
-  /// A number of a transaction or a page.
-  String NUMBER = "(\\d{1,9})";
+  /// The most digits of the number of a transaction or a page.
+  int DIGITS = 9;
 
-  Pattern TEXT =
-      Pattern.compile("T" + NUMBER + " (?:p" + NUMBER + " ([+-]\\d{1,15})|(commit|abort))");
+  int DIGITS_OF_AN_AMOUNT = 15;
 
   String CHECKPOINT = "checkpoint";
 
@@ -35,18 +33,29 @@ sealed interface Wish extends Payload {
     if (what.equals(CHECKPOINT)) {
       return new Checkpoint();
     }
-    Matcher matcher = TEXT.matcher(what);
-    if (!matcher.matches()) {
+    Phrase phrase = new Phrase(what);
+    Wish wish = ofTransaction((int) phrase.after("T").number(DIGITS), phrase);
+    if (!phrase.isUnderstood()) {
       throw new IllegalArgumentException(
           "'%s' is nothing to ask a database for; write T1 p0 +30, T1 commit, T1 abort or checkpoint"
               .formatted(what));
     }
-    int transaction = Integer.parseInt(matcher.group(1));
-    if (matcher.group(2) != null) {
-      int page = Integer.parseInt(matcher.group(2));
-      return new Add(transaction, page, Long.parseLong(matcher.group(3)));
+    return wish;
+  }
+
+  private static Wish ofTransaction(int transaction, Phrase rest) {
+    if (rest.takes(" commit")) {
+      return new Commit(transaction);
     }
-    return matcher.group(4).equals("commit") ? new Commit(transaction) : new Abort(transaction);
+    if (rest.takes(" abort")) {
+      return new Abort(transaction);
+    }
+    int page = (int) rest.after(" p").number(DIGITS);
+    long amount =
+        rest.takes(" -")
+            ? -rest.number(DIGITS_OF_AN_AMOUNT)
+            : rest.after(" +").number(DIGITS_OF_AN_AMOUNT);
+    return new Add(transaction, page, amount);
   }
 
   /// As an operation says it.

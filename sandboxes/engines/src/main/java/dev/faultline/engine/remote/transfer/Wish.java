@@ -2,9 +2,8 @@ package dev.faultline.engine.remote.transfer;
 
 import dev.faultline.api.Payload;
 import dev.faultline.engine.remote.api.Transfer;
+import dev.faultline.sim.Phrase;
 import dev.faultline.sim.SeededRandom;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Somebody at a client wants a transfer paid. As an operation it reads `ann 10`, perhaps followed
 /// by ` in 30 ms`, and by ` refused`.
@@ -18,22 +17,24 @@ record Wish(Transfer transfer, long timeoutMicros, boolean isRefused) implements
 
   static final String REFUSED = " refused";
 
-  private static final Pattern FORM =
-      Pattern.compile("([a-z]{1,12}) (\\d{1,6})(?: in ([1-9]\\d{0,5}) ms)?( refused)?");
   private static final String CONSONANTS = "bdfghjklmnprstvz";
   private static final String VOWELS = "aeiou";
 
   /// @throws IllegalArgumentException when `what` does not read so
   static Wish of(String what) {
-    Matcher form = FORM.matcher(what);
-    if (!form.matches()) {
+    Phrase phrase = new Phrase(what);
+    Transfer transfer = new Transfer(phrase.letters(12), (int) phrase.after(" ").number(6));
+    long timeoutMicros = JUST_ENOUGH;
+    if (phrase.takes(" in ")) {
+      timeoutMicros = phrase.positive(6) * 1_000;
+      phrase.after(" ms");
+    }
+    boolean isRefused = phrase.takes(REFUSED);
+    if (!phrase.isUnderstood()) {
       throw new IllegalArgumentException(
           "'" + what + "' is no transfer; write as 'ann 10' or 'ann 10 in 30 ms refused'");
     }
-    return new Wish(
-        new Transfer(form.group(1), Integer.parseInt(form.group(2))),
-        form.group(3) == null ? JUST_ENOUGH : Long.parseLong(form.group(3)) * 1_000,
-        form.group(4) != null);
+    return new Wish(transfer, timeoutMicros, isRefused);
   }
 
   /// Some payee and amount, as an operation says it.
