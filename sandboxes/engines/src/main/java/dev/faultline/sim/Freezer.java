@@ -24,12 +24,17 @@ final class Freezer {
       last = shape.isCopied() ? null : value;
     }
     node.charge(values.parts());
-    return (Payload) ValueCopy.ofRecord(shape, value, 0);
+    return copy(shape, value);
   }
 
   /// A copy of `value` where it can change, else `value`.
   Payload copy(Payload value) {
-    return (Payload) ValueCopy.ofRecord(values.shapeOf(value), value, 0);
+    return copy(values.shapeOf(value), value);
+  }
+
+  /// Most need no copy, and so no cast to an interface, which is slow in a runner.
+  private static Payload copy(Shape shape, Payload value) {
+    return shape.isCopied() ? (Payload) ValueCopy.ofRecord(shape, value, 0) : value;
   }
 
   /// The shape of the value that was frozen last.

@@ -26,6 +26,7 @@ public abstract class Shape {
         }
       };
 
+  private Class<?> type = Record.class;
   private String typeName = "";
   private List<String> names = List.of();
   private long typeDigest;
@@ -38,6 +39,16 @@ public abstract class Shape {
   /// @throws IllegalArgumentException when it is not a record
   public static Shape of(Class<?> type) {
     return SHAPES.get(type);
+  }
+
+  /// The shape of `record`; sooner where that is `likely`, as for the next one of a collection.
+  static Shape of(Object record, @Nullable Shape likely) {
+    return likely != null && likely.fits(record) ? likely : of(record.getClass());
+  }
+
+  /// Whether `record` is of this shape's class.
+  final boolean fits(Object record) {
+    return record.getClass() == type;
   }
 
   /// Tells `sink` the components of `record`, which must be of this shape's class.
@@ -103,6 +114,7 @@ public abstract class Shape {
     try {
       MethodHandles.Lookup inside = StrategyLoader.inside(type);
       Shape shape = ShapeMaker.make(inside, type, components);
+      shape.type = type;
       shape.typeName = type.getSimpleName();
       shape.names = Arrays.stream(components).map(RecordComponent::getName).toList();
       shape.typeDigest = StreamName.hashOf(shape.typeName + shape.names);

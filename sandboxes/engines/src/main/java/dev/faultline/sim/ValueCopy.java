@@ -95,20 +95,23 @@ final class ValueCopy extends ValueSink {
   private static List<?> ofList(List<?> list, int depth) {
     @Nullable Object[] elements = Values.elements(list);
     Meter.array(elements.length, REFERENCE_BYTES);
-    @Nullable Object[] copies = new Object[elements.length];
-    Class<?> unchanging = null;
-    for (int i = 0; i < elements.length; i++) {
-      Object element = elements[i];
-      if (element != null && element.getClass() == unchanging) {
-        copies[i] = element;
+    return Values.containers().list(ofEach(elements, depth + 1));
+  }
+
+  private static @Nullable Object[] ofEach(@Nullable Object[] values, int depth) {
+    @Nullable Object[] copies = new Object[values.length];
+    Shape shape = null;
+    for (int i = 0; i < values.length; i++) {
+      Object value = values[i];
+      if (value instanceof Record) {
+        Values.checkDepth(depth);
+        shape = Shape.of(value, shape);
+        copies[i] = shape.isCopied() ? ofRecord(shape, value, depth) : value;
       } else {
-        copies[i] = of(element, depth + 1);
-        if (element instanceof Record && !Shape.of(element.getClass()).isCopied()) {
-          unchanging = element.getClass();
-        }
+        copies[i] = of(value, depth);
       }
     }
-    return Values.containers().list(copies);
+    return copies;
   }
 
   private static Map<?, ?> ofMap(Map<?, ?> map, int depth) {
@@ -126,11 +129,12 @@ final class ValueCopy extends ValueSink {
     if (!isInOrder) {
       entries.sort(BY_TEXT);
     }
-    @Nullable Object[] copies = new Object[2 * entries.size()];
-    for (int i = 0; i < entries.size(); i++) {
-      copies[2 * i] = of(entries.get(i).key(), depth + 1);
-      copies[2 * i + 1] = of(entries.get(i).value(), depth + 1);
+    @Nullable Object[] flat = new Object[2 * entries.size()];
+    for (int i = 0; i < flat.length; i += 2) {
+      Keyed entry = entries.get(i / 2);
+      flat[i] = entry.key();
+      flat[i + 1] = entry.value();
     }
-    return Values.containers().map(copies);
+    return Values.containers().map(ofEach(flat, depth + 1));
   }
 }

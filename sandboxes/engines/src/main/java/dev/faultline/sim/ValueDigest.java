@@ -70,12 +70,16 @@ final class ValueDigest extends ValueSink {
       integer(bool ? 5 : 4);
     } else if (value instanceof Integer number) {
       integer(number);
+    } else if (value instanceof Long number) {
+      integer(number);
     } else if (value instanceof Payload) {
       record(shapeOf(value), value);
     } else if (value instanceof Enum<?> constant) {
       text(constant.name());
     } else if (value instanceof List<?> list) {
       list(list);
+    } else if (value instanceof Map<?, ?> map) {
+      map(map);
     } else {
       rarer(value);
     }
@@ -84,7 +88,6 @@ final class ValueDigest extends ValueSink {
   private void rarer(Object value) {
     switch (value) {
       case byte[] bytes -> bytes(bytes);
-      case Map<?, ?> map -> map(map);
       case Character character -> integer(character);
       case Double real -> real(real);
       case Float real -> real(real);
@@ -164,8 +167,15 @@ final class ValueDigest extends ValueSink {
     Values.checkDepth(++depth);
     @Nullable Object[] elements = Values.elements(list);
     integer(elements.length);
+    Shape shape = null;
     for (Object element : elements) {
-      value(element);
+      if (element instanceof Record) {
+        Values.checkSize(++parts);
+        shape = shape != null && shape.fits(element) ? shape : shapeOf(element);
+        record(shape, element);
+      } else {
+        value(element);
+      }
     }
     depth--;
   }

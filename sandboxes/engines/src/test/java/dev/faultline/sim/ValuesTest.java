@@ -83,6 +83,18 @@ class ValuesTest {
   }
 
   @Test
+  void eachRecordOfAMixedListIsCopiedAndDigestedByItsOwnShape() {
+    byte[] bytes = {1};
+    Anything mixed = new Anything(List.of(new Nest(null), new Anything(bytes), 2L, new Liar(3)));
+    Anything copy = Values.copy(mixed);
+    long before = digest(mixed);
+
+    bytes[0]++;
+
+    assertThat(digest(copy)).isEqualTo(before).isNotEqualTo(digest(mixed));
+  }
+
+  @Test
   void recordThatCanNotChangeIsNotCopied() {
     Leaf leaf = new Leaf(1, true, 'b', 2, "c");
 
