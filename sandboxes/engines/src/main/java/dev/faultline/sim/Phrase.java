@@ -1,7 +1,7 @@
 package dev.faultline.sim;
 
-/// Reads what an [Operation] says, from left to right. A verdict has tens of thousands of them, and
-/// in a runner a regular expression takes as long as the event that comes of it.
+/// Reads what an [Operation] says, from left to right. Every run reads all of its own, and in a
+/// runner regular expressions take up to a tenth of a verdict's time for that.
 ///
 /// Nothing is thrown: what was read counts only if [#isUnderstood()] in the end.
 public final class Phrase {
