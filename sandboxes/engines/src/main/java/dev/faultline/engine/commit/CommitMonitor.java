@@ -11,6 +11,8 @@ import dev.faultline.engine.commit.api.Vote;
 import dev.faultline.sim.Broken;
 import dev.faultline.sim.Marks;
 import dev.faultline.sim.Monitor;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Judges commits by what nodes tell one another and by what participants carry out.
@@ -23,12 +25,18 @@ final class CommitMonitor implements Monitor {
   private final CoordinatorRules coordinator;
   private final ParticipantRules participants;
 
+  /// For each node, the parts that it was asked to prepare since it last made anything durable.
+  private final List<List<Part>> asked = new ArrayList<>();
+
   CommitMonitor(Roster roster, Ledger ledger, Dues dues) {
     this.roster = roster;
     this.ledger = ledger;
     this.dues = dues;
     coordinator = new CoordinatorRules(ledger, findings);
     participants = new ParticipantRules(ledger, findings);
+    for (int node = 0; node < ledger.nodeCount(); node++) {
+      asked.add(new ArrayList<>());
+    }
   }
 
   @Override
@@ -68,8 +76,9 @@ final class CommitMonitor implements Monitor {
   }
 
   private void written(int node) {
-    for (Transaction transaction : ledger.all()) {
-      transaction.part(node).written(ledger.life(node));
+    List<Part> parts = asked.get(node);
+    while (!parts.isEmpty()) {
+      parts.removeLast().written(ledger.life(node));
     }
   }
 
@@ -90,6 +99,7 @@ final class CommitMonitor implements Monitor {
       if (transaction != null) {
         transaction.part(to).isAsked = true;
         transaction.part(to).wasAsked = true;
+        asked.get(to).add(transaction.part(to));
       }
     } else if (message instanceof Vote(int number, boolean yes) && roster.isParticipant(from)) {
       Transaction transaction = ledger.transaction(number);

@@ -57,6 +57,10 @@ final class Ledger {
     lives[node]++;
   }
 
+  int nodeCount() {
+    return lives.length;
+  }
+
   /// In which life `node` is, from 1.
   int life(int node) {
     return lives[node];

@@ -1,7 +1,6 @@
 package dev.faultline.engine.commit;
 
 import dev.faultline.engine.commit.api.Decision;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +10,7 @@ final class Transaction {
   private final int number;
   private final List<Integer> unable;
   private final long requestedMicros;
-  private final List<Part> parts = new ArrayList<>();
+  private final Part[] parts;
 
   /// What the coordinator has told first to somebody to whom it mattered, or null.
   @Nullable Decision told;
@@ -30,8 +29,9 @@ final class Transaction {
     this.number = number;
     this.unable = unable;
     this.requestedMicros = requestedMicros;
-    for (int node = Roster.FIRST_PARTICIPANT; node < lives.length; node++) {
-      parts.add(new Part(lives[node]));
+    parts = new Part[lives.length - Roster.FIRST_PARTICIPANT];
+    for (int i = 0; i < parts.length; i++) {
+      parts[i] = new Part(lives[i + Roster.FIRST_PARTICIPANT]);
     }
   }
 
@@ -46,7 +46,7 @@ final class Transaction {
 
   /// The part of the participant with this index.
   Part part(int node) {
-    return parts.get(node - Roster.FIRST_PARTICIPANT);
+    return parts[node - Roster.FIRST_PARTICIPANT];
   }
 
   /// Whether `node` could never commit its part.
@@ -61,8 +61,8 @@ final class Transaction {
 
   /// The first participant whose yes has not reached the coordinator, or -1.
   int firstWithoutYes() {
-    for (int i = 0; i < parts.size(); i++) {
-      if (!parts.get(i).isYesCounted) {
+    for (int i = 0; i < parts.length; i++) {
+      if (!parts[i].isYesCounted) {
         return i + Roster.FIRST_PARTICIPANT;
       }
     }
