@@ -1,7 +1,5 @@
 package dev.faultline.sim;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,15 +10,11 @@ import org.jspecify.annotations.Nullable;
 final class ValueCopy extends ValueSink {
 
   private static final int REFERENCE_BYTES = 4;
-  private static final Comparator<Keyed> BY_TEXT = Comparator.comparing(Keyed::text);
 
   private final @Nullable Object[] copies;
   private final int depth;
   private int next;
   private boolean isChanged;
-
-  /// An entry of a map, and what its key looks like.
-  private record Keyed(String text, @Nullable Object key, @Nullable Object value) {}
 
   private ValueCopy(int components, int depth) {
     copies = new @Nullable Object[components];
@@ -115,26 +109,6 @@ final class ValueCopy extends ValueSink {
   }
 
   private static Map<?, ?> ofMap(Map<?, ?> map, int depth) {
-    List<Keyed> entries = new ArrayList<>();
-    String before = "";
-    boolean isInOrder = true;
-    for (Map.Entry<?, ?> entry : map.entrySet()) {
-      Values.checkSize(entries.size());
-      Object key = entry.getKey();
-      String text = Values.render(key);
-      entries.add(new Keyed(text, key, entry.getValue()));
-      isInOrder &= before.compareTo(text) <= 0;
-      before = text;
-    }
-    if (!isInOrder) {
-      entries.sort(BY_TEXT);
-    }
-    @Nullable Object[] flat = new Object[2 * entries.size()];
-    for (int i = 0; i < flat.length; i += 2) {
-      Keyed entry = entries.get(i / 2);
-      flat[i] = entry.key();
-      flat[i + 1] = entry.value();
-    }
-    return Values.containers().map(ofEach(flat, depth + 1));
+    return Values.containers().map(ofEach(KeyOrder.flat(map), depth + 1));
   }
 }

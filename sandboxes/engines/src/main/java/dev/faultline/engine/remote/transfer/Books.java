@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// What the server has written, through all its lives. Unlike on a plain disk, a crash leaves
 /// nothing of what was not synced.
@@ -53,9 +52,19 @@ final class Books {
 
   /// The size of all that the server would read now.
   long bytes() {
-    Map<String, Page> seen = new LinkedHashMap<>(synced);
-    seen.putAll(unsynced);
-    return Stream.concat(seen.values().stream(), log.stream()).mapToLong(Page::bytes).sum();
+    long bytes = 0;
+    for (Map.Entry<String, Page> page : synced.entrySet()) {
+      bytes += unsynced.containsKey(page.getKey()) ? 0 : page.getValue().bytes();
+    }
+    return bytes + bytes(unsynced.values()) + bytes(log);
+  }
+
+  private static long bytes(Iterable<Page> pages) {
+    long bytes = 0;
+    for (Page page : pages) {
+      bytes += page.bytes();
+    }
+    return bytes;
   }
 
   private final class Transactional implements Disk {
