@@ -5,12 +5,16 @@ import dev.faultline.content.WrongStrategy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 
 /// `exercises`: from click to verdict over HTTP, for the reference of each exercise: all its runs,
-/// whose number no other strategy exceeds. Once for a learner who hands in something for the first
-/// time, and once for the fifth that the same one hands in, and those after it. And how soon that
-/// one hears that a wrong strategy fails, and has its verdict with the failing run.
+/// whose number no other strategy exceeds. In each round a new learner hands it in five times, of
+/// which the first and the fifth count. And how soon that one hears that a wrong strategy fails,
+/// and has its verdict with the failing run.
+///
+/// A round goes through all exercises. Were the rounds of one made in a row, its median would tell
+/// how fast the machine was in those seconds.
 final class ExercisesBench {
 
   private static final int ROUNDS = 5;
@@ -42,60 +46,72 @@ final class ExercisesBench {
     try (LocalSite site = LocalSite.start(content)) {
       site.settle();
       for (String mode : List.of("run", "submit")) {
-        for (Exercise exercise : exercises) {
-          figures.addAll(figures(site, exercise, mode));
+        List<Waits> all = exercises.stream().map(exercise -> new Waits(exercise, mode)).toList();
+        for (int round = 0; round < ROUNDS; round++) {
+          for (Waits waits : all) {
+            waits.visit(new Learner(site.address()), round);
+          }
         }
+        all.forEach(waits -> figures.addAll(waits.figures()));
       }
     }
     return figures;
   }
 
-  private List<Figure> figures(LocalSite site, Exercise exercise, String mode)
-      throws IOException, InterruptedException {
-    double[] first = new double[ROUNDS];
-    double[] fifth = new double[ROUNDS];
-    List<Learner> learners = new ArrayList<>();
-    for (int round = 0; round < ROUNDS; round++) {
-      learners.add(new Learner(site.address()));
-      learners.getLast().open(exercise.id());
+  /// What learners have waited at one button of one exercise.
+  private static final class Waits {
+    private final Exercise exercise;
+    private final String mode;
+    private final boolean isWhole;
+    private final Iterator<WrongStrategy> untried;
+    private final double[] first = new double[ROUNDS];
+    private final double[] fifth = new double[ROUNDS];
+    private final List<Learner.Heard> failures = new ArrayList<>();
+
+    Waits(Exercise exercise, String mode) {
+      this.exercise = exercise;
+      this.mode = mode;
+      isWhole = mode.equals("submit");
+      untried = exercise.wrong().iterator();
+    }
+
+    void visit(Learner learner, int round) throws IOException, InterruptedException {
+      learner.open(exercise.id());
       Thread.sleep(SETTLE_MILLIS);
-      first[round] = learners.getLast().pass(exercise, mode);
-    }
-    for (int attempt = 2; attempt < NTH + ROUNDS; attempt++) {
-      Thread.sleep(THINK_MILLIS);
-      double millis = learners.getLast().pass(exercise, mode);
-      if (attempt >= NTH) {
-        fifth[attempt - NTH] = millis;
+      first[round] = learner.pass(exercise, mode);
+      for (int attempt = 2; attempt <= NTH; attempt++) {
+        Thread.sleep(THINK_MILLIS);
+        fifth[round] = learner.pass(exercise, mode);
+      }
+      if (!isWhole) {
+        fail(learner);
       }
     }
-    boolean isWhole = mode.equals("submit");
-    String name = mode + " " + exercise.id();
-    List<Figure> figures = new ArrayList<>();
-    figures.add(Figure.of(name, "ms", first, isWhole ? SUBMIT : RUN));
-    figures.add(Figure.of(name + ", fifth", "ms", fifth, isWhole ? SUBMIT_AGAIN : RUN));
-    if (!isWhole) {
-      List<Learner.Heard> failures = failures(learners.getLast(), exercise);
-      double[] red = failures.stream().mapToDouble(it -> it.redMillis().orElseThrow()).toArray();
-      double[] whole = failures.stream().mapToDouble(Learner.Heard::millis).toArray();
-      figures.add(Figure.of(name + ", first red", "ms", red, FIRST_RED));
-      figures.add(Figure.of(name + ", failed", "ms", whole, RUN));
-    }
-    return figures;
-  }
 
-  /// Of the first few of the exercise's wrong strategies that *Run* finds out.
-  private static List<Learner.Heard> failures(Learner learner, Exercise exercise)
-      throws IOException, InterruptedException {
-    List<Learner.Heard> failures = new ArrayList<>();
-    for (WrongStrategy wrong : exercise.wrong()) {
-      if (failures.size() < ROUNDS) {
+    /// With the next of the exercise's wrong strategies that *Run* finds out.
+    private void fail(Learner learner) throws IOException, InterruptedException {
+      while (untried.hasNext()) {
         Thread.sleep(THINK_MILLIS);
-        Learner.Heard heard = learner.handIn(exercise.id(), wrong.source().text(), "run");
+        Learner.Heard heard = learner.handIn(exercise.id(), untried.next().source().text(), mode);
         if (heard.redMillis().isPresent()) {
           failures.add(heard);
+          return;
         }
       }
     }
-    return failures;
+
+    List<Figure> figures() {
+      String name = mode + " " + exercise.id();
+      List<Figure> figures = new ArrayList<>();
+      figures.add(Figure.of(name, "ms", first, isWhole ? SUBMIT : RUN));
+      figures.add(Figure.of(name + ", fifth", "ms", fifth, isWhole ? SUBMIT_AGAIN : RUN));
+      if (!isWhole) {
+        double[] red = failures.stream().mapToDouble(it -> it.redMillis().orElseThrow()).toArray();
+        double[] whole = failures.stream().mapToDouble(Learner.Heard::millis).toArray();
+        figures.add(Figure.of(name + ", first red", "ms", red, FIRST_RED));
+        figures.add(Figure.of(name + ", failed", "ms", whole, RUN));
+      }
+      return figures;
+    }
   }
 }
