@@ -4,9 +4,11 @@ import dev.faultline.content.Exercise;
 import dev.faultline.content.WrongStrategy;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /// `exercises`: from click to verdict over HTTP, for the reference of each exercise: all its runs,
 /// whose number no other strategy exceeds. In each round a new learner hands it in five times, of
@@ -25,6 +27,10 @@ final class ExercisesBench {
 
   /// Real time between two submissions of the same learner, much shorter than anybody needs.
   private static final long THINK_MILLIS = 300;
+
+  /// A server turns its runners to another exercise every five seconds at most. After shorter
+  /// visits it would fall behind, and do so in the middle of later ones.
+  private static final Duration SHORTEST_VISIT = Duration.ofMillis(5_200);
 
   private static final Figure.Goal FIRST_RED = new Figure.Goal(150, 60, false);
   private static final Figure.Goal SUBMIT = new Figure.Goal(600, 300, false);
@@ -76,6 +82,7 @@ final class ExercisesBench {
     }
 
     void visit(Learner learner, int round) throws IOException, InterruptedException {
+      long end = System.nanoTime() + SHORTEST_VISIT.toNanos();
       learner.open(exercise.id());
       Thread.sleep(SETTLE_MILLIS);
       first[round] = learner.pass(exercise, mode);
@@ -86,6 +93,7 @@ final class ExercisesBench {
       if (!isWhole) {
         fail(learner);
       }
+      TimeUnit.NANOSECONDS.sleep(end - System.nanoTime());
     }
 
     /// With the next of the exercise's wrong strategies that *Run* finds out.
