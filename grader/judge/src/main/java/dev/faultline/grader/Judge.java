@@ -33,7 +33,7 @@ import java.util.function.UnaryOperator;
 public final class Judge implements AutoCloseable {
 
   /// Rises with every change that can change a verdict.
-  public static final int VERSION = 17;
+  public static final int VERSION = 18;
 
   private static final System.Logger LOG = System.getLogger(Judge.class.getName());
 

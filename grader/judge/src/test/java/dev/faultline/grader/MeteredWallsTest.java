@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -57,6 +58,21 @@ class MeteredWallsTest {
   @MethodSource("harmless")
   void harmlessProgramAnswersAsPlainJavaDoes(Harmless harmless) throws Exception {
     assertThat(outcome(harmless.submission())).isInstanceOf(Outcome.Passed.class);
+  }
+
+  @Test
+  void storedMapCostsTheSameWhetherOrNotTheRunIsRecorded() throws Exception {
+    String source =
+        Acceptors.acceptor(
+            "record Row(Map<Integer, Integer> map) implements Payload { Row { map = new TreeMap<>(map); } }",
+            "context.disk().put(\"k\", new Row(Map.of(1, 2))); context.disk().get(\"k\");");
+    Strategy strategy = strategy(Acceptors.submission(source, Submission.Mode.RUN));
+    Scenario calm = new Scenario("acceptor", "calm", 1);
+
+    long unseen = ENGINE.run(calm, strategy, new RunOptions(10_000_000, false)).steps();
+    long recorded = ENGINE.run(calm, strategy, new RunOptions(10_000_000, true)).steps();
+
+    assertThat(recorded).isPositive().isEqualTo(unseen);
   }
 
   /// The first run that does not pass, or the last.

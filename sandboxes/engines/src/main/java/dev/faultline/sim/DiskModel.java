@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.StringJoiner;
@@ -27,6 +28,7 @@ final class DiskModel implements Disk {
   private final List<Payload> unsyncedValues = new ArrayList<>();
   private int durableLog;
   private boolean wasPutLast;
+  private @Nullable Stored lastWritten;
 
   DiskModel(Node node, DiskLuck luck) {
     this.node = node;
@@ -41,7 +43,7 @@ final class DiskModel implements Disk {
   @Override
   public void put(String key, Payload value) {
     Values.checkKey(key);
-    Payload written = node.beforeWrite(value);
+    Payload written = take(value);
     Slot slot = slots.get(key);
     if (slot == null) {
       slot = new Slot();
@@ -64,7 +66,7 @@ final class DiskModel implements Disk {
 
   @Override
   public void append(Payload entry) {
-    Payload written = node.beforeWrite(entry);
+    Payload written = take(entry);
     log.add(written);
     wasPutLast = false;
     Load.written(unsynced.size(), log.size());
@@ -87,6 +89,16 @@ final class DiskModel implements Disk {
     unsyncedValues.clear();
     durableLog = log.size();
     node.afterSync();
+  }
+
+  /// What was put or appended last.
+  Stored newest() {
+    return Objects.requireNonNull(lastWritten);
+  }
+
+  private Payload take(Payload value) {
+    lastWritten = node.beforeWrite(value);
+    return lastWritten.value();
   }
 
   /// See {@link Reads}.

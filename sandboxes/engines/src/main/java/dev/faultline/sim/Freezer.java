@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 /// digest.
 final class Freezer {
 
-  private final ValueDigest values = new ValueDigest();
+  private final KnownShapes shapes = new KnownShapes();
+  private final ValueDigest values = new ValueDigest(shapes);
+  private final ValueCopy copies = new ValueCopy(shapes);
   private Shape shape = Shape.of(PlannedFaults.Outage.class);
   private long digest;
   private @Nullable Payload last;
@@ -19,7 +21,7 @@ final class Freezer {
       throw new Misuse("null", "a message, tag or stored value is null; use a record");
     }
     if (value != last) {
-      shape = values.shapeOf(value);
+      shape = shapes.of(value);
       digest = values.of(shape, value);
       last = shape.isCopied() ? null : value;
     }
@@ -27,14 +29,21 @@ final class Freezer {
     return copy(shape, value);
   }
 
+  /// The same for a value that is written to a disk.
+  Stored store(Node node, @Nullable Payload value) {
+    long before = copies.changeable();
+    Payload copy = freeze(node, value);
+    return new Stored(copy, copies.changeable() == before);
+  }
+
   /// A copy of `value` where it can change, else `value`.
   Payload copy(Payload value) {
-    return copy(values.shapeOf(value), value);
+    return copy(shapes.of(value), value);
   }
 
   /// Most need no copy, and so no cast to an interface, which is slow in a runner.
-  private static Payload copy(Shape shape, Payload value) {
-    return shape.isCopied() ? (Payload) ValueCopy.ofRecord(shape, value, 0) : value;
+  private Payload copy(Shape shape, Payload value) {
+    return shape.isCopied() ? (Payload) copies.ofRecord(shape, value, 0) : value;
   }
 
   /// The shape of the value that was frozen last.

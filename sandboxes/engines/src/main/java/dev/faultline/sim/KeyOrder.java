@@ -1,7 +1,6 @@
 package dev.faultline.sim;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +14,10 @@ final class KeyOrder {
   private record Keyed(
       @Nullable String text, long place, @Nullable Object key, @Nullable Object value) {
 
-    static Keyed of(Map.Entry<?, ?> entry) {
-      Object key = entry.getKey();
+    static Keyed of(@Nullable Object key, @Nullable Object value) {
       return key instanceof Integer number && number >= 0
-          ? new Keyed(null, placeOf(number), key, entry.getValue())
-          : new Keyed(Values.render(key), 0, key, entry.getValue());
+          ? new Keyed(null, placeOf(number), key, value)
+          : new Keyed(Values.render(key), 0, key, value);
     }
 
     int compare(Keyed other) {
@@ -35,24 +33,19 @@ final class KeyOrder {
 
   /// Each key of `map` in this order, and behind it its value.
   static @Nullable Object[] flat(Map<?, ?> map) {
-    List<Keyed> entries = new ArrayList<>();
-    Keyed before = null;
+    @Nullable Object[] flat = MapEntries.of(map);
+    Keyed[] entries = new Keyed[flat.length / 2];
     boolean isInOrder = true;
-    for (Map.Entry<?, ?> entry : map.entrySet()) {
-      Values.checkSize(entries.size());
-      Keyed next = Keyed.of(entry);
-      entries.add(next);
-      isInOrder = isInOrder && (before == null || before.compare(next) <= 0);
-      before = next;
+    for (int i = 0; i < entries.length; i++) {
+      entries[i] = Keyed.of(flat[2 * i], flat[2 * i + 1]);
+      isInOrder = isInOrder && (i == 0 || entries[i - 1].compare(entries[i]) <= 0);
     }
     if (!isInOrder) {
-      entries.sort(Keyed::compare);
-    }
-    @Nullable Object[] flat = new Object[2 * entries.size()];
-    for (int i = 0; i < flat.length; i += 2) {
-      Keyed entry = entries.get(i / 2);
-      flat[i] = entry.key();
-      flat[i + 1] = entry.value();
+      Arrays.sort(entries, Keyed::compare);
+      for (int i = 0; i < entries.length; i++) {
+        flat[2 * i] = entries[i].key();
+        flat[2 * i + 1] = entries[i].value();
+      }
     }
     return flat;
   }

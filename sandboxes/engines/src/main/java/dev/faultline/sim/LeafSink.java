@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// the simulator has copied, so that no code of a strategy is called.
 public abstract class LeafSink extends ValueSink {
 
+  private @Nullable Shape last;
+
   /// What holds no other values: a text, a boxed number or flag, a constant, an array, or nothing.
   protected abstract void leaf(@Nullable Object value);
 
@@ -16,16 +18,18 @@ public abstract class LeafSink extends ValueSink {
   @SuppressWarnings("IfChainToSwitch") // a pattern switch goes through invokedynamic
   public void value(@Nullable Object value) {
     if (value instanceof Record) {
-      Shape.of(value.getClass()).read(value, this);
-    } else if (value instanceof String) {
-      leaf(value); // the usual one, and a test for an interface takes longer
+      last = last != null && last.fits(value) ? last : Shape.of(value.getClass());
+      last.read(value, this);
+    } else if (value instanceof String || value instanceof Number) {
+      leaf(value); // the usual ones, and a test for an interface takes longer
     } else if (value instanceof Optional<?> optional) {
       value(optional.orElse(null));
     } else if (value instanceof List<?> list) {
       list.forEach(this::value);
     } else if (value instanceof Map<?, ?> map) {
-      map.keySet().forEach(this::value);
-      map.values().forEach(this::value);
+      for (Object keyOrValue : MapEntries.of(map)) {
+        value(keyOrValue);
+      }
     } else {
       leaf(value);
     }

@@ -155,21 +155,21 @@ final class Node implements Context {
 
   /// Before `value` is written, as an I/O step; returns what is to be written, a copy where it can
   /// change.
-  Payload beforeWrite(Payload value) {
+  Stored beforeWrite(Payload value) {
     charge(CALL_COST);
-    Payload frozen = simulation.freeze(this, value);
+    Stored frozen = simulation.freezer().store(this, value);
     crashPoints.beforeStep();
     return frozen;
   }
 
   /// `value` as a program may have it: a copy where it can change.
   @Nullable Payload copy(@Nullable Payload value) {
-    return value == null ? null : simulation.copy(value);
+    return value == null ? null : simulation.freezer().copy(value);
   }
 
   /// `value` was written under `key`.
   void afterWrite(String key, Payload value) {
-    long digest = simulation.lastDigest() + SeededRandom.mix(key.hashCode());
+    long digest = simulation.freezer().digest() + SeededRandom.mix(key.hashCode());
     int event = simulation.note(TraceEvent.Kind.WRITE, this, -1, new Written(key, value), digest);
     crashPoints.afterEvent(event);
     crashPoints.afterStep();

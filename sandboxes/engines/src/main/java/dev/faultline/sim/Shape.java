@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// How the records of one class are read and rebuilt, without a call of any method that their
-/// author wrote, except the canonical constructor when a copy is due.
+/// How the records of one class are read and copied, without a call of any method that their author
+/// wrote, except the canonical constructor when a copy is due.
 ///
 /// The code for both is spun for each class as a hidden nest mate by {@link ShapeMaker}; this is
 /// what makes digests cheap enough to be taken of every message.
@@ -39,11 +39,6 @@ public abstract class Shape {
   /// @throws IllegalArgumentException when it is not a record
   public static Shape of(Class<?> type) {
     return SHAPES.get(type);
-  }
-
-  /// The shape of `record`; sooner where that is `likely`, as for the next one of a collection.
-  static Shape of(Object record, @Nullable Shape likely) {
-    return likely != null && likely.fits(record) ? likely : of(record.getClass());
   }
 
   /// Whether `record` is of this shape's class.
@@ -84,20 +79,12 @@ public abstract class Shape {
     return copied;
   }
 
-  /// A record of this shape's class with `components`, given as {@link #read} tells them: integers
-  /// as `Long`, reals as `Double`.
-  Object rebuild(@Nullable Object[] components) {
-    try {
-      return construct(components);
-    } catch (RuntimeException e) {
-      throw e;
-    } catch (Exception checked) {
-      throw new IllegalArgumentException("the constructor of " + typeName + " threw", checked);
-    }
+  /// A record with copies of the components of `record`; itself where each copy is its original.
+  ///
+  /// @param depth that of the components
+  protected Object copy(Object record, ValueCopy copies, int depth) {
+    return record;
   }
-
-  /// Calls the canonical constructor.
-  protected abstract Object construct(@Nullable Object[] components);
 
   private static Shape make(Class<?> type) {
     if (!type.isRecord()) {
@@ -113,12 +100,14 @@ public abstract class Shape {
     RecordComponent[] components = type.getRecordComponents();
     try {
       MethodHandles.Lookup inside = StrategyLoader.inside(type);
-      Shape shape = ShapeMaker.make(inside, type, components);
+      boolean copied =
+          !Settled.class.isAssignableFrom(type) && isCopied(type, new LinkedHashSet<>());
+      Shape shape = ShapeMaker.make(inside, type, components, copied);
       shape.type = type;
       shape.typeName = type.getSimpleName();
       shape.names = Arrays.stream(components).map(RecordComponent::getName).toList();
       shape.typeDigest = StreamName.hashOf(shape.typeName + shape.names);
-      shape.copied = !Settled.class.isAssignableFrom(type) && isCopied(type, new LinkedHashSet<>());
+      shape.copied = copied;
       Class<?>[] types =
           Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
       shape.types = List.of(types);

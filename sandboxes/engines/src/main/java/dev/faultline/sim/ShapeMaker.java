@@ -2,12 +2,14 @@ package dev.faultline.sim;
 
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.Label;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodHandles.Lookup.ClassOption;
 import java.lang.reflect.RecordComponent;
+import java.util.stream.IntStream;
 
 /// Spins the class that reads the fields of one record class, and calls its constructor.
 final class ShapeMaker {
@@ -19,15 +21,26 @@ final class ShapeMaker {
   private static final MethodTypeDesc RECORD =
       MethodTypeDesc.of(ConstantDescs.CD_void, SHAPE, ConstantDescs.CD_Object);
 
-  private static final MethodTypeDesc CONSTRUCT =
-      MethodTypeDesc.of(ConstantDescs.CD_Object, ConstantDescs.CD_Object.arrayType());
+  private static final ClassDesc COPIES = ClassDesc.of("dev.faultline.sim.ValueCopy");
+  private static final MethodTypeDesc COPY =
+      MethodTypeDesc.of(
+          ConstantDescs.CD_Object, ConstantDescs.CD_Object, COPIES, ConstantDescs.CD_int);
+  private static final MethodTypeDesc COPY_OF =
+      MethodTypeDesc.of(ConstantDescs.CD_Object, ConstantDescs.CD_Object, ConstantDescs.CD_int);
+  private static final MethodTypeDesc CONSTRUCTED =
+      MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object, ConstantDescs.CD_Object);
+
+  /// The local variable with the copy of the first component, behind the parameters.
+  private static final int FIRST_COPY = 4;
 
   private ShapeMaker() {}
 
   /// A shape whose `read` is compiled for `type`.
   ///
   /// @param inside a lookup with private access to `type`
-  static Shape make(MethodHandles.Lookup inside, Class<?> type, RecordComponent[] components)
+  /// @param isCopied whether its `copy` is compiled too
+  static Shape make(
+      MethodHandles.Lookup inside, Class<?> type, RecordComponent[] components, boolean isCopied)
       throws ReflectiveOperationException {
     ClassDesc self = ClassDesc.of(type.getPackageName(), "Shape$" + type.getSimpleName());
     ClassDesc owner = type.describeConstable().orElseThrow();
@@ -35,25 +48,28 @@ final class ShapeMaker {
         ClassFile.of()
             .build(
                 self,
-                builder ->
-                    builder
-                        .withSuperclass(SHAPE)
-                        .withFlags(ClassFile.ACC_PUBLIC | ClassFile.ACC_FINAL)
-                        .withMethodBody(
-                            ConstantDescs.INIT_NAME,
-                            ConstantDescs.MTD_void,
-                            ClassFile.ACC_PUBLIC,
-                            ShapeMaker::constructor)
-                        .withMethodBody(
-                            "read",
-                            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object, SINK),
-                            ClassFile.ACC_PUBLIC,
-                            code -> read(code, owner, components))
-                        .withMethodBody(
-                            "construct",
-                            CONSTRUCT,
-                            ClassFile.ACC_PROTECTED,
-                            code -> construct(code, owner, components)));
+                builder -> {
+                  builder
+                      .withSuperclass(SHAPE)
+                      .withFlags(ClassFile.ACC_PUBLIC | ClassFile.ACC_FINAL)
+                      .withMethodBody(
+                          ConstantDescs.INIT_NAME,
+                          ConstantDescs.MTD_void,
+                          ClassFile.ACC_PUBLIC,
+                          ShapeMaker::constructor)
+                      .withMethodBody(
+                          "read",
+                          MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object, SINK),
+                          ClassFile.ACC_PUBLIC,
+                          code -> read(code, owner, components));
+                  if (isCopied) {
+                    builder.withMethodBody(
+                        "copy",
+                        COPY,
+                        ClassFile.ACC_PROTECTED,
+                        code -> copy(code, owner, components));
+                  }
+                });
     return inside
         .defineHiddenClass(bytes, true, ClassOption.NESTMATE)
         .lookupClass()
@@ -73,9 +89,7 @@ final class ShapeMaker {
       if (type.isRecord()) {
         code.aload(0).loadConstant(i).invokevirtual(SHAPE, "nested", NESTED);
       }
-      code.aload(1)
-          .checkcast(owner)
-          .getfield(owner, components[i].getName(), type.describeConstable().orElseThrow());
+      field(code, owner, components[i]);
       if (type.isRecord()) {
         code.invokevirtual(SINK, "record", RECORD);
       } else if (type == boolean.class || type == char.class) {
@@ -100,34 +114,55 @@ final class ShapeMaker {
     code.return_();
   }
 
-  private static void construct(CodeBuilder code, ClassDesc owner, RecordComponent[] components) {
+  private static void copy(CodeBuilder code, ClassDesc owner, RecordComponent[] components) {
+    int[] copied =
+        IntStream.range(0, components.length).filter(i -> mayChange(components[i])).toArray();
+    for (int i : copied) {
+      field(code.aload(2), owner, components[i]).iload(3);
+      code.invokevirtual(COPIES, "of", COPY_OF).astore(FIRST_COPY + i);
+    }
+    Label differs = code.newLabel();
+    for (int i : copied) {
+      field(code, owner, components[i]).aload(FIRST_COPY + i).if_acmpne(differs);
+    }
+    code.aload(1).areturn().labelBinding(differs);
+    construct(code, owner, components).astore(1);
+    for (int i : copied) {
+      field(code.aload(2).aload(FIRST_COPY + i), owner, components[i]);
+      code.invokevirtual(COPIES, "constructed", CONSTRUCTED);
+    }
+    code.aload(1).areturn();
+  }
+
+  private static CodeBuilder construct(
+      CodeBuilder code, ClassDesc owner, RecordComponent[] components) {
     ClassDesc[] types = new ClassDesc[components.length];
     code.new_(owner).dup();
     for (int i = 0; i < components.length; i++) {
-      Class<?> type = components[i].getType();
-      types[i] = type.describeConstable().orElseThrow();
-      code.aload(1).loadConstant(i).aaload();
-      if (type.isPrimitive()) {
-        ClassDesc box = boxOf(type);
-        code.checkcast(box).invokevirtual(box, type + "Value", MethodTypeDesc.of(types[i]));
+      types[i] = components[i].getType().describeConstable().orElseThrow();
+      if (mayChange(components[i])) {
+        code.aload(FIRST_COPY + i).checkcast(types[i]);
       } else {
-        code.checkcast(types[i]);
+        field(code, owner, components[i]);
       }
     }
     MethodTypeDesc canonical = MethodTypeDesc.of(ConstantDescs.CD_void, types);
-    code.invokespecial(owner, ConstantDescs.INIT_NAME, canonical).areturn();
+    return code.invokespecial(owner, ConstantDescs.INIT_NAME, canonical);
   }
 
-  private static ClassDesc boxOf(Class<?> primitive) {
-    if (primitive == boolean.class) {
-      return ConstantDescs.CD_Boolean;
-    }
-    return primitive == char.class ? ConstantDescs.CD_Character : ConstantDescs.CD_Number;
+  private static boolean mayChange(RecordComponent component) {
+    return !component.getType().isPrimitive() && component.getType() != String.class;
+  }
+
+  /// Loads a component of the record that the first parameter holds.
+  private static CodeBuilder field(CodeBuilder code, ClassDesc owner, RecordComponent component) {
+    ClassDesc type = component.getType().describeConstable().orElseThrow();
+    return code.aload(1).checkcast(owner).getfield(owner, component.getName(), type);
   }
 
   private static void box(CodeBuilder code, Class<?> primitive) {
     ClassDesc from = primitive.describeConstable().orElseThrow();
-    ClassDesc box = boxOf(primitive);
+    ClassDesc box = primitive == char.class ? ConstantDescs.CD_Character : ConstantDescs.CD_Boolean;
     code.invokestatic(box, "valueOf", MethodTypeDesc.of(box, from));
   }
 

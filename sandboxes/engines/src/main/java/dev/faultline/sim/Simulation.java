@@ -168,7 +168,7 @@ public final class Simulation implements Marks {
       throw new Misuse(
           "no-node", "send: there is no node " + to + "; nodes are n0 to " + last, to, last);
     }
-    Payload sent = freeze(from, message);
+    Payload sent = freezer.freeze(from, message);
     Shape shape = freezer.shape();
     int event = note(TraceEvent.Kind.SEND, from, to.index(), sent, freezer.digest());
     monitor.sent(event, from.index(), from.life(), to.index(), sent);
@@ -195,7 +195,7 @@ public final class Simulation implements Marks {
           "setTimer: a delay of " + delayMicros + " us is negative; use 0 for at once",
           delayMicros);
     }
-    Payload kept = freeze(node, tag);
+    Payload kept = freezer.freeze(node, tag);
     load.timerSet(node);
     int event = note(TraceEvent.Kind.SET_TIMER, node, -1, kept, freezer.digest());
     long at = nowMicros + Math.min(delayMicros, plan.endMicros() + 1);
@@ -209,20 +209,8 @@ public final class Simulation implements Marks {
     return journal.note(nowMicros, kind, node.index(), peer, -1, content, digest);
   }
 
-  /// A value that a program hands over, copied where it can change. Its size is charged, and its
-  /// digest is {@link #lastDigest()}.
-  Payload freeze(Node node, @Nullable Payload value) {
-    return freezer.freeze(node, value);
-  }
-
-  /// A copy of `value` where it can change, else `value`.
-  Payload copy(Payload value) {
-    return freezer.copy(value);
-  }
-
-  /// The digest of the value that was frozen last.
-  long lastDigest() {
-    return freezer.digest();
+  Freezer freezer() {
+    return freezer;
   }
 
   /// A copy of a message arrives at `micros`.
@@ -237,7 +225,7 @@ public final class Simulation implements Marks {
   void repeat(int message, int from, int to, Payload content) {
     journal.note(nowMicros, TraceEvent.Kind.DUPLICATE, from, to, message, content, 0);
     long arrival = nowMicros + plan.network().minDelayMicros();
-    deliverAt(arrival, nodes[from], nodes[to].self(), message, copy(content));
+    deliverAt(arrival, nodes[from], nodes[to].self(), message, freezer.copy(content));
   }
 
   /// A person carries a copy of a message to its node, over any cut.
@@ -328,7 +316,7 @@ public final class Simulation implements Marks {
 
   private void ask(Node node, @Nullable Payload request) {
     if (node.program() != null) {
-      Payload asked = freeze(node, request);
+      Payload asked = freezer.freeze(node, request);
       note(TraceEvent.Kind.CLIENT, node, -1, asked, freezer.digest());
       call(node, TraceEvent.Kind.CLIENT, node.self(), asked);
     }

@@ -11,18 +11,14 @@ import org.jspecify.annotations.Nullable;
 /// Entries of a map are combined without order, since a learner's map may iterate as it likes.
 final class ValueDigest extends ValueSink {
 
-  private static final int KNOWN_SHAPES = 24;
-
-  private final Class<?>[] knownTypes = new Class<?>[KNOWN_SHAPES];
-  private final Shape[] knownShapes = new Shape[KNOWN_SHAPES];
-  private int known;
-
-  /// Which of them was asked for last.
-  private int found;
-
+  private final KnownShapes shapes;
   private long hash;
   private int depth;
   private int parts;
+
+  ValueDigest(KnownShapes shapes) {
+    this.shapes = shapes;
+  }
 
   /// The digest of a record.
   ///
@@ -59,7 +55,7 @@ final class ValueDigest extends ValueSink {
     Values.checkSize(++parts);
     // Records first: whether something implements an interface takes much longer to find out.
     if (value instanceof Record) {
-      record(shapeOf(value), value);
+      record(shapes.of(value), value);
     } else if (value instanceof String text) {
       text(text);
     } else if (value == null) {
@@ -73,7 +69,7 @@ final class ValueDigest extends ValueSink {
     } else if (value instanceof Long number) {
       integer(number);
     } else if (value instanceof Payload) {
-      record(shapeOf(value), value);
+      record(shapes.of(value), value);
     } else if (value instanceof Enum<?> constant) {
       text(constant.name());
     } else if (value instanceof List<?> list) {
@@ -92,7 +88,7 @@ final class ValueDigest extends ValueSink {
       case Double real -> real(real);
       case Float real -> real(real);
       case Number number when Values.isInteger(number) -> integer(number.longValue());
-      default -> record(shapeOf(value), value);
+      default -> record(shapes.of(value), value);
     }
   }
 
@@ -140,29 +136,6 @@ final class ValueDigest extends ValueSink {
     depth--;
   }
 
-  /// The shape of `value`, from the few that this run has met: cheaper than a class value.
-  ///
-  /// @param value not typed as the interface that it is used by: `getClass()` is then called by way
-  ///   of that interface, which the virtual machine's first compiler can not inline
-  Shape shapeOf(Object value) {
-    Class<?> type = value.getClass();
-    if (knownTypes[found] == type) {
-      return knownShapes[found];
-    }
-    for (int i = 0; i < known; i++) {
-      if (knownTypes[i] == type) {
-        found = i;
-        return knownShapes[i];
-      }
-    }
-    Shape shape = Shape.of(type);
-    if (known < KNOWN_SHAPES) {
-      knownTypes[known] = type;
-      knownShapes[known++] = shape;
-    }
-    return shape;
-  }
-
   private void list(List<?> list) {
     Values.checkDepth(++depth);
     @Nullable Object[] elements = Values.elements(list);
@@ -171,7 +144,7 @@ final class ValueDigest extends ValueSink {
     for (Object element : elements) {
       if (element instanceof Record) {
         Values.checkSize(++parts);
-        shape = shape != null && shape.fits(element) ? shape : shapeOf(element);
+        shape = shape != null && shape.fits(element) ? shape : shapes.of(element);
         record(shape, element);
       } else {
         value(element);
@@ -184,14 +157,15 @@ final class ValueDigest extends ValueSink {
     Values.checkDepth(++depth);
     long before = hash;
     long sum = 0;
-    for (Map.Entry<?, ?> entry : map.entrySet()) {
+    @Nullable Object[] entries = MapEntries.of(map);
+    for (int i = 0; i < entries.length; i += 2) {
       hash = 0;
-      value(entry.getKey());
-      value(entry.getValue());
+      value(entries[i]);
+      value(entries[i + 1]);
       sum += SeededRandom.mix(hash);
     }
     hash = before;
-    integer(map.size());
+    integer(entries.length / 2);
     integer(sum);
     depth--;
   }

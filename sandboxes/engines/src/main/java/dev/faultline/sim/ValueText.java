@@ -120,8 +120,9 @@ final class ValueText extends ValueSink {
 
   private void map(Map<?, ?> map) {
     List<String> entries = new ArrayList<>();
-    for (Map.Entry<?, ?> entry : map.entrySet()) {
-      entries.add(new ValueText().of(entry.getKey()) + ": " + new ValueText().of(entry.getValue()));
+    @Nullable Object[] flat = MapEntries.of(map);
+    for (int i = 0; i < flat.length; i += 2) {
+      entries.add(new ValueText().of(flat[i]) + ": " + new ValueText().of(flat[i + 1]));
     }
     entries.sort(null);
     out.append('{').append(String.join(", ", entries)).append('}');

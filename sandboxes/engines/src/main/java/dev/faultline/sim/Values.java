@@ -34,7 +34,7 @@ public final class Values {
   /// @throws IllegalArgumentException when `value` is not of the value model
   public static <T> T copy(T value) {
     @SuppressWarnings("unchecked") // a copy has the class of its original, or its interface
-    T copied = (T) Objects.requireNonNull(ValueCopy.of(value, 0));
+    T copied = (T) Objects.requireNonNull(new ValueCopy(KnownShapes.NONE).of(value, 0));
     return copied;
   }
 

@@ -31,6 +31,19 @@ class ValuesTest {
 
   private record Anything(Object what) implements Payload {}
 
+  private record Wide(
+      long far,
+      List<String> first,
+      double ratio,
+      float share,
+      byte octet,
+      char letter,
+      boolean flag,
+      Colour colour,
+      @Nullable Nest nest,
+      List<String> last)
+      implements Payload {}
+
   /// Its author lies in every method that can be overridden.
   private record Liar(int truth) implements Payload {
 
@@ -66,6 +79,24 @@ class ValuesTest {
 
     assertThat(Values.render(copy)).isEqualTo(Values.render(tree));
     assertThat(copy.bytes().orElseThrow()).isNotSameAs(tree.bytes().orElseThrow());
+  }
+
+  @Test
+  void componentsOfEveryWidthKeepTheirPlacesInACopy() {
+    Wide wide =
+        new Wide(
+            1L << 60,
+            List.of("a"),
+            0.1,
+            0.2f,
+            (byte) -3,
+            '字',
+            true,
+            Colour.RED,
+            null,
+            List.of("z"));
+
+    assertThat(Values.copy(wide)).isNotSameAs(wide).isEqualTo(wide);
   }
 
   @Test
@@ -187,6 +218,6 @@ class ValuesTest {
   }
 
   private static long digest(Record value) {
-    return new ValueDigest().of(Shape.of(value.getClass()), value);
+    return new ValueDigest(new KnownShapes()).of(Shape.of(value.getClass()), value);
   }
 }

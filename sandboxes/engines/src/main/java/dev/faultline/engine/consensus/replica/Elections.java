@@ -46,6 +46,10 @@ final class Elections {
   }
 
   private int top(List<Integer> group) {
-    return group.stream().mapToInt(node -> terms[node]).max().orElseThrow();
+    int top = 0;
+    for (int node : group) {
+      top = Math.max(top, terms[node]);
+    }
+    return top;
   }
 }

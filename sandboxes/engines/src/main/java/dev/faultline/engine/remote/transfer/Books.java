@@ -3,6 +3,7 @@ package dev.faultline.engine.remote.transfer;
 import dev.faultline.api.Disk;
 import dev.faultline.api.Payload;
 import dev.faultline.sim.Meter;
+import dev.faultline.sim.Stored;
 import dev.faultline.sim.ValueBytes;
 import dev.faultline.sim.Values;
 import java.util.ArrayList;
@@ -22,12 +23,11 @@ final class Books {
   private final List<Page> log = new ArrayList<>();
   private int syncedLog;
 
-  private record Page(Payload value, long bytes) {
+  private record Page(Stored stored, long bytes) {
 
     /// It is measured at once, while the strategy pays for whatever code of its own that runs.
-    static Page of(String key, Payload value) {
-      Payload kept = Values.copy(value);
-      return new Page(kept, Math.max(1, key.length() + ValueBytes.of(kept)));
+    static Page of(String key, Stored stored) {
+      return new Page(stored, Math.max(1, key.length() + ValueBytes.of(stored.value())));
     }
   }
 
@@ -78,7 +78,7 @@ final class Books {
     @Override
     public void put(String key, Payload value) {
       medium.put(key, value);
-      unsynced.put(key, Page.of(key, value));
+      unsynced.put(key, Page.of(key, Stored.written(value, medium)));
     }
 
     @Override
@@ -91,13 +91,13 @@ final class Books {
     @Override
     public void append(Payload entry) {
       medium.append(entry);
-      log.add(Page.of("", entry));
+      log.add(Page.of("", Stored.written(entry, medium)));
     }
 
     @Override
     public List<Payload> log() {
       Meter.tick(READ_COST + log.size());
-      return Values.copy(log.stream().map(Page::value).toList());
+      return Values.copy(log.stream().map(page -> page.stored().value()).toList());
     }
 
     @Override
@@ -107,7 +107,7 @@ final class Books {
 
     private static Payload read(Page page) {
       Meter.tick((int) (page.bytes() / Long.BYTES));
-      return Values.copy(page.value());
+      return page.stored().read();
     }
   }
 }

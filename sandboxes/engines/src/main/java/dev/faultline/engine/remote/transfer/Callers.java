@@ -55,10 +55,11 @@ final class Callers {
 
   /// A call that is open though its deadline lies before `nowMicros`, or null.
   @Nullable Call overdue(long nowMicros) {
-    while (!byDeadline.isEmpty() && byDeadline.element().state != Call.State.OPEN) {
-      byDeadline.remove();
-    }
     Call first = byDeadline.peek();
+    while (first != null && first.state != Call.State.OPEN) {
+      byDeadline.remove();
+      first = byDeadline.peek();
+    }
     return first != null && first.deadlineMicros < nowMicros ? first : null;
   }
 

@@ -1,0 +1,36 @@
+package dev.faultline.sim;
+
+import dev.faultline.api.Disk;
+import dev.faultline.api.Payload;
+
+/// A copy that is read again and again. Readers share it where none of them could change it.
+public final class Stored {
+
+  private final Payload copy;
+  private final boolean isShared;
+
+  Stored(Payload copy, boolean isShared) {
+    this.copy = copy;
+    this.isShared = isShared;
+  }
+
+  /// `value`, which was written to `disk` just now. A simulated disk has a copy already.
+  public static Stored written(Payload value, Disk disk) {
+    if (disk instanceof DiskModel model) {
+      return model.newest();
+    }
+    ValueCopy copies = new ValueCopy(KnownShapes.NONE);
+    Payload copy = (Payload) copies.ofRecord(Shape.of(value.getClass()), value, 0);
+    return new Stored(copy, copies.changeable() == 0);
+  }
+
+  /// For the engine's own eyes.
+  public Payload value() {
+    return copy;
+  }
+
+  /// For a strategy, which may do with it what it likes.
+  public Payload read() {
+    return isShared ? copy : Values.copy(copy);
+  }
+}

@@ -1,0 +1,51 @@
+package dev.faultline.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.AbstractMap;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+class MapEntriesTest {
+
+  @Test
+  void mapThatTellsTooManyEntriesIsRefused() {
+    assertThatThrownBy(() -> MapEntries.of(telling(MapEntriesTest::flood)))
+        .hasMessageContaining("send it in pieces");
+  }
+
+  @Test
+  void whatAMapTellsAfterwardsIsNotKept() {
+    List<BiConsumer<Object, Object>> kept = new ArrayList<>();
+    assertThat(MapEntries.of(telling(kept::add))).isEmpty();
+
+    assertThatCode(() -> flood(kept.getFirst())).doesNotThrowAnyException();
+  }
+
+  private static void flood(BiConsumer<Object, Object> reader) {
+    for (int i = 0; i < 2 * Values.MAX_PARTS; i++) {
+      reader.accept(i, "");
+    }
+  }
+
+  private static Map<Object, Object> telling(Consumer<BiConsumer<Object, Object>> entries) {
+    return new AbstractMap<>() {
+      @Override
+      public Set<Entry<Object, Object>> entrySet() {
+        throw new AssertionError("a view was asked for");
+      }
+
+      @Override
+      public void forEach(BiConsumer<Object, Object> reader) {
+        entries.accept(reader);
+      }
+    };
+  }
+}
