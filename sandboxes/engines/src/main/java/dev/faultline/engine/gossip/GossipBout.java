@@ -89,6 +89,7 @@ final class GossipBout implements Bout {
           case 1, 2 -> Plays.interrupted(random, nodes);
           case 3 -> Plays.burst(random, nodes);
           case 4 -> Plays.ties(random, nodes);
+          case 5, 6 -> Plays.overlap(random);
           default -> Plays.anything(random, nodes);
         });
   }

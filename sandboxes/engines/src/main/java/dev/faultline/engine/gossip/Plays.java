@@ -99,6 +99,20 @@ final class Plays {
     return story.plan();
   }
 
+  /// Keys are put a tick apart while answers take longer, so that a batch brings news beside what
+  /// an earlier one has brought. Nothing comes after it that would sync it, and then all crash.
+  static Plan overlap(SeededRandom random) {
+    Story story = new Story(random, 2);
+    int writer = story.anybody();
+    story.lagging(writer, 7).ticks(2, 2.5);
+    boolean isAscending = random.nextBoolean();
+    int keys = 2 + random.index(2);
+    for (int i = 0; i < keys; i++) {
+      story.ask(writer, Story.put(isAscending ? i : keys - 1 - i, random)).ticks(1, 1.2);
+    }
+    return story.ticks(3, 4).blackout().plan();
+  }
+
   /// Any mixture of writes and troubles among `nodes`.
   static Plan anything(SeededRandom random, int nodes) {
     Story story = new Story(random, nodes);

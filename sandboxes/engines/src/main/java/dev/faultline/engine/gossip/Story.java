@@ -136,6 +136,12 @@ final class Story {
     return with(new Fault.Gray(node, nowMicros, span(1, 2), extra), extra + 2 * TICK_MICROS);
   }
 
+  /// For so many ticks, all that `node` sends and is sent is a tick late.
+  Story lagging(int node, int ticks) {
+    long length = ticks * TICK_MICROS;
+    return with(new Fault.Gray(node, nowMicros, length, TICK_MICROS), length + TICK_MICROS);
+  }
+
   /// `node` is down for some ticks, unless it is down already.
   Story crash(int node, double least, double most) {
     if (backMicros[node] >= nowMicros) {
