@@ -1,9 +1,24 @@
-/// The one shop that all protocols across services are told with: an order is paid from the buyer's
-/// account, shipped from the stock, and credited to the merchant.
+/// The bookshop workload that all distributed transaction protocols share. An order is paid from
+/// the buyer's account, shipped from the stock, and credited to the merchant.
 ///
-/// What is modelled: one buyer, one title and one merchant, so that all orders meet in the same
-/// three rows; a ledger that is told of every durable change to them, and judges it at once; local
-/// transactions. What is not: prices, several currencies, and the inside of a database.
+/// The model has local transactions, and one buyer, one title and one merchant, so that all orders
+/// contend for the same three rows. Prices, currencies and database internals are not modelled.
+///
+/// ## Design
+///
+/// - **One ledger checks all protocols.** A role reports each durable change, lock and reservation
+///   to `ShopMonitor`. The monitor checks immediately that nothing is created or lost, that each
+///   step takes effect once, and that nothing is reserved after its order has ended. An order that
+///   is still incomplete or still holds a lock long after the faults have stopped fails at the end
+///   of the run.
+/// - **The ledger is part of the trace,** with one `Entry` per change. The audit in panels and the
+///   comparison in the package `compare` are computed from these entries.
+/// - **Orders have limits.** The id, the amount and the number of books range from 1 to
+///   1,000,000,000. A run has at most 1,000 orders, and a database at most 10,000 rows. Exceeding a
+///   limit, or reusing an id for a different order, gives an error that names the value. An
+///   identical order is treated as the buyer's retry.
+/// - **Each role has its own message bundles.** The engine's bundles list them in `parts=`. A key
+///   that is defined twice fails `EveryEngineTest`.
 @NullMarked
 package dev.faultline.engine.commit.shop;
 

@@ -1,10 +1,35 @@
-/// A replicated log: each node is under test, speaks as it likes, and is judged by what it feeds to
-/// its state machine and by what clients are told.
+/// State machine replication with a replicated log, as in Raft, Multi-Paxos or Viewstamped
+/// Replication. Every node runs the strategy under test.
 ///
-/// Safety may not rest on time, so a plan can let a node's clock race until the node acts. That is
-/// how a leader is picked without knowing the protocol, and how a dozen elections fit into a few
-/// milliseconds. What is not modelled: changes of membership, snapshots that come in pieces, and
-/// sessions of clients, which the state machine keeps by itself.
+/// ## Design
+///
+/// - **The monitor never reads messages,** because all three protocols must pass. A replica reports
+///   the leader and calls `apply`, `restore` and `answer`. The monitor checks those calls and the
+///   responses that clients receive.
+/// - **The engine owns the state machine.** It is a single register, and executes a command once
+///   even if the log contains it several times. Client sessions are therefore not part of the
+///   exercise.
+/// - **A plan chooses the leader by fast-forwarding a node's clock** (`time-out`) until that node
+///   sends a message: a follower starts an election, a leader sends a heartbeat. Bugs need several
+///   leaders in a particular order, and a run that waited for real timeouts would consist almost
+///   entirely of idle heartbeats. Safety must not depend on time, so this is fair to every protocol
+///   that does not use leases, and the task says so.
+/// - **Scripted scenarios advance in message hops** of 0.2 ms, with partitions that let exactly a
+///   majority vote. A dozen elections finish before any timer expires by itself. `Reigns` generates
+///   random sequences of leaders, and `Traps` sets up four known kinds of bug. The fuzzer spends
+///   most of its budget on these two.
+/// - **Reads go to the linearizability checker** (`check.linear`) as soon as one read is older than
+///   the log. Until then, the log itself is a valid linearization.
+/// - **Liveness** is required of a majority when the other nodes are down or completely
+///   partitioned. It is not required while individual links stay cut, because Raft without pre-vote
+///   cannot guarantee progress then.
+///
+/// ## Limits
+///
+/// - Membership changes, chunked snapshots and torn puts are not modelled.
+/// - Sizes are measured on the API's `Command` and `Snapshot` types, so a strategy that encodes
+///   them as text is not measured.
+/// - A burst has at most 45 commands. A bug that needs a longer backlog is found only by chance.
 ///
 /// Source: D. Ongaro & J. Ousterhout, *In Search of an Understandable Consensus Algorithm* (2014).
 @NullMarked
