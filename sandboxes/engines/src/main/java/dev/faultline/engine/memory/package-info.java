@@ -49,8 +49,8 @@
 /// - Opaque and volatile accesses, fences, 64-bit words, and a third process.
 ///
 /// Replay makes the step count quadratic in the length of a history whose loads often see
-/// unexpected values, so runs with overlapping calls have only a few dozen messages. A strategy
-/// that counts its calls in a field is searched only in part.
+/// unexpected values, so runs with overlapping calls send only a small number of messages. A
+/// strategy that counts its calls in a field is searched only in part.
 ///
 /// Sources: *The Java Language Specification*, section 17.4.5, and the documentation of
 /// `java.lang.invoke.VarHandle`. We follow the class description, by which a release orders nothing

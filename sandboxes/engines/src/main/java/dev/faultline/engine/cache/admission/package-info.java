@@ -17,10 +17,9 @@
 ///   filling the cache with keys that never recur. Otherwise the first keys would tend to be the
 ///   popular ones, and a policy that admits nothing would do about as well as LRU.
 /// - **A whole trace is one operation.** The minimums were measured on whole traces at their own
-///   capacity, and do not apply to parts. The shrinker can therefore remove nothing, a link is a
-///   few dozen characters long, and a verdict shows the hits of the policy, LRU and the optimum per
-///   segment. The small families and the fuzzer check only safety, and their failures shrink to a
-///   few requests.
+///   capacity, and do not apply to parts. The shrinker can therefore remove nothing, a link stays
+///   short, and a verdict shows the hits of the policy, LRU and the optimum per segment. The small
+///   families and the fuzzer check only safety, and their failures shrink to a few requests.
 /// - **Retained memory is measured.** The meter counts allocation only, so the engine measures
 ///   everything that is reachable from the policy, at its start and after every 2,000 requests. The
 ///   bound is 32 KiB plus 1 KiB per entry. That allows ghost entries in Java collections, and exact
