@@ -20,8 +20,11 @@ import java.util.stream.Collectors;
 /// a sentence. English names end where words do, and may have an s; Chinese has no such ends.
 final class TermLinks {
 
-  /// A tag, or text up to the next one, as our writers make them.
-  private static final Pattern TOKEN = Pattern.compile("<(/?)([a-z0-9]+)([^>]*)>|[^<]+");
+  /// A tag, or text up to the next one. Every character matches, so that none is dropped.
+  private static final Pattern TOKEN = Pattern.compile("<(/?)([a-z0-9]+)([^>]*)>|[^<]+|<");
+
+  /// Matched as a whole, so that no name is found inside it.
+  private static final String ENTITY = "&#?[a-z0-9]+;";
 
   private static final Set<String> SKIPPED =
       Set.of("a", "code", "pre", "h2", "h3", "h4", "blockquote", "abbr", "kbd", "ruby");
@@ -58,7 +61,7 @@ final class TermLinks {
       }
     }
     all.sort(Comparator.comparingInt(String::length).reversed());
-    StringBuilder pattern = new StringBuilder("[" + OPENING + CLOSING + "]");
+    StringBuilder pattern = new StringBuilder("[" + OPENING + CLOSING + "]|" + ENTITY);
     all.forEach(name -> pattern.append('|').append(patternOf(name)));
     this.names = Pattern.compile(pattern.toString());
   }

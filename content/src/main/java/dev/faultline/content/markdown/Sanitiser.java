@@ -17,6 +17,10 @@ public final class Sanitiser {
   private static final Pattern NUMERIC = Pattern.compile("&#x([0-9a-f]{2,5});");
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
+  /// The library splits `{{` to disarm client-side templates, which our pages do not have. It puts
+  /// a comment after the brace in text, and a zero-width space in an attribute value.
+  private static final Pattern BRACE_GUARD = Pattern.compile("\\{(?:<!-- -->|\\u200B(?=[{\"]))");
+
   private static final PolicyFactory POLICY =
       new HtmlPolicyBuilder()
           .allowElements("p", "br", "hr", "em", "strong", "code", "pre", "blockquote")
@@ -53,7 +57,8 @@ public final class Sanitiser {
 
   /// `html` without anything that could do harm.
   public static String clean(String html) {
-    return NUMERIC.matcher(POLICY.sanitize(html)).replaceAll(Sanitiser::plain);
+    String clean = BRACE_GUARD.matcher(POLICY.sanitize(html)).replaceAll("{");
+    return NUMERIC.matcher(clean).replaceAll(Sanitiser::plain);
   }
 
   /// The library writes full-width punctuation and all beyond the basic plane as numbers, which
