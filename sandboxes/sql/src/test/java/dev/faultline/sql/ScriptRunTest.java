@@ -16,6 +16,40 @@ class ScriptRunTest {
     assertThat(run("A: SELECT * FROM account")).containsExactly("0 A 1,10 | 2,20", "end");
   }
 
+  /// H2 2.4.240 evaluated the list with the setup's connection, which is closed by then.
+  @Test
+  void checkWithAListAcceptsValidWritesAndRejectsOthers() {
+    Script script =
+        Told.script(
+            Isolation.READ_COMMITTED,
+            "CREATE TABLE job(id INT PRIMARY KEY, state VARCHAR CHECK (state IN ('new', 'done')))",
+            "A: INSERT INTO job VALUES (1, 'new')",
+            "A: UPDATE job SET state = 'done'",
+            "A: UPDATE job SET state = 'lost'");
+
+    assertThat(Told.run(script))
+        .containsExactly("0 A done 1", "1 A done 1", "2 A error 23513", "end");
+  }
+
+  /// H2 2.4.240 answered the second query from its cache.
+  @Test
+  void repeatedExistsOverAJoinSeesTheTransactionsOwnUpdate() {
+    String anyOverdrawn =
+        "A: SELECT CASE WHEN EXISTS (SELECT 1 FROM account a JOIN holder h ON h.account = a.id"
+            + " WHERE a.money < 0) THEN 1 ELSE 0 END";
+    Script script =
+        Told.script(
+            Isolation.READ_COMMITTED,
+            ACCOUNTS + "; CREATE TABLE holder(account INT); INSERT INTO holder VALUES (1)",
+            "A: BEGIN",
+            anyOverdrawn,
+            "A: UPDATE account SET money = -1 WHERE id = 1",
+            anyOverdrawn);
+
+    assertThat(Told.run(script))
+        .containsExactly("0 A done 0", "1 A 0", "2 A done 1", "3 A 1", "end");
+  }
+
   @Test
   void writerWaitsForTheOtherAndIsReleasedByItsCommit() {
     assertThat(
