@@ -15,9 +15,9 @@ services:
     # Inside the container it has to listen to others; the port below keeps strangers out.
     command: ["serve", "--host", "0.0.0.0", "--port", "8080", "--data", "/data"]
     environment:
-      # Who may say for whom it asks: a reverse proxy on this machine, or beside the container. The
-      # port below is open to nobody else.
-      FAULTLINE_PROXIES: 172.16.0.0/12,192.168.0.0/16
+      # X-Forwarded-For is trusted only from the network below: from its gateway, which is how a
+      # reverse proxy on the host appears, and from containers that you add to this file.
+      FAULTLINE_PROXIES: ${FAULTLINE_PROXIES:-172.29.47.0/28}
     ports:
       - "127.0.0.1:8080:8080"
     volumes:
@@ -38,6 +38,12 @@ services:
     init: true
     restart: unless-stopped
     stop_grace_period: 30s
+
+networks:
+  default:
+    ipam:
+      config:
+        - subnet: 172.29.47.0/28
 
 volumes:
   data:

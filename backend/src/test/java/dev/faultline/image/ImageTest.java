@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
 /// The image is pinned, runs without privileges, and is made of files that exist.
@@ -31,6 +34,18 @@ class ImageTest {
   @Test
   void composeFileIsSound() throws IOException {
     assertThat(compose().complaints()).isEmpty();
+  }
+
+  @Test
+  void composeFileTrustsOnlyItsOwnNetworkAsProxy() throws IOException {
+    Matcher subnet =
+        Pattern.compile("- subnet: (\\S+/2[4-9])\n")
+            .matcher(Files.readString(ROOT.resolve("docker/compose.yaml")));
+
+    assertThat(subnet.find()).as("a small network of its own").isTrue();
+    assertThat(compose().services().getOrDefault("app", Map.of()).get("environment"))
+        .asInstanceOf(InstanceOfAssertFactories.MAP)
+        .containsEntry("FAULTLINE_PROXIES", "${FAULTLINE_PROXIES:-" + subnet.group(1) + "}");
   }
 
   @Test
