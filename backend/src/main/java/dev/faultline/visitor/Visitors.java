@@ -23,6 +23,13 @@ public final class Visitors {
   private static final String NAME_ON_HTTPS = "__Host-visitor";
   private static final Duration LIFE = Duration.ofDays(400);
 
+  /// Appended to the cookie's name for a second cookie, whose expiry makes a renewal due.
+  private static final String FRESH_SUFFIX = "-fresh";
+
+  /// Renewals are rare so that a slow response is unlikely to bring back an identity that the
+  /// browser has deleted or replaced in the meantime.
+  private static final Duration RENEWAL_INTERVAL = Duration.ofDays(1);
+
   /// Of an address of IPv6.
   private static final int NETWORK_BYTES = 8;
 
@@ -67,13 +74,26 @@ public final class Visitors {
 
   /// Has the browser that sent this request be `visitor`'s from now on.
   public void welcome(UUID visitor, ServerWebExchange exchange) {
-    exchange.getResponse().addCookie(cookie(VisitorToken.write(visitor, key), LIFE, exchange));
+    String name = nameFor(exchange.getRequest());
+    setCookie(name, VisitorToken.write(visitor, key), LIFE, exchange);
+    setCookie(name + FRESH_SUFFIX, "1", RENEWAL_INTERVAL, exchange);
+  }
+
+  /// Extends the life of a valid cookie if that is due, unless the response sets or deletes it.
+  void renew(ServerWebExchange exchange) {
+    String name = nameFor(exchange.getRequest());
+    if (!exchange.getRequest().getCookies().containsKey(name + FRESH_SUFFIX)
+        && !exchange.getResponse().getCookies().containsKey(name)) {
+      known(exchange).ifPresent(visitor -> welcome(visitor, exchange));
+    }
   }
 
   /// Has the browser that sent this request be nobody's from now on.
   public void forget(ServerWebExchange exchange) {
     known(exchange).ifPresent(first::forget);
-    exchange.getResponse().addCookie(cookie("", Duration.ZERO, exchange));
+    String name = nameFor(exchange.getRequest());
+    setCookie(name, "", Duration.ZERO, exchange);
+    setCookie(name + FRESH_SUFFIX, "", Duration.ZERO, exchange);
   }
 
   private UUID introduce(ServerWebExchange exchange) {
@@ -84,14 +104,17 @@ public final class Visitors {
     return visitor;
   }
 
-  private static ResponseCookie cookie(String value, Duration life, ServerWebExchange exchange) {
-    return ResponseCookie.from(nameFor(exchange.getRequest()), value)
-        .httpOnly(true)
-        .secure(onHttps(exchange.getRequest()))
-        .sameSite("Lax")
-        .path("/")
-        .maxAge(life)
-        .build();
+  private static void setCookie(
+      String name, String value, Duration life, ServerWebExchange exchange) {
+    ResponseCookie cookie =
+        ResponseCookie.from(name, value)
+            .httpOnly(true)
+            .secure(onHttps(exchange.getRequest()))
+            .sameSite("Lax")
+            .path("/")
+            .maxAge(life)
+            .build();
+    exchange.getResponse().addCookie(cookie);
   }
 
   private static String nameFor(ServerHttpRequest request) {

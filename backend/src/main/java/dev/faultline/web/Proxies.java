@@ -32,7 +32,20 @@ final class Proxies extends ForwardedHeaderTransformer {
   /// Addresses and networks such as `172.18.0.0/16`, with commas; see docs/operating.md.
   private static final String SETTING = "faultline.proxies";
 
+  /// Those of [#OPTIONAL_HEADERS] that the proxy sets itself, with commas.
+  private static final String HEADERS_SETTING = "faultline.proxy.headers";
+
   private static final String VISITOR = "X-Forwarded-For";
+  private static final String SCHEME = "X-Forwarded-Proto";
+
+  /// Spring obeys these too. A proxy that does not set them passes on the client's.
+  private static final List<String> OPTIONAL_HEADERS =
+      List.of(
+          "Forwarded",
+          "X-Forwarded-Host",
+          "X-Forwarded-Port",
+          "X-Forwarded-Prefix",
+          "X-Forwarded-Ssl");
 
   /// An address as proxies write it: some add a port, and brackets.
   private static final Pattern ADDRESS =
@@ -54,15 +67,14 @@ final class Proxies extends ForwardedHeaderTransformer {
   private static final System.Logger LOG = System.getLogger(Proxies.class.getName());
 
   private final List<InetAddressMatcher> known;
+  private final List<String> ignoredHeaders;
   private final AtomicBoolean isHinted = new AtomicBoolean();
 
   Proxies(Environment environment) {
-    this.known =
-        Arrays.stream(environment.getProperty(SETTING, "").split(","))
-            .map(String::strip)
-            .filter(address -> !address.isEmpty())
-            .map(Proxies::matcher)
-            .toList();
+    this.known = values(environment, SETTING).map(Proxies::matcher).toList();
+    List<String> trusted = values(environment, HEADERS_SETTING).map(Proxies::header).toList();
+    this.ignoredHeaders =
+        OPTIONAL_HEADERS.stream().filter(name -> !trusted.contains(name)).toList();
   }
 
   @Override
@@ -70,7 +82,7 @@ final class Proxies extends ForwardedHeaderTransformer {
     if (!hasForwardedHeaders(request)) {
       return request;
     }
-    ServerHttpRequest sent = super.apply(request);
+    ServerHttpRequest sent = super.apply(withoutClientHeaders(request));
     ServerHttpRequest.Builder builder =
         sent.mutate()
             // Spring takes away what tells of a proxy; AuthorRule asks whether there was one.
@@ -84,6 +96,14 @@ final class Proxies extends ForwardedHeaderTransformer {
       builder.remoteAddress(new InetSocketAddress(visitor, peer.getPort()));
     }
     return builder.build();
+  }
+
+  /// Where a proxy has set its own headers, removes those that could override them.
+  private ServerHttpRequest withoutClientHeaders(ServerHttpRequest request) {
+    HttpHeaders given = request.getHeaders();
+    return given.containsHeader(VISITOR) || given.containsHeader(SCHEME)
+        ? request.mutate().headers(headers -> ignoredHeaders.forEach(headers::remove)).build()
+        : request;
   }
 
   /// The last one in the chain that is no proxy of ours. What stands before it may be invented.
@@ -133,6 +153,21 @@ final class Proxies extends ForwardedHeaderTransformer {
     } catch (IllegalArgumentException _) {
       return Optional.empty();
     }
+  }
+
+  private static Stream<String> values(Environment environment, String setting) {
+    return Arrays.stream(environment.getProperty(setting, "").split(","))
+        .map(String::strip)
+        .filter(value -> !value.isEmpty());
+  }
+
+  private static String header(String name) {
+    return OPTIONAL_HEADERS.stream()
+        .filter(name::equalsIgnoreCase)
+        .findFirst()
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                HEADERS_SETTING + ": '" + name + "' is not one of " + OPTIONAL_HEADERS));
   }
 
   private static InetAddressMatcher matcher(String address) {

@@ -1,7 +1,9 @@
 package dev.faultline.web;
 
+import java.time.Duration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.reactive.EnableWebFluxSecurity;
@@ -28,6 +30,8 @@ class SecurityConfiguration {
   private static final String PERMISSIONS =
       "accelerometer=(), camera=(), geolocation=(), gyroscope=(), magnetometer=(), microphone=(),"
           + " payment=(), usb=()";
+
+  private static final String HSTS_SETTING = "faultline.hsts.days";
 
   /// Pages that everybody may read.
   private static final String[] OPEN = {
@@ -100,7 +104,9 @@ class SecurityConfiguration {
   };
 
   @Bean
-  SecurityWebFilterChain securityChain(ServerHttpSecurity http, RefusalHandler refusals) {
+  SecurityWebFilterChain securityChain(
+      ServerHttpSecurity http, RefusalHandler refusals, Environment environment) {
+    Duration hstsMaxAge = hstsMaxAge(environment);
     return http.authorizeExchange(rules ->
             rules
                 .pathMatchers(OPEN)
@@ -124,7 +130,7 @@ class SecurityConfiguration {
                     (exchange, _) -> refusals.answer(exchange, Refusal.notFound()))
                 .accessDeniedHandler(
                     (exchange, _) -> refusals.answer(exchange, Refusal.notFound())))
-        .headers(SecurityConfiguration::headers)
+        .headers(headers -> headers(headers, hstsMaxAge))
         .httpBasic(ServerHttpSecurity.HttpBasicSpec::disable)
         .formLogin(ServerHttpSecurity.FormLoginSpec::disable)
         .logout(ServerHttpSecurity.LogoutSpec::disable)
@@ -139,8 +145,25 @@ class SecurityConfiguration {
         refusals.answer(exchange, Refusal.of(HttpStatus.BAD_REQUEST, "malformed"));
   }
 
-  private static void headers(ServerHttpSecurity.HeaderSpec headers) {
+  /// How long browsers insist on TLS for this host; zero if the header is not to be sent.
+  static Duration hstsMaxAge(Environment environment) {
+    String days = environment.getProperty(HSTS_SETTING, "365").strip();
+    if (!days.matches("[0-9]{1,4}")) {
+      throw new IllegalArgumentException(
+          HSTS_SETTING + ": '" + days + "' is not a number of days in [0, 9999]");
+    }
+    return Duration.ofDays(Integer.parseInt(days));
+  }
+
+  private static void headers(ServerHttpSecurity.HeaderSpec headers, Duration hstsMaxAge) {
     headers
+        .hsts(hsts -> {
+          // Subdomains may belong to other services, which may not have TLS.
+          hsts.includeSubdomains(false).maxAge(hstsMaxAge);
+          if (hstsMaxAge.isZero()) {
+            hsts.disable();
+          }
+        })
         .contentSecurityPolicy(policy -> policy.policyDirectives(CONTENT_POLICY))
         .permissionsPolicy(policy -> policy.policy(PERMISSIONS))
         .referrerPolicy(policy -> policy.policy(ReferrerPolicy.SAME_ORIGIN))

@@ -1,6 +1,5 @@
 package dev.faultline.work;
 
-import dev.faultline.oauth2.Allowance;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -14,54 +13,39 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Codes by which a visitor shows that another browser is theirs too. Each is good once and for ten
 /// minutes. Only its hash is kept, in memory: a restart costs a new code.
+///
+/// Length protects a code against guessing, not a rate limit: a class behind one NAT shares an
+/// address, so any limit on wrong codes would let one student lock out the others.
 @Component
 final class DeviceCodes {
 
   static final Duration LIFE = Duration.ofMinutes(10);
 
-  /// Nothing that is taken for something else: 30 to the power of 8 codes.
+  /// No characters that are easily confused.
   private static final String LETTERS = "23456789ABCDEFGHJKMNPQRSTVWXYZ";
 
-  private static final int LENGTH = 8;
+  /// 30^12 codes: 100,000 guesses a second hit a given one in its life with a chance of 10^-10.
+  private static final int LENGTH = 12;
+
+  private static final int GROUP_LENGTH = 4;
   private static final int MOST_CODES = 10_000;
-  private static final int MOST_ADDRESSES = 10_000;
-  private static final int GUESSES_AT_ONCE = 10;
-  private static final int GUESSES_OF_ALL = 1000;
-  private static final Duration GUESS_EACH = Duration.ofMinutes(1);
 
   private final Clock clock;
   private final SecureRandom random = new SecureRandom();
   private final Map<String, Issued> byHash = new LinkedHashMap<>();
 
-  /// Of all addresses together, since somebody may have many.
-  private final Allowance guessesOfAll;
-
-  private final Map<String, Allowance> guesses = new LinkedHashMap<>();
-
   private record Issued(UUID visitor, Instant ends) {}
-
-  /// What an address gets for a code.
-  sealed interface Answer {
-    /// It is the code of `visitor`.
-    record Known(UUID visitor) implements Answer {}
-
-    /// It is no code, or none any more.
-    record Unknown() implements Answer {}
-
-    /// Too many wrong ones came from there.
-    record TooMany() implements Answer {}
-  }
 
   DeviceCodes(Clock clock) {
     this.clock = clock;
-    this.guessesOfAll = new Allowance(GUESSES_OF_ALL, Duration.ofSeconds(1), clock);
   }
 
-  /// A new code for `visitor`, whose older one is good no more; such as `K7MQ-4TXP`.
+  /// A new code for `visitor`, which replaces the previous one; such as `K7MQ-4TXP-9WZD`.
   synchronized String issue(UUID visitor) {
     forgetOld();
     byHash.values().removeIf(issued -> issued.visitor().equals(visitor));
@@ -70,39 +54,27 @@ final class DeviceCodes {
     }
     StringBuilder code = new StringBuilder();
     for (int i = 0; i < LENGTH; i++) {
+      code.append(i > 0 && i % GROUP_LENGTH == 0 ? "-" : "");
       code.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
     }
-    byHash.put(hash(code.toString()), new Issued(visitor, clock.instant().plus(LIFE)));
-    return code.insert(LENGTH / 2, '-').toString();
+    byHash.put(hash(plain(code.toString())), new Issued(visitor, clock.instant().plus(LIFE)));
+    return code.toString();
   }
 
-  /// Whose code it is that somebody at `address` has typed, in whatever case and with whatever
-  /// between its letters. It stays good.
-  synchronized Answer look(String typed, String address) {
-    forgetOld();
-    Allowance left = guesses.get(address);
-    if (!guessesOfAll.isLeft() || (left != null && !left.isLeft())) {
-      return new Answer.TooMany();
-    }
-    Optional<Issued> issued = Optional.ofNullable(byHash.get(hash(plain(typed))));
-    if (issued.isPresent()) {
-      return new Answer.Known(issued.get().visitor());
-    }
-    guessesOfAll.take();
-    if (guesses.size() >= MOST_ADDRESSES) {
-      guesses.remove(guesses.keySet().iterator().next());
-    }
-    guesses.computeIfAbsent(address, _ -> new Allowance(GUESSES_AT_ONCE, GUESS_EACH, clock)).take();
-    return new Answer.Unknown();
+  /// The visitor whose code is `typed`, ignoring case and separators. The code stays valid.
+  synchronized Optional<UUID> look(String typed) {
+    return visitorOf(byHash.get(hash(plain(typed))));
   }
 
-  /// The same, and it is good no more.
-  synchronized Answer take(String typed, String address) {
-    Answer answer = look(typed, address);
-    if (answer instanceof Answer.Known) {
-      byHash.remove(hash(plain(typed)));
-    }
-    return answer;
+  /// The same, and the code is used up.
+  synchronized Optional<UUID> take(String typed) {
+    return visitorOf(byHash.remove(hash(plain(typed))));
+  }
+
+  private Optional<UUID> visitorOf(@Nullable Issued issued) {
+    return Optional.ofNullable(issued)
+        .filter(it -> it.ends().isAfter(clock.instant()))
+        .map(Issued::visitor);
   }
 
   private void forgetOld() {

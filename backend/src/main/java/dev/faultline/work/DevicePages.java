@@ -80,7 +80,7 @@ final class DevicePages {
     Language chosen = PageLanguage.named(language);
     Map<String, Object> model = new HashMap<>(Map.of("_csrf", Csrf.token(exchange)));
     if (!code.isBlank()) {
-      UUID theirs = known(codes.look(code, Visitors.addressOf(exchange.getRequest())));
+      UUID theirs = codes.look(code).orElseThrow(DevicePages::unknownCode);
       Optional<UUID> mine = visitors.known(exchange);
       model.put("code", code);
       model.put("same", mine.filter(theirs::equals).isPresent());
@@ -98,7 +98,7 @@ final class DevicePages {
       @PathVariable String language, @ModelAttribute Form form, ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
     String code = form.code() == null ? "" : form.code();
-    UUID theirs = known(codes.take(code, Visitors.addressOf(exchange.getRequest())));
+    UUID theirs = codes.take(code).orElseThrow(DevicePages::unknownCode);
     visitors
         .known(exchange)
         .filter(mine -> !mine.equals(theirs))
@@ -114,13 +114,7 @@ final class DevicePages {
     return view.exercises().size();
   }
 
-  private static UUID known(DeviceCodes.Answer answer) {
-    return switch (answer) {
-      case DeviceCodes.Answer.Known(UUID visitor) -> visitor;
-      case DeviceCodes.Answer.Unknown() ->
-          throw Refusal.of(HttpStatus.BAD_REQUEST, "device-code", DeviceCodes.LIFE.toMinutes());
-      case DeviceCodes.Answer.TooMany() ->
-          throw Refusal.of(HttpStatus.TOO_MANY_REQUESTS, "device-guesses");
-    };
+  private static Refusal unknownCode() {
+    return Refusal.of(HttpStatus.BAD_REQUEST, "device-code", DeviceCodes.LIFE.toMinutes());
   }
 }

@@ -97,6 +97,71 @@ class HeadersTest extends WithServer {
   }
 
   @Test
+  void hstsCoversThisHostOnlyAndOnlyOverTls() {
+    Browser browser = server.browser();
+    HttpHeaders overTls =
+        browser
+            .send(browser.to("GET", "/en/").header("X-Forwarded-Proto", "https"))
+            .getResponseHeaders();
+
+    assertThat(overTls.get("Strict-Transport-Security")).containsExactly("max-age=31536000");
+    assertThat(browser.get("/en/").getResponseHeaders().get("Strict-Transport-Security")).isNull();
+  }
+
+  @Test
+  void returningVisitorsCookieIsRenewedOnceADay() {
+    String token = visitorToken();
+    Browser returning = server.browser().with("visitor", token);
+
+    ResponseCookie renewed =
+        returning.get("/api/progress").getResponseCookies().getFirst("visitor");
+
+    assertThat(renewed).isNotNull();
+    assertThat(Objects.requireNonNull(renewed).getValue()).isEqualTo(token);
+    assertThat(renewed.getMaxAge()).hasDays(400);
+    assertThat(returning.get("/api/progress").getResponseCookies()).doesNotContainKey("visitor");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/en/", "/zh/lessons/paxos", "/assets/app.js"})
+  void cacheableResponseNeverCarriesTheCookie(String path) {
+    Browser returning = server.browser().with("visitor", visitorToken());
+
+    assertThat(returning.get(path).getResponseCookies()).isEmpty();
+  }
+
+  @Test
+  void invalidCookieIsNotRenewed() {
+    Browser stranger = server.browser().with("visitor", "a".repeat(44));
+
+    assertThat(stranger.get("/api/progress").getResponseCookies()).doesNotContainKey("visitor");
+  }
+
+  @Test
+  void renewalDoesNotUndoADeletion() {
+    Browser returning = server.browser().with("visitor", visitorToken()).with("XSRF-TOKEN", "t");
+
+    assertThat(
+            returning
+                .send(
+                    returning
+                        .to("POST", "/en/mine/deletion")
+                        .contentType(MediaType.APPLICATION_FORM_URLENCODED)
+                        .bodyValue("_csrf=t&sure=yes"))
+                .getResponseCookies()
+                .get("visitor"))
+        .extracting(ResponseCookie::getValue)
+        .containsExactly("");
+  }
+
+  private static String visitorToken() {
+    Browser browser = server.browser();
+    browser.get("/api/lessons");
+    browser.sendJson("PUT", "/drafts/paxos/acceptor", "{\"source\": \"class A {}\"}");
+    return browser.cookie("visitor");
+  }
+
+  @Test
   void draftIsGivenBackToItsWriter() {
     Browser browser = server.browser();
     browser.get("/drafts/paxos/acceptor");

@@ -20,7 +20,8 @@ class WorkPagesTest extends WithServer {
     return String.valueOf(browser.get(path).getResponseBody());
   }
 
-  private static final Pattern CODE = Pattern.compile("<output>([A-Z2-9]{4}-[A-Z2-9]{4})</output>");
+  private static final Pattern CODE =
+      Pattern.compile("<output>([A-Z2-9]{4}(?:-[A-Z2-9]{4}){2})</output>");
 
   @Test
   void submissionsAreListedAndAnyTwoCompared() {
@@ -55,6 +56,21 @@ class WorkPagesTest extends WithServer {
     assertThat(text(phone, "/en/mine").split("type=\"checkbox\"", -1)).hasSize(3);
     assertThat(text(computer, "/en/mine").split("type=\"checkbox\"", -1)).hasSize(3);
     assertThat(status(post(server.browser(), "/en/mine/device", "code", typed))).isEqualTo(400);
+  }
+
+  @Test
+  void wrongCodesFromTheSameAddressDoNotBlockAValidOne() {
+    Browser computer = server.browser();
+    judged(computer, "class OfComputer {}");
+    Matcher shown = CODE.matcher(post(computer, "/en/mine/code", "", "").getResponseBody());
+    assertThat(shown.find()).isTrue();
+    Browser classmate = server.browser();
+    for (int i = 0; i < 30; i++) {
+      assertThat(status(classmate.get("/en/mine/device?code=WRONG" + i))).isEqualTo(400);
+    }
+
+    assertThat(status(server.browser().get("/en/mine/device?code=" + shown.group(1))))
+        .isEqualTo(200);
   }
 
   @Test

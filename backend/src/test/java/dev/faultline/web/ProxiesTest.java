@@ -16,6 +16,7 @@ import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 class ProxiesTest {
 
   private static final String OURS = "172.18.0.0/16, 10.0.0.7,";
+  private static final String HEADERS_SETTING = "faultline.proxy.headers";
 
   @ParameterizedTest
   @CsvSource(
@@ -52,6 +53,59 @@ class ProxiesTest {
     assertThatThrownBy(() -> proxies("10.0.0.7, nginx"))
         .hasMessageContaining("'nginx'")
         .hasMessageContaining("172.18.0.0/16");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Forwarded, proto=http;host=other.example;for=198.51.100.1",
+    "X-Forwarded-Host, other.example",
+    "X-Forwarded-Port, 81",
+    "X-Forwarded-Prefix, /other"
+  })
+  void clientsHeaderDoesNotOverrideTheProxys(String name, String value) {
+    ServerHttpRequest request = proxies(OURS).apply(proxied().header(name, value).build());
+
+    assertThat(request.getURI()).hasToString("https://site.example/en/");
+    assertThat(Objects.requireNonNull(request.getRemoteAddress()).getAddress())
+        .isEqualTo(InetAddress.ofLiteral("203.0.113.7"));
+  }
+
+  @Test
+  void furtherHeaderCountsWhenTheOperatorNamesIt() {
+    Proxies proxies =
+        new Proxies(new MockEnvironment().withProperty(HEADERS_SETTING, "x-forwarded-host"));
+    ServerHttpRequest request =
+        proxied()
+            .header("X-Forwarded-Host", "public.example")
+            .header("Forwarded", "host=other.example")
+            .build();
+
+    assertThat(proxies.apply(request).getURI()).hasToString("https://public.example/en/");
+  }
+
+  @Test
+  void proxyThatSendsOnlyForwardedIsUnderstood() {
+    ServerHttpRequest request =
+        MockServerHttpRequest.get("http://site.example/")
+            .header("Forwarded", "proto=https")
+            .build();
+
+    assertThat(proxies(OURS).apply(request).getURI()).hasScheme("https");
+  }
+
+  @Test
+  void unknownHeaderInTheSettingIsRefusedByName() {
+    assertThatThrownBy(
+            () -> new Proxies(new MockEnvironment().withProperty(HEADERS_SETTING, "X-Real-IP")))
+        .hasMessageContainingAll("'X-Real-IP'", "X-Forwarded-Host");
+  }
+
+  /// A request as the documented nginx configuration forwards it.
+  private static MockServerHttpRequest.BaseBuilder<?> proxied() {
+    return MockServerHttpRequest.get("http://site.example/en/")
+        .remoteAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 4711))
+        .header("X-Forwarded-Proto", "https")
+        .header("X-Forwarded-For", "203.0.113.7");
   }
 
   private static String addressOf(String peer, String chain) {

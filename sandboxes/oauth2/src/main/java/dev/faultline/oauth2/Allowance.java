@@ -33,7 +33,7 @@ public final class Allowance {
   }
 
   /// Whether it may be done now.
-  public synchronized boolean isLeft() {
+  private boolean isLeft() {
     long earned = Duration.between(counted, clock.instant()).dividedBy(each);
     if (earned > 0) {
       left = (int) Math.min(most, left + earned);
