@@ -85,6 +85,10 @@
       <groupId>org.tukaani</groupId>
       <artifactId>xz</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
     <!-- What ./faultline bench replay holds W-TinyLFU against. -->
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>

@@ -6,7 +6,13 @@ import dev.faultline.content.Language;
 import dev.faultline.grader.Secret;
 import dev.faultline.intake.Item;
 import dev.faultline.intake.Pile;
+import dev.faultline.intake.Roster;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +22,8 @@ final class GradeAllCommand {
 
   private static final Arguments.Known KNOWN =
       new Arguments.Known(
-          Set.of("--csv", "--secret", "--lang", "--content", "--data"), Set.of("--quick"));
+          Set.of("--csv", "--secret", "--lang", "--content", "--data", "--due", "--zip-encoding"),
+          Set.of("--quick"));
 
   private final Console console;
 
@@ -35,11 +42,11 @@ final class GradeAllCommand {
     Language language = arguments.language();
     Path handedIn = Path.of(arguments.positional().get(1));
     Path csv = arguments.value("--csv").map(Path::of).orElseGet(() -> table(id, handedIn));
-    VerdictCsv table = new VerdictCsv(csv);
+    VerdictCsv table = new VerdictCsv(csv, due(arguments));
     if (!table.canBeWritten()) {
       throw new Usage("--csv '" + csv + "' can not be written: name a file in a folder of yours");
     }
-    Item.Folder folder = Submitted.folder(handedIn, language);
+    Item.Folder folder = Submitted.folder(handedIn, zipEncoding(arguments), language);
     Optional<Catalogue> catalogue = Contents.load(Contents.folders(arguments), console);
     if (catalogue.isEmpty()) {
       return Exit.INCONCLUSIVE;
@@ -47,8 +54,12 @@ final class GradeAllCommand {
     Exercise exercise = Submitted.exercise(catalogue.get(), id);
     Pile pile = Pile.in(folder, exercise);
     tell(folder, pile, pile.classes(exercise));
+    Roster roster = Roster.of(pile, exercise);
+    roster
+        .metadataProblem()
+        .ifPresent(problem -> console.say("the rows have no names: " + problem));
     WhyText why = new WhyText(exercise.spec().engine(), language);
-    Marks marks = new Marks(pile.people(), table, why, console);
+    Marks marks = new Marks(roster.students(), table, why, console);
     Secret secret = Submitted.secret(arguments, console);
     new Marking(exercise, secret, arguments.has("--quick"))
         .judge(marks.begin(exercise), marks::judged);
@@ -61,6 +72,30 @@ final class GradeAllCommand {
     Path folder = handedIn.toAbsolutePath().normalize().getFileName();
     String name = folder == null ? "all" : folder.toString().replaceFirst("(?i)\\.zip$", "");
     return Path.of(exercise.replace('/', '-') + "-" + name + ".csv");
+  }
+
+  /// The deadline, in this machine's time zone unless it has an offset.
+  private static Optional<Instant> due(Arguments arguments) throws Usage {
+    Optional<String> text = arguments.value("--due");
+    DateTimeFormatter format = DateTimeFormatter.ISO_DATE_TIME.withZone(ZoneId.systemDefault());
+    try {
+      return text.map(time -> format.parse(time, Instant::from));
+    } catch (DateTimeParseException _) {
+      throw new Usage(
+          "--due '%s' is not a date and time: write 2026-03-01T23:59:59 or 2026-03-01T23:59:59+08:00"
+              .formatted(text.orElseThrow()));
+    }
+  }
+
+  private static Optional<Charset> zipEncoding(Arguments arguments) throws Usage {
+    Optional<String> name = arguments.value("--zip-encoding");
+    try {
+      return name.map(Charset::forName);
+    } catch (IllegalArgumentException _) {
+      throw new Usage(
+          "--zip-encoding '%s' is not a known encoding: name one such as Big5, GBK or Shift_JIS"
+              .formatted(name.orElseThrow()));
+    }
   }
 
   /// Says what was taken for the class where that is not plain, and what for nobody's work.

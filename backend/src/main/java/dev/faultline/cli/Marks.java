@@ -2,7 +2,7 @@ package dev.faultline.cli;
 
 import dev.faultline.content.Exercise;
 import dev.faultline.grader.Verdict;
-import dev.faultline.intake.Item;
+import dev.faultline.intake.Student;
 import dev.faultline.intake.Work;
 import java.util.EnumMap;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /// however this ends.
 final class Marks {
 
-  private final List<Item> people;
+  private final List<Student> people;
   private final VerdictCsv table;
   private final WhyText why;
   private final Console console;
@@ -21,7 +21,7 @@ final class Marks {
   private final Map<Verdict.Kind, Integer> counts = new EnumMap<>(Verdict.Kind.class);
   private int unread;
 
-  Marks(List<Item> people, VerdictCsv table, WhyText why, Console console) {
+  Marks(List<Student> people, VerdictCsv table, WhyText why, Console console) {
     this.people = people;
     this.table = table;
     this.why = why;
@@ -31,11 +31,12 @@ final class Marks {
   /// Gives everybody a line, and returns what is to be judged, by its line.
   Map<Integer, Work.Found> begin(Exercise exercise) throws Usage {
     for (int line = 0; line < people.size(); line++) {
-      table.add(people.get(line).name(), why.waiting());
-      switch (Work.in(people.get(line), exercise)) {
+      Student student = people.get(line);
+      table.add(student, why.waiting());
+      switch (Work.in(student.work(), exercise)) {
         case Work.Found found -> toJudge.put(line, found);
         case Work.Missing missing -> {
-          String reason = why.of(missing.why());
+          String reason = why.withAttempts(student, why.of(missing.why()));
           table.put(line, missing.why(), reason);
           unread++;
           tell(line, "unread: " + reason);
@@ -52,7 +53,7 @@ final class Marks {
     if (work == null) {
       throw new IllegalArgumentException("line " + line + " was not to be judged");
     }
-    table.put(line, verdict, why.of(verdict, work));
+    table.put(line, verdict, why.withAttempts(people.get(line), why.of(verdict, work)));
     table.write();
     counts.merge(verdict.verdict(), 1, Integer::sum);
     tell(line, VerdictCsv.word(verdict.verdict()));
@@ -78,6 +79,6 @@ final class Marks {
     int done = unread + counts.values().stream().mapToInt(Integer::intValue).sum();
     console
         .err()
-        .printf("%d of %d  %s: %s%n", done, people.size(), people.get(line).name(), outcome);
+        .printf("%d of %d  %s: %s%n", done, people.size(), people.get(line).submission(), outcome);
   }
 }

@@ -10,6 +10,7 @@ import dev.faultline.intake.Item;
 import dev.faultline.intake.Unread;
 import dev.faultline.intake.Work;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ final class Submitted {
     }
     List<SourceFile> files = new ArrayList<>();
     for (String name : named) {
-      switch (Work.in(read(Path.of(name), language), exercise)) {
+      switch (Work.in(read(Path.of(name), Optional.empty(), language), exercise)) {
         case Work.Found found -> files.addAll(found.files());
         case Work.Missing missing -> throw new Usage(missing.why().words(language));
       }
@@ -60,19 +61,21 @@ final class Submitted {
   }
 
   /// What a class handed in: a folder, a zip file, or a single file.
-  static Item.Folder folder(Path named, Language language) throws Usage {
+  static Item.Folder folder(Path named, Optional<Charset> zipEncoding, Language language)
+      throws Usage {
     if (!Files.exists(named)) {
       throw new Usage("there is no folder '" + named + "', nor a zip file of that name");
     }
-    Item item = read(named, language);
+    Item item = read(named, zipEncoding, language);
     return item instanceof Item.Folder folder
         ? folder
         : new Item.Folder(item.name(), List.of(item));
   }
 
-  private static Item read(Path named, Language language) throws Usage {
+  private static Item read(Path named, Optional<Charset> zipEncoding, Language language)
+      throws Usage {
     try {
-      Item item = Intake.read(named);
+      Item item = Intake.read(named, zipEncoding);
       if (item instanceof Item.Closed(_, Unread why)) {
         throw new Usage(why.words(language));
       }

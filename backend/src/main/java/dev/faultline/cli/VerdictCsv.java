@@ -2,6 +2,8 @@ package dev.faultline.cli;
 
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.FamilyResult;
+import dev.faultline.intake.Student;
+import dev.faultline.intake.Student.Attempt;
 import dev.faultline.intake.Unread;
 import dev.faultline.visitor.Cells;
 import java.io.IOException;
@@ -9,11 +11,13 @@ import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 
@@ -34,23 +38,37 @@ final class VerdictCsv {
               "exerciseVersion",
               "codeHash",
               "digest",
-              "why")
+              "why",
+              "name",
+              "id",
+              "attempt",
+              "late")
           .get();
 
   /// Without it Excel takes a table for one in the letters of its machine.
   private static final char BYTE_ORDER_MARK = '\uFEFF';
 
   private final Path file;
+  private final Optional<Instant> due;
   private final List<Object[]> lines = new ArrayList<>();
 
   /// @param file begins with a byte order mark when its name ends in `.csv`
-  VerdictCsv(Path file) {
+  /// @param due the deadline for attempts that the platform does not flag as late itself
+  VerdictCsv(Path file, Optional<Instant> due) {
+    this.due = due;
     this.file = file.toAbsolutePath();
   }
 
   /// Adds a line for a submission without a verdict.
-  void add(String submission, String why) {
-    lines.add(line(submission, "", "", "", "", "", "", "", "", why));
+  void add(Student student, String why) {
+    Object[] line = new Object[FORMAT.getHeader().length];
+    Arrays.fill(line, "");
+    Attempt attempt = student.attempt();
+    String late = attempt.isLate(due).map(String::valueOf).orElse("");
+    Object[] last = line(why, student.name(), student.id(), attempt.time(), late);
+    System.arraycopy(last, 0, line, line.length - last.length, last.length);
+    line[0] = Cells.plain(student.submission());
+    lines.add(line);
   }
 
   /// Writes a verdict to `line`, from 0; the first family that failed stands for all.

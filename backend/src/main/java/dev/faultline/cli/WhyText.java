@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import dev.faultline.content.Language;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.CompileMessage;
+import dev.faultline.intake.Student;
 import dev.faultline.intake.Unread;
 import dev.faultline.intake.Work;
 import dev.faultline.submission.VerdictWords;
@@ -36,7 +37,17 @@ final class WhyText {
     }
     Optional<CompileMessage> error =
         verdict.compile().stream().filter(it -> it.severity().equals("error")).findFirst();
-    return text.add(error.map(this::place).orElseGet(() -> verdicts.headline(verdict))).toString();
+    text.add(error.map(this::place).orElseGet(() -> verdicts.headline(verdict)));
+    if (!work.omitted().isEmpty()) {
+      text.add(sentence("marks.omitted", work.omitted()));
+    }
+    return text.toString();
+  }
+
+  /// `why`, preceded by which attempt it is about if `student` made several.
+  String withAttempts(Student student, String why) {
+    int count = student.attempt().count();
+    return count > 1 ? sentence("marks.attempts", count) + " " + why : why;
   }
 
   /// Why there is nothing to judge.

@@ -5,9 +5,16 @@ import dev.faultline.intake.Item.Folder;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Tells whole classes from people, for somebody who named a folder one level too high.
 final class Classes {
+
+  /// What students call a folder of a project, or a version of it.
+  private static final Pattern NOT_A_NAME =
+      Pattern.compile(
+          "(?i)(src|source|code|java|main|project|old|new|final|draft|backup|copy|solution|v|version"
+              + "|attempt|try|hw|homework|lab|assignment|作业|代码)[-_ .\\d]*");
 
   private Classes() {}
 
@@ -20,27 +27,45 @@ final class Classes {
             .filter(folder -> !FileNames.isPerson(folder.name()))
             .toList();
     boolean isAll = folders.size() == people.size() && areClasses(folders, exercise);
-    return folders.stream().filter(it -> isAll || holdsPersons(it)).map(Folder::name).toList();
+    return folders.stream()
+        .filter(it -> isAll || holdsPersons(it, exercise))
+        .map(Folder::name)
+        .toList();
   }
 
-  private static boolean holdsPersons(Folder folder) {
-    return folder.items().stream().anyMatch(item -> FileNames.isPerson(item.name()));
+  /// Whether `folder` is a platform's download. One Canvas name is not enough: a student may submit
+  /// a file that was downloaded from there.
+  private static boolean holdsPersons(Folder folder, Exercise exercise) {
+    List<Item> named = folder.items().stream().filter(it -> FileNames.isPerson(it.name())).toList();
+    return Pile.gradescopeMetadata(folder).isPresent()
+        || named.stream()
+            .anyMatch(
+                it -> PlatformName.parse(it.name()).orElseThrow() instanceof PlatformName.Moodle)
+        || Roster.group(named, exercise).stream().filter(it -> !it.id().isEmpty()).count() > 1;
   }
 
-  /// Whether each of several folders has several with an answer, all called differently: `v1` and
-  /// `v2` in each would be attempts.
+  /// Whether the folders are sections: each holds folders, all named differently, and several of
+  /// those in one section have an answer. `v1` and `v2` in each would be attempts. Where a section
+  /// has fewer than two answers, the evidence is weaker, and no name may look like a project's.
   private static boolean areClasses(List<Folder> folders, Exercise exercise) {
     Set<String> names = new HashSet<>();
+    int large = 0;
     for (Folder folder : folders) {
+      List<Item> answers =
+          folder.items().stream().filter(item -> Search.holdsAnswer(item, exercise)).toList();
       List<String> inner =
-          folder.items().stream()
-              .filter(item -> item instanceof Folder && Search.holdsAnswer(item, exercise))
-              .map(Item::name)
-              .toList();
-      if (inner.size() < 2 || !inner.stream().allMatch(names::add)) {
+          answers.stream().filter(Folder.class::isInstance).map(Item::name).toList();
+      boolean isStudents =
+          inner.size() < 2
+              && (inner.size() < answers.size()
+                  || folder.items().stream().noneMatch(Folder.class::isInstance));
+      if (isStudents || !inner.stream().allMatch(names::add)) {
         return false;
       }
+      large += inner.size() < 2 ? 0 : 1;
     }
-    return folders.size() > 1;
+    return folders.size() > 1
+        && (large == folders.size()
+            || (large > 0 && names.stream().noneMatch(NOT_A_NAME.asMatchPredicate())));
   }
 }

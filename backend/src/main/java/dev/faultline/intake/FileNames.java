@@ -1,61 +1,80 @@
 package dev.faultline.intake;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /// What a file is by its name.
 final class FileNames {
 
-  /// What systems, archives and office programs put beside people's files, and what is hidden.
-  private static final Pattern ADDED =
-      Pattern.compile(
-          "\\..*|__macosx|(eh)?thumbs\\.db|desktop\\.ini|~\\$.*|\\$recycle\\.bin"
-              + "|system volume information|@eadir|icon\r");
+  /// What operating systems, editors and build tools put beside people's files. A leading dot alone
+  /// is not enough: a student's name may begin with one.
+  private static final Set<String> ADDED =
+      Set.of(
+          """
+          __macosx,thumbs.db,ehthumbs.db,desktop.ini,$recycle.bin,system volume information,@eadir,\
+          icon\r,.ds_store,.appledouble,.fseventsd,.spotlight-v100,.temporaryitems,.localized,\
+          .directory,.git,.github,.gitignore,.gitattributes,.gitkeep,.hg,.svn,.idea,.vs,.vscode,\
+          .history,.settings,.metadata,.project,.classpath,.gradle,.mvn,.m2,.cache,.venv,\
+          .ipynb_checkpoints\
+          """
+              .split(",", -1));
 
-  /// Windows hides the last ending, and lets people add one.
-  private static final Pattern JAVA = Pattern.compile(".*\\.java(\\.txt)?");
+  private static final List<String> ADDED_PREFIXES = List.of("._", "~$", ".~lock.", ".trash");
 
-  private static final Pattern PACKED = Pattern.compile(".*\\.(rar|7z|tar|tgz|gz|bz2|xz|zst|lzh)");
+  private static final List<String> PACKED =
+      List.of(".rar", ".7z", ".tar", ".tgz", ".gz", ".bz2", ".xz", ".zst", ".lzh");
 
   /// What stands beside the work of a class and is nobody's: lists of its people, notes on it. Any
   /// other file may be all that somebody handed in.
   private static final Pattern PAPER =
       Pattern.compile("(read ?me|notes?|index|说明|名单)(\\..*)?|.*\\.(csv|tsv|xlsx?|ods)");
 
-  /// How Moodle names what is a person's.
-  private static final Pattern PERSON = Pattern.compile(".+_\\d+_assignsubmission_.+");
-
   private FileNames() {}
 
+  /// Whether `name` is skipped without being read.
   static boolean isAdded(String name) {
-    return is(ADDED, name);
+    String lower = lower(name);
+    for (String prefix : ADDED_PREFIXES) {
+      if (lower.startsWith(prefix)) {
+        return true;
+      }
+    }
+    return ADDED.contains(lower);
   }
 
+  static boolean isHidden(String name) {
+    return name.startsWith(".") && PlatformName.parse(name).isEmpty();
+  }
+
+  /// Windows hides the last extension, and lets people add one.
   static boolean isJava(String name) {
-    return is(JAVA, name);
+    return lower(name).endsWith(".java") || lower(name).endsWith(".java.txt");
   }
 
   static boolean isText(String name) {
-    return is(Pattern.compile(".*\\.txt"), name);
+    return lower(name).endsWith(".txt");
   }
 
   static boolean isZip(String name) {
-    return is(Pattern.compile(".*\\.zip"), name);
+    return lower(name).endsWith(".zip");
   }
 
   static boolean isPacked(String name) {
-    return is(PACKED, name);
+    return PACKED.stream().anyMatch(lower(name)::endsWith);
   }
 
   static boolean isPaper(String name) {
-    return is(PAPER, name) && !isPerson(name);
+    return PAPER.matcher(lower(name)).matches() && !isPerson(name);
   }
 
+  /// Whether a learning platform named this file or folder after a student.
   static boolean isPerson(String name) {
-    return is(PERSON, name);
+    return PlatformName.parse(name).isPresent();
   }
 
-  private static boolean is(Pattern kind, String name) {
-    return kind.matcher(name.toLowerCase(Locale.ROOT)).matches();
+  private static String lower(String name) {
+    return name.toLowerCase(Locale.ROOT);
   }
 }

@@ -4,6 +4,8 @@ import dev.faultline.intake.Unread.Reason;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -11,68 +13,81 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /// Reads what is handed in: a file, a folder, or a zip file of either.
 public final class Intake {
 
   private final Room room = Room.ofClass();
+  private final Zip.Scope scope;
 
-  private Intake() {}
+  private Intake(Optional<Charset> zipEncoding) {
+    this.scope = new Zip.Scope(room, /* nesting= */ 0, zipEncoding);
+  }
 
   /// What stands at `path`, which somebody named: a file that is no zip is a source whatever it is
   /// called, if it is text at all.
   ///
   /// @throws IOException when there is nothing that can be read
   public static Item read(Path path) throws IOException {
+    return read(path, Optional.empty());
+  }
+
+  /// The same, with the encoding of names in zip files that are not UTF-8; empty to detect it.
+  public static Item read(Path path, Optional<Charset> zipEncoding) throws IOException {
     String name = nameOf(path.toAbsolutePath().normalize());
+    Intake intake = new Intake(zipEncoding);
     if (Files.isDirectory(path)) {
-      return new Intake().root(name, path);
+      return intake.root(name, path);
+    }
+    if (FileNames.isZip(name)) {
+      return Zip.named(name, path, intake.scope);
     }
     try (InputStream in = Files.newInputStream(path)) {
-      return FileNames.isZip(name)
-          ? Zip.named(name, path)
-          : Opened.named(name, Files.getLastModifiedTime(path).toInstant(), in, Room.ofPerson());
+      Instant changedAt = Files.getLastModifiedTime(path).toInstant();
+      return Opened.named(name, changedAt, Content.of(in), intake.scope);
     }
   }
 
   /// The same for a file that was sent.
   public static Item read(String name, byte[] bytes) throws IOException {
-    return Opened.named(name, Instant.EPOCH, new ByteArrayInputStream(bytes), Room.ofPerson());
+    Content content = Content.of(new ByteArrayInputStream(bytes));
+    return Opened.named(name, Instant.EPOCH, content, new Intake(Optional.empty()).scope);
   }
 
   private Item root(String name, Path folder) throws IOException {
     try {
-      return folder(name, folder);
-    } catch (Room.Full _) {
-      return room.tooMuch(name);
+      return folder(name, folder, /* depth= */ 0);
+    } catch (Room.Full full) {
+      return full.in(name);
     }
   }
 
-  private Item.Folder folder(String name, Path folder) throws IOException {
+  private Item folder(String name, Path folder, int depth) throws IOException {
+    if (depth > Zip.MAX_DEPTH) {
+      return Room.Limit.DEPTH.exceededBy(name, Zip.MAX_DEPTH);
+    }
     List<Item> items = new ArrayList<>();
-    for (Path entry : entriesOf(folder)) {
-      items.add(item(entry));
+    try (DirectoryStream<Path> entries =
+        Files.newDirectoryStream(folder, entry -> !FileNames.isAdded(nameOf(entry)))) {
+      for (Path entry : entries) {
+        items.add(item(entry, depth + 1));
+      }
     }
     return new Item.Folder(name, items);
   }
 
-  private static List<Path> entriesOf(Path folder) throws IOException {
-    try (Stream<Path> entries = Files.list(folder)) {
-      return entries.filter(entry -> !FileNames.isAdded(nameOf(entry))).toList();
-    }
-  }
-
   /// Links are not followed: they may lead anywhere, and to what nobody handed in.
-  private Item item(Path path) throws Room.Full {
+  private Item item(Path path, int depth) throws Room.Full {
     String name = nameOf(path);
-    room.enter();
     try {
       BasicFileAttributes attributes =
           Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
       if (attributes.isDirectory()) {
-        return folder(name, path);
+        room.addFolder(name);
+        return folder(name, path, depth);
       }
+      room.addFile(name);
       if (attributes.isSymbolicLink()) {
         return new Item.Closed(name, Unread.of(Reason.LINK, name));
       }
@@ -80,11 +95,10 @@ public final class Intake {
         return new Item.Other(name);
       }
       if (FileNames.isZip(name)) {
-        return Zip.found(name, path, room);
+        return Zip.found(name, path, scope);
       }
       try (InputStream in = Files.newInputStream(path)) {
-        return Opened.found(
-            name, attributes.lastModifiedTime().toInstant(), in, /* depth= */ 0, room);
+        return Opened.found(name, attributes.lastModifiedTime().toInstant(), Content.of(in), scope);
       }
     } catch (Room.Full e) {
       throw e;

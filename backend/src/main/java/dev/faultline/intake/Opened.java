@@ -2,7 +2,7 @@ package dev.faultline.intake;
 
 import dev.faultline.intake.Unread.Reason;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -11,52 +11,66 @@ import java.util.regex.Pattern;
 final class Opened {
 
   /// Far more than the grader takes, which says so itself of what it gets.
-  private static final int MOST_MEBIBYTES = 4;
+  private static final int MAX_MEBIBYTES = 4;
+
+  /// Gradescope's metadata includes the autograder's output for every attempt.
+  private static final int MAX_METADATA_MEBIBYTES = 64;
 
   /// Tells source in a `.txt` from a letter.
-  private static final Pattern STRATEGY = Pattern.compile("(?m)^\\s*import\\s+dev\\.faultline\\.");
+  private static final Pattern STRATEGY =
+      Pattern.compile("(?m)^\\h*+import\\s++dev\\.faultline\\.");
 
   private Opened() {}
 
   /// A file that lay in a folder: what it is goes by its name.
-  ///
-  /// @param depth how many zip files it lies in
-  static Item found(String name, Instant changedAt, InputStream in, int depth, Room room)
+  static Item found(String name, Instant changedAt, Content content, Zip.Scope scope)
       throws IOException {
     if (FileNames.isZip(name)) {
-      return Zip.packed(name, in, depth, room);
+      return Zip.packed(name, content, scope);
     }
     if (FileNames.isPacked(name)) {
       return new Item.Closed(name, Unread.of(Reason.PACKED_OTHERWISE, name));
     }
     if (FileNames.isJava(name)) {
-      return source(name, changedAt, in, room);
+      return source(name, changedAt, content, scope.room());
     }
-    return FileNames.isText(name)
-            && source(name, changedAt, in, room) instanceof Item.Java text
-            && STRATEGY.matcher(text.text()).find()
-        ? text
-        : new Item.Other(name);
+    if (name.equals(GradescopeMetadata.FILE_NAME)) {
+      return content
+          .read(MAX_METADATA_MEBIBYTES << 20, scope.room()::addBytes)
+          .<Item>map(bytes -> new Item.Metadata(name, new String(bytes, StandardCharsets.UTF_8)))
+          .orElseGet(() -> Room.Limit.ARCHIVE.exceededBy(name, MAX_METADATA_MEBIBYTES));
+    }
+    if (FileNames.isText(name)
+        && source(name, changedAt, content, scope.room()) instanceof Item.Java text) {
+      if (PlatformName.isBlackboardReceipt(name)) {
+        return new Item.Metadata(name, text.text());
+      }
+      if (STRATEGY.matcher(text.text()).find()) {
+        return text;
+      }
+    }
+    return new Item.Other(name);
   }
 
   /// A file that somebody named: source whatever it is called, if it is text.
-  static Item named(String name, Instant changedAt, InputStream in, Room room) throws IOException {
+  static Item named(String name, Instant changedAt, Content content, Zip.Scope scope)
+      throws IOException {
     if (FileNames.isZip(name) || FileNames.isPacked(name) || FileNames.isJava(name)) {
-      return found(name, changedAt, in, /* depth= */ 0, room);
+      return found(name, changedAt, content, scope);
     }
-    Item source = source(name, changedAt, in, room);
-    return source instanceof Item.Closed(_, Unread(Reason reason, _)) && reason == Reason.NOT_TEXT
+    Item source = source(name, changedAt, content, scope.room());
+    return source instanceof Item.Closed(_, Unread why) && why.reason() == Reason.NOT_TEXT
         ? new Item.Other(name)
         : source;
   }
 
-  private static Item source(String name, Instant changedAt, InputStream in, Room room)
+  private static Item source(String name, Instant changedAt, Content content, Room room)
       throws IOException {
-    byte[] bytes = room.read(in, MOST_MEBIBYTES << 20);
-    if (bytes.length > MOST_MEBIBYTES << 20) {
-      return new Item.Closed(name, Unread.of(Reason.TOO_LARGE, name, MOST_MEBIBYTES));
+    Optional<byte[]> bytes = content.read(MAX_MEBIBYTES << 20, room::addBytes);
+    if (bytes.isEmpty()) {
+      return new Item.Closed(name, Unread.of(Reason.TOO_LARGE, name, MAX_MEBIBYTES));
     }
-    Optional<String> text = SourceText.of(bytes);
+    Optional<String> text = SourceText.of(bytes.get());
     return text.isPresent()
         ? new Item.Java(name, changedAt, text.get())
         : new Item.Closed(name, Unread.of(Reason.NOT_TEXT, name));

@@ -5,11 +5,13 @@ import dev.faultline.intake.Item.Folder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/// The work of a class, an item for each person.
+/// The files and folders that a class submitted. {@link Roster} groups them by student.
 ///
 /// @param folder what holds the items
-/// @param aside names of what is nobody's work: lists of people, notes
+/// @param aside names of what is nobody's work: lists of people, notes, hidden files
 public record Pile(Folder folder, List<Item> people, List<String> aside) {
 
   public Pile {
@@ -21,47 +23,61 @@ public record Pile(Folder folder, List<Item> people, List<String> aside) {
   ///
   /// @param exercise tells an answer from other files
   public static Pile in(Folder folder, Exercise exercise) {
-    return only(folder)
-        .flatMap(inner -> below(inner, exercise))
-        .map(pile -> pile.beside(folder))
-        .orElseGet(() -> of(folder));
+    Pile pile = of(folder, exercise);
+    return pile.only().flatMap(inner -> below(inner, exercise)).map(pile::around).orElse(pile);
   }
 
-  private static Pile of(Folder folder) {
+  /// Names of those who are no people, but whole classes.
+  public List<String> classes(Exercise exercise) {
+    return Classes.among(people, exercise);
+  }
+
+  static Optional<Item> gradescopeMetadata(Folder folder) {
+    return folder.items().stream()
+        .filter(item -> item.name().equals(GradescopeMetadata.FILE_NAME))
+        .findFirst();
+  }
+
+  private static Pile of(Folder folder, Exercise exercise) {
     List<Item> people = new ArrayList<>();
     List<String> aside = new ArrayList<>();
     for (Item item : folder.items()) {
-      if (isPaper(item)) {
+      if (isNobodys(item, exercise)) {
         aside.add(item.name());
-      } else {
+      } else if (!item.name().equals(GradescopeMetadata.FILE_NAME)) {
         people.add(item);
       }
     }
     return new Pile(folder, people, aside);
   }
 
-  /// The folder in `folder`, where there is nothing else; one that was a zip file and was unpacked
+  /// The folder in this one, where there is nothing else; one that was a zip file and was unpacked
   /// there counts once.
-  private static Optional<Folder> only(Folder folder) {
-    List<String> names = folder.items().stream().map(Item::name).toList();
+  private Optional<Folder> only() {
+    Set<String> names = people.stream().map(Item::name).collect(Collectors.toSet());
     List<Item> items =
-        of(folder).people().stream()
+        people.stream()
             .filter(item -> !FileNames.isZip(item.name()) || !names.contains(withoutEnd(item)))
             .toList();
-    return items.size() == 1 && items.getFirst() instanceof Folder inner
+    return items.size() == 1
+            && items.getFirst() instanceof Folder inner
+            && gradescopeMetadata(folder).isEmpty()
         ? Optional.of(inner)
         : Optional.empty();
   }
 
   private static Optional<Pile> below(Folder folder, Exercise exercise) {
+    Pile pile = of(folder, exercise);
+    if (pile.isPlatformDownload()) {
+      return Optional.of(pile);
+    }
     if (isOnePersons(folder)) {
       return Optional.empty();
     }
-    Optional<Folder> inner = only(folder);
+    Optional<Folder> inner = pile.only();
     if (inner.isPresent()) {
-      return below(inner.get(), exercise).map(pile -> pile.beside(folder));
+      return below(inner.get(), exercise).map(pile::around);
     }
-    Pile pile = of(folder);
     long people =
         pile.people().stream()
             .filter(item -> !(item instanceof Item.Java) || Search.holdsAnswer(item, exercise))
@@ -69,16 +85,17 @@ public record Pile(Folder folder, List<Item> people, List<String> aside) {
     return people > 1 ? Optional.of(pile) : Optional.empty();
   }
 
-  /// This one, with what stands aside in the folder around it.
-  private Pile beside(Folder around) {
-    List<String> all = new ArrayList<>(of(around).aside());
-    all.addAll(aside);
-    return new Pile(folder, people, all);
+  /// Such a download is a class even if it has only one student.
+  private boolean isPlatformDownload() {
+    return gradescopeMetadata(folder).isPresent()
+        || (!people.isEmpty() && people.stream().map(Item::name).allMatch(FileNames::isPerson));
   }
 
-  /// Names of those who are no people, but whole classes.
-  public List<String> classes(Exercise exercise) {
-    return Classes.among(people, exercise);
+  /// `inner`, with what stands aside in this one.
+  private Pile around(Pile inner) {
+    List<String> all = new ArrayList<>(aside);
+    all.addAll(inner.aside);
+    return new Pile(inner.folder, inner.people, all);
   }
 
   private static boolean isOnePersons(Folder folder) {
@@ -87,8 +104,16 @@ public record Pile(Folder folder, List<Item> people, List<String> aside) {
             .anyMatch(item -> item.name().equals("src") || item.name().equals("pom.xml"));
   }
 
-  private static boolean isPaper(Item item) {
-    return item instanceof Item.Other && FileNames.isPaper(item.name());
+  /// A name with a leading dot is a student's if it is an answer, or a folder with Java files.
+  private static boolean isNobodys(Item item, Exercise exercise) {
+    return FileNames.isHidden(item.name())
+        ? !Search.holdsAnswer(item, exercise) && !(item instanceof Folder it && hasJava(it))
+        : item instanceof Item.Other && FileNames.isPaper(item.name());
+  }
+
+  private static boolean hasJava(Folder folder) {
+    return folder.items().stream()
+        .anyMatch(item -> item instanceof Item.Java || (item instanceof Folder it && hasJava(it)));
   }
 
   private static String withoutEnd(Item zip) {

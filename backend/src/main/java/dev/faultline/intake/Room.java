@@ -2,66 +2,136 @@ package dev.faultline.intake;
 
 import dev.faultline.intake.Unread.Reason;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-/// How much is looked through in one folder or zip file, with all that is packed in it. What is
-/// read counts whether it is kept or not, since it takes its time.
+/// The resource budget for reading one folder or zip file, nested zip files included. Bytes count
+/// when they are read, whether or not they are kept, because reading them takes time.
 final class Room {
 
-  private final int mostFiles;
-  private final int mostMebibytes;
-  private int files;
-  private long bytes;
+  /// All that a class may unpack, including its students' zip files and what they are refused for.
+  private static final int MAX_UNPACKED_GIBIBYTES = 8;
 
-  private Room(int mostFiles, int mostMebibytes) {
-    this.mostFiles = mostFiles;
-    this.mostMebibytes = mostMebibytes;
+  /// What a file or folder adds to that total.
+  private static final int BYTES_PER_ENTRY = 1024;
+
+  private final int maxEntries;
+  private final int maxMebibytes;
+  private final @Nullable Room parent;
+  private int files;
+  private int folders;
+  private long bytes;
+  private long unpackedBytes;
+
+  /// @param maxEntries the limit for files, and separately for folders
+  private Room(int maxEntries, int maxMebibytes, @Nullable Room parent) {
+    this.maxEntries = maxEntries;
+    this.maxMebibytes = maxMebibytes;
+    this.parent = parent;
   }
 
   /// For the work of a class.
   static Room ofClass() {
-    return new Room(100_000, 128);
+    return new Room(100_000, 128, null);
   }
 
-  /// For a zip file within that, or one that was sent: the work of one person.
-  static Room ofPerson() {
-    return new Room(10_000, 8);
+  /// For an upload, or one student's zip file in this class. Exceeding it affects no other student.
+  Room forStudent() {
+    return new Room(10_000, 8, this);
   }
 
-  /// There is more than is looked through.
-  static final class Full extends IOException {
-    private static final long serialVersionUID = 1;
-  }
+  /// What can be exceeded. Each has the message `refusal.file-too-much.NAME`.
+  enum Limit {
+    FILES,
+    FOLDERS,
+    BYTES,
+    UNPACKED,
+    DEPTH,
+    PATH,
+    NESTING,
+    ARCHIVE;
 
-  /// Counts one file more.
-  void enter() throws Full {
-    take(1, 0);
-  }
-
-  /// What is in `in`, and where it has more than `most` bytes, one more than those.
-  byte[] read(InputStream in, int most) throws IOException {
-    byte[] read = in.readNBytes(most + 1);
-    take(0, read.length);
-    return read;
-  }
-
-  /// Counts what was kept of a zip file that had room of its own.
-  void take(Room inner) throws Full {
-    take(inner.files, inner.bytes);
-  }
-
-  private void take(int moreFiles, long moreBytes) throws Full {
-    files += moreFiles;
-    bytes += moreBytes;
-    if (files > mostFiles || bytes > (long) mostMebibytes << 20) {
-      throw new Full();
+    /// Stands in for `name`, which exceeds this limit of `value`.
+    Item.Closed exceededBy(String name, int value) {
+      String number = String.format(Locale.ROOT, "%,d", value);
+      String detail = name().toLowerCase(Locale.ROOT);
+      return new Item.Closed(name, Unread.of(Reason.TOO_MUCH, name, number).detailed(detail));
     }
   }
 
-  /// That `name` is one with more in it.
-  Item tooMuch(String name) {
-    String files = String.format(Locale.ROOT, "%,d", mostFiles);
-    return new Item.Closed(name, Unread.of(Reason.TOO_MUCH, name, files, mostMebibytes));
+  /// A limit was exceeded, and reading stops.
+  static final class Full extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private final Limit limit;
+    private final int value;
+
+    Full(Limit limit, int value) {
+      this.limit = limit;
+      this.value = value;
+    }
+
+    /// Stands in for `name`, in which the limit was exceeded.
+    Item.Closed in(String name) {
+      return limit.exceededBy(name, value);
+    }
+  }
+
+  void addFile(String name) throws Full {
+    if (++files > maxEntries) {
+      throw new Full(Limit.FILES, maxEntries);
+    }
+    addName(name);
+  }
+
+  void addFolder(String name) throws Full {
+    if (++folders > maxEntries) {
+      throw new Full(Limit.FOLDERS, maxEntries);
+    }
+    addName(name);
+  }
+
+  /// Counts bytes that are held in memory.
+  void addBytes(long more) throws Full {
+    bytes += more;
+    if (bytes > (long) maxMebibytes << 20) {
+      throw new Full(Limit.BYTES, maxMebibytes);
+    }
+    addUnpacked(more);
+  }
+
+  /// Counts bytes that only take time, such as a student's zip file as a whole.
+  void addUnpacked(long more) throws Full {
+    unpackedBytes += more;
+    if (parent != null) {
+      parent.addUnpacked(more);
+    } else if (unpackedBytes > (long) MAX_UNPACKED_GIBIBYTES << 30) {
+      throw new Full(Limit.UNPACKED, MAX_UNPACKED_GIBIBYTES);
+    }
+  }
+
+  /// Counts what is kept of a student's zip file, which was read under its own budget.
+  void keep(Item item) throws Full {
+    switch (item) {
+      case Item.Folder folder -> {
+        addFolder(folder.name());
+        for (Item inner : folder.items()) {
+          keep(inner);
+        }
+      }
+      case Item.Java(String name, _, String text) -> keepText(name, text);
+      case Item.Metadata(String name, String text) -> keepText(name, text);
+      case Item.Other _, Item.Closed _ -> addFile(item.name());
+    }
+  }
+
+  private void keepText(String name, String text) throws Full {
+    addFile(name);
+    addBytes(text.length());
+  }
+
+  private void addName(String name) throws Full {
+    addBytes(name.length());
+    addUnpacked(BYTES_PER_ENTRY);
   }
 }

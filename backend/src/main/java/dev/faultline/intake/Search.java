@@ -1,16 +1,19 @@
 package dev.faultline.intake;
 
 import dev.faultline.content.Exercise;
-import dev.faultline.grader.SourceFile;
+import dev.faultline.intake.FoundSource.Directory;
 import dev.faultline.intake.Unread.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /// Looks for an answer in all that somebody handed in.
@@ -25,64 +28,86 @@ final class Search {
   /// Of many files, the first tell enough.
   private static final int MOST_NAMES = 5;
 
-  private static final Pattern TEST =
-      Pattern.compile("(?m)^\\s*import\\s+(static\\s+)?org\\.junit");
+  private static final Pattern SPACE = Pattern.compile("\\s+");
 
-  private final Pattern declaration;
+  private final String className;
   private final String starter;
-  private final List<Placed> sources = new ArrayList<>();
+  private final List<FoundSource> sources = new ArrayList<>();
   private final List<Unread> closed = new ArrayList<>();
   private final List<String> others = new ArrayList<>();
 
   Search(Exercise exercise) {
-    this.declaration = declarationOf(exercise);
+    this.className = exercise.spec().className();
     this.starter = withoutSpace(exercise.starter());
-  }
-
-  /// @param folder with a slash at its end, or empty
-  private record Placed(String folder, Item.Java file, SourceFile source) {
-
-    Placed(String folder, Item.Java file) {
-      this(folder, file, new SourceFile(file.name(), file.text()));
-    }
-
-    String path() {
-      return folder + file.name();
-    }
   }
 
   /// Whether `item` is a file that declares what `exercise` asks for, or has one in it.
   static boolean holdsAnswer(Item item, Exercise exercise) {
     return switch (item) {
-      case Item.Java file -> declarationOf(exercise).matcher(file.text()).find();
+      case Item.Java file ->
+          JavaOutline.of(file.text()).types().contains(exercise.spec().className());
       case Item.Folder folder ->
-          folder.items().stream().anyMatch(inner -> holdsAnswer(inner, exercise));
-      case Item.Other _, Item.Closed _ -> false;
+          folder.items().stream()
+              .anyMatch(inner -> !FileNames.isHidden(inner.name()) && holdsAnswer(inner, exercise));
+      case Item.Metadata _, Item.Other _, Item.Closed _ -> false;
     };
   }
 
-  void look(String folder, Item item) {
+  Work workIn(Item item) {
+    look(new Directory(null, ""), item);
+    // The lost file may be a newer answer, or a class that the answer needs.
+    Optional<Unread> lost = closed.stream().filter(Unread::isLostEntry).findFirst();
+    if (lost.isPresent()) {
+      return new Work.Missing(lost.get());
+    }
+    List<FoundSource> answers = differentAnswers();
+    return answers.isEmpty() ? withoutAnswer() : chosen(answers);
+  }
+
+  private void look(Directory directory, Item item) {
     switch (item) {
-      case Item.Java file when TEST.matcher(file.text()).find() -> others.add(file.name());
-      case Item.Java file -> sources.add(new Placed(folder, file));
-      case Item.Folder inner ->
-          inner.items().forEach(within -> look(folder + inner.name() + "/", within));
-      case Item.Other(String name) -> others.add(name);
+      case Item.Java file -> {
+        FoundSource source = new FoundSource(directory, file);
+        if (source.outline().isTest()) {
+          others.add(file.name());
+        } else {
+          sources.add(source);
+        }
+      }
+      case Item.Folder folder -> {
+        Directory inner = new Directory(directory, folder.name());
+        for (Item within : folder.items()) {
+          if (!FileNames.isHidden(within.name())) {
+            look(inner, within);
+          }
+        }
+      }
+      case Item.Metadata _, Item.Other _ -> others.add(item.name());
       case Item.Closed(_, Unread why) -> closed.add(why);
     }
   }
 
-  Work work() {
-    Map<String, Placed> answers = new LinkedHashMap<>();
-    sources.stream()
-        .filter(this::isAnswer)
-        .forEach(source -> answers.putIfAbsent(withoutSpace(source.file().text()), source));
+  /// Of identical copies, the one with the most Java files beside it: that is the project.
+  private List<FoundSource> differentAnswers() {
+    Map<Directory, Integer> sizes = new HashMap<>();
+    sources.forEach(source -> sizes.merge(source.directory(), 1, Integer::sum));
+    Function<FoundSource, Integer> size = source -> sizes.getOrDefault(source.directory(), 0);
+    Map<String, FoundSource> answers = new LinkedHashMap<>();
+    for (FoundSource source : sources) {
+      if (isAnswer(source)) {
+        answers.merge(
+            withoutSpace(source.file().text()),
+            source,
+            (first, copy) -> size.apply(copy) > size.apply(first) ? copy : first);
+      }
+    }
     if (answers.size() > 1) {
       answers.remove(starter);
     }
-    if (!answers.isEmpty()) {
-      return chosen(List.copyOf(answers.values()));
-    }
+    return List.copyOf(answers.values());
+  }
+
+  private Work withoutAnswer() {
     Optional<Unread> unread =
         closed.stream()
             .filter(why -> sources.isEmpty() || why.reason() != Reason.PACKED_OTHERWISE)
@@ -94,56 +119,75 @@ final class Search {
       return new Work.Missing(
           others.isEmpty()
               ? Unread.of(Reason.NO_FILE)
-              : Unread.of(Reason.NO_JAVA_FILE, names(others)));
+              : Unread.of(Reason.NO_JAVA_FILE, names(others, Function.identity())));
     }
-    Placed first = sources.getFirst();
+    FoundSource first = sources.getFirst();
     return new Work.Found(
-        sources.stream().map(Placed::source).toList(), first.source(), first.path(), 1, false);
+        sources.stream().map(FoundSource::source).toList(),
+        first.source(),
+        first.path(),
+        1,
+        false,
+        "");
   }
 
-  private Work chosen(List<Placed> answers) {
-    List<Placed> newestFirst =
+  private Work chosen(List<FoundSource> answers) {
+    List<FoundSource> newestFirst =
         answers.stream()
-            .sorted(Comparator.comparing((Placed answer) -> answer.file().changedAt()).reversed())
+            .sorted(
+                Comparator.comparing((FoundSource answer) -> answer.file().changedAt()).reversed())
             .toList();
-    Placed newest = newestFirst.getFirst();
+    FoundSource newest = newestFirst.getFirst();
     if (answers.size() > 1) {
       Instant next = newestFirst.get(1).file().changedAt();
       boolean isClear = next.plus(CLEARLY).isBefore(newest.file().changedAt());
       if (!isClear || answers.size() > MOST_ANSWERS) {
-        List<String> places = answers.stream().map(Placed::path).toList();
-        return new Work.Missing(Unread.of(Reason.SEVERAL_ANSWERS, answers.size(), names(places)));
+        return new Work.Missing(
+            Unread.of(Reason.SEVERAL_ANSWERS, answers.size(), names(answers, FoundSource::path)));
       }
     }
-    boolean isStarter = withoutSpace(newest.file().text()).equals(starter);
+    List<FoundSource> helpers = sources.stream().filter(source -> !isAnswer(source)).toList();
+    Set<FoundSource> selected =
+        ProjectFiles.select(newest, helpers, sources.stream().filter(this::isAnswer).toList());
+    Optional<Unread> needed = neededButTooLarge(selected);
+    if (needed.isPresent()) {
+      return new Work.Missing(needed.get());
+    }
+    // The files stay in the order of their names, which is part of the verdict's hash.
     return new Work.Found(
-        withThoseBeside(newest), newest.source(), newest.path(), answers.size(), isStarter);
+        sources.stream().filter(selected::contains).map(FoundSource::source).toList(),
+        newest.source(),
+        newest.path(),
+        answers.size(),
+        withoutSpace(newest.file().text()).equals(starter),
+        names(helpers.stream().filter(it -> !selected.contains(it)).toList(), FoundSource::path));
   }
 
-  /// In the order of their names, which is part of the verdict's hash.
-  private List<SourceFile> withThoseBeside(Placed answer) {
-    return sources.stream()
-        .filter(source ->
-            source.equals(answer) || (source.folder().equals(answer.folder()) && !isAnswer(source)))
-        .distinct()
-        .map(Placed::source)
-        .toList();
+  /// An oversized Java file that `selected` refers to. Its size may be a damaged zip header, and
+  /// without the file the submission would be rejected as if its author were at fault.
+  private Optional<Unread> neededButTooLarge(Set<FoundSource> selected) {
+    Map<String, Unread> byType = new HashMap<>();
+    closed.stream()
+        .filter(why -> why.reason() == Reason.TOO_LARGE)
+        .forEach(why -> byType.put(why.arguments().getFirst().split("\\.", 2)[0], why));
+    return byType.isEmpty()
+        ? Optional.empty()
+        : selected.stream()
+            .flatMap(it -> JavaOutline.identifiers(it.file().text(), byType::containsKey).stream())
+            .findFirst()
+            .map(byType::get);
   }
 
-  private boolean isAnswer(Placed source) {
-    return declaration.matcher(source.file().text()).find();
-  }
-
-  private static Pattern declarationOf(Exercise exercise) {
-    return Pattern.compile("\\b(class|record)\\s+" + exercise.spec().className() + "\\b");
+  private boolean isAnswer(FoundSource source) {
+    return source.outline().types().contains(className);
   }
 
   private static String withoutSpace(String text) {
-    return text.replaceAll("\\s+", "");
+    return SPACE.matcher(text).replaceAll("");
   }
 
-  private static String names(List<String> names) {
-    String first = String.join(", ", names.subList(0, Math.min(MOST_NAMES, names.size())));
-    return names.size() > MOST_NAMES ? first + ", …" : first;
+  private static <T> String names(List<T> files, Function<T, String> name) {
+    String first = String.join(", ", files.stream().limit(MOST_NAMES).map(name).toList());
+    return files.size() > MOST_NAMES ? first + ", …" : first;
   }
 }

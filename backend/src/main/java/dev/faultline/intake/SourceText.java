@@ -1,7 +1,6 @@
 package dev.faultline.intake;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,24 +20,19 @@ final class SourceText {
           StandardCharsets.UTF_16LE,
           StandardCharsets.UTF_16BE);
 
-  /// What Chinese Windows saves; GBK and GB2312 are part of it.
-  private static final Charset CHINESE = Charset.forName("GB18030");
-
   private static final Charset WESTERN = Charset.forName("windows-1252");
 
   private SourceText() {}
 
   /// `bytes` as text, without a byte order mark; empty where they are no text.
   static Optional<String> of(byte[] bytes) {
-    return decoded(bytes, charset(bytes, WESTERN))
+    return decoded(bytes, charset(bytes))
         .map(text -> text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text)
         .filter(text -> text.chars().noneMatch(SourceText::isOfNoText));
   }
 
   /// What `bytes` are most likely written in.
-  ///
-  /// @param otherwise where nothing tells
-  static Charset charset(byte[] bytes, Charset otherwise) {
+  private static Charset charset(byte[] bytes) {
     for (Charset charset : MARKED) {
       byte[] mark = BYTE_ORDER_MARK.getBytes(charset);
       if (bytes.length >= mark.length
@@ -53,34 +47,15 @@ final class SourceText {
     if (zeros[0] + zeros[1] > 0) {
       return zeros[0] > zeros[1] ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
     }
-    if (decoded(bytes, StandardCharsets.UTF_8).isPresent()) {
-      return StandardCharsets.UTF_8;
-    }
-    return hasPairs(bytes) && decoded(bytes, CHINESE).isPresent() ? CHINESE : otherwise;
-  }
-
-  /// Whether bytes beyond ASCII mostly come in twos, as Chinese characters do; letters with an
-  /// accent stand alone among others.
-  private static boolean hasPairs(byte[] bytes) {
-    int pairs = 0;
-    int alone = 0;
-    for (int i = 0; i < bytes.length; i++) {
-      if (bytes[i] < 0 && i + 1 < bytes.length && bytes[i + 1] < 0) {
-        pairs++;
-        i++;
-      } else if (bytes[i] < 0) {
-        alone++;
-      }
-    }
-    return pairs > alone;
+    return Encodings.canDecode(bytes, StandardCharsets.UTF_8)
+        ? StandardCharsets.UTF_8
+        : Encodings.legacy(bytes, WESTERN);
   }
 
   private static Optional<String> decoded(byte[] bytes, Charset charset) {
-    try {
-      return Optional.of(charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
-    } catch (CharacterCodingException _) {
-      return Optional.empty();
-    }
+    return Encodings.canDecode(bytes, charset)
+        ? Optional.of(new String(bytes, charset))
+        : Optional.empty();
   }
 
   /// Control characters but for white space, and the end that old editors write.

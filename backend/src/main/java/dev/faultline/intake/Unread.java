@@ -8,8 +8,11 @@ import java.util.ResourceBundle;
 
 /// Why something that was handed in could not be read.
 ///
+/// @param detail selects a more specific message for the reason; may be empty
 /// @param arguments of the sentence that says so
-public record Unread(Reason reason, List<String> arguments) {
+public record Unread(Reason reason, String detail, List<String> arguments) {
+
+  private static final String DAMAGED = "damaged";
 
   private static final ResourceBundle.Control NO_FALLBACK =
       ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
@@ -38,12 +41,27 @@ public record Unread(Reason reason, List<String> arguments) {
   }
 
   static Unread of(Reason reason, Object... arguments) {
-    return new Unread(reason, List.of(arguments).stream().map(String::valueOf).toList());
+    return new Unread(reason, "", List.of(arguments).stream().map(String::valueOf).toList());
+  }
+
+  /// The zip entry `name` does not unpack to the bytes that were packed.
+  static Unread damaged(String name) {
+    return of(Reason.BROKEN_ZIP, name).detailed(DAMAGED);
+  }
+
+  Unread detailed(String other) {
+    return new Unread(reason, other, arguments);
+  }
+
+  /// Whether this is about a zip entry that is damaged, or a Java file that cannot be unpacked.
+  boolean isLostEntry() {
+    return detail.equals(DAMAGED)
+        || (reason == Reason.BROKEN_ZIP && FileNames.isJava(arguments.getFirst()));
   }
 
   /// The key of its sentences, as a refusal names it.
   public String key() {
-    return "file-" + reason.word();
+    return "file-" + reason.word() + (detail.isEmpty() ? "" : "." + detail);
   }
 
   /// Both sentences.

@@ -13,8 +13,15 @@ public sealed interface Work {
   /// @param path where it lies
   /// @param answers how many different ones there were; the newest counts
   /// @param isStarter whether it is what everybody begins with, unchanged
+  /// @param omitted the first paths of the Java files that are not passed on, for people; may be
+  ///   empty
   record Found(
-      List<SourceFile> files, SourceFile answer, String path, int answers, boolean isStarter)
+      List<SourceFile> files,
+      SourceFile answer,
+      String path,
+      int answers,
+      boolean isStarter,
+      String omitted)
       implements Work {
     public Found {
       files = List.copyOf(files);
@@ -24,11 +31,9 @@ public sealed interface Work {
   /// There is nothing that could be judged.
   record Missing(Unread why) implements Work {}
 
-  /// The work in `item`: the file that declares what `exercise` asks for, and those beside it.
+  /// The work in `item`: the file that declares what `exercise` asks for, and its project's files.
   /// Where none does, all files, so that the grader says what is missing.
   static Work in(Item item, Exercise exercise) {
-    Search search = new Search(exercise);
-    search.look("", item);
-    return search.work();
+    return new Search(exercise).workIn(item);
   }
 }

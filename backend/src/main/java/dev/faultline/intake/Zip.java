@@ -1,57 +1,70 @@
 package dev.faultline.intake;
 
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
+import dev.faultline.intake.Room.Limit;
 import dev.faultline.intake.Unread.Reason;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
+import java.nio.channels.FileChannel;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
 
-/// A zip file, read as the folder that it was made of. Nothing of it is written anywhere.
+/// A zip file, read into memory as the folder that it was made from. Only the entries that may hold
+/// Java source or metadata are unpacked.
 final class Zip {
 
-  /// Of a zip file in the one of a class, where pictures and reports come along.
-  private static final int MOST_MEBIBYTES = 64;
+  /// Folders within folders, in one zip file or on disk.
+  static final int MAX_DEPTH = 100;
 
-  /// Of one in that.
-  private static final int MOST_MEBIBYTES_WITHIN = 8;
+  /// For a student's zip file within that of a class, which may include pictures and reports.
+  private static final int MAX_MEBIBYTES = 64;
 
-  /// Zip files within zip files.
-  private static final int DEEPEST = 4;
+  /// For a zip file within a student's.
+  private static final int MAX_NESTED_MEBIBYTES = 8;
 
-  /// Folders within folders.
-  private static final int LONGEST_PATH = 100;
+  private static final int MAX_NESTING = 4;
+  private static final int MAX_PATH_CHARACTERS = 1024;
+
+  /// How many bytes of paths are examined to detect their encoding.
+  private static final int MAX_SAMPLE_BYTES = 256 << 10;
 
   /// What Windows and old programs write names in where they are neither UTF-8 nor Chinese.
   private static final Charset WESTERN = Charset.forName("IBM850");
 
   private final Branch root = new Branch(new TreeMap<>(), new ArrayList<>());
-  private final Room room;
-  private final int depth;
+  private final Scope scope;
 
-  private Zip(int depth, Room room) {
-    this.depth = depth;
-    this.room = room;
+  private Zip(Scope scope) {
+    this.scope = scope;
   }
 
-  /// A folder that grows.
+  /// Where a file is being read.
+  ///
+  /// @param nesting 0 among the files of a class, 1 in a student's zip file, and so on
+  /// @param encoding of the names in zip files, if the user chose one
+  record Scope(Room room, int nesting, Optional<Charset> encoding) {}
+
+  /// A folder under construction.
   private record Branch(Map<String, Branch> folders, List<Item> files) {
 
-    Branch folder(String name) {
-      return folders.computeIfAbsent(name, _ -> new Branch(new TreeMap<>(), new ArrayList<>()));
+    Branch folder(String name, Room room) throws Room.Full {
+      Branch folder = folders.get(name);
+      if (folder == null) {
+        room.addFolder(name);
+        folder = new Branch(new TreeMap<>(), new ArrayList<>());
+        folders.put(name, folder);
+      }
+      return folder;
     }
 
     Item.Folder grown(String name) {
@@ -61,118 +74,134 @@ final class Zip {
     }
   }
 
-  /// What is in the zip file `file`, which somebody named: that of a class, or of a person.
-  static Item named(String name, Path file) {
-    return apart(name, file, /* depth= */ 0, Room.ofClass());
+  /// Reads the zip file that the user named: that of a class, or of a person.
+  static Item named(String name, Path file, Scope scope) throws IOException {
+    try (Arena arena = Arena.ofConfined()) {
+      return open(name, map(file, arena), scope);
+    } catch (Room.Full full) {
+      return full.in(name);
+    }
   }
 
-  /// The same for one that lies in a folder: a person's.
-  static Item found(String name, Path file, Room around) throws Room.Full {
-    Room own = Room.ofPerson();
-    Item item = apart(name, file, /* depth= */ 1, own);
-    if (item instanceof Item.Folder) {
-      around.take(own);
+  /// Reads a student's zip file in the folder of a class.
+  static Item found(String name, Path file, Scope around) throws IOException {
+    try (Arena arena = Arena.ofConfined()) {
+      return ofStudent(name, map(file, arena), around);
+    }
+  }
+
+  /// Reads a zip file that was uploaded, or that is an entry of another.
+  static Item packed(String name, Content content, Scope around) throws IOException {
+    if (around.nesting() == MAX_NESTING) {
+      return Limit.NESTING.exceededBy(name, MAX_NESTING);
+    }
+    Room room = around.room();
+    boolean isStudents = around.nesting() == 0;
+    int maxMebibytes = isStudents ? MAX_MEBIBYTES : MAX_NESTED_MEBIBYTES;
+    Optional<byte[]> bytes =
+        content.read(maxMebibytes << 20, isStudents ? room::addUnpacked : room::addBytes);
+    if (bytes.isEmpty()) {
+      return Limit.ARCHIVE.exceededBy(name, maxMebibytes);
+    }
+    MemorySegment file = MemorySegment.ofArray(bytes.get());
+    return isStudents
+        ? ofStudent(name, file, around)
+        : open(name, file, new Scope(room, around.nesting() + 1, around.encoding()));
+  }
+
+  private static MemorySegment map(Path file, Arena arena) throws IOException {
+    try (FileChannel channel = FileChannel.open(file)) {
+      return channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), arena);
+    }
+  }
+
+  private static Item ofStudent(String name, MemorySegment file, Scope around) throws Room.Full {
+    Item item;
+    try {
+      item = open(name, file, new Scope(around.room().forStudent(), 1, around.encoding()));
+    } catch (Room.Full full) {
+      return full.in(name);
+    }
+    if (item instanceof Item.Folder folder) {
+      for (Item inner : folder.items()) {
+        around.room().keep(inner);
+      }
     }
     return item;
   }
 
-  /// The same for one that lies in `depth` others, the innermost of which has `room`.
-  static Item packed(String name, InputStream in, int depth, Room room) throws IOException {
-    int most = (depth == 0 ? MOST_MEBIBYTES : MOST_MEBIBYTES_WITHIN) << 20;
-    byte[] bytes = depth == 0 ? in.readNBytes(most + 1) : room.read(in, most);
-    if (depth == DEEPEST || bytes.length > most) {
-      return Room.ofPerson().tooMuch(name);
-    }
-    Path copy = copy(name, bytes);
+  private static Item open(String name, MemorySegment file, Scope scope) throws Room.Full {
     try {
-      return depth == 0 ? found(name, copy, room) : opened(name, copy, depth + 1, room);
-    } finally {
-      Files.delete(copy);
-    }
-  }
-
-  /// For zip files are read from their end.
-  private static Path copy(String name, byte[] bytes) {
-    try {
-      return Files.write(Files.createTempFile("handed-in", ".zip"), bytes);
-    } catch (IOException e) {
-      throw new UncheckedIOException("there is no room to unpack '" + name + "'", e);
-    }
-  }
-
-  /// That it is too much is said of this one, and of none around it.
-  private static Item apart(String name, Path file, int depth, Room room) {
-    try {
-      return opened(name, file, depth, room);
-    } catch (Room.Full _) {
-      return room.tooMuch(name);
-    }
-  }
-
-  private static Item opened(String name, Path file, int depth, Room room) throws Room.Full {
-    Zip read = new Zip(depth, room);
-    try (ZipFile zip = open(file)) {
-      for (ZipEntry entry : Collections.list(zip.entries())) {
-        read.add(zip, entry);
-      }
-      return read.root.grown(name);
-    } catch (Room.Full e) {
-      throw e;
+      ZipDirectory directory = new ZipDirectory(file);
+      Charset undeclared = encodingOfPaths(directory, scope.encoding());
+      Zip zip = new Zip(scope);
+      directory.forEach(entry -> zip.add(entry, undeclared));
+      return zip.root.grown(name);
+    } catch (Room.Full full) {
+      throw full;
     } catch (IOException _) {
       return new Item.Closed(name, Unread.of(Reason.BROKEN_ZIP, name));
     }
   }
 
-  /// Names are UTF-8, or in the letters of the machine that packed them, which the file does not
-  /// tell.
-  private static ZipFile open(Path file) throws IOException {
-    try {
-      return new ZipFile(file.toFile(), StandardCharsets.UTF_8);
-    } catch (ZipException _) {
-      return new ZipFile(file.toFile(), charsetOfNames(file));
-    }
-  }
-
-  private static Charset charsetOfNames(Path file) throws IOException {
-    ByteArrayOutputStream names = new ByteArrayOutputStream();
-    try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.ISO_8859_1)) {
-      for (ZipEntry entry : Collections.list(zip.entries())) {
-        names.writeBytes(entry.getName().getBytes(StandardCharsets.ISO_8859_1));
+  /// Paths that are not declared to be UTF-8 may still be, or are in the packing machine's
+  /// encoding.
+  private static Charset encodingOfPaths(ZipDirectory directory, Optional<Charset> chosen)
+      throws IOException {
+    ByteArrayOutputStream sample = new ByteArrayOutputStream();
+    directory.forEach(entry -> {
+      if (!entry.isUtf8() && sample.size() < MAX_SAMPLE_BYTES) {
+        byte[] path = entry.path().toArray(JAVA_BYTE);
+        if (!Encodings.isAscii(path)) {
+          sample.writeBytes(path);
+          sample.write('/');
+        }
       }
-    }
-    return SourceText.charset(names.toByteArray(), WESTERN);
+    });
+    byte[] paths = sample.toByteArray();
+    return Encodings.canDecode(paths, StandardCharsets.UTF_8)
+        ? StandardCharsets.UTF_8
+        : chosen.orElseGet(() -> Encodings.legacy(paths, WESTERN));
   }
 
-  private void add(ZipFile zip, ZipEntry entry) throws IOException {
+  private void add(ZipDirectory.Entry entry, Charset undeclared) throws Room.Full {
+    Charset charset = entry.isUtf8() ? StandardCharsets.UTF_8 : undeclared;
+    String whole = new String(entry.path().toArray(JAVA_BYTE), charset).replace('\\', '/');
+    if (whole.length() > MAX_PATH_CHARACTERS) {
+      throw new Room.Full(Limit.PATH, MAX_PATH_CHARACTERS);
+    }
     List<String> path =
-        Arrays.stream(entry.getName().replace('\\', '/').split("/"))
-            .filter(part -> !part.isEmpty() && !part.equals("."))
+        Arrays.stream(whole.split("/"))
+            .filter(part -> !part.isEmpty() && !part.equals(".") && !part.equals(".."))
             .toList();
     if (path.isEmpty() || path.stream().anyMatch(FileNames::isAdded)) {
       return;
     }
-    if (path.size() > LONGEST_PATH) {
-      throw new Room.Full();
+    if (path.size() > MAX_DEPTH) {
+      throw new Room.Full(Limit.DEPTH, MAX_DEPTH);
     }
-    boolean isFolder = entry.isDirectory() || entry.getName().endsWith("\\");
+    boolean isFolder = whole.endsWith("/");
     Branch branch = root;
     for (String folder : isFolder ? path : path.subList(0, path.size() - 1)) {
-      branch = branch.folder(folder);
+      branch = branch.folder(folder, scope.room());
     }
     if (!isFolder) {
-      room.enter();
-      branch.files().add(file(zip, entry, path.getLast()));
+      scope.room().addFile(path.getLast());
+      branch.files().add(file(entry, path.getLast()));
     }
   }
 
-  private Item file(ZipFile zip, ZipEntry entry, String name) throws IOException {
-    Instant changedAt = Instant.ofEpochMilli(Math.max(0, entry.getTime()));
-    try (InputStream in = zip.getInputStream(entry)) {
-      return Opened.found(name, changedAt, in, depth, room);
-    } catch (Room.Full e) {
-      throw e;
+  private Item file(ZipDirectory.Entry entry, String name) throws Room.Full {
+    PackedFile data = entry.data();
+    try {
+      return Opened.found(name, entry.changedAt(), data, scope);
+    } catch (Room.Full full) {
+      throw full;
+    } catch (PackedFile.Unsupported _) {
+      Unread why = Unread.of(Reason.BROKEN_ZIP, name, data.method());
+      return new Item.Closed(name, why.detailed(data.isEncrypted() ? "password" : "method"));
     } catch (IOException _) {
-      return new Item.Closed(name, Unread.of(Reason.BROKEN_ZIP, name));
+      return new Item.Closed(name, Unread.damaged(name));
     }
   }
 }

@@ -14,7 +14,10 @@ import dev.faultline.web.SourceLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -37,6 +40,7 @@ final class FileApi {
   private final Following following;
   private final SubmissionJson json;
   private final Visitors visitors;
+  private final UploadLimiter uploads = new UploadLimiter();
 
   FileApi(Shelf shelf, Desk desk, Following following, SubmissionJson json, Visitors visitors) {
     this.shelf = shelf;
@@ -60,8 +64,10 @@ final class FileApi {
       @PathVariable String lesson,
       @PathVariable String exercise,
       @RequestParam(defaultValue = "") String name,
-      @RequestBody(required = false) byte @Nullable [] bytes) {
-    Work.Found work = work(lesson + "/" + exercise, name, bytes);
+      @RequestBody(required = false) byte @Nullable [] bytes,
+      ServerWebExchange exchange) {
+    Work.Found work =
+        uploads.run(visitors.nameOf(exchange), () -> work(lesson + "/" + exercise, name, bytes));
     SourceFile answer = work.answer();
     return new Text(
         answer.name(),
@@ -81,14 +87,8 @@ final class FileApi {
       @RequestBody(required = false) byte @Nullable [] bytes,
       ServerWebExchange exchange) {
     String id = lesson + "/" + exercise;
-    Work.Found work = work(id, name, bytes);
-    List<SourceFile> files =
-        work.files().stream()
-            .map(file ->
-                file.equals(work.answer())
-                    ? new SourceFile(SubmissionApi.DEFAULT_NAME, file.text())
-                    : SubmissionApi.file(file.name(), file.text()))
-            .toList();
+    Work.Found work = uploads.run(visitors.nameOf(exchange), () -> work(id, name, bytes));
+    List<SourceFile> files = storable(work, exercise(id));
     StoredSubmission submission =
         desk.handIn(visitors.knownOrNew(exchange), id, files, SubmissionApi.mode(mode));
     Language language = PageLanguage.preferred(exchange.getRequest());
@@ -97,8 +97,38 @@ final class FileApi {
         .body(json.of(submission, following.now(submission), language));
   }
 
+  private Exercise exercise(String id) {
+    return shelf.current().catalogue().exercise(id).orElseThrow(Refusal::notFound);
+  }
+
+  /// The files under names that are distinct and safe to write, as the export of a visitor's work
+  /// does. The names in a zip file may be neither.
+  private static List<SourceFile> storable(Work.Found work, Exercise exercise) {
+    if (work.files().size() > SubmissionApi.MAX_FILES) {
+      throw Refusal.field("files", "files", SubmissionApi.MAX_FILES);
+    }
+    Set<String> taken = new HashSet<>(Set.of(exercise.spec().className() + ".java"));
+    List<SourceFile> files = new ArrayList<>();
+    for (SourceFile file : work.files()) {
+      if (file.equals(work.answer())) {
+        files.add(new SourceFile(SubmissionApi.DEFAULT_NAME, file.text()));
+        continue;
+      }
+      String name = file.name();
+      // A second package-info.java needs no other name: it declares nothing.
+      if (name.equals("package-info.java") && taken.contains(name)) {
+        continue;
+      }
+      for (int number = 1; !SubmissionApi.isFileName(name) || !taken.add(name); number++) {
+        name = "File" + number + ".java";
+      }
+      files.add(SubmissionApi.file(name, file.text()));
+    }
+    return files;
+  }
+
   private Work.Found work(String id, String name, byte @Nullable [] bytes) {
-    Exercise exercise = shelf.current().catalogue().exercise(id).orElseThrow(Refusal::notFound);
+    Exercise exercise = exercise(id);
     String file = name.isBlank() ? exercise.spec().className() + ".java" : name;
     try {
       Work work = Work.in(Intake.read(file, bytes == null ? new byte[0] : bytes), exercise);

@@ -31,12 +31,13 @@ final class SubmissionApi {
 
   private static final Pattern ID =
       Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}");
-  private static final Pattern FILE_NAME = Pattern.compile("[A-Za-z_$][A-Za-z0-9_$]{0,99}\\.java");
+  private static final Pattern FILE_NAME =
+      Pattern.compile("([A-Za-z_$][A-Za-z0-9_$]{0,99}|package-info|module-info)\\.java");
 
   /// Stands for that of the exercise's class.
   static final String DEFAULT_NAME = "";
 
-  private static final int MAX_FILES = 20;
+  static final int MAX_FILES = 20;
 
   private final Desk desk;
   private final Following following;
@@ -136,9 +137,13 @@ final class SubmissionApi {
     return file(file == null ? null : file.name(), file == null ? null : file.text());
   }
 
+  static boolean isFileName(String name) {
+    return FILE_NAME.matcher(name).matches();
+  }
+
   /// One of several files, whose name is one that can be written anywhere.
   static SourceFile file(@Nullable String name, @Nullable String text) {
-    if (name == null || !FILE_NAME.matcher(name).matches()) {
+    if (name == null || !isFileName(name)) {
       throw Refusal.field("files", "file-name");
     }
     return new SourceFile(name, SourceLimits.checked(text, "files"));

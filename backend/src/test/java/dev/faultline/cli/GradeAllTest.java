@@ -9,6 +9,7 @@ import dev.faultline.content.Language;
 import dev.faultline.intake.Bundle;
 import dev.faultline.intake.Intake;
 import dev.faultline.intake.Item;
+import dev.faultline.intake.Student;
 import dev.faultline.tidy.Shipped;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +60,7 @@ class GradeAllTest {
     List<String> lines = lines(table);
     assertThat(lines.getFirst())
         .isEqualTo(
-            "submission,verdict,reason,score,family,property,exerciseVersion,codeHash,digest,why");
+            "submission,verdict,reason,score,family,property,exerciseVersion,codeHash,digest,why,name,id,attempt,late");
     assertThat(lines.subList(1, lines.size()))
         .satisfiesExactly(
             line ->
@@ -80,7 +82,8 @@ class GradeAllTest {
         .startsWith(
             "5 submissions: 1 passed, 2 failed, 1 rejected, 0 inconclusive, 1 unread; written to ");
     assertThat(err.toString(StandardCharsets.UTF_8))
-        .contains("taken for nobody's work: readme.txt", "5 of 5  ", "zoë.java: passed");
+        .contains(
+            "taken for nobody's work: .hidden.java, readme.txt", "5 of 5  ", "zoë.java: passed");
   }
 
   @Test
@@ -117,7 +120,7 @@ class GradeAllTest {
                 assertThat(line)
                     .isEqualTo(
                         "丁_4_assignsubmission_file,unread,no-java-file,,,,,,,没有找到 Java 文件，只有 作业.docx。"
-                            + "请交 .java 文件本身，或装着它的 zip 文件。"),
+                            + "请交 .java 文件本身，或装着它的 zip 文件。,丁,4,,"),
             line -> assertThat(line).startsWith("丙_3_assignsubmission_file,passed,,100,"),
             line -> assertThat(line).startsWith("乙_2_assignsubmission_file,passed,,100,"),
             line -> assertThat(line).startsWith("戊_5_assignsubmission_file,unread,no-file,,"),
@@ -128,10 +131,10 @@ class GradeAllTest {
   void tableBeginsWithAByteOrderMarkForSpreadsheetsAlone() throws Exception {
     Path table = elsewhere.resolve("out.CSV");
     Path plain = elsewhere.resolve("out");
-    VerdictCsv csv = new VerdictCsv(table);
-    csv.add("甲", "");
+    VerdictCsv csv = new VerdictCsv(table, Optional.empty());
+    csv.add(Student.of(new Item.Other("甲")), "");
     csv.write();
-    new VerdictCsv(plain).write();
+    new VerdictCsv(plain, Optional.empty()).write();
 
     assertThat(Files.readString(table)).startsWith("\uFEFFsubmission,");
     assertThat(Files.readString(plain)).startsWith("submission,");
@@ -142,20 +145,26 @@ class GradeAllTest {
     copy("Reference.java", folder.resolve("A.java"));
     Files.writeString(folder.resolve("B.docx"), "");
     Path table = elsewhere.resolve("out.csv");
-    List<Item> people = ((Item.Folder) Intake.read(folder)).items();
+    List<Student> people =
+        ((Item.Folder) Intake.read(folder)).items().stream().map(Student::of).toList();
     Exercise exercise =
         Catalogue.load(ContentFolders.only(Path.of("..", "content")))
             .exercise("paxos/acceptor")
             .orElseThrow();
     Console console = new Console(new PrintStream(out, true), new PrintStream(err, true));
 
-    new Marks(people, new VerdictCsv(table), new WhyText("consensus", Language.EN), console)
+    new Marks(
+            people,
+            new VerdictCsv(table, Optional.empty()),
+            new WhyText("consensus", Language.EN),
+            console)
         .begin(exercise);
 
     assertThat(lines(table).stream().skip(1))
         .satisfiesExactly(
             line ->
-                assertThat(line).isEqualTo("A.java,,,,,,,,,Not judged: this was stopped before."),
+                assertThat(line)
+                    .isEqualTo("A.java,,,,,,,,,Not judged: this was stopped before.,,,,"),
             line -> assertThat(line).startsWith("B.docx,unread,no-java-file,"));
   }
 

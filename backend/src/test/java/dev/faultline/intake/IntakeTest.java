@@ -115,7 +115,7 @@ class IntakeTest {
     }
 
     assertThat(unread(Intake.read("a.zip", many.zip())).words(Language.EN))
-        .startsWith("a.zip holds more than is looked through, which is 10,000 files, 8 MiB");
+        .startsWith("a.zip unpacks to more than 8 MiB");
     assertThat(unread(Intake.read("a.zip", new Bundle().with("A.java", new byte[5 << 20]).zip())))
         .isEqualTo(Unread.of(Reason.TOO_LARGE, "A.java", 4));
   }
@@ -170,8 +170,94 @@ class IntakeTest {
         .layInto(folder);
 
     assertThat(found(Intake.read(folder)))
+        .extracting(SourceFile::text)
+        .containsExactly("record Key() {}", ANSWER);
+  }
+
+  @Test
+  void allFilesOfTheProjectArePassedOn() throws IOException {
+    new Bundle()
+        .with("p/src/module-info.java", "module hw {}")
+        .with("p/src/Main.java", "// Runs the class MyCall.\nvoid main() { f(\"class MyCall\"); }")
+        .with("p/src/edu/hw/MyCall.java", "package edu.hw;" + ANSWER)
+        .with("p/src/edu/hw/package-info.java", "package edu.hw;")
+        .with("p/src/edu/util/Key.java", "package edu.util; record Key() {}")
+        .with("p/lib/Pair.java", "package lib; record Pair() {}")
+        .with("p/.backup/MyCall.java", ANSWER + "// older")
+        .with("other/Request.java", "class Request {}")
+        .layInto(folder);
+
+    Work.Found work = (Work.Found) Work.in(Intake.read(folder), exercise);
+
+    assertThat(work.files())
         .extracting(SourceFile::name)
-        .containsExactly("MyCall.java");
+        .containsExactly(
+            "Pair.java",
+            "Main.java",
+            "MyCall.java",
+            "package-info.java",
+            "Key.java",
+            "module-info.java");
+    assertThat(work.omitted()).endsWith("/other/Request.java");
+  }
+
+  @Test
+  void unusedFilesDoNotExceedTheLimitsOfTheGrader() throws IOException {
+    Bundle files =
+        new Bundle()
+            .with("MyCall.java", "class MyCall { Ticket ticket; }")
+            .with("Big.java", "class Big {}" + " ".repeat(70_000))
+            .with("z/Ticket.java", "record Ticket(Key key) {}")
+            .with("z/Types.java", "record Key() {}");
+    for (int i = 0; i < 30; i++) {
+      files.with("A" + i + ".java", "class A" + i + " {}");
+    }
+
+    assertThat(found(Intake.read("a.zip", files.zip())))
+        .extracting(SourceFile::name)
+        .hasSize(20)
+        .contains("MyCall.java", "Ticket.java", "Types.java")
+        .doesNotContain("Big.java");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // A leading dot.
+    "'.Budi/MyCall.java ann/MyCall.java .idea/MyCall.java', '.Budi ann'",
+    // Names that only look like those of Canvas.
+    "'hw_1_2601_ann.java hw_1_2602_bob.java', 'hw_1_2601_ann.java hw_1_2602_bob.java'",
+    "'ann_26_3_A.java ann_26_4_B.java bob_26_3_A.java', 'ann_26_3_A.java ann_26_4_B.java bob_26_3_A.java'",
+    // The last upload of a file.
+    "'ann_1_9_A.java ann_1_10_A-1.java bob_2_8_A.java', 'ann_1_10_A-1.java bob_2_8_A.java'",
+    // Downloads with one student.
+    "'all/ann_1_9_A.java', 'ann_1_9_A.java'",
+    "'all/ann_1_assignsubmission_file/A.java', 'ann_1_assignsubmission_file'",
+    // Versions and source folders are not sections.
+    "'ann/v1/A.java ann/v2/A.java bob/src/A.java', 'ann bob'",
+    "'ann/first/A.java ann/second/A.java bob/A.java', 'ann bob'"
+  })
+  void everyStudentHasOneRow(String files, String rows) throws IOException {
+    Bundle download = new Bundle();
+    Arrays.stream(files.split(" ")).forEach(path -> download.with(path, ANSWER));
+    download.layInto(folder);
+
+    Pile pile = Pile.in((Item.Folder) Intake.read(folder), exercise);
+
+    assertThat(pile.classes(exercise)).isEmpty();
+    assertThat(Roster.of(pile, exercise).students())
+        .extracting(Student::submission)
+        .containsExactly(rows.split(" "));
+  }
+
+  @Test
+  void studentOverTheLimitDoesNotAffectOthers() throws IOException {
+    byte[] deep = new Bundle().with("a/".repeat(101), "").zip();
+    byte[] zip = new Bundle().with("ann.zip", deep).with("bob/MyCall.java", ANSWER).zip();
+
+    Item.Folder all = (Item.Folder) Intake.read(Files.write(folder.resolve("all.zip"), zip));
+
+    assertThat(unread(all.items().getFirst()).reason()).isEqualTo(Reason.TOO_MUCH);
+    assertThat(found(all.items().getLast())).hasSize(1);
   }
 
   @Test

@@ -34,6 +34,13 @@ class SourceTextTest {
   }
 
   @Test
+  void big5IsNotTakenForGb18030() {
+    String text = "String s = \"成功\"; // 先寫入磁碟，再回應";
+
+    assertThat(SourceText.of(text.getBytes(Charset.forName("Big5")))).contains(text);
+  }
+
+  @Test
   void nothingIsAnEmptyText() {
     assertThat(SourceText.of(new byte[0])).contains("");
   }

@@ -53,6 +53,27 @@ class FileApiTest extends WithServer {
     assertThat(answer("submissions", chinese)).contains("\"status\":400", "\"field\":\"mode\"");
   }
 
+  @Test
+  void projectIsAcceptedWhateverItsOtherFilesAreCalled() {
+    byte[] zip =
+        new Bundle()
+            .with("src/MyAcceptor.java", SOURCE)
+            .with("src/module-info.java", "module a {}")
+            .with("src/scratch (1).java", "class B {}")
+            .with("src/a/package-info.java", "package a;")
+            .with("src/b/package-info.java", "package b;")
+            .zip();
+
+    assertThat(answer("submissions?mode=run&name=a.zip", zip))
+        .contains("\"exercise\":\"paxos/acceptor\"");
+  }
+
+  @Test
+  void zipFileOverALimitIsRefusedWithThatLimit() {
+    assertThat(answer("source?name=a.zip", new Bundle().with("a/".repeat(101), "").zip()))
+        .contains("\"status\":413", "a.zip has folders nested more than 100 levels deep.");
+  }
+
   private static String answer(String path, byte[] bytes) {
     Browser browser = server.browser();
     browser.get("/api/lessons");

@@ -1,0 +1,71 @@
+package dev.faultline.submission;
+
+import dev.faultline.web.Refusal;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.springframework.http.HttpStatus;
+
+/// Bounds how many uploads are unpacked concurrently, and how many wait for that. One upload can
+/// unpack to many times its size, so the limits on a single archive alone do not protect the heap.
+final class UploadLimiter {
+
+  static final int MAX_RUNNING = 2;
+
+  /// Running and waiting together. A waiting upload holds its body, at most 1 MiB.
+  static final int MAX_ADMITTED = 32;
+
+  /// Visitors without a cookie count by their address.
+  static final int MAX_PER_VISITOR = 4;
+
+  private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+
+  private final Semaphore running = new Semaphore(MAX_RUNNING, true);
+  private final Map<String, Integer> admittedByVisitor = new HashMap<>();
+  private int admitted;
+
+  /// Runs `read` as soon as a slot is free.
+  ///
+  /// @throws Refusal 429 if `visitor` has too many uploads in flight, 503 if the server has
+  <T> T run(String visitor, Supplier<T> read) {
+    admit(visitor);
+    try {
+      if (!running.tryAcquire(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+        throw busy();
+      }
+      try {
+        return read.get();
+      } finally {
+        running.release();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw busy();
+    } finally {
+      leave(visitor);
+    }
+  }
+
+  private synchronized void admit(String visitor) {
+    if (admittedByVisitor.getOrDefault(visitor, 0) >= MAX_PER_VISITOR) {
+      throw Refusal.of(HttpStatus.TOO_MANY_REQUESTS, "too-many-uploads", MAX_PER_VISITOR);
+    }
+    if (admitted >= MAX_ADMITTED) {
+      throw busy();
+    }
+    admittedByVisitor.merge(visitor, 1, Integer::sum);
+    admitted++;
+  }
+
+  private synchronized void leave(String visitor) {
+    admittedByVisitor.computeIfPresent(visitor, (_, count) -> count == 1 ? null : count - 1);
+    admitted--;
+  }
+
+  private static Refusal busy() {
+    return Refusal.of(HttpStatus.SERVICE_UNAVAILABLE, "uploads-busy");
+  }
+}
