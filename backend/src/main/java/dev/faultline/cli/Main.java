@@ -24,7 +24,8 @@ public final class Main {
   static OptionalInt run(List<String> words, Console console) {
     if (words.isEmpty()) {
       console.say(
-          "name a command: serve, check, grade, grade-all, replay, restore, seek, new, bench");
+          "name a command: serve, check, grade, grade-all, replay, backup, restore, seek, new,"
+              + " bench");
       return OptionalInt.of(Exit.USAGE);
     }
     List<String> rest = words.subList(1, words.size());
@@ -37,6 +38,7 @@ public final class Main {
         case "bench" -> OptionalInt.of(new BenchCommand(console).run(rest));
         case "train" -> OptionalInt.of(new TrainCommand(console).run(rest));
         case "replay" -> OptionalInt.of(new ReplayCommand(console).run(rest));
+        case "backup" -> OptionalInt.of(new BackupCommand(console).run(rest));
         case "restore" -> OptionalInt.of(new RestoreCommand(console).run(rest));
         case "seek" -> OptionalInt.of(new SeekCommand(console).run(rest));
         case "new" -> OptionalInt.of(new NewCommand(console).run(rest));

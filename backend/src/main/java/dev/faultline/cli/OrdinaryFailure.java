@@ -2,6 +2,7 @@ package dev.faultline.cli;
 
 import dev.faultline.grader.UnusableFileException;
 import dev.faultline.storage.Database;
+import dev.faultline.storage.MigrationException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -57,6 +58,7 @@ final class OrdinaryFailure {
       case PortInUseException e ->
           Optional.of(
               "port " + e.getPort() + " was taken while the server started; start it again");
+      case MigrationException e -> Optional.of(String.valueOf(e.getMessage()));
       case SQLException e when Database.isInUse(e) ->
           Optional.of(
               "another server uses the data in '"

@@ -41,7 +41,7 @@ final class RestoreCommand {
         throw new Usage("--copy '" + copy + "' is no file");
       }
       requireFree(data);
-      Path before = copies.restore(copy, Instant.now());
+      Path before = restore(copies, copy);
       console.out().println("Brought back " + copy);
       console.out().println("What was there is now in " + before);
       for (Path other : all) {
@@ -50,12 +50,24 @@ final class RestoreCommand {
         }
       }
       return Exit.OK;
+    } catch (IOException e) {
+      throw new Hindrance("the backups in '" + data + "' cannot be listed: " + reason(e));
+    }
+  }
+
+  private static Path restore(Copies copies, Path copy) throws Hindrance {
+    try {
+      return copies.restore(copy, Instant.now());
     } catch (IOException | SQLException e) {
       throw new Hindrance(
-          "the copy could not be brought back, and nothing was changed ("
-              + String.valueOf(e.getMessage()).lines().findFirst().orElse("")
-              + "); name another with --copy");
+          "'%s' was not restored (%s). Nothing was lost; name another backup with --copy"
+              .formatted(copy, reason(e)));
     }
+  }
+
+  private static String reason(Exception e) {
+    return OrdinaryFailure.text(e)
+        .orElse(String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
   }
 
   private static void requireFree(Path data) throws Hindrance {

@@ -8,7 +8,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /// Ends the server when the process is told to end, in one order: requests that were begun are
 /// answered, what is judged is stored, and the database is closed last. A server that still starts
-/// gets ready first, since half a migration is worse than a late end.
+/// gets ready first, so that there is one order to end it in.
 final class Stop {
 
   private static final Duration START_AT_MOST = Duration.ofSeconds(20);

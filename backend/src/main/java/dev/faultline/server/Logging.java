@@ -35,6 +35,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger("dev.faultline").setLevel(Level.INFO);
     // Has not yet heard of our version of H2.
     context.getLogger("org.flywaydb").setLevel(Level.ERROR);
+    // Advises restoring a backup, although only a copy was being migrated. See Migrator.
+    context.getLogger("org.flywaydb.core.internal.command.DbMigrate").setLevel(Level.OFF);
     // Say why a start failed, at length; whoever asked for it is thrown the same.
     context.getLogger("org.springframework.boot.SpringApplication").setLevel(Level.OFF);
     context

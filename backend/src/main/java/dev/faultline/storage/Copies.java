@@ -1,49 +1,52 @@
 package dev.faultline.storage;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.ProviderNotFoundException;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import java.util.zip.ZipException;
 import javax.sql.DataSource;
 
-/// Copies of database and secrets, in `copies` below the data folder: each a zip that can be put in
-/// the place of the folder. Only what was read to its end after it was written counts as one.
+/// The backups in `copies` below the data folder. A backup gets its name only after it has been
+/// verified and is on disk.
 public final class Copies {
 
-  private static final int KEPT = 3;
+  /// Why a backup was made. Each kind is rotated separately, so none displaces another.
+  enum Kind {
+    SCHEDULED("", 3),
+    BEFORE_MIGRATION("-before-migration", 3),
+    MANUAL("-manual", Integer.MAX_VALUE);
+
+    private final String suffix;
+    private final int kept;
+
+    Kind(String suffix, int kept) {
+      this.suffix = suffix;
+      this.kept = kept;
+    }
+
+    private boolean includes(Path file) {
+      return file.getFileName().toString().matches("faultline-[0-9TZ-]+" + suffix + "\\.zip");
+    }
+  }
 
   /// The copy, the same while its secrets are added, and what it is read from.
   private static final int ROOM_FACTOR = 3;
 
-  private static final List<String> SECRETS = List.of("server.key", "grading.secret");
-  private static final DateTimeFormatter NAME =
-      DateTimeFormatter.ofPattern("'faultline-'uuuu-MM-dd'T'HH-mm-ss'Z.zip'")
-          .withZone(ZoneOffset.UTC);
+  /// Begins the name of a backup that is being written.
+  private static final String UNFINISHED = "part";
 
-  private static final Set<PosixFilePermission> OWNERS_FILE =
-      PosixFilePermissions.fromString("rw-------");
-  private static final FileAttribute<?> OWNERS_FOLDER =
-      PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss'Z'").withZone(ZoneOffset.UTC);
 
   private final Path data;
   private final Path folder;
@@ -54,154 +57,110 @@ public final class Copies {
     this.folder = data.resolve("copies");
   }
 
-  /// The copies that there are, the newest first.
+  /// The backups of all kinds, the newest first.
   public List<Path> all() throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
     try (Stream<Path> files = Files.list(folder)) {
       return files
-          .filter(file -> file.getFileName().toString().matches("faultline-[0-9TZ-]+\\.zip"))
+          .filter(file -> Arrays.stream(Kind.values()).anyMatch(kind -> kind.includes(file)))
           .sorted(Comparator.reverseOrder())
           .toList();
     }
   }
 
-  /// Copies `database`, which may be in use; the oldest copy goes when there are too many. Empty
-  /// when the disk has no room for it.
+  /// Makes a scheduled backup of `database`, which may be in use. Empty when the disk has no room.
   public Optional<Path> make(DataSource database, Instant now) throws IOException, SQLException {
-    if (new Room(data).freeBytes()
-        < ROOM_FACTOR * Files.size(Database.file(data)) + Room.LEAST_BYTES) {
-      return Optional.empty();
-    }
-    Files.createDirectories(folder, OWNERS_FOLDER);
-    Path part = folder.resolve("part.zip");
-    Files.deleteIfExists(part);
-    try (Connection connection = database.getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute("backup to '" + part.toString().replace("'", "''") + "'");
-    }
-    addSecrets(part);
-    Files.setPosixFilePermissions(part, OWNERS_FILE);
-    check(part);
-    Path copy = Files.move(part, folder.resolve(NAME.format(now)));
-    deleteOld();
-    return Optional.of(copy);
+    return new Room(data).freeBytes() < neededBytes()
+        ? Optional.empty()
+        : Optional.of(make(database, now, Kind.SCHEDULED));
   }
 
-  /// The largest stays too: when a database was lost and begun anew without anybody noticing,
-  /// copies of the new one must not take the place of all that there is of the old.
-  private void deleteOld() throws IOException {
-    List<Path> all = all();
+  /// Makes a backup, and deletes the oldest of its kind when there are too many.
+  Path make(DataSource database, Instant now, Kind kind) throws IOException, SQLException {
+    long freeBytes = new Room(data).freeBytes();
+    if (freeBytes < neededBytes()) {
+      throw new IOException(
+          "a backup needs %d free bytes on the disk, which has %d; free some space"
+              .formatted(neededBytes(), freeBytes));
+    }
+    Files.createDirectories(folder, DataFiles.PRIVATE_FOLDER);
+    DataFiles.copyOwner(Database.file(data), folder);
+    deleteUnfinished();
+    Path backup = unused(now, time -> folder.resolve("faultline-" + time + kind.suffix + ".zip"));
+    Path work = Files.createTempDirectory(folder, UNFINISHED);
+    try {
+      DataFiles.copyOwner(folder, work);
+      Path zip = work.resolve("backup.zip");
+      BackupArchive.write(database, data, zip);
+      BackupArchive.extractAndRead(zip, work);
+      DataFiles.copyOwner(folder, zip);
+      DataFiles.moveDurably(zip, backup);
+    } finally {
+      DataFiles.deleteTree(work);
+    }
+    deleteOld(kind, backup);
+    return backup;
+  }
+
+  /// Replaces the database and secrets with those in `copy`. What they replace is kept.
+  ///
+  /// @return the folder that now holds the replaced files
+  /// @throws IOException also when `copy` is damaged or no backup; then nothing has changed
+  public Path restore(Path copy, Instant now) throws IOException, SQLException {
+    Files.createDirectories(data);
+    Path work = Files.createTempDirectory(data, "restoring");
+    try {
+      List<Path> files = BackupArchive.extractAndRead(copy, work);
+      Path before = unused(now, time -> data.resolve("before-" + time));
+      Files.createDirectory(before, DataFiles.PRIVATE_FOLDER);
+      for (Path file : files) {
+        Path target = data.resolve(file.getFileName());
+        DataFiles.copyOwner(Files.exists(target) ? target : data, file);
+        if (Files.exists(target)) {
+          Files.move(target, before.resolve(file.getFileName()));
+        }
+        DataFiles.moveDurably(file, target);
+      }
+      return before;
+    } finally {
+      DataFiles.deleteTree(work);
+    }
+  }
+
+  private long neededBytes() throws IOException {
+    return ROOM_FACTOR * Files.size(Database.file(data)) + Room.LEAST_BYTES;
+  }
+
+  /// The path named after the first second from `now` on that is not taken.
+  private static Path unused(Instant now, Function<String, Path> named) {
+    return Stream.iterate(now, time -> time.plusSeconds(1))
+        .map(time -> named.apply(TIME.format(time)))
+        .filter(path -> !Files.exists(path))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void deleteUnfinished() throws IOException {
+    try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(folder, UNFINISHED + "*")) {
+      for (Path leftover : leftovers) {
+        DataFiles.deleteTree(leftover);
+      }
+    }
+  }
+
+  /// The largest stays too: if a database was lost and recreated unnoticed, backups of the new one
+  /// must not displace all backups of the old one. So does `newest`, even if the clock was set
+  /// back.
+  private void deleteOld(Kind kind, Path newest) throws IOException {
+    List<Path> all = all().stream().filter(kind::includes).toList();
     Optional<Path> largest =
         all.stream().max(Comparator.comparingLong(copy -> copy.toFile().length()));
-    for (Path old : all.stream().skip(KEPT).toList()) {
-      if (!largest.equals(Optional.of(old))) {
+    for (Path old : all.stream().skip(kind.kept).toList()) {
+      if (!old.equals(newest) && !largest.equals(Optional.of(old))) {
         Files.delete(old);
       }
-    }
-  }
-
-  /// Puts `copy` in the place of what is in the data folder, which is kept in a folder of its own.
-  ///
-  /// @return where what was there is now
-  /// @throws IOException also when `copy` is none; then all is as it was
-  public Path restore(Path copy, Instant now) throws IOException, SQLException {
-    check(copy);
-    Path before = data.resolve("before-" + NAME.format(now).replaceAll("faultline-|\\.zip", ""));
-    Files.createDirectory(before, OWNERS_FOLDER);
-    List<String> names = new ArrayList<>(SECRETS);
-    names.add(Database.file(data).getFileName().toString());
-    try (FileSystem zip = opened(copy)) {
-      names.removeIf(name -> Files.notExists(zip.getPath(name)));
-      // All of it is there before anything is moved: the disk may be full.
-      for (String name : names) {
-        extract(zip.getPath(name), before.resolve(name + ".new"));
-      }
-    } catch (IOException e) {
-      delete(before);
-      throw e;
-    }
-    for (String name : names) {
-      if (Files.exists(data.resolve(name))) {
-        Files.move(data.resolve(name), before.resolve(name));
-      }
-      Files.move(before.resolve(name + ".new"), data.resolve(name));
-    }
-    return before;
-  }
-
-  private void addSecrets(Path copy) throws IOException {
-    try (FileSystem zip = opened(copy)) {
-      for (String secret : SECRETS) {
-        if (Files.exists(data.resolve(secret))) {
-          Files.copy(data.resolve(secret), zip.getPath(secret));
-        }
-      }
-    }
-  }
-
-  private void check(Path copy) throws IOException, SQLException {
-    Path trial = Files.createTempDirectory(data, "check");
-    try {
-      try (FileSystem zip = opened(copy)) {
-        Path file = Database.file(trial);
-        extract(zip.getPath(file.getFileName().toString()), file);
-      }
-      try (Connection connection = Database.openedForReading(trial)) {
-        read(connection);
-      }
-    } finally {
-      delete(trial);
-    }
-  }
-
-  private static FileSystem opened(Path copy) throws IOException {
-    try {
-      return FileSystems.newFileSystem(copy);
-    } catch (ProviderNotFoundException _) {
-      throw new ZipException("it is no zip file");
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
-  }
-
-  /// Reads every row of every table.
-  private static void read(Connection connection) throws SQLException {
-    List<String> tables = new ArrayList<>();
-    try (Statement statement = connection.createStatement()) {
-      statement.execute("set lazy_query_execution 1");
-      try (ResultSet names =
-          statement.executeQuery(
-              "select table_name from information_schema.tables where table_schema = 'PUBLIC'")) {
-        while (names.next()) {
-          tables.add(names.getString(1));
-        }
-      }
-      for (String table : tables) {
-        try (ResultSet rows = statement.executeQuery("select * from \"" + table + "\"")) {
-          int columns = rows.getMetaData().getColumnCount();
-          while (rows.next()) {
-            for (int column = 1; column <= columns; column++) {
-              rows.getString(column);
-            }
-          }
-        }
-      }
-    }
-  }
-
-  private static void extract(Path from, Path to) throws IOException {
-    Files.createFile(to, PosixFilePermissions.asFileAttribute(OWNERS_FILE));
-    try (InputStream in = Files.newInputStream(from);
-        var out = Files.newOutputStream(to)) {
-      in.transferTo(out);
     }
   }
 }

@@ -4,11 +4,16 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 
 /// The embedded database: H2 in a file, spoken to as PostgreSQL, brought to the newest shape.
@@ -33,7 +38,8 @@ public final class Database extends AbstractDataSource implements AutoCloseable 
   private volatile HikariDataSource pool;
   private volatile boolean isBroken;
 
-  private Database(Path data) {
+  /// Does not migrate.
+  Database(Path data) {
     this.data = data;
     this.pool = pool();
   }
@@ -50,7 +56,7 @@ public final class Database extends AbstractDataSource implements AutoCloseable 
   /// @throws SQLException when there is none, or another process has it
   public static Connection openedForReading(Path data) throws SQLException {
     return DriverManager.getConnection(
-        url(data) + ";IFEXISTS=TRUE;ACCESS_MODE_DATA=r", "faultline", "");
+        url(data) + ";IFEXISTS=TRUE;ACCESS_MODE_DATA=r;TRACE_LEVEL_FILE=0", "faultline", "");
   }
 
   /// Whether `thrown` says that another process has the database.
@@ -119,16 +125,35 @@ public final class Database extends AbstractDataSource implements AutoCloseable 
   private static Database open(Path data) {
     Database database = new Database(data);
     try {
-      database.migrate();
+      if (!new Migrator(data, Database::migrations).migrate(database)) {
+        return database;
+      }
+      database.close();
+      database = new Database(data);
+      // Takes the lock on the new file now, not at the first request.
+      database.getConnection().close();
+      return database;
+    } catch (SQLException e) {
+      database.close();
+      throw new DataAccessResourceFailureException("the migrated database cannot be opened", e);
     } catch (RuntimeException e) {
       database.close();
       throw e;
     }
-    return database;
   }
 
-  private void migrate() {
-    migrations(this).load().migrate();
+  /// The names of the application's tables and of Flyway's.
+  static List<String> tables(Connection connection) throws SQLException {
+    List<String> tables = new ArrayList<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet names =
+            statement.executeQuery(
+                "select table_name from information_schema.tables where table_schema = 'PUBLIC'")) {
+      while (names.next()) {
+        tables.add(names.getString(1));
+      }
+    }
+    return tables;
   }
 
   /// All migrations, for the database `source`: those in SQL, and those that have to read what is

@@ -25,16 +25,21 @@ final class Upkeep implements SmartLifecycle {
   /// Between rounds in which there is: most of the time is left to who waits for an answer.
   private static final Duration BREATH = Duration.ofMillis(100);
 
+  /// Between checks for a requested backup.
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
   /// A step is short.
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private final List<Chore> chores;
+  private final BackupRequestHandler backupRequests;
   private final Room room;
   private volatile CountDownLatch stop = new CountDownLatch(1);
   private volatile Thread thread = Thread.currentThread();
   private volatile boolean running;
 
-  Upkeep(List<Chore> chores, Room room) {
+  Upkeep(List<Chore> chores, BackupRequestHandler backupRequests, Room room) {
+    this.backupRequests = backupRequests;
     this.chores = List.copyOf(chores);
     this.room = room;
   }
@@ -67,12 +72,26 @@ final class Upkeep implements SmartLifecycle {
   private void work() {
     Duration pause = REST;
     try {
-      while (!stop.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+      while (rest(pause)) {
         pause = round() ? BREATH : REST;
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /// Waits for `pause` and serves backup requests meanwhile. They are served on this thread so that
+  /// compaction never moves the file's contents during a backup.
+  ///
+  /// @return false if the server is stopping
+  private boolean rest(Duration pause) throws InterruptedException {
+    for (Duration left = pause; left.isPositive(); left = left.minus(POLL_INTERVAL)) {
+      if (stop.await(Math.min(left.toMillis(), POLL_INTERVAL.toMillis()), TimeUnit.MILLISECONDS)) {
+        return false;
+      }
+      backupRequests.poll();
+    }
+    return true;
   }
 
   /// One step of each; whether there is more to do at once.

@@ -50,7 +50,24 @@ final class RestoreCommandTest {
     assertThat(restore("--copy", file.toString())).hasValue(Exit.FAILED);
 
     assertThat(said()).contains("it is no zip file");
-    assertThat(data).isDirectoryNotContaining("glob:**{before-,check}*");
+    assertThat(data).isDirectoryNotContaining("glob:**{before-,restoring}*");
+  }
+
+  @Test
+  void damagedBackupIsRefusedByName() throws Exception {
+    Path backup;
+    try (Database database = Database.opening(data).join()) {
+      backup = new Copies(data).make(database, Instant.EPOCH).orElseThrow();
+    }
+    byte[] bytes = Files.readAllBytes(backup);
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(backup, bytes);
+    byte[] current = Files.readAllBytes(Database.file(data));
+
+    assertThat(restore()).hasValue(Exit.FAILED);
+
+    assertThat(said()).contains(backup.toString(), "damaged", "--copy");
+    assertThat(Database.file(data)).hasBinaryContent(current);
   }
 
   private OptionalInt restore(String... more) {

@@ -46,7 +46,10 @@ class LauncherTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"serve", "test", "check", "grade", "bench", "replay", "seek", "new", "format"})
+      strings = {
+        "serve", "test", "check", "grade", "bench", "replay", "seek", "new", "format", "backup",
+        "restore"
+      })
   void everyCommandHasHelp(String command) throws Exception {
     Ended help = run(LAUNCHER, command, "--help");
 
@@ -56,7 +59,8 @@ class LauncherTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"Serve", "Check", "Grade", "Bench", "Replay", "Seek", "New"})
+  @ValueSource(
+      strings = {"Serve", "Check", "Grade", "Bench", "Replay", "Seek", "New", "Backup", "Restore"})
   void helpNamesEveryOptionThatTheCommandKnows(String name) throws Exception {
     Path source =
         Tree.root().resolve("backend/src/main/java/dev/faultline/cli/" + name + "Command.java");

@@ -61,6 +61,20 @@ class CopiesTest {
         .containsExactly(name("01T15"), name("01T14"), name("01T13"), name("01T10"));
   }
 
+  @Test
+  void kindsAreRotatedSeparatelyAndManualBackupsStay() throws Exception {
+    Copies copies = new Copies(data);
+    try (Database database = Database.opening(data).join()) {
+      Path scheduled = copies.make(database, NOON).orElseThrow();
+      for (int i = 0; i < 5; i++) {
+        // Within one second, too, each gets a name of its own.
+        copies.make(database, NOON.plusSeconds(1), Copies.Kind.MANUAL);
+      }
+
+      assertThat(copies.all()).hasSize(6).endsWith(scheduled);
+    }
+  }
+
   private static String name(String hour) {
     return "faultline-2026-01-" + hour + "-00-00Z.zip";
   }

@@ -1,0 +1,52 @@
+package dev.faultline.cli;
+
+import dev.faultline.storage.Database;
+import dev.faultline.storage.ManualBackups;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/// `backup`: makes a verified backup now, and prints its path.
+final class BackupCommand {
+
+  private static final Arguments.Known KNOWN = new Arguments.Known(Set.of("--data"), Set.of());
+
+  /// The server may be starting, or busy with a scheduled backup.
+  private static final Duration PICKUP_TIMEOUT = Duration.ofSeconds(60);
+
+  private final Console console;
+
+  BackupCommand(Console console) {
+    this.console = console;
+  }
+
+  int run(List<String> words) throws Usage, Hindrance {
+    Arguments arguments = Arguments.parse(words, KNOWN);
+    if (!arguments.positional().isEmpty()) {
+      throw new Usage("backup takes no '" + arguments.positional().getFirst() + "'");
+    }
+    Path data = arguments.path("--data", Home.data()).toAbsolutePath().normalize();
+    DataFolder.requireNameForDatabase(data);
+    if (Files.notExists(Database.file(data))) {
+      throw new Usage("there is no database in '" + data + "'; name the data folder with --data");
+    }
+    if (!Files.isWritable(data)) {
+      throw new Hindrance("cannot write to '" + data + "'; run this as the server's user");
+    }
+    try {
+      console.out().println(new ManualBackups(data).make(PICKUP_TIMEOUT));
+      return Exit.OK;
+    } catch (IOException | SQLException e) {
+      String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+      throw new Hindrance(
+          "no backup of '" + data + "' was made: " + OrdinaryFailure.text(e).orElse(reason));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new Hindrance("interrupted while waiting for the server's backup");
+    }
+  }
+}
