@@ -132,7 +132,7 @@ public final class Panels {
   }
 
   /// Makes a run with the engine's own strategy, here.
-  private static PanelRun run(Engine engine, LinkToken.Panel panel, World world) {
+  static PanelRun run(Engine engine, LinkToken.Panel panel, World world) {
     List<Integer> allowed = allowed(engine, panel, world);
     RunOptions options = new RunOptions(STEP_BUDGET, true, world.maxEvents());
     RunResult result =
@@ -259,11 +259,7 @@ public final class Panels {
   }
 
   private static Engine engine(String name) {
-    try {
-      return Engines.named(name);
-    } catch (IllegalArgumentException _) {
-      throw Refusal.of(HttpStatus.GONE, "panel-engine", name);
-    }
+    return Engines.find(name).orElseThrow(() -> Refusal.of(HttpStatus.GONE, "panel-engine", name));
   }
 
   private static Preset named(Engine engine, String preset) {

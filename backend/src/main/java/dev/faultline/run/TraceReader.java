@@ -26,6 +26,11 @@ public final class TraceReader {
   private static final int MAX_NODES = 256;
   private static final int MAX_EVENTS = 200_000;
   private static final int EVENT_FIELDS = 7;
+
+  /// The fields and brackets of the most events, and room for the other parts. The length alone
+  /// does not bound the tree: the three characters `{},` take a hundred bytes in it.
+  private static final int MAX_TOKENS = MAX_EVENTS * (EVENT_FIELDS + 2) + 100_000;
+
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,63}");
   private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{1,16}");
   private static final TraceEvent.Kind[] KINDS = TraceEvent.Kind.values();
@@ -38,6 +43,7 @@ public final class TraceReader {
                           .maxNestingDepth(MAX_DEPTH)
                           .maxStringLength(Replay.MAX_CHARACTERS)
                           .maxDocumentLength(MAX_CHARACTERS)
+                          .maxTokenCount(MAX_TOKENS)
                           .build())
                   .build())
           .build();

@@ -1,5 +1,6 @@
 package dev.faultline.web;
 
+import java.util.List;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
@@ -20,6 +21,10 @@ import reactor.core.publisher.Mono;
 @Order(Ordered.HIGHEST_PRECEDENCE + 1)
 final class BodyFilter implements WebFilter {
 
+  /// Far more than any of our forms has. A body of 1 MiB could hold 200,000, and binding them to a
+  /// handler's parameters takes time and memory for each.
+  private static final int MAX_FORM_FIELDS = 1_000;
+
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
     return exchange.getRequest().getHeaders().getContentLength() > WebConfiguration.MAX_BODY_BYTES
@@ -36,7 +41,15 @@ final class BodyFilter implements WebFilter {
     public Mono<MultiValueMap<String, String>> getFormData() {
       return super.getFormData()
           .onErrorMap(
-              IllegalArgumentException.class, _ -> new ServerWebInputException("malformed form"));
+              IllegalArgumentException.class, _ -> new ServerWebInputException("malformed form"))
+          .map(FormDecoding::checked);
+    }
+
+    private static MultiValueMap<String, String> checked(MultiValueMap<String, String> form) {
+      if (form.values().stream().mapToInt(List::size).sum() > MAX_FORM_FIELDS) {
+        throw Refusal.of(HttpStatus.CONTENT_TOO_LARGE, "too-many-fields", MAX_FORM_FIELDS);
+      }
+      return form;
     }
   }
 }

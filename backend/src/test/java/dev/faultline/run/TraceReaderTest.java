@@ -1,13 +1,18 @@
 package dev.faultline.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.faultline.run.TraceReader.Reading;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
 import dev.faultline.sim.TraceJson;
+import dev.faultline.tidy.Allocation;
+import java.util.Collections;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -105,6 +110,53 @@ class TraceReaderTest {
   void deepNestingIsBroken(int depth) {
     assertThat(TraceReader.read("[".repeat(depth) + "]".repeat(depth)))
         .isInstanceOf(Reading.Broken.class);
+  }
+
+  /// Each of these takes up to a hundred bytes as a node of a tree.
+  @ParameterizedTest
+  @ValueSource(strings = {"{},", "[],", "{\"a\":{}},"})
+  void documentOfTinyValuesIsRefusedInBoundedMemory(String value) throws Exception {
+    String json = "[" + value.repeat(TraceReader.MAX_CHARACTERS / value.length() - 1) + "0]";
+
+    Allocation<Reading> read = Allocation.of(() -> TraceReader.read(json));
+
+    assertThat(read.result()).isInstanceOf(Reading.Broken.class);
+    assertThat(read.mebibytes()).isLessThan(192);
+  }
+
+  @Test
+  void longestTraceIsRead() {
+    Trace longest =
+        new Trace(
+            Trace.FORMAT,
+            "consensus",
+            7,
+            "acceptor",
+            "calm",
+            TRACE.nodes(),
+            Collections.nCopies(200_000, TRACE.events().getFirst()),
+            1);
+
+    assertThat(TraceReader.read(TraceJson.write(longest))).isInstanceOf(Reading.Whole.class);
+  }
+
+  @Test
+  void damagedExportIsReadOrRefused() {
+    String json =
+        JSON.replace(
+            "\"format\":1,",
+            "\"format\":1,\"brokenAt\":1,\"says\":{\"key\":\"a\",\"arguments\":[\"b\"]},");
+    List<String> values =
+        List.of("-1", "1e999", "99999999999999999999", "null", "[]", "{}", "\"\"", "[null]");
+    List<MatchResult> places =
+        Pattern.compile("-?\\d+|\"[^\"]*\"").matcher(json).results().toList();
+    for (MatchResult place : places) {
+      for (String value : values) {
+        String damaged = json.substring(0, place.start()) + value + json.substring(place.end());
+
+        assertThatCode(() -> ExportedRun.read(damaged)).as(damaged).doesNotThrowAnyException();
+      }
+    }
   }
 
   @Test

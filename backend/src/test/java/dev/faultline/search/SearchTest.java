@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.content.Catalogue;
 import dev.faultline.content.ContentException;
 import dev.faultline.content.Language;
+import dev.faultline.tidy.Allocation;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,41 @@ class SearchTest {
     Catalogue catalogue = Catalogue.load(Path.of("../content").toAbsolutePath().normalize());
     for (Language language : Language.values()) {
       INDEXES.put(language, Entries.index(catalogue, language));
+    }
+  }
+
+  @Test
+  void anyQueryIsAnsweredInBoundedMemory() throws Exception {
+    List<String> words =
+        List.of(
+            "co",
+            "re",
+            "s",
+            "2pc",
+            "transactoin",
+            "的",
+            "提交",
+            "一",
+            "缓存",
+            "\uD83D",
+            "ﷺ",
+            "(.*)*",
+            "\0");
+    for (int seed = 0; seed < 40; seed++) {
+      Random random = new Random(seed);
+      Index index = Objects.requireNonNull(INDEXES.get(seed % 2 == 0 ? Language.EN : Language.ZH));
+      StringBuilder typed = new StringBuilder();
+      while (typed.length() < 16_000) {
+        typed.append(words.get(random.nextInt(words.size()))).repeat(" ", random.nextInt(2));
+      }
+
+      Allocation<List<Marked>> found =
+          Allocation.of(() ->
+              index.find(Query.of(typed.toString())).stream()
+                  .map(hit -> Marked.part(hit.entry().text(), hit.wanted()))
+                  .toList());
+
+      assertThat(found.mebibytes()).as("seed %d", seed).isLessThan(32);
     }
   }
 

@@ -240,6 +240,14 @@ class HostileInputTest {
             .bodyValue(form));
   }
 
+  @Test
+  void formWithFarTooManyFieldsIsRefused() {
+    EntityExchangeResult<String> result = postForm("source=a&mode=run" + "&a=".repeat(5_000));
+
+    assertThat(result.getStatus().value()).isEqualTo(413);
+    assertThat(result.getResponseBody()).contains("more than 1000 fields");
+  }
+
   private static void assertSaysNothingOfUs(EntityExchangeResult<String> result) {
     assertThat(result.getResponseBody())
         .doesNotContain(

@@ -35,13 +35,7 @@ public record FlowPreset(String engineName, String name) {
 
   /// The engine `name`, if there is one and it has flows.
   public static Optional<FlowEngine> engine(String name) {
-    try {
-      return Engines.named(name) instanceof FlowEngine flows
-          ? Optional.of(flows)
-          : Optional.empty();
-    } catch (IllegalArgumentException _) {
-      return Optional.empty();
-    }
+    return Engines.find(name).filter(FlowEngine.class::isInstance).map(FlowEngine.class::cast);
   }
 
   public FlowEngine engine() {

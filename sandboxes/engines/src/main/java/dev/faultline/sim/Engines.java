@@ -1,5 +1,6 @@
 package dev.faultline.sim;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// Finds engines by name; there is no registry to edit.
@@ -9,6 +10,17 @@ public final class Engines {
 
   private Engines() {}
 
+  /// The engine `name`, if there is one. Use this for names that visitors choose: a class loader
+  /// keeps a lock forever for every name that it is asked to load, so the class file is looked up
+  /// first.
+  public static Optional<Engine> find(String name) {
+    boolean exists =
+        NAME.matcher(name).matches()
+            && Engines.class.getResource("/" + className(name).replace('.', '/') + ".class")
+                != null;
+    return exists ? Optional.of(named(name)) : Optional.empty();
+  }
+
   /// The engine `dev.faultline.engine.NAME.NameEngine`.
   ///
   /// @throws IllegalArgumentException when `name` is not of the form `[a-z]+`, or there is none
@@ -16,13 +28,17 @@ public final class Engines {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException("engine name '" + name + "' is not of the form [a-z]+");
     }
-    String simple = Character.toUpperCase(name.charAt(0)) + name.substring(1) + "Engine";
-    String className = "dev.faultline.engine." + name + "." + simple;
+    String className = className(name);
     try {
       return Class.forName(className).asSubclass(Engine.class).getConstructor().newInstance();
     } catch (ReflectiveOperationException | ClassCastException e) {
       throw new IllegalArgumentException(
           "there is no engine '" + name + "': no class " + className, e);
     }
+  }
+
+  private static String className(String name) {
+    String simple = Character.toUpperCase(name.charAt(0)) + name.substring(1) + "Engine";
+    return "dev.faultline.engine." + name + "." + simple;
   }
 }

@@ -51,6 +51,8 @@ public record Script(String setup, List<Session> sessions, List<Step> steps) {
 
     public Step {
       sql = sql.strip();
+      // Before it is tokenized, which takes a hundred bytes for each character.
+      atMost(Why.LONG, "characters", sql.length(), MAX_CHARACTERS);
       int statements = Sql.read(sql).statements().size();
       if (statements == 0) {
         throw new BadScriptException(
