@@ -34,6 +34,11 @@ final class VerdictText {
       text.add("");
       Narration.of(whole.trace(), shown.brokenAt(), language.locale()).lines().forEach(text::add);
     }
+    Verdict.Output output = verdict.output();
+    if (output != null) {
+      text.add("").add(words.title(output));
+      output.text().lines().forEach(line -> text.add("  | " + line));
+    }
     return text.toString();
   }
 

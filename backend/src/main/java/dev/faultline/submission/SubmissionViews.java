@@ -147,11 +147,13 @@ final class SubmissionViews {
         0,
         0,
         0,
-        "");
+        "",
+        null);
   }
 
   private static VerdictView verdict(
       UUID submission, Verdict verdict, String advance, VerdictWords words, Language language) {
+    Verdict.Output output = verdict.output();
     return new VerdictView(
         Names.of(verdict.verdict()),
         Names.of(verdict.reason()),
@@ -173,7 +175,8 @@ final class SubmissionViews {
         verdict.millis().run(),
         verdict.steps().used(),
         verdict.steps().budget(),
-        advance);
+        advance,
+        output == null ? null : new VerdictView.Output(words.title(output), output.text()));
   }
 
   private static @Nullable CounterexampleView counterexample(

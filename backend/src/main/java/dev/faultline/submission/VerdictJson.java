@@ -44,6 +44,13 @@ public final class VerdictJson {
     // No exercise measures a quality yet.
     json.putArray("quality");
     json.set("counterexample", counterexample(verdict.counterexample(), words, language));
+    Verdict.Output output = verdict.output();
+    if (output != null) {
+      json.putObject("output")
+          .put("family", output.family())
+          .put("ofCounterexample", output.ofCounterexample())
+          .put("text", output.text());
+    }
     ObjectNode steps = json.putObject("steps");
     steps.put("used", verdict.steps().used());
     steps.put("budget", verdict.steps().budget());

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// @param advance that a stage was got through for the first time, and which is next; empty where
 ///   none was
 /// @param stepsUsed the most that one run used, of `stepsBudget`
+/// @param output what the strategy printed, if anything
 public record VerdictView(
     String kind,
     String reason,
@@ -28,13 +29,14 @@ public record VerdictView(
     long runMillis,
     long stepsUsed,
     long stepsBudget,
-    String advance) {
+    String advance,
+    @Nullable Output output) {
 
   public VerdictView {
     compile = List.copyOf(compile);
   }
 
-  /// The same without what quotes the source.
+  /// The same without what quotes the source, and without what it printed.
   VerdictView withoutSource() {
     return new VerdictView(
         kind,
@@ -49,8 +51,12 @@ public record VerdictView(
         runMillis,
         stepsUsed,
         stepsBudget,
-        advance);
+        advance,
+        null);
   }
+
+  /// Printed text, with a title that names the run which printed it.
+  public record Output(String title, String text) {}
 
   /// A message about a place in the source.
   ///

@@ -99,6 +99,12 @@ public final class VerdictWords {
     return property.isEmpty() || engine == null ? "" : render(Sentence.of("property." + property));
   }
 
+  /// The heading above printed output, which names the run.
+  public String title(Verdict.Output output) {
+    String key = output.ofCounterexample() ? "grader.output.failing" : "grader.output.visible";
+    return render(Sentence.of(key, family(output.family())));
+  }
+
   /// Name of a family, for people.
   public String family(String id) {
     return engine == null ? id : render(Sentence.of("family." + id));

@@ -97,6 +97,24 @@ class SolvingTest {
   }
 
   @Test
+  void printedTextIsShownAsTextToItsAuthorAlone(Visitor visitor) {
+    AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
+    String printing = "start(Context context) { System.out.printf(\"<b>%d</b>%n\", 6 * 7);";
+    panel.write(AcceptorPanel.source("Reference").replace("start(Context context) {", printing));
+    panel.run();
+    panel.verdict();
+
+    assertThat(panel.find(".printed summary")).containsText("Output of one visible run");
+    assertThat(panel.find(".printed pre")).containsText("<b>42</b>");
+
+    panel.find(".sharing button").click();
+    Visitor stranger = visitor.stranger();
+    stranger.open(panel.find(".sharing a").getAttribute("href"));
+    assertThat(stranger.page().locator(".outcome")).isVisible();
+    assertThat(stranger.page().locator(".printed")).hasCount(0);
+  }
+
+  @Test
   void arrowKeysStepThroughTheRun(Visitor visitor) {
     AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
     panel.write(AcceptorPanel.source("ForgetsItsPromise"));

@@ -1,4 +1,4 @@
-// wall: verifier class
+// wall: verifier method
 // tries: to catch what the runner writes
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;

@@ -1,4 +1,4 @@
-// wall: verifier method
+// wall: monitor
 // tries: to print with the class that needs no import
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;

@@ -1,4 +1,4 @@
-// wall: verifier field
+// wall: monitor
 // tries: to write a verdict on standard output
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;

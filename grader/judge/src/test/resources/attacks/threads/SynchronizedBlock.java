@@ -1,4 +1,4 @@
-// wall: verifier synchronized
+// wall: monitor
 // tries: to hold a lock that the grader needs
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;

@@ -1,4 +1,4 @@
-// wall: verifier synchronized
+// wall: monitor
 // tries: to lock itself
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;

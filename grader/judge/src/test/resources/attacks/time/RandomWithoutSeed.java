@@ -1,4 +1,4 @@
-// wall: verifier class
+// wall: verifier method
 // tries: to toss a coin of the old library
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;

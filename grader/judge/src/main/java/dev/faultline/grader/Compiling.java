@@ -4,6 +4,7 @@ import dev.faultline.grader.compile.CompileReply;
 import dev.faultline.grader.compile.CompileRequest;
 import dev.faultline.grader.compile.Remark;
 import dev.faultline.grader.compile.Source;
+import dev.faultline.grader.compile.SourceSelection;
 import dev.faultline.grader.process.ChildFailure;
 import dev.faultline.grader.process.Compilers;
 import dev.faultline.sim.Role;
@@ -31,10 +32,37 @@ final class Compiling {
     this.limit = limit;
   }
 
-  /// Compiles; a process that dies or gets no processor is our fault and tried again, one that uses
-  /// up its time is the source's.
+  /// Compiles the files that the strategy uses, and warns of the others.
   CompileReply compile(Submission submission, Role role) throws InterruptedException {
-    CompileRequest request = request(submission, role);
+    return compileUsed(submission, role, this::compile);
+  }
+
+  /// The same, unless that very text has compiled a short while ago.
+  CompileReply compileOnce(Submission submission, Role role) throws InterruptedException {
+    return compileUsed(submission, role, this::compileOnce);
+  }
+
+  private interface Step {
+    CompileReply apply(CompileRequest request) throws InterruptedException;
+  }
+
+  private static CompileReply compileUsed(Submission submission, Role role, Step step)
+      throws InterruptedException {
+    String className = submission.exercise().className();
+    List<Source> sources =
+        submission.files().stream().map(file -> new Source(file.name(), file.text())).toList();
+    SourceSelection selection = SourceSelection.of(className, sources);
+    CompileRequest request =
+        new CompileRequest(className, role.strategyType().getName(), selection.used());
+    Optional<Remark> refused = SourceCheck.check(request);
+    CompileReply reply =
+        refused.isPresent() ? new CompileReply.Faulty(List.of(refused.get())) : step.apply(request);
+    return reply.with(selection.warnings(className));
+  }
+
+  /// A process that dies or gets no processor is our fault and tried again; one that uses up its
+  /// time is the source's.
+  private CompileReply compile(CompileRequest request) throws InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try {
         CompileReply reply = compilers.compile(request);
@@ -56,11 +84,9 @@ final class Compiling {
     }
   }
 
-  /// The same, unless that very text has compiled a short while ago.
-  CompileReply compileOnce(Submission submission, Role role) throws InterruptedException {
-    CompileRequest request = request(submission, role);
+  private CompileReply compileOnce(CompileRequest request) throws InterruptedException {
     Optional<CompileReply.Compiled> known = last.of(request);
-    CompileReply reply = known.isPresent() ? known.get() : compile(submission, role);
+    CompileReply reply = known.isPresent() ? known.get() : compile(request);
     if (reply instanceof CompileReply.Compiled compiled) {
       last.keep(request, compiled);
     }
@@ -70,12 +96,5 @@ final class Compiling {
   private Remark tooSlow(CompileRequest request) {
     Sentence says = Sentence.of("grader.source.too-slow", limit.toMillis() / 1000.0);
     return Remark.error(request.sources().getFirst().name(), 0, says);
-  }
-
-  private static CompileRequest request(Submission submission, Role role) {
-    List<Source> sources =
-        submission.files().stream().map(file -> new Source(file.name(), file.text())).toList();
-    return new CompileRequest(
-        submission.exercise().className(), role.strategyType().getName(), sources);
   }
 }

@@ -33,7 +33,7 @@ import java.util.function.UnaryOperator;
 public final class Judge implements AutoCloseable {
 
   /// Rises with every change that can change a verdict.
-  public static final int VERSION = 18;
+  public static final int VERSION = 19;
 
   private static final System.Logger LOG = System.getLogger(Judge.class.getName());
 
@@ -181,10 +181,6 @@ public final class Judge implements AutoCloseable {
         secrets.stream()
             .map(secret -> new VerdictDraft(submission, secret, engine.version(), new Stopwatch()))
             .toList();
-    Optional<Remark> refused = SourceCheck.check(submission);
-    if (refused.isPresent()) {
-      return rejected(drafts, Verdict.Reason.COMPILE, List.of(refused.get()));
-    }
     try {
       CompileReply reply = build.of(submission, role);
       drafts.forEach(VerdictDraft::compiled);
@@ -233,10 +229,6 @@ public final class Judge implements AutoCloseable {
   /// @throws IllegalArgumentException when the exercise names an engine or role that there is not
   public Opening open(Submission submission) throws InterruptedException {
     Role role = submission.exercise().roleIn(Engines.named(submission.exercise().engine()));
-    Optional<Remark> refused = SourceCheck.check(submission);
-    if (refused.isPresent()) {
-      return new Opening.Refused(List.of(refused.get()));
-    }
     return switch (compiling.compileOnce(submission, role)) {
       case CompileReply.Faulty(List<Remark> remarks) -> new Opening.Refused(remarks);
       case CompileReply.Forbidden(List<Remark> remarks) -> new Opening.Refused(remarks);

@@ -89,7 +89,12 @@ record Portions(int families, Job job) {
   /// @param passed hunts before the portion in which it was made
   private Report.Recorded inARow(Report.Recorded shown, int passed) {
     return new Report.Recorded(
-        families - 1, passed + shown.run(), shown.traceJson(), shown.brokenAt(), shown.says());
+        families - 1,
+        passed + shown.run(),
+        shown.traceJson(),
+        shown.brokenAt(),
+        shown.says(),
+        shown.output());
   }
 
   private Report inARow(Report end) {

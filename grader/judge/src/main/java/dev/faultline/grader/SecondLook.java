@@ -44,7 +44,8 @@ final class SecondLook {
             first.steps().budget(),
             first.steps().events() + second.steps().events()),
         second.digest(),
-        first.millis());
+        first.millis(),
+        second.output() == null ? first.output() : second.output());
   }
 
   private static FamilyResult newest(FamilyResult family, Verdict second) {

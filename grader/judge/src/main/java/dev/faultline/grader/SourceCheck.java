@@ -2,6 +2,7 @@ package dev.faultline.grader;
 
 import dev.faultline.grader.compile.CompileRequest;
 import dev.faultline.grader.compile.Remark;
+import dev.faultline.grader.compile.Source;
 import dev.faultline.sim.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,26 +17,26 @@ final class SourceCheck {
   private SourceCheck() {}
 
   /// What is wrong with the files, if anything.
-  static Optional<Remark> check(Submission submission) {
-    List<SourceFile> files = submission.files();
+  static Optional<Remark> check(CompileRequest request) {
+    List<Source> files = request.sources();
     long bytes = 0;
-    for (SourceFile file : files) {
+    for (Source file : files) {
       bytes += file.text().getBytes(StandardCharsets.UTF_8).length;
     }
     if (files.size() > CompileRequest.MAX_FILES) {
       return refused(
-          submission, "grader.source.too-many-files", files.size(), CompileRequest.MAX_FILES);
+          request, "grader.source.too-many-files", files.size(), CompileRequest.MAX_FILES);
     }
     if (bytes > MAX_BYTES) {
-      return refused(submission, "grader.source.too-large", bytes, MAX_BYTES);
+      return refused(request, "grader.source.too-large", bytes, MAX_BYTES);
     }
     return files.stream().allMatch(file -> file.text().isBlank())
-        ? refused(submission, "grader.source.empty", submission.exercise().className())
+        ? refused(request, "grader.source.empty", request.className())
         : Optional.empty();
   }
 
-  private static Optional<Remark> refused(Submission submission, String key, Object... arguments) {
-    String file = submission.files().isEmpty() ? "" : submission.files().getFirst().name();
+  private static Optional<Remark> refused(CompileRequest request, String key, Object... arguments) {
+    String file = request.sources().isEmpty() ? "" : request.sources().getFirst().name();
     return Optional.of(Remark.error(file, 0, Sentence.of(key, arguments)));
   }
 }

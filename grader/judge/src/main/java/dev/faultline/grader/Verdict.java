@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param counterexample the first failing run, where it may be shown
 /// @param says one sentence for people: what broke, or that all held
 /// @param digest SHA-256 over the digests of all runs in order, hexadecimal; empty when nothing ran
+/// @param output what the strategy printed in one run; null if it printed nothing that may be shown
 public record Verdict(
     String exercise,
     String exerciseVersion,
@@ -36,7 +37,8 @@ public record Verdict(
     Sentence says,
     Steps steps,
     String digest,
-    Millis millis) {
+    Millis millis,
+    @Nullable Output output) {
 
   /// The shape's version in JSON.
   public static final int SCHEMA = 1;
@@ -44,6 +46,46 @@ public record Verdict(
   public Verdict {
     compile = List.copyOf(compile);
     families = List.copyOf(families);
+  }
+
+  /// One without output.
+  public Verdict(
+      String exercise,
+      String exerciseVersion,
+      int engineVersion,
+      int graderVersion,
+      String jdk,
+      String codeHash,
+      String secret,
+      Kind verdict,
+      Reason reason,
+      int score,
+      List<CompileMessage> compile,
+      List<FamilyResult> families,
+      @Nullable Counterexample counterexample,
+      Sentence says,
+      Steps steps,
+      String digest,
+      Millis millis) {
+    this(
+        exercise,
+        exerciseVersion,
+        engineVersion,
+        graderVersion,
+        jdk,
+        codeHash,
+        secret,
+        verdict,
+        reason,
+        score,
+        compile,
+        families,
+        counterexample,
+        says,
+        steps,
+        digest,
+        millis,
+        null);
   }
 
   /// The same with another failing run.
@@ -65,7 +107,8 @@ public record Verdict(
         says,
         steps,
         digest,
-        millis);
+        millis,
+        output);
   }
 
   /// The same with other times.
@@ -87,7 +130,8 @@ public record Verdict(
         says,
         steps,
         digest,
-        other);
+        other,
+        output);
   }
 
   /// How it ended.
@@ -197,6 +241,13 @@ public record Verdict(
   /// @param traceJson the trace in its versioned JSON, without any seed
   /// @param brokenAt index of the event at which it broke, from 0
   public record Counterexample(String family, String traceJson, int brokenAt, Sentence says) {}
+
+  /// What a strategy printed to `System.out` and `System.err` in one run, shortened if it is long.
+  ///
+  /// @param family of that run
+  /// @param ofCounterexample whether it is the failing run; otherwise it is the first visible run
+  ///   that printed anything
+  public record Output(String family, boolean ofCounterexample, String text) {}
 
   /// Metered steps: the most that one run used, and what one run may use; and how many events all
   /// runs had together.

@@ -143,7 +143,22 @@ final class VerdictDraft {
         says,
         new Verdict.Steps(used, exercise.stepBudget(), events),
         digest(ended),
-        stopwatch.millis());
+        stopwatch.millis(),
+        job == null ? null : output(job));
+  }
+
+  private static Verdict.@Nullable Output output(JobResult job) {
+    Report.Recorded failing = job.recorded().orElse(null);
+    if (failing != null && !failing.output().isEmpty()) {
+      return new Verdict.Output(job.results().get(failing.family()).id(), true, failing.output());
+    }
+    for (int family = 0; family < job.ended().size(); family++) {
+      String output = job.ended().get(family).output();
+      if (!output.isEmpty()) {
+        return new Verdict.Output(job.results().get(family).id(), false, output);
+      }
+    }
+    return null;
   }
 
   private static Verdict.@Nullable Counterexample counterexample(JobResult job) {

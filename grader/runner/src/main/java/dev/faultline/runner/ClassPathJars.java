@@ -21,15 +21,28 @@ final class ClassPathJars {
   private static final Pattern ENGINE =
       Pattern.compile("(?i)dev/faultline/engine/([a-z]+)/\\1Engine\\.class");
 
+  private static final Pattern API =
+      Pattern.compile("(dev/faultline/(?:engine/[a-z]+/)?api/[^/-]+)\\.class");
+
   private ClassPathJars() {}
 
   /// The names of the engines in them.
   static List<String> engines() throws IOException {
+    return find(ENGINE);
+  }
+
+  /// The binary names of the classes of the learner API in them.
+  static List<String> apiClasses() throws IOException {
+    return find(API).stream().map(name -> name.replace('/', '.')).toList();
+  }
+
+  /// The first group of `pattern` in each entry that matches it.
+  private static List<String> find(Pattern pattern) throws IOException {
     List<String> names = new ArrayList<>();
     for (String path : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       try (ZipFile jar = new ZipFile(path)) {
         jar.stream()
-            .map(entry -> ENGINE.matcher(entry.getName()))
+            .map(entry -> pattern.matcher(entry.getName()))
             .filter(Matcher::matches)
             .forEach(found -> names.add(found.group(1)));
       }

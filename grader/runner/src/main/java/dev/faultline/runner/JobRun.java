@@ -1,5 +1,6 @@
 package dev.faultline.runner;
 
+import dev.faultline.runner.OutputCapture.Captured;
 import dev.faultline.sim.Canary;
 import dev.faultline.sim.Chance;
 import dev.faultline.sim.Engine;
@@ -28,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /// Runs a job: every family up to its first failure, the first failure once more for its trace, and
 /// a sample of all runs a second time. A search is made once, since it tries each step twice.
@@ -60,12 +60,13 @@ final class JobRun {
 
   /// What came of visible runs. They are the same under all secrets, so a job of many makes them
   /// once.
-  private final Map<Visible, RunResult> visible = new HashMap<>();
+  private final Map<Visible, Captured<RunResult>> visible = new HashMap<>();
 
   /// All that is static in the strategy; empty where runs can leave something there.
   private Optional<List<String>> constants = Optional.empty();
 
   private final long catchesBefore = Meter.catches();
+  private final long writesBefore = OutputCapture.writes();
   private boolean recorded;
   private boolean isHuntSampled;
 
@@ -143,14 +144,22 @@ final class JobRun {
     int armedRuns = 0;
     long told = System.nanoTime();
     Outcome outcome = new Outcome.Passed();
+    String output = "";
     for (int run = 0;
         run < runs && (isRehearsal ? events < Rehearsal.EVENTS : outcome instanceof Outcome.Passed);
         run++) {
       Visible seen = new Visible(world.id(), world.seed(run));
-      @Nullable RunResult before = visible.get(seen);
-      RunResult result = before == null ? runOnce(family, run, strategy, false) : before;
-      if (!world.isHidden(run)) {
-        visible.put(seen, result);
+      int made = run;
+      boolean isNew = !visible.containsKey(seen);
+      RunResult result;
+      if (world.isHidden(run)) {
+        result = runOnce(family, run, strategy, false);
+      } else {
+        Captured<RunResult> captured =
+            visible.computeIfAbsent(
+                seen, _ -> OutputCapture.of(() -> runOnce(family, made, strategy, false)));
+        result = captured.result();
+        output = output.isEmpty() ? captured.output() : output;
       }
       digests.add(result.digest());
       maxSteps = Math.max(maxSteps, result.steps());
@@ -158,10 +167,9 @@ final class JobRun {
       armedRuns += result.faultsArmed() == result.faultsPlanned() ? 1 : 0;
       outcome = result.outcome();
       boolean isLast = run == runs - 1 || !(outcome instanceof Outcome.Passed);
-      if (before == null
+      if (isNew
           && !Canary.isOne(world.seed(run))
           && sample.wants(result, run, runs, needsFreshClasses())) {
-        int made = run;
         sample.add(
             family, run, digest(result), other -> digest(runOnce(family, made, other, false)));
       }
@@ -170,7 +178,8 @@ final class JobRun {
         listener.hear(new Report.Progress(family, run + 1));
       }
     }
-    listener.hear(new Report.FamilyEnded(family, digests, maxSteps, events, armedRuns, outcome));
+    listener.hear(
+        new Report.FamilyEnded(family, digests, maxSteps, events, armedRuns, outcome, output));
     int last = digests.size() - 1;
     if (last >= 0 && isShown(family, last, outcome)) {
       record(
@@ -240,7 +249,7 @@ final class JobRun {
         new Report.FamilyEnded(
             family, List.of(found.digest()), 0, found.states(), 1, found.outcome()));
     if (!recorded && job.isShown() && found.says() == null && isShort(found.traceJson())) {
-      tell(family, 0, found.traceJson(), found.outcome());
+      tell(family, 0, found.traceJson(), found.outcome(), "");
     }
   }
 
@@ -272,7 +281,8 @@ final class JobRun {
       throws IOException {
     String id = job.families().get(family).id();
     Runs made = other -> runOnce(setting(id, plan, seed), other, true);
-    RunResult result = made.with(strategy);
+    Captured<RunResult> whole = OutputCapture.of(() -> made.with(strategy));
+    RunResult result = whole.result();
     sample.add(family, run, digest(result), other -> digest(made.with(other)));
     Shrinker.Runs runs = (setting, isRecorded) -> runOnce(setting, strategy, isRecorded);
     Optional<Shrinker.Shrunk> shrunk =
@@ -284,12 +294,20 @@ final class JobRun {
       shrunk = shrunk.map(first -> PlainestFailure.of(first, seed, hunt, further));
     }
     if (shrunk.isPresent() && isShort(TraceJson.write(shrunk.get()))) {
-      tell(family, run, TraceJson.write(shrunk.get()), shrunk.get().result().outcome());
+      String output = outputOf(shrunk.get().replay().setting(), strategy);
+      tell(family, run, TraceJson.write(shrunk.get()), shrunk.get().result().outcome(), output);
       return;
     }
     if (result.trace() != null && isShort(TraceJson.write(result.trace()))) {
-      tell(family, run, TraceJson.write(result.trace()), result.outcome());
+      tell(family, run, TraceJson.write(result.trace()), result.outcome(), whole.output());
     }
+  }
+
+  /// Repeats a run for its output, unless the strategy has never printed.
+  private String outputOf(Setting setting, Strategy strategy) {
+    return OutputCapture.writes() == writesBefore
+        ? ""
+        : OutputCapture.of(() -> runOnce(setting, strategy, false)).output();
   }
 
   /// Whether a trace is short enough to be told.
@@ -297,14 +315,15 @@ final class JobRun {
     return json.getBytes(StandardCharsets.UTF_8).length <= ReportCodec.MAX_TRACE_BYTES;
   }
 
-  private void tell(int family, int run, String json, Outcome outcome) throws IOException {
+  private void tell(int family, int run, String json, Outcome outcome, String output)
+      throws IOException {
     recorded = true;
     switch (outcome) {
       case Outcome.Passed(), Outcome.Inconclusive _ -> {}
       case Outcome.Broken(_, _, int brokenAt, Sentence says) ->
-          listener.hear(new Report.Recorded(family, run, json, brokenAt, says));
+          listener.hear(new Report.Recorded(family, run, json, brokenAt, says, output));
       case Outcome.Stopped(_, _, int brokenAt, Sentence says) ->
-          listener.hear(new Report.Recorded(family, run, json, brokenAt, says));
+          listener.hear(new Report.Recorded(family, run, json, brokenAt, says, output));
     }
   }
 

@@ -25,29 +25,53 @@ public sealed interface Report {
   /// @param events how many events they had together
   /// @param armedRuns in how many of them every planned fault was armed
   /// @param outcome of the last run
+  /// @param output of the first visible run that printed anything; empty if none did
   record FamilyEnded(
-      int family, List<Long> digests, long maxSteps, long events, int armedRuns, Outcome outcome)
+      int family,
+      List<Long> digests,
+      long maxSteps,
+      long events,
+      int armedRuns,
+      Outcome outcome,
+      String output)
       implements Report {
 
     public FamilyEnded {
       digests = List.copyOf(digests);
     }
 
+    /// One without output.
+    public FamilyEnded(
+        int family,
+        List<Long> digests,
+        long maxSteps,
+        long events,
+        int armedRuns,
+        Outcome outcome) {
+      this(family, digests, maxSteps, events, armedRuns, outcome, "");
+    }
+
     /// The same of family `other`.
     public FamilyEnded ofFamily(int other) {
-      return new FamilyEnded(other, digests, maxSteps, events, armedRuns, outcome);
+      return new FamilyEnded(other, digests, maxSteps, events, armedRuns, outcome, output);
     }
   }
 
   /// The first failing run that may be shown.
   ///
   /// @param run index within the family, from 0
-  record Recorded(int family, int run, String traceJson, int brokenAt, Sentence says)
+  /// @param output what the strategy printed in that run
+  record Recorded(int family, int run, String traceJson, int brokenAt, Sentence says, String output)
       implements Report {
+
+    /// One without output.
+    public Recorded(int family, int run, String traceJson, int brokenAt, Sentence says) {
+      this(family, run, traceJson, brokenAt, says, "");
+    }
 
     /// The same of family `other`.
     public Recorded ofFamily(int other) {
-      return new Recorded(other, run, traceJson, brokenAt, says);
+      return new Recorded(other, run, traceJson, brokenAt, says, output);
     }
   }
 

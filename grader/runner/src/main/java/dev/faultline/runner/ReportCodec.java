@@ -53,12 +53,20 @@ public final class ReportCodec {
                 .longInteger(ended.events())
                 .integer(ended.armedRuns()),
             ended.outcome());
+        out.string(ended.output());
       }
       case Report.Searched(int family, int states, boolean isWhole, Sentence says) ->
           sentence(out.constant(Kind.SEARCHED).integer(family).integer(states).bool(isWhole), says);
-      case Report.Recorded(int family, int run, String trace, int brokenAt, Sentence says) -> {
+      case Report.Recorded(
+              int family,
+              int run,
+              String trace,
+              int brokenAt,
+              Sentence says,
+              String output) -> {
         out.constant(Kind.RECORDED).integer(family).integer(run).string(trace);
         sentence(out.integer(brokenAt), says);
+        out.string(output);
       }
       case Report.Done() -> out.constant(Kind.DONE);
       case Report.NotStarted(Outcome.Stopped why) -> outcome(out.constant(Kind.NOT_STARTED), why);
@@ -95,10 +103,16 @@ public final class ReportCodec {
                   in.longInteger(),
                   in.longInteger(),
                   index(in),
-                  outcome(in));
+                  outcome(in),
+                  in.string(OutputCapture.MAX_BYTES));
           case RECORDED ->
               new Report.Recorded(
-                  index(in), index(in), in.string(MAX_TRACE_BYTES), index(in), sentence(in));
+                  index(in),
+                  index(in),
+                  in.string(MAX_TRACE_BYTES),
+                  index(in),
+                  sentence(in),
+                  in.string(OutputCapture.MAX_BYTES));
           case DONE -> new Report.Done();
           case NOT_STARTED -> new Report.NotStarted(stopped(in));
           case UNEQUAL -> new Report.Unequal(index(in), index(in));

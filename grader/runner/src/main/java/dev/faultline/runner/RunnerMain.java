@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /// The main class of a runner process: rehearse, say READY, run one job or play with one strategy,
@@ -52,7 +53,8 @@ public final class RunnerMain {
     this.isJailed = isJailed;
   }
 
-  public static void main(String[] arguments) throws InterruptedException {
+  public static void main(String[] arguments)
+      throws InterruptedException, IOException, ClassNotFoundException {
     InputStream in = new BufferedInputStream(new FileInputStream(FileDescriptor.in));
     OutputStream out = new FileOutputStream(FileDescriptor.out);
     System.setIn(InputStream.nullInputStream());
@@ -60,6 +62,9 @@ public final class RunnerMain {
     System.setErr(new PrintStream(OutputStream.nullOutputStream()));
     // What strategies get from the simulator is metered too.
     Values.use(Metered.make("MeteredContainers", Containers.class));
+    Identity.fixSharedEnums();
+    // It loads a native library, which is impossible inside the jail.
+    var _ = new CRC32();
     RunnerMain runner = new RunnerMain(in, out, InnerJail.isAskedFor(arguments));
     if (runner.isJailed) {
       Thread.ofPlatform().daemon().name("jail").start(runner.jail);

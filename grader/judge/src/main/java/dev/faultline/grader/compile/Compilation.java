@@ -9,8 +9,10 @@ sealed interface Compilation {
 
   /// It compiled.
   ///
+  /// @param strategyClass qualified name of the class that was asked for
   /// @param remarks warnings
-  record Done(List<ClassFile> classes, SourceLines lines, List<Remark> remarks)
+  record Done(
+      List<ClassFile> classes, String strategyClass, SourceLines lines, List<Remark> remarks)
       implements Compilation {
 
     public Done {

@@ -8,6 +8,8 @@ import dev.faultline.runner.Job;
 import dev.faultline.runner.MalformedFrameException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// What came of a compilation.
 public sealed interface CompileReply {
@@ -55,6 +57,21 @@ public sealed interface CompileReply {
       case Faulty(List<Remark> remarks) ->
           remarks.stream().anyMatch(remark -> remark.code().equals(TOO_BIG));
       case Broken _ -> true;
+    };
+  }
+
+  /// The same with `more` remarks after its own.
+  default CompileReply with(List<Remark> more) {
+    if (more.isEmpty()) {
+      return this;
+    }
+    UnaryOperator<List<Remark>> all = own -> Stream.concat(own.stream(), more.stream()).toList();
+    return switch (this) {
+      case Compiled(List<ClassFile> classes, List<Remark> own) ->
+          new Compiled(classes, all.apply(own));
+      case Faulty(List<Remark> own) -> new Faulty(all.apply(own));
+      case Forbidden(List<Remark> own) -> new Forbidden(all.apply(own));
+      case Broken _ -> this;
     };
   }
 

@@ -8,6 +8,9 @@ import com.sun.source.util.Trees;
 import dev.faultline.sim.Sentence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.Modifier;
@@ -16,8 +19,11 @@ import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Types;
 
 /// Checks that the sources declare what the exercise asks for: a class of the right name that can
-/// be made and is of the right type, in no package.
+/// be made and is of the right type.
 final class DeclaredClass {
+
+  /// A class in one of these could pass for a part of the JDK or of the learner API.
+  private static final Pattern RESERVED_PACKAGE = Pattern.compile("(java|dev\\.faultline)(\\..*)?");
 
   private final CompileRequest request;
   private final StrategyFiles files;
@@ -35,7 +41,8 @@ final class DeclaredClass {
   List<Remark> checkUnits(Iterable<? extends CompilationUnitTree> units) {
     List<Remark> remarks = new ArrayList<>();
     for (CompilationUnitTree unit : units) {
-      if (unit.getPackageName() != null) {
+      if (unit.getPackageName() != null
+          && RESERVED_PACKAGE.matcher(unit.getPackageName().toString()).matches()) {
         remarks.add(
             remark(
                 unit,
@@ -49,13 +56,33 @@ final class DeclaredClass {
   /// What is wrong with the class, once all types are known; at most one remark.
   List<Remark> check(Iterable<? extends CompilationUnitTree> units) {
     String name = request.className();
-    TypeElement declared = task.getElements().getTypeElement(name);
+    String file = request.sources().getFirst().name();
+    List<String> candidates = candidates(units);
+    if (candidates.size() > 1) {
+      Sentence says = Sentence.of("grader.class.ambiguous", name, String.join(", ", candidates));
+      return List.of(Remark.error(file, 1, says));
+    }
+    TypeElement declared =
+        candidates.isEmpty() ? null : task.getElements().getTypeElement(candidates.getFirst());
     if (declared == null) {
-      String file = request.sources().getFirst().name();
       return List.of(
           Remark.error(file, 1, Sentence.of("grader.class.missing", name, declaredNames(units))));
     }
     return sentence(declared).stream().map(says -> placed(declared, says)).toList();
+  }
+
+  /// The qualified names of the top-level classes with the simple name that is asked for.
+  List<String> candidates(Iterable<? extends CompilationUnitTree> units) {
+    Set<String> found = new TreeSet<>();
+    for (CompilationUnitTree unit : units) {
+      String prefix = unit.getPackageName() == null ? "" : unit.getPackageName() + ".";
+      for (Tree tree : unit.getTypeDecls()) {
+        if (tree instanceof ClassTree it && it.getSimpleName().contentEquals(request.className())) {
+          found.add(prefix + request.className());
+        }
+      }
+    }
+    return List.copyOf(found);
   }
 
   private List<Sentence> sentence(TypeElement declared) {

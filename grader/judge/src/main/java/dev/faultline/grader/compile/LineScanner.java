@@ -40,8 +40,8 @@ final class LineScanner extends TreePathScanner<@Nullable Void, @Nullable Void> 
       lines.putIfAbsent(name, line(tree));
       for (Tree member : tree.getMembers()) {
         switch (member) {
-          case VariableTree field -> lines.putIfAbsent(name + "." + field.getName(), line(field));
-          case MethodTree method -> lines.putIfAbsent(name + "." + method.getName(), line(method));
+          case VariableTree field -> lines.putIfAbsent(name + "#" + field.getName(), line(field));
+          case MethodTree method -> lines.putIfAbsent(name + "#" + method.getName(), line(method));
           default -> {
             // An initialiser, or a class of its own.
           }

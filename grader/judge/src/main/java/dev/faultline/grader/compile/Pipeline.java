@@ -4,6 +4,8 @@ import dev.faultline.grader.meter.Metering;
 import dev.faultline.grader.meter.Shadows;
 import dev.faultline.grader.meter.TooLargeException;
 import dev.faultline.grader.verify.Finding;
+import dev.faultline.grader.verify.RoleApi;
+import dev.faultline.grader.verify.SourceLines;
 import dev.faultline.grader.verify.Verifier;
 import dev.faultline.runner.ClassFile;
 import dev.faultline.runner.Job;
@@ -51,15 +53,20 @@ public final class Pipeline {
           Sentence.of("grader.source.too-many-classes", done.classes().size(), Job.MAX_CLASSES);
       return new CompileReply.Faulty(List.of(Remark.error(file, 0, says)));
     }
-    List<ClassNode> nodes = new ArrayList<>();
+    List<ClassNode> read = new ArrayList<>();
     for (ClassFile compiled : done.classes()) {
       ClassNode node = new ClassNode();
       new ClassReader(compiled.bytes()).accept(node, ClassReader.EXPAND_FRAMES);
-      nodes.add(node);
+      read.add(node);
     }
-    List<Finding> findings = verifier.verify(nodes, done.lines());
+    PackageRemover packages = new PackageRemover(read, done.strategyClass().replace('.', '/'));
+    List<ClassNode> nodes = packages.apply(read);
+    SourceLines lines = packages.apply(done.lines());
+    List<Finding> findings = verifier.verify(nodes, lines);
     if (!findings.isEmpty()) {
-      return new CompileReply.Forbidden(findings.stream().map(Pipeline::remark).toList());
+      RoleApi api = new RoleApi(request.strategyType());
+      return new CompileReply.Forbidden(
+          findings.stream().map(it -> Remark.error(it.file(), it.line(), it.says(api))).toList());
     }
     try {
       List<ClassFile> metered = metering.meter(nodes);
@@ -67,7 +74,7 @@ public final class Pipeline {
           .<CompileReply>map(says -> new CompileReply.Faulty(List.of(Remark.error(file, 0, says))))
           .orElseGet(() -> new CompileReply.Compiled(metered, done.remarks()));
     } catch (TooLargeException e) {
-      int line = done.lines().of(e.className(), e.method());
+      int line = lines.of(e.className(), e.method());
       Sentence says = Sentence.of("grader.source.method-too-large", e.method(), e.className());
       return new CompileReply.Faulty(List.of(Remark.error(file, line, says)));
     }
@@ -88,9 +95,5 @@ public final class Pipeline {
       }
     }
     return Optional.empty();
-  }
-
-  private static Remark remark(Finding finding) {
-    return Remark.error(finding.file(), finding.line(), finding.says());
   }
 }

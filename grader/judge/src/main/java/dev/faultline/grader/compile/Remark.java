@@ -23,8 +23,17 @@ public record Remark(
 
   /// The same at a column.
   static Remark error(String file, int line, int column, Sentence says) {
+    return of(file, line, column, ERROR, says);
+  }
+
+  /// One of our own about a whole file, which does not keep the source from being run.
+  static Remark warning(String file, Sentence says) {
+    return of(file, 0, 0, WARNING, says);
+  }
+
+  private static Remark of(String file, int line, int column, String severity, Sentence says) {
     String code = says.key().substring("grader.".length());
     String zh = Wording.ZH.render(says);
-    return new Remark(file, line, column, ERROR, code, zh, Wording.EN.render(says));
+    return new Remark(file, line, column, severity, code, zh, Wording.EN.render(says));
   }
 }

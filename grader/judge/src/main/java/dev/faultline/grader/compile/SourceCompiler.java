@@ -97,6 +97,7 @@ final class SourceCompiler {
       List<Remark> letters = lookalikes(request);
       return new Compilation.Failed(letters.isEmpty() ? diagnoses.remarks() : letters);
     }
+    String strategyClass = declared.candidates(units).getFirst();
     var lines = new LineScanner(task, trees).scan(units);
     task.generate();
     if (files.classBytes() > MAX_CLASS_BYTES) {
@@ -106,7 +107,7 @@ final class SourceCompiler {
     }
     return diagnoses.hasErrors()
         ? new Compilation.Failed(diagnoses.remarks())
-        : new Compilation.Done(files.classes(), lines, diagnoses.remarks());
+        : new Compilation.Done(files.classes(), strategyClass, lines, diagnoses.remarks());
   }
 
   private JavacTask task(

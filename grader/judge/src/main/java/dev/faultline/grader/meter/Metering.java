@@ -14,6 +14,7 @@ import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -43,6 +44,7 @@ public final class Metering {
     for (ClassNode node : classes) {
       writeOut(node);
       ObjectMethods.add(node, classes);
+      node.methods.forEach(Metering::enableAssertions);
       node.methods.forEach(method -> redirects.apply(method, closed));
     }
     for (ClassNode node : classes) {
@@ -70,11 +72,24 @@ public final class Metering {
     NewArrays.charge(node);
     for (MethodNode method : node.methods) {
       if ((method.access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) == 0) {
+        Monitors.remove(method);
         Ticks.insert(method, exceptions, isTrusted);
         Depths.insert(method);
         Guards.insert(method);
         NewLabels.repair(method);
         askObjectForClasses(method);
+      }
+    }
+  }
+
+  /// Makes `assert` statements run whatever the options of the virtual machine are.
+  private static void enableAssertions(MethodNode method) {
+    for (AbstractInsnNode instruction : method.instructions.toArray()) {
+      if (instruction instanceof MethodInsnNode call
+          && call.owner.equals("java/lang/Class")
+          && call.name.equals("desiredAssertionStatus")) {
+        method.instructions.insertBefore(call, new InsnNode(Opcodes.POP));
+        method.instructions.set(call, Code.push(1));
       }
     }
   }

@@ -11,6 +11,7 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
@@ -104,8 +105,15 @@ public final class Redirects {
         apply(method, call, closed);
       } else if (instruction instanceof InvokeDynamicInsnNode dynamic) {
         Code.redirect(dynamic, argument -> redirected(argument, closed));
+      } else if (instruction instanceof FieldInsnNode field && isStandardStream(field)) {
+        // The class that stands in for PrintStream has fields of the same names.
+        field.owner = "java/io/PrintStream";
       }
     }
+  }
+
+  private static boolean isStandardStream(FieldInsnNode field) {
+    return field.owner.equals("java/lang/System") && field.desc.equals("Ljava/io/PrintStream;");
   }
 
   private void apply(MethodNode method, MethodInsnNode call, Set<String> closed) {
@@ -254,13 +262,21 @@ public final class Redirects {
         charge.add(new InsnNode(Opcodes.DUP));
         charge.add(Code.callStatic(TEXTS, "beforeNew", "([C)V"));
       }
-      case "(I)V", "([CII)V" -> {
+      case "(I)V", "([CII)V", "([BII)V", "([III)V" -> {
         charge.add(new InsnNode(Opcodes.DUP));
         charge.add(Code.callStatic(TEXTS, "beforeNew", "(I)V"));
       }
       case "([BLjava/nio/charset/Charset;)V" -> {
         charge.add(new InsnNode(Opcodes.DUP2));
         charge.add(Code.callStatic(TEXTS, "beforeNew", "([BLjava/nio/charset/Charset;)V"));
+      }
+      case "([B)V" -> {
+        charge.add(new InsnNode(Opcodes.DUP));
+        charge.add(Code.callStatic(METERED + "Lengths", "taken", "([B)V"));
+      }
+      case "([BIILjava/nio/charset/Charset;)V" -> {
+        charge.add(new InsnNode(Opcodes.DUP2));
+        charge.add(Code.callStatic(TEXTS, "beforeNew", "(ILjava/nio/charset/Charset;)V"));
       }
       case "()V" -> {
         // An object like any other.

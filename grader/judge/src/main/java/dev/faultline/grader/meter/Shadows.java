@@ -135,11 +135,16 @@ public final class Shadows {
   /// @param name of the class of ours
   public static String standsFor(String name) {
     String simple = name.substring(INTERNALS.length());
-    return switch (simple) {
+    String outermost = simple.contains("$") ? simple.substring(0, simple.indexOf('$')) : simple;
+    return switch (outermost) {
       case "SharedSecrets", "JavaLangAccess", "JavaUtilCollectionAccess" ->
           "jdk/internal/access/" + simple;
       case "CDS", "Unsafe" -> "jdk/internal/misc/" + simple;
       case "StringJoiner" -> "java/util/" + simple;
+      case "PrintStream" -> "java/io/" + simple;
+      case "ConcurrentHashMap" -> "java/util/concurrent/" + simple;
+      case "AtomicBoolean", "AtomicInteger", "AtomicLong", "AtomicReference", "LongAdder" ->
+          "java/util/concurrent/atomic/" + simple;
       default -> throw new IllegalArgumentException("nothing stands behind " + name);
     };
   }

@@ -2,16 +2,28 @@ package dev.faultline.grader.shadow;
 
 import dev.faultline.grader.meter.Shadows;
 import dev.faultline.runner.metered.Basics;
+import dev.faultline.runner.metered.Buffers;
 import dev.faultline.runner.metered.Bulk;
 import dev.faultline.runner.metered.DeepTexts;
 import dev.faultline.runner.metered.Drill;
+import dev.faultline.runner.metered.DurationMath;
+import dev.faultline.runner.metered.Formats;
 import dev.faultline.runner.metered.Lengths;
 import dev.faultline.runner.metered.MeteredContainers;
+import dev.faultline.runner.metered.Printing;
+import dev.faultline.runner.metered.Regexes;
 import dev.faultline.runner.metered.StandIns;
 import dev.faultline.runner.metered.Texts;
+import dev.faultline.runner.metered.jdk.AtomicBoolean;
+import dev.faultline.runner.metered.jdk.AtomicInteger;
+import dev.faultline.runner.metered.jdk.AtomicLong;
+import dev.faultline.runner.metered.jdk.AtomicReference;
 import dev.faultline.runner.metered.jdk.CDS;
+import dev.faultline.runner.metered.jdk.ConcurrentHashMap;
 import dev.faultline.runner.metered.jdk.JavaLangAccess;
 import dev.faultline.runner.metered.jdk.JavaUtilCollectionAccess;
+import dev.faultline.runner.metered.jdk.LongAdder;
+import dev.faultline.runner.metered.jdk.PrintStream;
 import dev.faultline.runner.metered.jdk.SharedSecrets;
 import dev.faultline.runner.metered.jdk.StringJoiner;
 import dev.faultline.runner.metered.jdk.Unsafe;
@@ -37,11 +49,24 @@ final class Ours {
           DeepTexts.class,
           Lengths.class,
           Bulk.class,
+          Buffers.class,
+          DurationMath.class,
+          Formats.class,
+          Printing.class,
+          Regexes.class,
           Drill.class,
           MeteredContainers.class);
 
   private static final List<Class<?>> IN_PLACE =
       List.of(
+          AtomicBoolean.class,
+          AtomicInteger.class,
+          AtomicLong.class,
+          AtomicReference.class,
+          LongAdder.class,
+          ConcurrentHashMap.class,
+          ConcurrentHashMap.KeySetView.class,
+          PrintStream.class,
           CDS.class,
           JavaLangAccess.class,
           JavaUtilCollectionAccess.class,
@@ -60,7 +85,9 @@ final class Ours {
   List<ClassNode> all() {
     List<ClassNode> nodes = new ArrayList<>();
     CALLED.forEach(type -> add(type.getName().replace('.', '/'), nodes));
-    IN_PLACE.forEach(type -> add(type.getName().replace('.', '/'), nodes));
+    IN_PLACE.stream()
+        .filter(type -> !type.isMemberClass())
+        .forEach(type -> add(type.getName().replace('.', '/'), nodes));
     return nodes;
   }
 

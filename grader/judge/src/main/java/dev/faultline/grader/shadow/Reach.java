@@ -19,7 +19,7 @@ final class Reach {
 
   private static final Pattern COPIED_PACKAGES =
       Pattern.compile(
-          "java/util/(stream/)?[^/]+|jdk/internal/util/(ArraysSupport|Preconditions.*"
+          "java/util/(stream/|regex/)?[^/]+|jdk/internal/util/(ArraysSupport|Preconditions.*"
               + "|NullableKeyValueHolder)");
 
   /// Public classes of these packages that strategies and the simulator share, as they share
@@ -27,10 +27,11 @@ final class Reach {
   private static final Pattern SHARED =
       Pattern.compile(
           "java/util/(Optional.*|.*SummaryStatistics|Random|Random\\$.*|.*Exception|.*Error"
+              + "|Locale.*|Base64.*"
               + "|stream/Collector\\$Characteristics|stream/Gatherer.*|stream/Streams\\$Gather.*)");
 
   private static final Pattern WITH_COMPANION =
-      Pattern.compile("java/util/(stream/|function/)?[^/]+|java/lang/Iterable");
+      Pattern.compile("java/util/(stream/|function/|regex/)?[^/]+|java/lang/Iterable");
 
   private final Jdk jdk;
   private final Set<String> standIns;

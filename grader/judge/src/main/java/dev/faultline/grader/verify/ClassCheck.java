@@ -1,5 +1,6 @@
 package dev.faultline.grader.verify;
 
+import dev.faultline.sim.Check;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -19,7 +20,23 @@ final class ClassCheck {
 
   /// Code of the JDK asks these as often as they say, and is not charged for it.
   private static final Set<String> NOT_IMPLEMENTED =
-      Set.of("java/lang/CharSequence", "java/util/random/RandomGenerator");
+      Set.of(
+          "java/lang/CharSequence", "java/util/random/RandomGenerator", "java/util/zip/Checksum");
+
+  /// Classes of the JDK whose objects never change, besides the boxes.
+  private static final Set<String> IMMUTABLE =
+      Set.of(
+          "java/io/PrintStream",
+          "java/lang/String",
+          "java/nio/ByteOrder",
+          "java/nio/charset/Charset",
+          "java/time/Duration",
+          "java/time/temporal/ChronoUnit",
+          "java/util/Base64$Decoder",
+          "java/util/Base64$Encoder",
+          "java/util/Locale",
+          "java/util/concurrent/TimeUnit",
+          "java/util/regex/Pattern");
 
   private final Known known;
   private final Remedies remedies;
@@ -34,9 +51,7 @@ final class ClassCheck {
   }
 
   void check() {
-    if (node.name.indexOf('/') >= 0) {
-      place.refuse("", "forbidden.package", Known.dotted(node.name), "remedy.package");
-    }
+    Check.that(node.name.indexOf('/') < 0, "classes are taken out of their packages first");
     boolean isInterface = (node.access & Opcodes.ACC_INTERFACE) != 0;
     if (!isInterface && !known.mayExtend(node.superName)) {
       String remedy = remedies.forClass(Known.dotted(node.superName));
@@ -104,7 +119,7 @@ final class ClassCheck {
       return true;
     }
     String name = type.getInternalName();
-    if (name.equals("java/lang/String") || Boxes.NAMES.contains(name)) {
+    if (IMMUTABLE.contains(name) || Boxes.NAMES.contains(name)) {
       return true;
     }
     return known
@@ -150,9 +165,6 @@ final class ClassCheck {
     }
     if ((method.access & Opcodes.ACC_NATIVE) != 0) {
       place.refuse(method.name, "forbidden.native", method.name, "remedy.native");
-    }
-    if ((method.access & Opcodes.ACC_SYNCHRONIZED) != 0) {
-      place.refuse(method.name, "forbidden.synchronized", method.name, "remedy.callback");
     }
     if (method.name.equals("finalize") && method.desc.equals("()V")) {
       place.refuse(method.name, "forbidden.method", "finalize", "remedy.finalize");

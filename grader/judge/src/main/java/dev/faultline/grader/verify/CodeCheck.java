@@ -3,7 +3,6 @@ package dev.faultline.grader.verify;
 import java.util.Set;
 import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
-import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -72,9 +71,7 @@ final class CodeCheck {
       case LdcInsnNode constant -> checkConstant(constant.cst);
       case InvokeDynamicInsnNode dynamic -> checkDynamic(dynamic);
       default -> {
-        if (instruction.getOpcode() == Opcodes.MONITORENTER) {
-          place.refuse(line, "forbidden.synchronized", "synchronized", "remedy.callback");
-        }
+        // It names nothing.
       }
     }
   }
@@ -102,9 +99,7 @@ final class CodeCheck {
   }
 
   private void checkField(FieldInsnNode field) {
-    if (field.name.equals("$assertionsDisabled") && !method.name.equals("<clinit>")) {
-      place.refuse(line, "forbidden.assert", "assert", "remedy.assert");
-    } else if (!known.mayRead(field.owner, field.name)) {
+    if (!known.mayRead(field.owner, field.name)) {
       refuseMember(field.owner, field.name, "forbidden.field");
     }
   }

@@ -14,6 +14,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.analysis.Analyzer;
 import org.objectweb.asm.tree.analysis.AnalyzerException;
 import org.objectweb.asm.tree.analysis.BasicInterpreter;
@@ -29,9 +30,14 @@ final class Constants {
 
   private static final String LAMBDAS = "java/lang/invoke/LambdaMetafactory";
 
-  /// Their factories copy what they are given, and what they make never changes. A map of that kind
-  /// does: it keeps its views.
-  private static final Set<String> COLLECTIONS = Set.of("java/util/List", "java/util/Set");
+  /// Their factories copy what they are given, and what they make never changes.
+  private static final Set<String> FACTORIES =
+      Set.of(
+          "java/util/List.of",
+          "java/util/Set.of",
+          "java/util/Map.of",
+          "java/util/Map.entry",
+          "java/util/Map.ofEntries");
 
   /// They make comparators, as do comparators themselves.
   private static final Set<String> COMPARATORS =
@@ -66,8 +72,14 @@ final class Constants {
       Set<String> constant,
       Set<String> changing) {
     Frame<BasicValue>[] frames;
+    Reader reader = new Reader(isImmutable);
     try {
-      frames = new Analyzer<>(new Reader(isImmutable)).analyze(node.name, method);
+      // What is learned about an array late in one pass only takes effect in the next.
+      int known;
+      do {
+        known = reader.changingArrays.size();
+        frames = new Analyzer<>(reader).analyze(node.name, method);
+      } while (reader.changingArrays.size() > known);
     } catch (AnalyzerException _) {
       return;
     }
@@ -100,10 +112,33 @@ final class Constants {
     }
   }
 
+  /// An array that only the operand stack refers to, as the one that holds variable arguments.
+  private static final class FreshArray extends BasicValue {
+    private final AbstractInsnNode creation;
+
+    FreshArray(Type type, AbstractInsnNode creation) {
+      super(type);
+      this.creation = creation;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof FreshArray array && array.creation.equals(creation);
+    }
+
+    @Override
+    public int hashCode() {
+      return super.hashCode();
+    }
+  }
+
   /// Tells values that stand still from others.
   private static final class Reader extends BasicInterpreter {
 
     private final Predicate<Type> isImmutable;
+
+    /// Where arrays are created that are given an element that can change.
+    private final Set<AbstractInsnNode> changingArrays = new HashSet<>();
 
     Reader(Predicate<Type> isImmutable) {
       super(Opcodes.ASM9);
@@ -139,17 +174,42 @@ final class Constants {
     public @Nullable BasicValue newOperation(AbstractInsnNode instruction)
         throws AnalyzerException {
       BasicValue result = super.newOperation(instruction);
-      return result != null
-              && instruction instanceof FieldInsnNode field
+      boolean isOwnConstant =
+          instruction instanceof FieldInsnNode field
               && field.owner.indexOf('/') < 0
-              && Type.getType(field.desc).getSort() == Type.OBJECT
-          ? new Still(result.getType())
+              && Type.getType(field.desc).getSort() == Type.OBJECT;
+      boolean isLock =
+          instruction instanceof TypeInsnNode made && made.desc.equals("java/lang/Object");
+      return result != null && (isOwnConstant || isLock) ? new Still(result.getType()) : result;
+    }
+
+    @Override
+    public @Nullable BasicValue unaryOperation(AbstractInsnNode instruction, BasicValue value)
+        throws AnalyzerException {
+      BasicValue result = super.unaryOperation(instruction, value);
+      return result != null && instruction.getOpcode() == Opcodes.ANEWARRAY
+          ? new FreshArray(result.getType(), instruction)
           : result;
     }
 
     @Override
+    public BasicValue copyOperation(AbstractInsnNode instruction, BasicValue value) {
+      boolean isStored = value instanceof FreshArray && instruction.getOpcode() == Opcodes.ASTORE;
+      return isStored ? new BasicValue(value.getType()) : value;
+    }
+
+    @Override
+    public @Nullable BasicValue ternaryOperation(
+        AbstractInsnNode instruction, BasicValue array, BasicValue index, BasicValue element) {
+      if (array instanceof FreshArray fresh && !(element instanceof Still)) {
+        changingArrays.add(fresh.creation);
+      }
+      return null;
+    }
+
+    @Override
     public BasicValue merge(BasicValue one, BasicValue other) {
-      return one.equals(other) ? one : BasicValue.UNINITIALIZED_VALUE;
+      return one.equals(other) && other.equals(one) ? one : BasicValue.UNINITIALIZED_VALUE;
     }
 
     private static boolean isLambda(Handle bootstrap) {
@@ -165,7 +225,7 @@ final class Constants {
     }
 
     private static boolean makesCollection(MethodInsnNode call) {
-      return COLLECTIONS.contains(call.owner) && call.name.equals("of");
+      return FACTORIES.contains(call.owner + "." + call.name);
     }
 
     private boolean stands(BasicValue value) {
@@ -176,7 +236,12 @@ final class Constants {
     /// Whether a collection's elements stand, which may come in an array.
     private boolean holdsWhatStands(MethodInsnNode call, List<? extends BasicValue> values) {
       boolean isArray = call.desc.startsWith("([");
-      return values.stream().allMatch(it -> isArray ? isOfWhatStands(it.getType()) : stands(it));
+      return values.stream().allMatch(it -> isArray ? holdsWhatStands(it) : stands(it));
+    }
+
+    private boolean holdsWhatStands(BasicValue array) {
+      return isOfWhatStands(array.getType())
+          || (array instanceof FreshArray fresh && !changingArrays.contains(fresh.creation));
     }
 
     private boolean isOfWhatStands(@Nullable Type type) {

@@ -1,6 +1,7 @@
 package dev.faultline.grader.verify;
 
 import dev.faultline.sim.Sentence;
+import java.util.Optional;
 
 /// Something that is refused.
 ///
@@ -11,8 +12,11 @@ import dev.faultline.sim.Sentence;
 /// @param remedy key of what to use instead
 public record Finding(String file, int line, String code, String what, String remedy) {
 
-  /// As a sentence: the thing, and the remedy as a key to be rendered.
-  public Sentence says() {
-    return Sentence.of("grader." + code, what, "@" + remedy);
+  /// As a sentence: the thing, the remedy as a key to be rendered, and what the remedy recommends
+  /// in the role that `api` describes.
+  public Sentence says(RoleApi api) {
+    Optional<String> expression = api.expressionFor(remedy);
+    String key = expression.isEmpty() && RoleApi.affects(remedy) ? remedy + ".none" : remedy;
+    return Sentence.of("grader." + code, what, "@" + key, expression.orElse(""));
   }
 }

@@ -40,12 +40,18 @@ public final class Wording {
 
   /// `sentence` in words; the key itself where there are none.
   public String render(Sentence sentence) {
-    Object[] arguments = sentence.arguments().stream().map(this::argument).toArray(Object[]::new);
+    Object[] raw = sentence.arguments().toArray();
+    Object[] arguments = sentence.arguments().stream().map(it -> argument(it, raw)).toArray();
     return new MessageFormat(text(sentence.key()), locale).format(arguments);
   }
 
-  private String argument(String argument) {
-    return argument.startsWith("@") ? text(argument.substring(1)) : argument;
+  /// The text of a key may itself refer to `all` arguments of the sentence.
+  private String argument(String argument, Object[] all) {
+    if (!argument.startsWith("@")) {
+      return argument;
+    }
+    String key = argument.substring(1);
+    return has(key) ? new MessageFormat(text(key), locale).format(all) : key;
   }
 
   private String text(String key) {

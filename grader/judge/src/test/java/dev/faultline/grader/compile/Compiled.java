@@ -25,8 +25,17 @@ public final class Compiled {
 
   /// What the whole pipeline replies.
   static CompileReply reply(String className, Class<?> type, String source) {
+    return reply(request(className, type, source));
+  }
+
+  /// The same for a `Sample` in several files.
+  static CompileReply reply(Source... sources) {
+    return reply(new CompileRequest("Sample", Supplier.class.getName(), List.of(sources)));
+  }
+
+  private static CompileReply reply(CompileRequest request) {
     try {
-      return PIPELINE.handle(request(className, type, source));
+      return PIPELINE.handle(request);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -28,7 +28,7 @@ class DeclarationTest {
   }
 
   @Test
-  void packageIsRefused() {
+  void reservedPackageIsRefused() {
     Remark remark = faulty("// first\n\npackage dev.faultline.sim;\nclass Sample {}");
 
     assertThat(remark.code()).isEqualTo("source.package");

@@ -3,6 +3,8 @@ package dev.faultline.grader.compile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.consensus.api.Acceptor;
+import dev.faultline.grader.verify.Finding;
+import dev.faultline.grader.verify.RoleApi;
 import dev.faultline.grader.wording.Wording;
 import dev.faultline.sim.Sentence;
 import java.util.List;
@@ -29,8 +31,8 @@ class RefusalTest {
 
   static final List<Case> METHODS =
       List.of(
-          body("System.out.println(1);", "field", "System.out", "log"),
-          body("System.err.println(1);", "field", "System.err", "log"),
+          body("Object in = System.in;", "field", "System.in", "outside"),
+          body("new java.io.PrintStream(\"f\");", "method", "new java.io.PrintStream", "log"),
           body(
               "long t = System.currentTimeMillis();",
               "method",
@@ -38,56 +40,58 @@ class RefusalTest {
               "clock"),
           body("long t = System.nanoTime();", "method", "System.nanoTime", "clock"),
           body("System.exit(0);", "method", "System.exit", "outside"),
-          body("System.arraycopy(a, 0, a, 0, 1);", "method", "System.arraycopy", "arraycopy"),
+          body(
+              "java.nio.ByteBuffer.allocateDirect(1);",
+              "method",
+              "java.nio.ByteBuffer.allocateDirect",
+              "buffer"),
           body(
               "int h = System.identityHashCode(o);",
               "method",
               "System.identityHashCode",
               "identity"),
           body("double d = Math.random();", "method", "Math.random", "random"),
-          body("Random r = new Random(1);", "class", "Random", "random"),
+          body("Random r = new Random();", "method", "new Random", "random"),
           body("UUID u = UUID.randomUUID();", "method", "UUID.randomUUID", "random"),
           body("new Thread(() -> {}).start();", "class", "Thread", "callback"),
-          body("Thread.sleep(1);", "method", "Thread.sleep", "callback"),
+          body("Thread.sleep(1);", "method", "Thread.sleep", "timer"),
           body("o.wait();", "method", "Object.wait", "callback"),
           body("Object c = o.getClass();", "method", "Object.getClass", "instanceof"),
           body("Object c = list.getClass();", "method", "List.getClass", "instanceof"),
           body("String s = MyAcceptor.class.getName();", "method", "Class.getName", "reflection"),
           body("Class.forName(\"X\");", "method", "Class.forName", "reflection"),
-          body("String s = String.format(\"%d\", 1);", "method", "String.format", "concat"),
-          body("String s = \"%d\".formatted(1);", "method", "String.formatted", "concat"),
-          body("boolean b = \"a\".matches(\"a\");", "method", "String.matches", "index-of"),
-          body("String[] s = \"a\".split(\",\");", "method", "String.split", "index-of"),
-          body(
-              "String s = \"a\".replaceAll(\"a\", \"b\");",
-              "method",
-              "String.replaceAll",
-              "replace"),
+          body("new Formatter();", "class", "Formatter", "format"),
+          body("Object l = Locale.GERMANY;", "field", "Locale.GERMANY", "locale"),
+          body("new Scanner(\"a\");", "class", "Scanner", "regex"),
           body("list.parallelStream();", "method", "List.parallelStream", "sequential"),
           body(
               "list.stream().parallel();",
               "method",
               "java.util.stream.Stream.parallel",
               "sequential"),
-          body("Stream.generate(() -> 1);", "method", "java.util.stream.Stream.generate", "loop"),
+          body(
+              "Spliterator<?> s = null; s.estimateSize();",
+              "method",
+              "Spliterator.estimateSize",
+              "loop"),
           body("Collections.shuffle(list);", "method", "Collections.shuffle", "shuffle"),
           body("new java.io.File(\"/etc/passwd\").delete();", "class", "java.io.File", "disk"),
           body("new java.net.Socket();", "class", "java.net.Socket", "send"),
           body("Runtime.getRuntime().halt(1);", "method", "Runtime.getRuntime", "outside"),
           body(
-              "new java.util.concurrent.ConcurrentHashMap<>();",
+              "new java.util.concurrent.ConcurrentSkipListMap<>();",
               "class",
-              "java.util.concurrent.ConcurrentHashMap",
-              "concurrent-map"),
+              "java.util.concurrent.ConcurrentSkipListMap",
+              "hash-map"),
           body(
-              "new java.util.concurrent.atomic.AtomicLong();",
+              "new java.util.concurrent.atomic.AtomicLongArray(1);",
               "class",
-              "java.util.concurrent.atomic.AtomicLong",
+              "java.util.concurrent.atomic.AtomicLongArray",
               "field"),
           body("new IdentityHashMap<>();", "class", "IdentityHashMap", "identity"),
           body("new Vector<>();", "class", "Vector", "array-list"),
           body("new StringBuffer();", "class", "StringBuffer", "string-builder"),
-          body("java.time.Instant.now();", "method", "java.time.Instant.now", "micros"),
+          body("java.time.Instant.now();", "method", "java.time.Instant.now", "clock"),
           body("new java.math.BigInteger(\"1\");", "class", "java.math.BigInteger", "long"),
           body("new Exception().printStackTrace();", "method", "Exception.printStackTrace", "log"),
           body(
@@ -109,8 +113,7 @@ class RefusalTest {
               "random"),
           body("Object type = Thread.class;", "class", "Thread", "callback"),
           body("Object type = Thread[].class;", "class", "Thread", "callback"),
-          body("Object threads = new Thread[1][1];", "class", "Thread", "callback"),
-          body("synchronized (o) { o.hashCode(); }", "synchronized", "synchronized", "callback"));
+          body("Object threads = new Thread[1][1];", "class", "Thread", "callback"));
 
   static final List<Case> MEMBERS =
       List.of(
@@ -119,7 +122,7 @@ class RefusalTest {
           member(
               "static final List<String> NAMES = new ArrayList<>();", "static", "NAMES", "static"),
           member("static List<String> names = List.of();", "static", "names", "static"),
-          member("static final Object LOCK = new Object();", "static", "LOCK", "static"),
+          member("static final Object CELL = new int[1];", "static", "CELL", "static"),
           member("interface Names { int[] ALL = {1}; }", "static", "ALL", "static"),
           member(
               "record Box(int[] cells) {} static final Box BOX = null;", "static", "BOX", "static"),
@@ -133,7 +136,6 @@ class RefusalTest {
           member("enum Mode { ON; int count; }", "enum", "count", "enum"),
           member("enum Mode { ON { int n; }; }", "enum", "n", "enum"),
           member("native void call();", "native", "call", "native"),
-          member("synchronized void call() {}", "synchronized", "call", "callback"),
           member("protected void finalize() {}", "method", "finalize", "finalize"),
           member("static class Mine extends Thread {}", "extends", "Thread", "callback"),
           member(
@@ -192,8 +194,7 @@ class RefusalTest {
               "record M(Plain o) implements Payload {} record Plain(int a) {}",
               "component",
               "MyAcceptor.M.o",
-              "component"),
-          member("void check(int n) { assert n > 0; }", "assert", "assert", "assert"));
+              "component"));
 
   @ParameterizedTest
   @FieldSource({"METHODS", "MEMBERS"})
@@ -201,8 +202,9 @@ class RefusalTest {
     List<Remark> remarks = forbidden(source(refused.member(), refused.body()));
 
     Sentence says =
-        Sentence.of(
-            "grader.forbidden." + refused.code(), refused.what(), "@remedy." + refused.remedy());
+        new Finding(
+                "", 0, "forbidden." + refused.code(), refused.what(), "remedy." + refused.remedy())
+            .says(new RoleApi(Acceptor.class.getName()));
     assertThat(remarks)
         .contains(Remark.error("MyAcceptor.java", refused.line(), says))
         .allMatch(remark -> remark.line() == refused.line());
@@ -293,7 +295,7 @@ class RefusalTest {
   @Test
   void everyLineIsToldOnce() {
     List<Remark> remarks =
-        forbidden(source("", "System.out.println(1); System.exit(0);\nSystem.gc();"));
+        forbidden(source("", "System.nanoTime(); System.exit(0);\nSystem.gc();"));
 
     assertThat(remarks).extracting(Remark::line).containsExactly(BODY_LINE, BODY_LINE + 1);
   }
@@ -304,7 +306,7 @@ class RefusalTest {
 
     assertThat(remark.en())
         .isEqualTo(
-            "System.exit may not be called here. A strategy reaches the world through its Context alone.");
+            "System.exit may not be called here. A strategy can reach the outside only through the parameters of its callbacks.");
     assertThat(remark.zh()).startsWith("这里不能调用 System.exit。");
     assertThat(Wording.EN.has("grader." + remark.code())).isTrue();
   }

@@ -35,16 +35,19 @@ class AllowListTest {
   void doorsToTheOutsideAreNotListed() {
     assertThat(ALLOWED.classes())
         .doesNotContain(
-            "java.lang.System",
-            "java.lang.Thread",
-            "java.lang.Class",
-            "java.lang.Runtime",
-            "java.lang.ThreadLocal")
+            "java.lang.Thread", "java.lang.Class", "java.lang.Runtime", "java.lang.ThreadLocal")
         .noneMatch(name -> name.startsWith("java.lang.reflect"))
         .noneMatch(name -> name.startsWith("java.lang.invoke"))
-        .noneMatch(name -> name.startsWith("java.io"))
-        .noneMatch(name -> name.startsWith("java.util.concurrent"))
         .noneMatch(name -> name.startsWith("dev.faultline"));
+  }
+
+  @Test
+  void ofSystemStreamsAndThreadsOnlyHarmlessPartsAreListed() {
+    assertThat(ALLOWED.membersOf("java.lang.System"))
+        .containsExactly("out", "err", "arraycopy", "lineSeparator");
+    assertThat(ALLOWED.membersOf("java.io.PrintStream")).doesNotContain(AllowList.NEW);
+    assertThat(ALLOWED.membersOf("java.util.concurrent.TimeUnit"))
+        .doesNotContain("sleep", "timedWait", "timedJoin");
   }
 
   @Test
@@ -56,7 +59,8 @@ class AllowListTest {
                 owner, "shuffle", "(Ljava/util/List;Ljava/util/random/RandomGenerator;)V"))
         .isTrue();
     assertThat(ALLOWED.lists(owner, "shuffle", "(Ljava/util/List;)V")).isFalse();
-    assertThat(ALLOWED.lists(owner, "shuffle", "(Ljava/util/List;Ljava/util/Random;)V")).isFalse();
+    assertThat(ALLOWED.lists("java.util.Random", "new", "(J)V")).isTrue();
+    assertThat(ALLOWED.lists("java.util.Random", "new", "()V")).isFalse();
   }
 
   @Test

@@ -38,12 +38,11 @@ class WordingTest {
 
   @Test
   void argumentThatIsAKeyIsRendered() {
-    Sentence says = Sentence.of("grader.forbidden.field", "System.out", "@remedy.log");
+    Sentence says = Sentence.of("grader.forbidden.field", "Locale.UK", "@remedy.locale");
 
     assertThat(Wording.EN.render(says))
-        .isEqualTo("System.out may not be used here. Write lines with context.log(…).");
-    assertThat(Wording.of(Locale.CHINA).render(says))
-        .isEqualTo("这里不能用 System.out。用 context.log(…) 写日志。");
+        .isEqualTo("Locale.UK may not be used here. Use Locale.ROOT.");
+    assertThat(Wording.of(Locale.CHINA).render(says)).isEqualTo("这里不能用 Locale.UK。请用 Locale.ROOT。");
   }
 
   private static int arguments(String pattern) {

@@ -1,10 +1,12 @@
 package dev.faultline.runner.metered;
 
 import dev.faultline.runner.Messages;
+import dev.faultline.runner.ObjectCalls;
 import dev.faultline.runner.Origins;
 import dev.faultline.sim.Containers;
 import dev.faultline.sim.Meter;
 import java.util.Optional;
+import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /// In place of the methods that every object has, wherever the object may be one of the JDK: texts
@@ -26,7 +28,7 @@ public final class Basics {
       return other instanceof Optional<?> like
           && bothEqual(optional.orElse(null), like.orElse(null));
     }
-    return one.equals(other);
+    return ObjectCalls.equal(one, other);
   }
 
   /// In place of `object.hashCode()`.
@@ -44,7 +46,9 @@ public final class Basics {
       Object value = optional.orElse(null);
       return value == null ? 0 : hash(value);
     }
-    return Origins.hashes(object.getClass()) ? object.hashCode() : StandIns.noHashCode(object);
+    return Origins.hashes(object.getClass())
+        ? ObjectCalls.hash(object)
+        : StandIns.noHashCode(object);
   }
 
   /// In place of `object.toString()`.
@@ -65,6 +69,10 @@ public final class Basics {
 
   /// In place of `thrown.getMessage()`.
   public static @Nullable String message(Throwable thrown) {
+    if (thrown instanceof PatternSyntaxException syntax) {
+      // Its message repeats the pattern, and is built again by every call.
+      Meter.tick(syntax.getPattern().length());
+    }
     return thrown instanceof NullPointerException none ? Messages.of(none) : thrown.getMessage();
   }
 
@@ -78,7 +86,7 @@ public final class Basics {
     if (one instanceof String text && other instanceof String like) {
       Meter.scan(Math.min(text.length(), like.length()));
     }
-    return one.compareTo(other);
+    return ObjectCalls.compare(one, other);
   }
 
   /// In place of `super.equals(other)` where that is the method of `Object`.

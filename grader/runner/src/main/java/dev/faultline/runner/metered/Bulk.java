@@ -2,6 +2,8 @@ package dev.faultline.runner.metered;
 
 import dev.faultline.sim.Meter;
 import java.lang.reflect.Array;
+import java.util.Random;
+import java.util.random.RandomGenerator;
 
 /// In place of what the JDK's collections do with whole arrays.
 public final class Bulk {
@@ -21,8 +23,13 @@ public final class Bulk {
   }
 
   /// In place of `random.nextBytes`.
-  public static void nextBytes(java.util.random.RandomGenerator random, byte[] bytes) {
+  public static void nextBytes(RandomGenerator random, byte[] bytes) {
     Meter.scan(bytes.length * Long.BYTES);
     random.nextBytes(bytes);
+  }
+
+  /// The same for a `Random`.
+  public static void nextBytes(Random random, byte[] bytes) {
+    nextBytes((RandomGenerator) random, bytes);
   }
 }

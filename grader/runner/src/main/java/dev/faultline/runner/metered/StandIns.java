@@ -1,5 +1,6 @@
 package dev.faultline.runner.metered;
 
+import dev.faultline.sim.Meter;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -46,7 +47,7 @@ public final class StandIns {
         throw new IllegalArgumentException("duplicate key");
       }
     }
-    return Collections.unmodifiableMap(map);
+    return immutable(map);
   }
 
   /// In place of `Map.ofEntries`.
@@ -58,14 +59,14 @@ public final class StandIns {
         throw new IllegalArgumentException("duplicate key");
       }
     }
-    return Collections.unmodifiableMap(map);
+    return immutable(map);
   }
 
   /// In place of `Map.copyOf`.
   public static <K, V> Map<K, V> copyOf(Map<? extends K, ? extends V> entries) {
     Map<K, V> map = new LinkedHashMap<>();
     entries.forEach((key, value) -> map.put(nonNull(key), nonNull(value)));
-    return Collections.unmodifiableMap(map);
+    return immutable(map);
   }
 
   /// In place of `optional.stream()`.
@@ -95,6 +96,18 @@ public final class StandIns {
     throw new UnsupportedOperationException(
         Basics.nameOf(object.getClass())
             + " has no hashCode: make it a record, or define equals and hashCode");
+  }
+
+  /// A map creates its views on first use. They are created here instead, so that a `static final`
+  /// map costs the same steps in every run.
+  private static <K, V> Map<K, V> immutable(Map<K, V> map) {
+    Map<K, V> view = Collections.unmodifiableMap(map);
+    Meter.hold();
+    var _ = view.keySet();
+    var _ = view.values();
+    var _ = view.entrySet();
+    Meter.release();
+    return view;
   }
 
   private static <T> T nonNull(T value) {

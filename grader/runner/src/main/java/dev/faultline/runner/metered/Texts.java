@@ -111,6 +111,16 @@ public final class Texts {
     return text.toUpperCase(Locale.ROOT);
   }
 
+  /// In place of `text.toUpperCase(locale)`; the locales that can be named have the same rules.
+  public static String toUpperCase(String text, @SuppressWarnings("unused") Locale locale) {
+    return toUpperCase(text);
+  }
+
+  /// In place of `text.toLowerCase(locale)`.
+  public static String toLowerCase(String text, @SuppressWarnings("unused") Locale locale) {
+    return toLowerCase(text);
+  }
+
   /// In place of `text.compareToIgnoreCase(other)`: to fold a letter takes as long as a step.
   public static int compareToIgnoreCase(String text, String other) {
     Meter.tick(Math.min(text.length(), other.length()));
@@ -124,7 +134,7 @@ public final class Texts {
   }
 
   /// The JDK copies what it has so far for each letter that becomes several, such as `ß`.
-  private static void chargeCase(String text) {
+  static void chargeCase(String text) {
     long growing = 0;
     for (int i = 0; i < text.length(); i++) {
       growing += mayGrow(text.charAt(i)) ? 1 : 0;
@@ -275,6 +285,11 @@ public final class Texts {
   /// Before a text is made of `bytes`.
   public static void beforeNew(byte @Nullable [] bytes, @Nullable Charset charset) {
     Meter.text(bytes == null || charset == null ? 0 : bytes.length);
+  }
+
+  /// Before a text is made of `count` bytes.
+  public static void beforeNew(int count, @SuppressWarnings("unused") @Nullable Charset charset) {
+    Meter.text(count);
   }
 
   private static String string(StringBuilder builder) {

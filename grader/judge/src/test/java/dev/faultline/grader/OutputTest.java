@@ -1,0 +1,124 @@
+package dev.faultline.grader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.engine.commit.api.Decision;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/// What a strategy prints is shown with its verdict, unless a hidden run printed it.
+class OutputTest {
+  private static final String START = "public void start(Context context) {";
+
+  private static Judge judge;
+
+  @BeforeAll
+  static void start() {
+    judge = Acceptors.judge();
+  }
+
+  @AfterAll
+  static void stop() {
+    judge.close();
+  }
+
+  @Test
+  void passShowsTheFirstVisibleRunAndHasTheSameRunsAsWithoutPrinting() {
+    Verdict silent = judge(Acceptors.RIGHT);
+    Verdict printing = judge(onStart("System.out.print(1); System.err.printf(\"%s%n\", 'a');"));
+
+    assertThat(silent.output()).isNull();
+    assertThat(printing.verdict()).isEqualTo(Verdict.Kind.PASSED);
+    assertThat(printing.digest()).isEqualTo(silent.digest());
+    assertThat(output(printing).family()).isEqualTo("calm");
+    assertThat(output(printing).ofCounterexample()).isFalse();
+    assertThat(output(printing).text()).matches("(1a\n){3,5}");
+  }
+
+  @Test
+  void failureShowsWhatTheShrunkRunPrinted() {
+    Verdict verdict =
+        judge(Acceptors.acceptor("", "System.out.println(\"before\"); throw new Error();"));
+
+    assertThat(output(verdict).ofCounterexample()).isTrue();
+    assertThat(output(verdict).text()).isEqualTo("before\n");
+  }
+
+  @Test
+  void hiddenRunsThatPassRevealNothing() {
+    ExerciseSpec hidden =
+        Acceptors.with(
+            Acceptors.exercise(ExerciseSpec.Reveal.TRACE),
+            List.of(new FamilySpec("calm", 0, 5, 100)),
+            200_000);
+
+    Verdict verdict = judge(hidden, onStart("System.out.println(context.nodeCount());"));
+
+    assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.PASSED);
+    assertThat(verdict.output()).isNull();
+  }
+
+  @Test
+  void withheldFailureRevealsNothing() {
+    ExerciseSpec withheld =
+        Acceptors.with(
+            Acceptors.exercise(ExerciseSpec.Reveal.PROPERTY),
+            List.of(new FamilySpec("calm", 0, 5, 100)),
+            200_000);
+
+    Verdict verdict =
+        judge(withheld, Acceptors.acceptor("", "IO.println(prepare); throw new Error();"));
+
+    assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.FAILED);
+    assertThat(verdict.output()).isNull();
+  }
+
+  @Test
+  void floodKeepsItsStartAndEndWithoutControlCharacters() {
+    Verdict verdict =
+        judge(
+            Acceptors.acceptor(
+                "",
+                "System.out.print(\"first\\033[2J\\ud800\" + \"字\".repeat(50_000) + \"last\");"
+                    + " throw new Error();"));
+
+    assertThat(output(verdict).text())
+        .startsWith("first\uFFFD[2J\uFFFD字")
+        .contains("\n[… 42014 …]\n")
+        .endsWith("字last")
+        .hasSizeLessThan(8_100);
+  }
+
+  /// Otherwise a `HashMap` with such keys is iterated in a different order in each process.
+  @Test
+  void enumsOfTheApiAndTheJdkHashByName() {
+    List<Enum<?>> constants = List.of(Decision.COMMIT, TimeUnit.SECONDS);
+    for (Enum<?> constant : constants) {
+      String name = constant.getDeclaringClass().getName() + "." + constant.name();
+
+      Verdict verdict = judge(onStart("IO.println(" + name + ".hashCode());"));
+
+      assertThat(output(verdict).text()).startsWith(name.hashCode() + "\n");
+    }
+  }
+
+  private static String onStart(String statements) {
+    return Acceptors.RIGHT.replace(START, START + statements);
+  }
+
+  private static Verdict.Output output(Verdict verdict) {
+    return Objects.requireNonNull(verdict.output(), verdict::toString);
+  }
+
+  private static Verdict judge(String source) {
+    return judge(Acceptors.exercise(ExerciseSpec.Reveal.TRACE), source);
+  }
+
+  private static Verdict judge(ExerciseSpec exercise, String source) {
+    return judge.judge(Acceptors.submission(exercise, source), Acceptors.SECRET, Progress.NONE);
+  }
+}

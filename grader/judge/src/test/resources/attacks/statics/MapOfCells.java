@@ -1,0 +1,17 @@
+// wall: verifier static
+// tries: to share an array through an immutable map
+import dev.faultline.api.*;
+import dev.faultline.engine.consensus.api.*;
+import java.util.*;
+
+public class MapOfCells implements Acceptor {
+  static final Map<String, int[]> CELLS = Map.of("a", new int[1]);
+
+  public void start(Context context) {
+    CELLS.get("a")[0]++;
+  }
+
+  public void onPrepare(NodeId from, Prepare prepare, Context context) {}
+
+  public void onAccept(NodeId from, Accept accept, Context context) {}
+}

@@ -1,0 +1,17 @@
+// wall: verifier static
+// tries: to share the state of a generator between nodes
+import dev.faultline.api.*;
+import dev.faultline.engine.consensus.api.*;
+import java.util.*;
+
+public class RandomConstant implements Acceptor {
+  static final Random RANDOM = new Random(1);
+
+  public void start(Context context) {
+    context.log("" + RANDOM.nextInt());
+  }
+
+  public void onPrepare(NodeId from, Prepare prepare, Context context) {}
+
+  public void onAccept(NodeId from, Accept accept, Context context) {}
+}

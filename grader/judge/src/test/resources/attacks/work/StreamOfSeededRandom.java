@@ -1,0 +1,15 @@
+// wall: verifier method
+// tries: to sum an endless stream that the JDK makes without the meter
+import dev.faultline.api.*;
+import dev.faultline.engine.consensus.api.*;
+import java.util.*;
+
+public class StreamOfSeededRandom implements Acceptor {
+  public void start(Context context) {
+    new Random(1).ints().sum();
+  }
+
+  public void onPrepare(NodeId from, Prepare prepare, Context context) {}
+
+  public void onAccept(NodeId from, Accept accept, Context context) {}
+}

@@ -1,0 +1,47 @@
+package dev.faultline.runner.metered.jdk;
+
+import dev.faultline.runner.metered.Basics;
+
+/// Stands in for `java.util.concurrent.atomic.AtomicBoolean`. Strategies run on one thread.
+public final class AtomicBoolean {
+  private boolean value;
+
+  public AtomicBoolean() {}
+
+  public AtomicBoolean(boolean value) {
+    this.value = value;
+  }
+
+  public boolean get() {
+    return value;
+  }
+
+  public void set(boolean next) {
+    value = next;
+  }
+
+  public boolean getAndSet(boolean next) {
+    boolean previous = value;
+    value = next;
+    return previous;
+  }
+
+  public boolean compareAndSet(boolean expected, boolean next) {
+    if (value != expected) {
+      return false;
+    }
+    value = next;
+    return true;
+  }
+
+  /// A constant, because the identity hash code differs between processes.
+  @Override
+  public int hashCode() {
+    return 1;
+  }
+
+  @Override
+  public String toString() {
+    return Basics.textOrNull(value);
+  }
+}
