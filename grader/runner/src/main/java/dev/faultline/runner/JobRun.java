@@ -376,7 +376,7 @@ final class JobRun {
 
   private RunResult result(Setting setting, Strategy strategy, RunOptions options) {
     try {
-      return Stops.settled(engine.run(setting, strategy, options));
+      return Stops.settled(engine.runIfValid(setting, strategy, options));
     } catch (Signal signal) {
       return Stops.run(Stops.why(signal));
     } catch (StackOverflowError e) {

@@ -73,6 +73,11 @@ public interface Engine {
     return remains(role);
   }
 
+  /// The validity check for the plans of `role`; empty if the role promises nothing about them.
+  default Optional<PlanCheck> planCheck(String role) {
+    return Optional.empty();
+  }
+
   /// How a recorded trace of this engine is shown.
   View view(Trace trace);
 
@@ -89,5 +94,20 @@ public interface Engine {
   default RunResult run(Setting setting, Strategy strategy, RunOptions options) {
     Scene scene = scene(setting.role(), setting.plan(), strategy);
     return new SceneRun(this, setting, scene, options).run();
+  }
+
+  /// Runs `setting` if its plan passes the role's [#planCheck]; otherwise the outcome is
+  /// inconclusive. Every graded run goes through here, whether a family generated its plan, the
+  /// fuzzer mutated it or the shrinker reduced it. Panels and saved links use [#run], which accepts
+  /// any plan.
+  default RunResult runIfValid(Setting setting, Strategy strategy, RunOptions options) {
+    Plan plan = setting.plan();
+    Optional<String> violation = planCheck(setting.role()).flatMap(check -> check.violation(plan));
+    if (violation.isEmpty()) {
+      return run(setting, strategy, options);
+    }
+    Outcome invalid = new Outcome.Inconclusive(Sentence.of("inconclusive.plan", violation.get()));
+    // The fuzzer and the shrinker bound their work in events, so a rejected plan must cost some.
+    return new RunResult(invalid, 0, 1L + plan.operations().size(), 0, 0, 0, null);
   }
 }

@@ -58,7 +58,7 @@ public final class Meter {
   public static void begin(long stepBudget) {
     budget = stepBudget;
     left = stepBudget;
-    memoryBudget = Math.clamp(stepBudget * BYTES_PER_STEP, LEAST_BYTES, MOST_BYTES);
+    memoryBudget = memoryBudget(stepBudget);
     memoryLeft = memoryBudget;
     depth = 0;
     holds = 0;
@@ -228,6 +228,16 @@ public final class Meter {
   /// Within a callback: whether half of the run's steps are used, or half of its memory.
   public static boolean isHalfSpent() {
     return left < budget / 2 || memoryLeft < memoryBudget / 2;
+  }
+
+  /// Between callbacks: whether nine tenths of the run's steps are used, or of its memory.
+  static boolean isNearlySpent() {
+    return stepsKept < budget / 10 || memoryKept < memoryBudget / 10;
+  }
+
+  /// The bytes that a run with `stepBudget` steps may allocate.
+  static long memoryBudget(long stepBudget) {
+    return Math.clamp(stepBudget * BYTES_PER_STEP, LEAST_BYTES, MOST_BYTES);
   }
 
   private static void spend(long steps) {

@@ -43,4 +43,18 @@ public interface Monitor {
   default @Nullable Broken atEnd() {
     return null;
   }
+
+  /// Asked instead of [#atEnd] when the run used up its budget long after the last fault and the
+  /// last request: the liveness property that kept the run going, or null.
+  ///
+  /// @param waitedMicros how long after them the run ended
+  default @Nullable Broken stalled(long waitedMicros) {
+    Broken open = atEnd();
+    if (open == null || open.property().kind() != Property.Kind.LIVENESS) {
+      return null;
+    }
+    Sentence says =
+        Sentence.of("stalled", "@property." + open.property().id(), waitedMicros / 1_000);
+    return new Broken(open.property(), open.node(), Broken.NOW, says);
+  }
 }

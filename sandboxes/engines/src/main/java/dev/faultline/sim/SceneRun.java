@@ -5,6 +5,9 @@ import org.jspecify.annotations.Nullable;
 /// Makes one run of a scene, and says what came of it.
 final class SceneRun {
 
+  /// A run counts as stalled once it has used one part in this many of its time to make progress.
+  private static final int STALLED_AFTER_ONE_IN = 10;
+
   private final Engine engine;
   private final Setting setting;
   private final Scene scene;
@@ -60,7 +63,10 @@ final class SceneRun {
     }
     StrategyStop stop = simulation.stop();
     if (stop != null) {
-      return new Outcome.Stopped(stop.why(), stop.handler(), stop.event(), stop.says());
+      Broken stalled = stalled();
+      return stalled == null
+          ? new Outcome.Stopped(stop.why(), stop.handler(), stop.event(), stop.says())
+          : outcome(stalled);
     }
     @Nullable Broken broken = scene.monitor().broken();
     if (broken == null && setting.plan().faults().heals() && !simulation.isCutShort()) {
@@ -69,14 +75,33 @@ final class SceneRun {
         broken = null;
       }
     }
-    if (broken == null) {
-      return new Outcome.Passed();
-    }
+    return broken == null ? new Outcome.Passed() : outcome(broken);
+  }
+
+  private Outcome outcome(Broken broken) {
     int event =
         broken.event() == Broken.NOW
             ? simulation.mark(TraceEvent.Kind.BREAK, broken.node(), "")
             : broken.event();
     return broken.outcome(event);
+  }
+
+  /// A run that makes no progress goes on until its deadline, and can use up its budget first. The
+  /// missing progress is then the fault to report. Null if the strategy was stopped otherwise.
+  private @Nullable Broken stalled() {
+    FaultPlan faults = setting.plan().faults();
+    if (!simulation.ranOutGradually() || !faults.heals() || scene.monitor().broken() != null) {
+      return null;
+    }
+    long quietFromMicros =
+        setting.plan().operations().stream()
+            .mapToLong(Operation::atMicros)
+            .reduce(faults.healMicros(), Math::max);
+    long waitedMicros = simulation.nowMicros() - quietFromMicros;
+    long allowedMicros = faults.endMicros() - quietFromMicros;
+    return waitedMicros > 0 && waitedMicros >= allowedMicros / STALLED_AFTER_ONE_IN
+        ? scene.monitor().stalled(waitedMicros)
+        : null;
   }
 
   /// Whether `property` is a measure, which says nothing once a person had a hand in the run.

@@ -22,8 +22,14 @@ public final class Signal extends Error {
   /// Too many timers are set.
   static final Signal TIMERS = new Signal("timers", Outcome.Why.STEPS);
 
-  /// Too many messages are under way.
+  /// One callback sends too many messages.
   static final Signal MESSAGES = new Signal("messages", Outcome.Why.STEPS);
+
+  /// Too many messages are in flight.
+  static final Signal IN_FLIGHT = new Signal("in-flight", Outcome.Why.STEPS);
+
+  /// The run has too many events.
+  static final Signal EVENTS = new Signal("events", Outcome.Why.STEPS);
 
   /// Too much is written without a sync, or too many entries stand in the log.
   static final Signal WRITES = new Signal("writes", Outcome.Why.MEMORY);
@@ -43,6 +49,11 @@ public final class Signal extends Error {
   /// Why the strategy is stopped, or null where its node crashes.
   public Outcome.@Nullable Why why() {
     return why;
+  }
+
+  /// Whether it reports a budget that the whole run consumes.
+  boolean isRunBudget() {
+    return equals(STEPS) || equals(MEMORY) || equals(EVENTS);
   }
 
   /// The sentence that says so; it names `node`.

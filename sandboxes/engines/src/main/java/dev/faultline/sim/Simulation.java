@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// Use it once: {@link #client} what is to be asked of the nodes, then {@link #run()}.
 public final class Simulation implements Marks {
 
-  /// A strategy that makes more events than this is stopped, whatever its budget.
-  private static final int MAX_STRATEGY_EVENTS = Journal.MAX_EVENTS / 4;
-
   private final FaultPlan plan;
   private final Monitor monitor;
   private final Journal journal;
@@ -30,6 +27,7 @@ public final class Simulation implements Marks {
   private int maxEvents = Integer.MAX_VALUE;
   private @Nullable Hands hands;
   private @Nullable StrategyStop stop;
+  private boolean ranOutGradually;
 
   /// @param chance all chance comes from it
   /// @param recorded whether events are kept
@@ -129,6 +127,11 @@ public final class Simulation implements Marks {
     return stop;
   }
 
+  /// Whether the run as a whole used up a budget, rather than the callback that was stopped.
+  boolean ranOutGradually() {
+    return ranOutGradually;
+  }
+
   /// How many crashes were due and did not happen, as when a program swallowed the signal for one:
   /// what then came of the run says nothing.
   public int crashesMissed() {
@@ -203,8 +206,8 @@ public final class Simulation implements Marks {
   }
 
   int note(TraceEvent.Kind kind, Node node, int peer, @Nullable Object content, long digest) {
-    if (journal.count() >= MAX_STRATEGY_EVENTS && node.spec().underTest()) {
-      throw Signal.STEPS;
+    if (journal.count() >= RunLimits.MAX_EVENTS && node.spec().underTest()) {
+      throw Signal.EVENTS;
     }
     return journal.note(nowMicros, kind, node.index(), peer, -1, content, digest);
   }
@@ -365,6 +368,8 @@ public final class Simulation implements Marks {
 
   /// Runs a callback of `node`, and turns what it throws into a crash or a stop.
   private void call(Node node, TraceEvent.Kind kind, NodeId from, @Nullable Payload payload) {
+    boolean nearlySpent = Meter.isNearlySpent() || journal.count() > RunLimits.MAX_EVENTS / 10 * 9;
+    load.callbackBegins();
     try {
       node.call(kind, from, payload);
     } catch (Signal signal) {
@@ -372,6 +377,7 @@ public final class Simulation implements Marks {
         crash(node, node.crashPoints().downMicros());
       } else {
         stop = StrategyStop.of(node, signal, journal.count() - 1);
+        ranOutGradually = nearlySpent && signal.isRunBudget();
       }
     } catch (Exception | Error thrown) {
       // Generic code can throw a checked exception that no signature allows.

@@ -75,7 +75,7 @@ class EveryEngineTest {
 
   private static Contract.Finding hunt(Engine engine, String role, int seed) {
     Strategy plain = engine.plain(role);
-    Hunt.Runs runs = (setting, options) -> engine.run(setting, plain, options);
+    Hunt.Runs runs = (setting, options) -> engine.runIfValid(setting, plain, options);
     Hunt.Found found = new Hunt(engine, role, runs, NOBODY, STEPS).hunt(seed, EVENTS_OF_A_HUNT);
     return new Contract.Finding(
         found.outcome() instanceof Outcome.Passed

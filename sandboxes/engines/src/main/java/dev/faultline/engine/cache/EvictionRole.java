@@ -1,6 +1,7 @@
 package dev.faultline.engine.cache;
 
 import dev.faultline.engine.cache.api.Eviction;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Telling;
 import dev.faultline.sim.Trace;
@@ -25,7 +26,8 @@ record EvictionRole(Rule rule) implements StagedRole {
             CacheProperty.values(),
             (plan, strategy) -> new CacheScene(rule, plan, strategy),
             rule::plain)
-        .in(new CacheBout.Worlds());
+        .in(new CacheBout.Worlds())
+        .validIf(PlanChecks.noCrashes());
   }
 
   /// Those of both rules, to be compared.

@@ -12,6 +12,7 @@ import dev.faultline.engine.commit.tcc.TccRole;
 import dev.faultline.sim.Asking;
 import dev.faultline.sim.Offer;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.View;
@@ -30,7 +31,7 @@ public final class CommitEngine extends CastEngine {
   static final String COORDINATOR = "coordinator";
   static final String PARTICIPANT = "participant";
 
-  private static final int VERSION = 3;
+  private static final int VERSION = 4;
 
   /// Coordinators never have to ask late: they are the ones who do.
   private static final PlanFamily[] OF_COORDINATORS = {
@@ -59,6 +60,11 @@ public final class CommitEngine extends CastEngine {
     CommitProperty.TWO_ROUND_TRIPS,
     CommitProperty.FEW_SYNCS
   };
+
+  private static final Must[] FOR_PARTICIPANTS =
+      Stream.of(CommitProperty.values())
+          .filter(property -> property != CommitProperty.TWO_ROUND_TRIPS)
+          .toArray(Must[]::new);
 
   private static final List<ShopRole> SHOPS =
       List.of(
@@ -89,17 +95,21 @@ public final class CommitEngine extends CastEngine {
                         plan, true, () -> (Coordinator) strategy.create(), PlainParticipant::new),
                 () -> PlainCoordinator::new)
             .in(random -> new CommitBout(random, CommitBout.FOR_ONE))
-            .in(CoordinatorWorld.ALL),
+            .in(CoordinatorWorld.ALL)
+            .validIf(
+                PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2)),
         Casting.of(
                 PARTICIPANT,
                 Participant.class,
                 Family.values(),
-                CommitProperty.values(),
+                FOR_PARTICIPANTS,
                 (plan, strategy) ->
                     new CommitScene(
                         plan, false, PlainCoordinator::new, () -> (Participant) strategy.create()),
                 () -> PlainParticipant::new)
-            .in(random -> new CommitBout(random, CommitBout.FOR_ALL)));
+            .in(random -> new CommitBout(random, CommitBout.FOR_ALL))
+            .validIf(
+                PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2)));
   }
 
   @Override

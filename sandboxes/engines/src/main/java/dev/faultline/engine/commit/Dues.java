@@ -22,19 +22,21 @@ final class Dues {
   private static final int FORGIVEN = 10;
 
   private final Ledger ledger;
-  private final boolean areAcksDue;
+  private final boolean testsParticipants;
   private final long hopMicros;
   private final int[] syncs;
   private long quietMicros;
   private @Nullable Marks marks;
 
-  /// @param areAcksDue whether participants are under test, and have to acknowledge
-  Dues(Plan plan, Ledger ledger, boolean areAcksDue) {
+  /// @param testsParticipants whether the participants are under test: they have to acknowledge,
+  ///   while only a coordinator is held to two round trips
+  Dues(Plan plan, Ledger ledger, boolean testsParticipants) {
     this.ledger = ledger;
-    this.areAcksDue = areAcksDue;
+    this.testsParticipants = testsParticipants;
     NetworkModel network = plan.faults().network();
     boolean isSteady = network.minDelayMicros() == network.maxDelayMicros();
-    hopMicros = isSteady && ledger.isFaultless() ? network.minDelayMicros() : 0;
+    hopMicros =
+        isSteady && ledger.isFaultless() && !testsParticipants ? network.minDelayMicros() : 0;
     syncs = new int[plan.nodeCount()];
     quietMicros =
         Math.max(
@@ -50,8 +52,9 @@ final class Dues {
     return marks == null ? 0 : marks.nowMicros();
   }
 
+  /// A sync before the first request, as of an incarnation number, belongs to no transaction.
   void synced(int node) {
-    syncs[node]++;
+    syncs[node] += ledger.all().isEmpty() ? 0 : 1;
   }
 
   /// A participant has carried out a decision.
@@ -83,7 +86,7 @@ final class Dues {
         if (part.decided == null && isBound) {
           return undecided(node, transaction.number(), part);
         }
-        if (areAcksDue && part.decided == Decision.COMMIT && !part.hasAcknowledged) {
+        if (testsParticipants && part.decided == Decision.COMMIT && !part.hasAcknowledged) {
           String key = "broken.unacknowledged";
           Place place = Place.now(node);
           return Findings.broken(CommitProperty.ACKNOWLEDGES, place, key, transaction.number());
@@ -99,16 +102,20 @@ final class Dues {
     return Findings.broken(CommitProperty.DECIDES, place, key, number, part.inquiries);
   }
 
+  /// The tasks limit the cost of commits only.
   private @Nullable Broken tooMuch() {
     for (Transaction transaction : ledger.all()) {
       long took = transaction.decidedMicros - transaction.requestedMicros();
       long due = MAX_HOPS * hopMicros;
-      if (hopMicros > 0 && took > due + due / FORGIVEN) {
+      if (hopMicros > 0 && transaction.canCommit() && took > due + due / FORGIVEN) {
         Place place = Place.now(Roster.COORDINATOR);
         String key = "broken.two-round-trips";
         int number = transaction.number();
         return Findings.broken(CommitProperty.TWO_ROUND_TRIPS, place, key, number, took, due);
       }
+    }
+    if (!ledger.all().stream().allMatch(Transaction::canCommit)) {
+      return null;
     }
     int most = MAX_SYNCS * ledger.all().size();
     for (int node = 0; node < syncs.length; node++) {

@@ -11,6 +11,7 @@ import dev.faultline.engine.commit.shop.ShopTelling;
 import dev.faultline.sim.FaultPlan;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Telling;
@@ -43,7 +44,8 @@ final class TwoPhaseShop implements ShopRole {
             ShopProperty.values(),
             TwoPhaseScene::new,
             () -> PlainParticipant::new)
-        .in(Day::new);
+        .in(Day::new)
+        .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2));
   }
 
   @Override

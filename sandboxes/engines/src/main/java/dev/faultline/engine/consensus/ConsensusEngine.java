@@ -5,6 +5,7 @@ import dev.faultline.engine.consensus.api.PaxosNode;
 import dev.faultline.engine.consensus.keys.KeyRole;
 import dev.faultline.engine.consensus.replica.ReplicaRole;
 import dev.faultline.sim.Offer;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.View;
@@ -34,7 +35,12 @@ public final class ConsensusEngine extends CastEngine {
                 AcceptorScene::new,
                 () -> PlainAcceptor::new)
             .in(AcceptorBout::new)
-            .in(AcceptorWorld.ALL),
+            .in(AcceptorWorld.ALL)
+            .validIf(
+                PlanChecks.exactClocks(),
+                PlanChecks.noTornWrites(),
+                PlanChecks.crashesOnly(
+                    "proposers never crash", (plan, node) -> node >= Roster.of(plan).proposers())),
         Casting.of(
                 NODE,
                 PaxosNode.class,
@@ -42,7 +48,11 @@ public final class ConsensusEngine extends CastEngine {
                 NodeProperty.values(),
                 NodeScene::new,
                 () -> PlainNode::new)
-            .in(NodeBout::new),
+            .in(NodeBout::new)
+            .validIf(
+                PlanChecks.noTornWrites(),
+                PlanChecks.maxDelayMillis(10),
+                PlanChecks.nodeCount(3, 5)),
         ReplicaRole.casting(),
         KeyRole.casting());
   }

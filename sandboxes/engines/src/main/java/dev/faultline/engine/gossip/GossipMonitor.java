@@ -143,13 +143,19 @@ final class GossipMonitor extends Referee {
 
   @Override
   public @Nullable Broken atEnd() {
-    if (poor != null) {
-      return poor;
-    }
+    return poor != null ? poor : diverged("broken.apart", PATIENCE_TICKS);
+  }
+
+  @Override
+  public @Nullable Broken stalled(long waitedMicros) {
+    return diverged("broken.stalled", (int) (waitedMicros / TICK_MICROS));
+  }
+
+  private @Nullable Broken diverged(String key, int ticks) {
     return lineages.values().stream()
         .filter(lineage -> lineage.dissenter() >= 0)
         .findFirst()
-        .map(it -> uneven(GossipProperty.CONVERGES, it, "broken.apart", PATIENCE_TICKS))
+        .map(it -> uneven(GossipProperty.CONVERGES, it, key, ticks))
         .orElse(null);
   }
 
@@ -178,7 +184,7 @@ final class GossipMonitor extends Referee {
     int other = lineage.dissenter();
     String first = Wish.told(lineage.key(), lineage.shown(0));
     String second = Wish.told(lineage.key(), lineage.shown(other));
-    Sentence says = Sentence.of(key, name(0), first, name(other), second, ticks);
+    Sentence says = Sentence.of(key, name(0), first, name(other), second, ticks, PATIENCE_TICKS);
     return new Broken(property.property(), other, Broken.NOW, says);
   }
 

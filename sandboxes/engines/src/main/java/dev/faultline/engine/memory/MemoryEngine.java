@@ -2,6 +2,8 @@ package dev.faultline.engine.memory;
 
 import dev.faultline.engine.memory.api.Ring;
 import dev.faultline.sim.Offer;
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.View;
@@ -14,6 +16,7 @@ public final class MemoryEngine extends CastEngine {
 
   static final String ROLE = "ring";
   private static final int VERSION = 1;
+  private static final int MAX_MESSAGES = 1_000;
 
   /// The engine.
   public MemoryEngine() {
@@ -27,7 +30,9 @@ public final class MemoryEngine extends CastEngine {
                 RingScene::new,
                 () -> PlainRing::new)
             .in(RingBout::new)
-            .in(RingWorld.ALL));
+            .in(RingWorld.ALL)
+            .validIf(
+                PlanChecks.between("the number of messages", 0, MAX_MESSAGES, MemoryEngine::puts)));
   }
 
   @Override
@@ -43,5 +48,9 @@ public final class MemoryEngine extends CastEngine {
   @Override
   public View view(Trace trace) {
     return View.of(trace, new RingTelling());
+  }
+
+  private static long puts(Plan plan) {
+    return plan.operations().stream().filter(it -> it.node() == Sides.PRODUCER).count();
   }
 }

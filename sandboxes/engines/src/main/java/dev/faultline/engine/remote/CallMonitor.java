@@ -8,6 +8,7 @@ import dev.faultline.sim.Broken;
 import dev.faultline.sim.FaultPlan;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.cast.Referee;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,15 +26,26 @@ final class CallMonitor extends Referee {
   /// How often a client may ask for what it has completed: a timer may just have run out.
   static final int MAX_VAIN_REQUESTS = 10;
 
+  /// A client may work through its calls one at a time. It is not late as long as it completes one
+  /// this often; a round trip takes at most 4 ms.
+  private static final long BACKLOG_PACE_MICROS = 10_000;
+
   private static final int MAX_SHOWN_CHARACTERS = 200;
 
   private final Roster roster;
   private final int mostMessages;
+  private final long endMicros;
+
+  /// The clients that were still completing due calls just before the deadline.
+  private final BitSet catchingUp = new BitSet();
+
   private final Map<CallNumber, Call> calls = new LinkedHashMap<>();
 
   /// @param troubleMicros how long there may be trouble; {@link FaultPlan#NEVER} where a person
   ///   makes it by hand
-  CallMonitor(Roster roster, long troubleMicros) {
+  /// @param endMicros the deadline for all due calls
+  CallMonitor(Roster roster, long troubleMicros, long endMicros) {
+    this.endMicros = endMicros;
     this.roster = roster;
     long spells = troubleMicros < FaultPlan.NEVER ? troubleMicros / SPELL_MICROS : 1;
     mostMessages = MAX_MESSAGES * (int) Math.max(1, spells);
@@ -43,7 +55,7 @@ final class CallMonitor extends Referee {
   public @Nullable Broken atEnd() {
     for (Map.Entry<CallNumber, Call> entry : calls.entrySet()) {
       Call call = entry.getValue();
-      if (call.isDue && !call.isCompleted) {
+      if (call.isDue && !call.isCompleted && !catchingUp.get(entry.getKey().client())) {
         CallNumber key = entry.getKey();
         Sentence says =
             Sentence.of(
@@ -110,6 +122,9 @@ final class CallMonitor extends Referee {
       completedWrongly(place, call, reply);
     } else {
       call.isCompleted = true;
+      if (call.isDue && endMicros - nowMicros() <= BACKLOG_PACE_MICROS) {
+        catchingUp.set(client);
+      }
     }
   }
 

@@ -10,26 +10,18 @@ import dev.faultline.sim.Plan;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.cast.Play;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.Set;
 
 /// Clients and a server under test, and the one coffee machine.
 final class CallScene extends Play {
 
   private final CallMonitor monitor;
   private final long healMicros;
-  private final Set<CallNumber> numbers = new LinkedHashSet<>();
-
-  /// By number that was asked for, the first one behind it that may be free.
-  private final Map<CallNumber, Integer> searched = new LinkedHashMap<>();
-
+  private final CallIds ids = new CallIds();
   private int cups;
 
   CallScene(Plan plan, Strategy strategy) {
     healMicros = plan.faults().healMicros();
-    monitor = new CallMonitor(Roster.of(plan), healMicros);
+    monitor = new CallMonitor(Roster.of(plan), healMicros, plan.faults().endMicros());
     add(
         Roster.name(Roster.SERVER),
         true,
@@ -39,18 +31,9 @@ final class CallScene extends Play {
     }
   }
 
-  /// What is asked for under a number that its client has used is a new call all the same, with the
-  /// next free number: so whoever asks twice by hand makes two calls.
   @Override
   public Payload request(Operation operation) {
-    Request request = Ask.of(operation).request();
-    CallNumber asked = new CallNumber(operation.node(), request.id());
-    int id = searched.getOrDefault(asked, request.id());
-    while (!numbers.add(new CallNumber(operation.node(), id))) {
-      id++;
-    }
-    searched.put(asked, id + 1);
-    return new Ask(new Request(id, request.order()));
+    return new Ask(ids.request(operation));
   }
 
   /// A person at `client` wants `request` done.

@@ -138,7 +138,7 @@ enum Family implements PlanFamily {
     List<Operation> calls = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       long at = i * 40L * MILLI + random.between(1 * MILLI, 3 * MILLI);
-      calls.add(call(at, Roster.FIRST_CLIENT, i, random));
+      calls.add(call(at, Roster.FIRST_CLIENT, random));
     }
     return calls;
   }
@@ -150,14 +150,15 @@ enum Family implements PlanFamily {
       int count = 2 + random.index(2);
       for (int i = 0; i < count; i++) {
         long at = i * 2L * MILLI + random.between(1 * MILLI, 3 * MILLI);
-        calls.add(call(at, Roster.FIRST_CLIENT + client, i, random));
+        calls.add(call(at, Roster.FIRST_CLIENT + client, random));
       }
     }
     return calls;
   }
 
-  private static Operation call(long atMicros, int client, int index, SeededRandom random) {
-    return new Operation(atMicros, client, Ask.what(index + 1, order(random)));
+  /// [CallIds] numbers the calls, so their ids stay consecutive when one is moved or removed.
+  private static Operation call(long atMicros, int client, SeededRandom random) {
+    return new Operation(atMicros, client, Ask.what(1, order(random)));
   }
 
   /// Something that people order.

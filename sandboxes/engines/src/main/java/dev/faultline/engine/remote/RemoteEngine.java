@@ -5,6 +5,7 @@ import dev.faultline.engine.remote.roster.Roster;
 import dev.faultline.engine.remote.transfer.TransferRole;
 import dev.faultline.sim.Asking;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.View;
@@ -18,7 +19,7 @@ public final class RemoteEngine extends CastEngine {
 
   static final String ROLE = "call";
 
-  private static final int VERSION = 1;
+  private static final int VERSION = 2;
 
   /// The engine.
   public RemoteEngine() {
@@ -31,7 +32,12 @@ public final class RemoteEngine extends CastEngine {
                 CallProperty.values(),
                 CallScene::new,
                 () -> PlainCall::new)
-            .in(CallBout::new),
+            .in(CallBout::new)
+            .validIf(
+                PlanChecks.noCrashes(),
+                PlanChecks.exactClocks(),
+                PlanChecks.maxDelayMillis(2),
+                CallIds::violation),
         TransferRole.casting());
   }
 

@@ -6,6 +6,7 @@ import dev.faultline.engine.store.api.Recovery;
 import dev.faultline.engine.store.api.Versioning;
 import dev.faultline.sim.Asking;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Remains;
 import dev.faultline.sim.Trace;
@@ -36,7 +37,8 @@ public final class StoreEngine extends CastEngine {
                 RecoveryProperty.values(),
                 RecoveryScene::new,
                 () -> PlainRecovery::new)
-            .in(RecoveryBout::new),
+            .in(RecoveryBout::new)
+            .validIf(PlanChecks.noTornWrites(), StorePlanChecks.USUAL_DISK),
         Casting.of(
                 PAGER,
                 Pager.class,
@@ -44,7 +46,8 @@ public final class StoreEngine extends CastEngine {
                 PagerProperty.values(),
                 PagerScene::new,
                 () -> PlainPager::new)
-            .in(PagerBout::new),
+            .in(PagerBout::new)
+            .validIf(StorePlanChecks.USUAL_DISK, StorePlanChecks.PAGES),
         Casting.of(
                 LOCKS,
                 Locking.class,
@@ -52,7 +55,8 @@ public final class StoreEngine extends CastEngine {
                 LockProperty.values(),
                 LockScene::new,
                 () -> PlainLocks::new)
-            .in(LockBout::new),
+            .in(LockBout::new)
+            .validIf(PlanChecks.noCrashes()),
         Casting.of(
                 VERSIONS,
                 Versioning.class,
@@ -60,7 +64,8 @@ public final class StoreEngine extends CastEngine {
                 VersionProperty.values(),
                 VersionScene::new,
                 () -> PlainVersions::new)
-            .in(VersionBout::new));
+            .in(VersionBout::new)
+            .validIf(PlanChecks.noCrashes(), StorePlanChecks.UNMIXED_LEVELS));
   }
 
   @Override

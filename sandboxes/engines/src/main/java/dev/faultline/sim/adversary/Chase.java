@@ -4,6 +4,7 @@ import dev.faultline.sim.Chance;
 import dev.faultline.sim.Onlooker;
 import dev.faultline.sim.Outcome;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.RunLimits;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Setting;
@@ -16,10 +17,6 @@ final class Chase {
   /// So many metered steps take about as long as an event. Whoever takes more for each is tried
   /// less.
   private static final int STEPS_AN_EVENT = 250;
-
-  /// A longer run ends here, or after half of its hunt, and nothing is asked of it that had to
-  /// happen in the end.
-  private static final int MOST_EVENTS = 30_000;
 
   private final String role;
   private final Hunt.Runs runs;
@@ -90,8 +87,10 @@ final class Chase {
     return result;
   }
 
+  /// A long run is cut short, at the latest after half of its hunt; its liveness is not judged.
   private RunOptions options(@Nullable Onlooker onlooker) {
-    return new RunOptions(stepBudget, false, Math.min(MOST_EVENTS, mostEvents / 2), onlooker);
+    return new RunOptions(
+        stepBudget, false, Math.min(RunLimits.MAX_FUZZED_EVENTS, mostEvents / 2), onlooker);
   }
 
   private Setting setting(Plan plan, long seed) {

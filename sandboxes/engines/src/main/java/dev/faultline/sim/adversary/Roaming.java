@@ -1,5 +1,7 @@
 package dev.faultline.sim.adversary;
 
+import dev.faultline.sim.Outcome;
+import dev.faultline.sim.RunResult;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sightings;
 import java.util.ArrayList;
@@ -53,7 +55,9 @@ final class Roaming implements Tactic {
       run(chase, new Made(storm.draw(random, chase.hasTime()), random.nextLong()), seen);
       return;
     }
-    run(chase, base, seenInBase);
+    if (!run(chase, base, seenInBase)) {
+      return;
+    }
     for (int i = 0; i < CHANGES && !chase.isOver(); i++) {
       long seed = random.nextBoolean() ? base.seed() : random.nextLong();
       run(chase, new Made(aim.change(base.trouble(), seenInBase), seed), seen);
@@ -71,10 +75,15 @@ final class Roaming implements Tactic {
         : Optional.empty();
   }
 
-  private void run(Chase chase, Made run, Sightings sightings) {
-    chase.judge(run.trouble().plan(), run.seed(), sightings);
+  /// Returns whether the run was conclusive: after an invalid plan `sightings` is out of date.
+  private boolean run(Chase chase, Made run, Sightings sightings) {
+    RunResult result = chase.judge(run.trouble().plan(), run.seed(), sightings);
+    if (result.outcome() instanceof Outcome.Inconclusive) {
+      return false;
+    }
     if (run.trouble().calmMicros() > 0 && novelty.isIn(sightings)) {
       fresh.add(run);
     }
+    return true;
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.sim.adversary;
 
 import dev.faultline.sim.FaultPlan;
+import dev.faultline.sim.Outcome;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sightings;
@@ -39,7 +40,9 @@ final class Theatre implements Tactic {
       chase.judge(plan, seed, null);
       return;
     }
-    chase.judge(plan, seed, seen);
+    if (chase.judge(plan, seed, seen).outcome() instanceof Outcome.Inconclusive) {
+      return; // An invalid plan was not run, so there is nothing to aim at.
+    }
     FaultPlan faults = plan.faults();
     long calm = Math.min(faults.healMicros(), faults.endMicros() - bout.patienceMicros());
     Storm.Trouble trouble = Storm.Trouble.of(bout, plan, calm);

@@ -3,6 +3,7 @@ package dev.faultline.sim.cast;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Named;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Role;
 import dev.faultline.sim.Scene;
@@ -68,6 +69,11 @@ public abstract class CastEngine implements Engine, Searchable, Assailable {
   @Override
   public final Optional<Arena> arena(String role) {
     return casting(role).arena();
+  }
+
+  @Override
+  public final Optional<PlanCheck> planCheck(String role) {
+    return casting(role).planCheck();
   }
 
   /// One that is called `calm`, with the first role, unless the engine has its own.

@@ -5,6 +5,8 @@ import dev.faultline.sim.Named;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanCheck;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Role;
 import dev.faultline.sim.Scene;
@@ -27,18 +29,31 @@ import java.util.stream.LongStream;
 ///   needed: the engine that learners take home comes without it
 /// @param arena where the adversary makes trouble, if anywhere
 /// @param worlds that are small enough to be searched in full
+/// @param planCheck what the role promises about its plans, if anything
 public record Casting(
     Role role,
     List<PlanFamily> families,
     Stage stage,
     Supplier<Strategy> plain,
     Optional<Arena> arena,
-    List<SmallWorld> worlds)
+    List<SmallWorld> worlds,
+    Optional<PlanCheck> planCheck)
     implements Named {
 
   public Casting {
     families = List.copyOf(families);
     worlds = List.copyOf(worlds);
+  }
+
+  /// A role that promises nothing about its plans.
+  public Casting(
+      Role role,
+      List<PlanFamily> families,
+      Stage stage,
+      Supplier<Strategy> plain,
+      Optional<Arena> arena,
+      List<SmallWorld> worlds) {
+    this(role, families, stage, plain, arena, worlds, Optional.empty());
   }
 
   private static final NetworkModel CALM = NetworkModel.calm(1_000, 1_000);
@@ -75,12 +90,18 @@ public record Casting(
 
   /// The same, where the adversary makes trouble in `arena`.
   public Casting in(Arena arena) {
-    return new Casting(role, families, stage, plain, Optional.of(arena), worlds);
+    return new Casting(role, families, stage, plain, Optional.of(arena), worlds, planCheck);
   }
 
   /// The same, with worlds that are small enough to be searched in full.
   public Casting in(List<SmallWorld> small) {
-    return new Casting(role, families, stage, plain, arena, small);
+    return new Casting(role, families, stage, plain, arena, small, planCheck);
+  }
+
+  /// The same role, graded only on plans that pass all of `checks`.
+  public Casting validIf(PlanCheck... checks) {
+    return new Casting(
+        role, families, stage, plain, arena, worlds, Optional.of(PlanChecks.allOf(checks)));
   }
 
   /// A world to play with that nobody had to write: one thing is asked for, of those that the first

@@ -9,6 +9,8 @@ import dev.faultline.sim.Named;
 import dev.faultline.sim.Offer;
 import dev.faultline.sim.Outcome;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanCheck;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.RunOptions;
@@ -211,7 +213,10 @@ public abstract class FlowEngine extends CastEngine implements Measurable {
               throw new IllegalArgumentException(role.id() + " has flows, and no scenes");
             },
             () -> role::plain)
-        .in(ScriptBout.arena(role));
+        .in(ScriptBout.arena(role))
+        .validIf(
+            ScriptChecks.playable(role),
+            PlanChecks.allOf(role.planChecks().toArray(PlanCheck[]::new)));
   }
 
   private static Flow begin(FlowRole<?> role, Script script, boolean isWatched) {

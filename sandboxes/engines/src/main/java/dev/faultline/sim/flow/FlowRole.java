@@ -2,6 +2,7 @@ package dev.faultline.sim.flow;
 
 import dev.faultline.sim.Named;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Strategy;
@@ -120,6 +121,12 @@ public interface FlowRole<S> extends Named {
       BadScript.within(trouble.kind(), trouble.fromMillis(), 0, MAX_MILLIS);
       BadScript.within(trouble.kind(), trouble.forMillis(), 1, MAX_MILLIS);
     }
+  }
+
+  /// What the task promises about graded scripts, beyond what [#check] demands of all scripts.
+  /// [ScriptChecks] helps to write these.
+  default List<PlanCheck> planChecks() {
+    return List.of();
   }
 
   /// The world of `script` before anything goes wrong, such as "5 servers, 300 requests a second".

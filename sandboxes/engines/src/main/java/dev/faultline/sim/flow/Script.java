@@ -2,6 +2,7 @@ package dev.faultline.sim.flow;
 
 import dev.faultline.sim.Action;
 import dev.faultline.sim.Operation;
+import dev.faultline.sim.Plan;
 import dev.faultline.sim.Setting;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -58,6 +59,11 @@ public record Script(SortedMap<String, Integer> dials, List<Trouble> troubles) {
       }
     }
     return of(words);
+  }
+
+  /// The script of `plan`.
+  static Script of(Plan plan) {
+    return of(plan.operations().stream().map(Operation::what).toList());
   }
 
   private static Script of(List<String> words) {

@@ -81,7 +81,9 @@ public final class Contract {
     long digest = 0;
     for (int seed = 0; seed < SEEDS && events < MOST_EVENTS; seed++) {
       Scenario scenario = new Scenario(role, family, seed);
-      RunResult result = engine.run(scenario, engine.plain(role), PLAIN);
+      Setting setting =
+          new Setting(role, family, engine.plan(role, family, seed), Chance.ofSeed(seed));
+      RunResult result = engine.runIfValid(setting, engine.plain(role), PLAIN);
       if (!(result.outcome() instanceof Outcome.Passed)) {
         complaints.add(what + ", seed " + seed + ": the plain strategy " + result.outcome());
       }
@@ -124,7 +126,8 @@ public final class Contract {
                 scenario.family(),
                 plan.with(asked),
                 Chance.ofSeed(scenario.seed()));
-        Outcome outcome = engine.run(setting, engine.plain(scenario.role()), PLAIN).outcome();
+        Outcome outcome =
+            engine.runIfValid(setting, engine.plain(scenario.role()), PLAIN).outcome();
         if (outcome instanceof Outcome.Broken) {
           String asks = ", seed " + scenario.seed() + ", where only " + asked + " is asked for: ";
           complaints.add(what + asks + "the plain strategy " + outcome);

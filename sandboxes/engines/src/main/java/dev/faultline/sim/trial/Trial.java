@@ -69,7 +69,7 @@ public record Trial(String engine, Scenario scenario, long stepBudget) {
   /// What the adversary finds, made as small as it can be.
   private RunResult hunted(Strategy strategy) {
     Engine world = Engines.named(engine);
-    Hunt.Runs runs = (setting, options) -> world.run(setting, strategy, options);
+    Hunt.Runs runs = (setting, options) -> world.runIfValid(setting, strategy, options);
     // The engine's own strategy, which would be tried beside, is an answer and not here.
     Hunt.Runs plain = (setting, options) -> PASSED;
     Hunt.Found found =

@@ -8,6 +8,7 @@ import dev.faultline.engine.commit.api.Decided;
 import dev.faultline.engine.commit.api.Decision;
 import dev.faultline.engine.commit.api.Prepare;
 import dev.faultline.engine.commit.api.Vote;
+import dev.faultline.sim.Operation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ class FaultlessTest {
 
   private static final List<NodeId> BOTH = List.of(new NodeId(1), new NodeId(2));
 
-  private final History history = new History();
+  private History history = new History();
 
   @Test
   void bothTransactionsEndInTime() {
@@ -59,6 +60,7 @@ class FaultlessTest {
 
   @Test
   void moreThanTwoRoundTrips() {
+    testCoordinator(Plays.ask(0, 2, 2));
     history.passes(5);
     commits(1);
     aborts(2);
@@ -68,14 +70,63 @@ class FaultlessTest {
   }
 
   @Test
-  void moreThanTwoSyncsForEachTransaction() {
+  void abortMayTakeMoreThanTwoRoundTrips() {
+    testCoordinator(Plays.ask(0, 2, 2));
+    commits(1);
+    history.passes(50);
+    aborts(2);
+
+    assertThat(history.atEnd()).isNull();
+  }
+
+  @Test
+  void participantsAreNotHeldToTwoRoundTrips() {
+    history.passes(5);
+    commits(1);
+    aborts(2);
+
+    assertThat(history.atEnd()).isNull();
+  }
+
+  @Test
+  void syncsAreNotCountedWhereATransactionMustAbort() {
     commits(1);
     aborts(2);
     for (int i = 0; i < 4; i++) {
       history.syncs(1);
     }
 
+    assertThat(history.atEnd()).isNull();
+  }
+
+  @Test
+  void syncAtStartupIsNotChargedToATransaction() {
+    history = new History(/* testsParticipants= */ true, Plays.ask(0, 2));
+    history.syncs(1);
+    history.request();
+    commits(1);
+    commits(2);
+    history.syncs(1);
+    history.syncs(1);
+
+    assertThat(history.atEnd()).isNull();
+  }
+
+  @Test
+  void moreThanTwoSyncsForEachTransaction() {
+    testCoordinator(Plays.ask(0, 2));
+    commits(1);
+    commits(2);
+    for (int i = 0; i < 3; i++) {
+      history.syncs(1);
+    }
+
     CommitMonitorTest.isBroken(history.atEnd(), CommitProperty.FEW_SYNCS, "broken.few-syncs");
+  }
+
+  private void testCoordinator(Operation second) {
+    history = new History(/* testsParticipants= */ false, second);
+    history.request();
   }
 
   private void allVoteYes(int transaction) {

@@ -6,6 +6,7 @@ import dev.faultline.sim.Broken;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.Marks;
 import dev.faultline.sim.NetworkModel;
+import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.TraceEvent;
 import java.util.List;
@@ -18,24 +19,34 @@ final class History implements Marks {
   private static final long HOP = 1_000;
 
   private final int[] lives = new int[3];
+  private final Ledger ledger;
   private final CommitMonitor monitor;
   private int events;
   private long nowMicros;
 
   History(Fault... faults) {
+    this(/* testsParticipants= */ true, Plays.ask(0, 2, 2), faults);
+    request();
+  }
+
+  /// A run in which the clients have not asked yet; see [#request].
+  ///
+  /// @param second asks for transaction 2
+  History(boolean testsParticipants, Operation second, Fault... faults) {
     Plan plan =
         Plays.plan(
-            2,
-            List.of(Plays.ask(0, 1), Plays.ask(0, 2, 2)),
-            NetworkModel.calm(HOP, HOP),
-            List.of(faults));
-    Ledger ledger = new Ledger(plan);
-    Dues dues = new Dues(plan, ledger, true);
+            2, List.of(Plays.ask(0, 1), second), NetworkModel.calm(HOP, HOP), List.of(faults));
+    ledger = new Ledger(plan);
+    Dues dues = new Dues(plan, ledger, testsParticipants);
     monitor = new CommitMonitor(new Roster(2), ledger, dues);
     dues.begin(this);
     for (int node = 0; node < lives.length; node++) {
       monitor.started(node);
     }
+  }
+
+  /// The clients ask for both transactions.
+  void request() {
     ledger.requested(1, 0);
     ledger.requested(2, 0);
   }

@@ -24,7 +24,8 @@ class CallMonitorTest {
   private static final Reply FIRST = new Reply(1, "latte #1");
   private static final Reply SECOND = new Reply(1, "mocha #2");
 
-  private final CallMonitor monitor = new CallMonitor(new Roster(2), FaultPlan.NEVER);
+  private final CallMonitor monitor =
+      new CallMonitor(new Roster(2), FaultPlan.NEVER, FaultPlan.NEVER + 1);
   private int event;
 
   CallMonitorTest() {
@@ -174,7 +175,7 @@ class CallMonitorTest {
 
   @Test
   void longerTroubleTakesMoreMessages() {
-    CallMonitor patient = new CallMonitor(new Roster(2), 3_000_000);
+    CallMonitor patient = new CallMonitor(new Roster(2), 3_000_000, FaultPlan.NEVER + 1);
     patient.asked(ANN, LATTE, true);
     for (int i = 0; i < 10 * CallMonitor.MAX_MESSAGES; i++) {
       patient.sent(i, ANN, 0, SERVER, LATTE);
@@ -215,7 +216,7 @@ class CallMonitorTest {
 
   @Test
   void whatIsAskedTooLateNeedNotBeAnswered() {
-    CallMonitor busy = new CallMonitor(new Roster(2), 300_000);
+    CallMonitor busy = new CallMonitor(new Roster(2), 300_000, FaultPlan.NEVER + 1);
     busy.asked(ANN, LATTE, false);
 
     assertThat(busy.atEnd()).isNull();
@@ -245,7 +246,7 @@ class CallMonitorTest {
   }
 
   private static void sends(int from, int to, Payload message, String key) {
-    CallMonitor fresh = new CallMonitor(new Roster(2), FaultPlan.NEVER);
+    CallMonitor fresh = new CallMonitor(new Roster(2), FaultPlan.NEVER, FaultPlan.NEVER + 1);
     fresh.asked(ANN, LATTE, true);
     fresh.asked(BOB, MOCHA, true);
     fresh.sent(4, from, 0, to, message);

@@ -1,6 +1,7 @@
 package dev.faultline.engine.cache.admission;
 
 import dev.faultline.engine.cache.api.AdmissionPolicy;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Telling;
@@ -42,7 +43,11 @@ public final class AdmissionRole implements StagedRole {
             AdmissionProperty.values(),
             AdmissionScene::new,
             () -> PlainAdmission::new)
-        .in(new Worlds());
+        .in(new Worlds())
+        .validIf(
+            PlanChecks.noCrashes(),
+            PlanChecks.between(
+                "the capacity", 1, AdmissionScene.MOST_ROOM, plan -> plan.bounds().getFirst()));
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.faultline.engine.cache.edge;
 
 import dev.faultline.engine.cache.api.EdgeCache;
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Telling;
 import dev.faultline.sim.Trace;
@@ -12,6 +14,8 @@ import java.util.List;
 public final class EdgeRole implements StagedRole {
 
   static final String ID = "edge";
+
+  private static final int MAX_REQUESTS = 150;
 
   /// The role.
   public EdgeRole() {}
@@ -30,7 +34,11 @@ public final class EdgeRole implements StagedRole {
             EdgeProperty.values(),
             EdgeScene::new,
             () -> PlainEdge::new)
-        .in(EdgeBout::new);
+        .in(EdgeBout::new)
+        .validIf(
+            PlanChecks.noCrashes(),
+            PlanChecks.exactClocks(),
+            PlanChecks.between("the number of requests", 0, MAX_REQUESTS, EdgeRole::requests));
   }
 
   @Override
@@ -41,5 +49,10 @@ public final class EdgeRole implements StagedRole {
   @Override
   public Telling telling(Trace trace) {
     return new EdgeTelling(trace.nodes().indexOf("edge"));
+  }
+
+  private static long requests(Plan plan) {
+    int users = Cast.of(plan).users();
+    return plan.operations().stream().filter(it -> it.node() < users).count();
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.engine.cache.loading;
 
 import dev.faultline.engine.cache.api.LoadingCache;
+import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.cast.Must;
@@ -8,6 +9,7 @@ import dev.faultline.sim.flow.Dial;
 import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowRole;
 import dev.faultline.sim.flow.Script;
+import dev.faultline.sim.flow.ScriptChecks;
 import dev.faultline.sim.flow.Trouble;
 import java.util.List;
 import java.util.function.Supplier;
@@ -47,6 +49,22 @@ public final class LoadingRole implements FlowRole<LoadingCache> {
   @Override
   public Script storm(SeededRandom random, boolean hasTime) {
     return new LoadingStorm(random).draw(hasTime);
+  }
+
+  @Override
+  public List<PlanCheck> planChecks() {
+    return List.of(
+        ScriptChecks.dial(LoadingDials.LIFETIME_SECONDS, 2, 20),
+        ScriptChecks.dial(LoadingDials.LOAD_MILLIS, 1, 100),
+        ScriptChecks.dial(LoadingDials.KEYS, 0, 1_000),
+        ScriptChecks.dial(LoadingDials.WARM, 0, 0),
+        ScriptChecks.between(
+            "the delay of a command in microseconds",
+            0,
+            LoadingDials.LONGEST_WAY_MICROS,
+            script ->
+                (long) script.get(LoadingDials.LINK_MICROS)
+                    + script.get(LoadingDials.HOLD_UP_MICROS)));
   }
 
   @Override

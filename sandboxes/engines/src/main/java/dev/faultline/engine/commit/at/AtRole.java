@@ -2,10 +2,12 @@ package dev.faultline.engine.commit.at;
 
 import dev.faultline.engine.commit.api.AtResource;
 import dev.faultline.engine.commit.shop.Everyday;
+import dev.faultline.engine.commit.shop.Orders;
 import dev.faultline.engine.commit.shop.ShopProperty;
 import dev.faultline.engine.commit.shop.ShopRole;
 import dev.faultline.sim.Asking;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Telling;
 import dev.faultline.sim.Trace;
@@ -35,7 +37,8 @@ public final class AtRole implements ShopRole {
             ShopProperty.and(AtProperty.values()),
             AtScene::new,
             () -> PlainResource::new)
-        .in(AtBout::new);
+        .in(AtBout::new)
+        .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), Orders.atMost(Orders.MOST));
   }
 
   @Override

@@ -4,6 +4,7 @@ import dev.faultline.engine.commit.api.OutboxService;
 import dev.faultline.engine.commit.shop.Everyday;
 import dev.faultline.engine.commit.shop.ShopProperty;
 import dev.faultline.engine.commit.shop.ShopRole;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Telling;
 import dev.faultline.sim.Trace;
@@ -46,7 +47,8 @@ public final class OutboxRole implements ShopRole {
             .toArray(Must[]::new);
     return Casting.of(
             ID, OutboxService.class, families, properties, OutboxScene::new, () -> PlainOutbox::new)
-        .in(random -> new OutboxBout(Buyer.any(random), random));
+        .in(random -> new OutboxBout(Buyer.any(random), random))
+        .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2));
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.faultline.engine.commit.shop.Everyday;
 import dev.faultline.engine.commit.shop.ShopProperty;
 import dev.faultline.engine.commit.shop.ShopRole;
 import dev.faultline.sim.Offer;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Telling;
 import dev.faultline.sim.Trace;
@@ -35,7 +36,13 @@ public final class PhaseRole implements ShopRole {
             ShopProperty.and(PhaseProperty.values()),
             PhaseScene::new,
             () -> PlainPhases::new)
-        .in(PhaseBout::new);
+        .in(PhaseBout::new)
+        .validIf(
+            PlanChecks.exactClocks(),
+            PlanChecks.noTornWrites(),
+            PlanChecks.maxDelayMillis(2),
+            PlanChecks.that(
+                "all four nodes run the strategy", plan -> plan.sizes().equals(Nodes.OF_STRATEGY)));
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.faultline.engine.commit.shop.ShopProperty;
 import dev.faultline.engine.commit.shop.ShopRole;
 import dev.faultline.sim.Asking;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Telling;
@@ -55,7 +56,10 @@ public final class ProxyRole implements ShopRole {
             ShopProperty.and(ProxyProperty.values()),
             ProxyScene::new,
             () -> PlainProxy::new)
-        .in(ARENA);
+        .in(ARENA)
+        .validIf(
+            PlanChecks.exactClocks(),
+            PlanChecks.crashesOnly("the proxy never crashes", (_, node) -> node != Wire.PROXY));
   }
 
   @Override

@@ -2,8 +2,10 @@ package dev.faultline.engine.commit.saga;
 
 import dev.faultline.engine.commit.api.Orchestrator;
 import dev.faultline.engine.commit.shop.Everyday;
+import dev.faultline.engine.commit.shop.Orders;
 import dev.faultline.engine.commit.shop.ShopProperty;
 import dev.faultline.engine.commit.shop.ShopRole;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Telling;
 import dev.faultline.sim.Trace;
@@ -16,6 +18,8 @@ import java.util.stream.Stream;
 public final class SagaRole implements ShopRole {
 
   static final String ID = "orchestrator";
+
+  private static final int MAX_ORDERS = 200;
 
   @Override
   public String id() {
@@ -34,7 +38,12 @@ public final class SagaRole implements ShopRole {
             ShopProperty.and(SagaProperty.values()),
             SagaScene::new,
             () -> PlainOrchestrator::new)
-        .in(SagaBout::moody);
+        .in(SagaBout::moody)
+        .validIf(
+            PlanChecks.exactClocks(),
+            PlanChecks.noTornWrites(),
+            PlanChecks.maxDelayMillis(2),
+            Orders.atMost(MAX_ORDERS));
   }
 
   @Override

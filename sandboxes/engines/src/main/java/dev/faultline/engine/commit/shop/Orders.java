@@ -3,9 +3,12 @@ package dev.faultline.engine.commit.shop;
 import dev.faultline.engine.commit.api.Order;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanCheck;
+import dev.faultline.sim.PlanChecks;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The orders of one run, as operations say them: `#7 30 2` is order 7, for 30 and two books. What
 /// follows after a space is the role's own.
@@ -64,6 +67,14 @@ public final class Orders {
         what(new Order(last + 1, 20, 1)),
         what(new Order(last + 2, 90, 1)),
         what(new Order(last + 3, 40, Shop.OPENING.books() + 1)));
+  }
+
+  /// The validity check that a plan has at most `max` different orders.
+  public static PlanCheck atMost(int max) {
+    return PlanChecks.atMostDistinct(
+        max,
+        "orders",
+        operation -> Optional.of(operation.what()).filter(Orders::isOrder).map(Orders::parse));
   }
 
   private static Order parse(String what) {

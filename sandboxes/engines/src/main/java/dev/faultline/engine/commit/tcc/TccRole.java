@@ -2,8 +2,10 @@ package dev.faultline.engine.commit.tcc;
 
 import dev.faultline.engine.commit.api.TccParticipant;
 import dev.faultline.engine.commit.shop.Everyday;
+import dev.faultline.engine.commit.shop.Orders;
 import dev.faultline.engine.commit.shop.ShopProperty;
 import dev.faultline.engine.commit.shop.ShopRole;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Telling;
 import dev.faultline.sim.Trace;
@@ -16,6 +18,8 @@ import java.util.stream.Stream;
 public final class TccRole implements ShopRole {
 
   static final String ID = "tcc";
+
+  private static final int MAX_ORDERS = 70;
 
   @Override
   public String id() {
@@ -33,7 +37,8 @@ public final class TccRole implements ShopRole {
             ShopProperty.and(TccProperty.values()),
             TccScene::new,
             () -> PlainFence::new)
-        .in(TccBout::new);
+        .in(TccBout::new)
+        .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), Orders.atMost(MAX_ORDERS));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.faultline.engine.consensus.replica;
 
 import dev.faultline.engine.consensus.api.Replica;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.View;
@@ -24,7 +25,9 @@ public final class ReplicaRole {
             ReplicaProperty.values(),
             ReplicaScene::new,
             () -> PlainReplica::new)
-        .in(ReplicaBout::new);
+        .in(ReplicaBout::new)
+        .validIf(
+            PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(10), PlanChecks.nodeCount(3, 5));
   }
 
   /// Its worlds to play with.

@@ -4,6 +4,7 @@ import dev.faultline.engine.remote.api.RpcEndpoint;
 import dev.faultline.engine.remote.roster.Roster;
 import dev.faultline.sim.Asking;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.View;
@@ -27,7 +28,8 @@ public final class TransferRole {
             TransferProperty.values(),
             TransferScene::new,
             () -> PlainRpc::new)
-        .in(TransferBout::new);
+        .in(TransferBout::new)
+        .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2));
   }
 
   /// Its worlds to play with.

@@ -1,6 +1,7 @@
 package dev.faultline.engine.traffic.breaker;
 
 import dev.faultline.engine.traffic.api.CircuitBreaker;
+import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.cast.Must;
@@ -9,6 +10,7 @@ import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowRole;
 import dev.faultline.sim.flow.Health;
 import dev.faultline.sim.flow.Script;
+import dev.faultline.sim.flow.ScriptChecks;
 import dev.faultline.sim.flow.Trouble;
 import java.util.List;
 import java.util.function.Supplier;
@@ -54,6 +56,17 @@ public final class BreakerRole implements FlowRole<CircuitBreaker> {
   @Override
   public Script storm(SeededRandom random, boolean hasTime) {
     return BreakerStorm.script(random, hasTime);
+  }
+
+  @Override
+  public List<PlanCheck> planChecks() {
+    return List.of(
+        ScriptChecks.dial(Shop.WHOLE, 0, 0),
+        ScriptChecks.between(
+            "the peak number of calls a second",
+            2,
+            400,
+            script -> (long) script.get(Shop.RATE) * ScriptChecks.maxAmount(script, Shop.SALE, 1)));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.faultline.engine.traffic.bulkhead;
 
 import dev.faultline.engine.traffic.api.Bulkhead;
+import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.cast.Must;
@@ -8,6 +9,7 @@ import dev.faultline.sim.flow.Dial;
 import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowRole;
 import dev.faultline.sim.flow.Script;
+import dev.faultline.sim.flow.ScriptChecks;
 import dev.faultline.sim.flow.Trouble;
 import java.util.List;
 import java.util.function.Supplier;
@@ -66,6 +68,11 @@ public final class BulkheadRole implements FlowRole<Bulkhead> {
   @Override
   public Script storm(SeededRandom random, boolean hasTime) {
     return new BulkheadStorm(random).script(hasTime);
+  }
+
+  @Override
+  public List<PlanCheck> planChecks() {
+    return List.of(ScriptChecks.dial(Shop.LOAD, 1, Shop.LOAD.usual()));
   }
 
   @Override

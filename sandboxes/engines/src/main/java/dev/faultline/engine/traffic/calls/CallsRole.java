@@ -1,6 +1,7 @@
 package dev.faultline.engine.traffic.calls;
 
 import dev.faultline.engine.traffic.api.CallPolicy;
+import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.cast.Must;
@@ -9,6 +10,7 @@ import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowRole;
 import dev.faultline.sim.flow.Health;
 import dev.faultline.sim.flow.Script;
+import dev.faultline.sim.flow.ScriptChecks;
 import dev.faultline.sim.flow.Trouble;
 import java.util.List;
 import java.util.function.Supplier;
@@ -45,6 +47,19 @@ public final class CallsRole implements FlowRole<CallPolicy> {
   @Override
   public Script storm(SeededRandom random, boolean hasTime) {
     return CallFamily.storm(random, hasTime);
+  }
+
+  @Override
+  public List<PlanCheck> planChecks() {
+    return List.of(
+        ScriptChecks.dial(Chain.RATE, 30, 100),
+        ScriptChecks.dial(Chain.LEVELS, 1, 1),
+        ScriptChecks.dial(Chain.WORKERS, 16, 16),
+        ScriptChecks.between(
+            "a rush in percent of the load",
+            100,
+            300,
+            script -> ScriptChecks.maxAmount(script, Chain.RUSH, 100)));
   }
 
   @Override

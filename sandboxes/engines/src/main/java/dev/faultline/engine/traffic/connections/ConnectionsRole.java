@@ -1,6 +1,7 @@
 package dev.faultline.engine.traffic.connections;
 
 import dev.faultline.engine.traffic.api.ConnectionBalancer;
+import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.cast.Must;
@@ -9,6 +10,7 @@ import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowRole;
 import dev.faultline.sim.flow.Health;
 import dev.faultline.sim.flow.Script;
+import dev.faultline.sim.flow.ScriptChecks;
 import dev.faultline.sim.flow.Trouble;
 import java.util.List;
 import java.util.function.Supplier;
@@ -65,6 +67,21 @@ public final class ConnectionsRole implements FlowRole<ConnectionBalancer> {
   @Override
   public Script storm(SeededRandom random, boolean hasTime) {
     return ConnectionsStorm.draw(random, hasTime);
+  }
+
+  @Override
+  public List<PlanCheck> planChecks() {
+    return List.of(
+        ScriptChecks.between(
+            "the total weight",
+            0,
+            Pool.MOST_ALL_WEIGHT,
+            script -> new Pool(script).maxTotalWeight()),
+        ScriptChecks.between(
+            "the number of changes of the list",
+            0,
+            Pool.MAX_CHANGES,
+            script -> new Pool(script).changes()));
   }
 
   @Override

@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 /// the task limits the changes and the sum of the weights, and runs differ in how they begin.
 final class ConnectionsStorm {
 
-  private static final int MOST_CHANGES = 4;
   private static final int MOST_TRIES = 8;
   private static final int FEW_SERVERS = 4;
 
@@ -39,7 +38,7 @@ final class ConnectionsStorm {
       target = random.chance(0.5) ? target : random.index(servers);
       Trouble trouble = trouble(target, millis, random);
       int more = changes(trouble, millis);
-      if (changes + more <= MOST_CHANGES && isLightEnough(script.with(trouble))) {
+      if (changes + more <= Pool.MAX_CHANGES && isLightEnough(script.with(trouble))) {
         script = script.with(trouble);
         if (trouble.kind().equals(Health.DOWN.id()) && random.chance(0.3)) {
           script = resized(script, trouble, millis, random);

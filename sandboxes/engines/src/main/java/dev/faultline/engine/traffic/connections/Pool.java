@@ -10,6 +10,7 @@ import dev.faultline.sim.flow.Trouble;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /// The servers and the clients that a script describes. A server's index is one less than its id.
 record Pool(Script script) {
@@ -18,6 +19,7 @@ record Pool(Script script) {
   static final int MOST_SERVERS = 10;
   static final int MOST_WEIGHT = 10;
   static final int MOST_ALL_WEIGHT = 32;
+  static final int MAX_CHANGES = 4;
   static final int WORKERS_PER_WEIGHT = 4;
   static final long WORK_MICROS = 50 * Flow.MILLI;
 
@@ -72,6 +74,31 @@ record Pool(Script script) {
 
   int allWeight() {
     return IntStream.range(0, servers()).map(this::usualWeight).sum();
+  }
+
+  /// The highest sum of the weights at any time of the run.
+  int maxTotalWeight() {
+    return LongStream.concat(LongStream.of(0), changeTimesMicros())
+        .mapToInt(at -> IntStream.range(0, servers()).map(server -> weight(server, at)).sum())
+        .max()
+        .orElseThrow();
+  }
+
+  /// How often a server comes, goes or gets another weight during the run.
+  long changes() {
+    return changeTimesMicros()
+        .map(at ->
+            IntStream.range(0, servers())
+                .filter(it -> weight(it, at) != weight(it, at - 1))
+                .count())
+        .sum();
+  }
+
+  private LongStream changeTimesMicros() {
+    return script.troubles().stream()
+        .flatMapToLong(trouble -> LongStream.of(trouble.fromMicros(), trouble.untilMicros()))
+        .filter(at -> at > 0 && at < script.get(SECONDS) * Flow.SECOND)
+        .distinct();
   }
 
   /// How many requests come in a second, on average.

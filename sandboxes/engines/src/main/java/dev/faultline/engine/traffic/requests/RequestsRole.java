@@ -1,6 +1,7 @@
 package dev.faultline.engine.traffic.requests;
 
 import dev.faultline.engine.traffic.api.RequestBalancer;
+import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.cast.Must;
@@ -9,6 +10,7 @@ import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowRole;
 import dev.faultline.sim.flow.Health;
 import dev.faultline.sim.flow.Script;
+import dev.faultline.sim.flow.ScriptChecks;
 import dev.faultline.sim.flow.Trouble;
 import java.util.List;
 import java.util.function.Supplier;
@@ -73,6 +75,14 @@ public final class RequestsRole implements FlowRole<RequestBalancer> {
   @Override
   public Script storm(SeededRandom random, boolean hasTime) {
     return RequestsStorm.draw(random, hasTime);
+  }
+
+  @Override
+  public List<PlanCheck> planChecks() {
+    return List.of(
+        ScriptChecks.that(
+            "servers, balancers and load are in the ranges of the task",
+            script -> new Farm(script).isOfTheTask()));
   }
 
   @Override
