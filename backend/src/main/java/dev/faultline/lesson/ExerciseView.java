@@ -4,6 +4,7 @@ import java.util.List;
 
 /// An exercise as a template shows it.
 ///
+/// @param limits the resource limits of one run, as plain text
 /// @param engine whose API the exercise is written against
 /// @param starterHtml the starter with its syntax marked, for print
 /// @param hints inline HTML
@@ -15,6 +16,7 @@ public record ExerciseView(
     String lessonUrl,
     String title,
     String taskHtml,
+    String limits,
     String className,
     String engine,
     String starter,

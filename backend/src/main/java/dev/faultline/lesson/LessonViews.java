@@ -19,11 +19,15 @@ import dev.faultline.epidemic.EpidemicViews;
 import dev.faultline.exhibit.ExhibitView;
 import dev.faultline.explore.Panels;
 import dev.faultline.flow.FlowChoice;
+import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.FamilySpec;
 import dev.faultline.protocols.ProtocolViews;
 import dev.faultline.shelf.Edition;
+import dev.faultline.sim.Engines;
 import dev.faultline.sim.Messages;
+import dev.faultline.sim.RunLimits;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.flow.FlowEngine;
 import dev.faultline.sql.Isolation;
 import dev.faultline.web.PageLanguage;
 import java.util.ArrayList;
@@ -82,6 +86,7 @@ final class LessonViews {
         lessonUrl(exercise.lessonId(), language),
         exercise.title().in(language),
         exercise.taskHtml().in(language),
+        limits(exercise.spec(), language),
         exercise.spec().className(),
         exercise.spec().engine(),
         exercise.starter(),
@@ -95,6 +100,12 @@ final class LessonViews {
         "/" + language.code() + "/exercises/" + exercise.id() + "/submissions",
         "/drafts/" + exercise.id(),
         closed(exercise));
+  }
+
+  private static String limits(ExerciseSpec spec, Language language) {
+    boolean isFlow = FlowEngine.isFlow(Engines.named(spec.engine()), spec.role());
+    return Messages.of(spec.engine(), language.locale())
+        .render(RunLimits.describe(spec.stepBudget(), isFlow));
   }
 
   private String closed(Exercise exercise) {

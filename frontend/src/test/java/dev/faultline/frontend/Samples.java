@@ -131,6 +131,7 @@ final class Samples {
             "<p>Proposers come and go; the acceptor must keep its word. Write the three methods of"
                 + " <code>Acceptor</code> so that no two values are ever chosen, not even when a"
                 + " node crashes before or after a write.</p>"),
+        either("一次运行的上限：20,000,000 步。", "Limits of one run: 20,000,000 steps."),
         "MyAcceptor",
         "consensus",
         read("Starter.java.txt"),

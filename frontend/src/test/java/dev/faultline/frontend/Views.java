@@ -52,6 +52,7 @@ final class Views {
       String lessonUrl,
       String title,
       String taskHtml,
+      String limits,
       String className,
       String engine,
       String starter,
