@@ -15,7 +15,7 @@ task:
 
     每个节点各有自己的一个 `MyCall` 对象，字段就是它的记忆，别的节点看不见。节点不会崩溃，网络会出错。顺利的时候，一条消息最多走 2 毫秒，一来一回最多 4 毫秒；时间的单位是微秒。
 
-    每个人都要拿到自己点的那一杯：只做一杯，只交一次，最迟在网络恢复之后半秒。一次调用最多用 200 条消息（故障持续得久，就按每 0.3 秒 200 条算），已经拿到的不再去要。
+    每个人都要拿到自己点的那一杯：只做一杯，只交一次，最迟在网络恢复之后半秒。排队很长的客户端可以更晚，只要它每 10 毫秒至少完成一次调用。一次调用最多用 200 条消息（故障持续得久，就按每 0.3 秒 200 条算），已经拿到的不再去要。请求必须原样发送，保留它的 `id`；服务端只能回复该客户端确实发起过的请求。
   en: |
     Write **both ends** of a remote call: `MyCall implements RemoteCall`. The server, s0, has a coffee machine. The clients, c1, c2 and so on, are where people order.
 
@@ -26,7 +26,7 @@ task:
 
     Each node has a `MyCall` object of its own; its fields are its memory, and no other node sees them. Nodes never crash, but the network fails. On a good day a message takes at most 2 ms, so there and back takes at most 4. Times are in microseconds.
 
-    Everybody gets the cup they ordered, half a second after the network has recovered at the latest. It is made once and handed over once. One call takes at most 200 messages (in a long outage, 200 for every 0.3 seconds of it), and nobody goes on asking for what they have.
+    Everybody gets the cup they ordered, half a second after the network has recovered at the latest. A client with a long queue gets more time, as long as it completes a call every 10 ms. Each cup is made once and handed over once. One call takes at most 200 messages (in a long outage, 200 for every 0.3 seconds of it), and nobody goes on asking for what they have. Send each request unchanged, with its own `id`. The server may reply only to a request that this client has made.
 steps: 50000000
 reveal: trace
 stages:
@@ -313,4 +313,4 @@ wrong:
 
       - if (waiting.remove(reply.id())) {
       + if (completed.add(reply.id())) {
-right: [Backoff, TablePerClient, OneTimerForAll, Patient]
+right: [Backoff, TablePerClient, OneTimerForAll, Patient, BirrellNelson]

@@ -248,7 +248,7 @@ wrong:
       voters.add(participant);
       + context.disk().put(vote.transaction() + " " + participant.index(), vote);
       + context.disk().sync();
-right: [PresumesCommit, ForgetsWhenAllKnow, GivesUpWhenAsked]
+right: [PresumesCommit, ForgetsWhenAllKnow, GivesUpWhenAsked, TellsOnlyWhoWaits]
 same:
   "times > 5 → times >= 5": it gives up one try earlier
   "times + 1 → times - 1": it never gives up, and asks until all have voted

@@ -12,7 +12,7 @@ task:
     - `onDecided`：结果来了，也许不是头一次。用 `context.decide` 照办，再回协调者一个 `Ack`。
     - `onTimer`：定时器到点了。存疑太久，就向协调者发 `Inquiry`；知道了结果，就不再问。
     - `start`：每次启动时调用。崩溃之后是一个新对象；没投过票的事务，它那一份已经随崩溃没有了。
-    - `onInquiry`：别的参与者来问你。可以不理。
+    - `onInquiry`：别的参与者来问你。可以不理；如果回答，只能发送你确知的结果。
 
     必须做到：
 
@@ -26,7 +26,7 @@ task:
     - `onDecided`: here is the outcome, perhaps not for the first time. Carry it out with `context.decide`, and send the coordinator an `Ack`.
     - `onTimer`: a timer has run out. When you have been in doubt for too long, send the coordinator an `Inquiry`. When you know, stop asking.
     - `start`: called at every start. After a crash you are a new object, and your part of every transaction that you had not voted on is gone.
-    - `onInquiry`: another participant asks you. You may ignore it.
+    - `onInquiry`: another participant asks you. You may ignore it. If you answer, send only an outcome that you know for certain.
 
     What must hold:
 
@@ -260,7 +260,7 @@ wrong:
       return;
       }
       + write(prepare, context);
-right: [AsksItsPeers, OneKeyEach]
+right: [AsksItsPeers, OneKeyEach, Restless]
 same:
   "ended.put(transaction, Decision.ABORT); → nothing": a late Prepare gets the same no once more
   "write(new Ended(transaction, Decision.ABORT), context); → nothing": what a crash takes can not be committed later

@@ -16,7 +16,7 @@ task:
     - `victim()`：满了，谁走？返回一个在缓存里的键。要进来的那个这时还没有进来。
     - `onRemove(key)`：`key` 走了，因为 `victim()` 选了它，或者因为有人删了它。
 
-    键都不小于 0。缓存可以有几千个条目，满了以后，平均每次请求最多用 6,000 步。
+    键都不小于 0。缓存可以有几千个条目，满了以后，平均每次请求最多用 6,000 步。一次运行可以有 20,000 个请求，整次运行的步数上限同样适用。
   en: |
     Write an **eviction policy**: `MyLfu implements Eviction`. When the cache is full and something has to come in, the entry must leave that was **asked for least often** since it came in. Where several tie, it is the one that has been at that count longest.
 
@@ -28,7 +28,7 @@ task:
     - `victim()`: the cache is full. Who leaves? Return a key that is here; the newcomer is not, yet.
     - `onRemove(key)`: `key` has left, because you named it or because somebody deleted it.
 
-    Keys are 0 or greater. There can be thousands of entries; once the cache is full, a request may take 6,000 steps on average.
+    Keys are 0 or greater. There can be thousands of entries; once the cache is full, a request may take 6,000 steps on average. A run can have 20,000 requests, and the step limit for the whole run applies as well.
 steps: 80000000
 reveal: trace
 stages:

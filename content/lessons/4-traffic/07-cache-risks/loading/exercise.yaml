@@ -18,7 +18,7 @@ task:
     6. **错开重新加载：**若有 48 个或更多的键，每二十分之一个生存期都被请求一遍，且没有故障，那么任意这么长的时间里，重新加载的不超过一半。把过期时间均匀分散在四分之一个生存期里就够了。
     7. **本地缓存有上限：**运行结束时，每个实例的字段里最多保存 50,000 字节，放 100 个条目绰绰有余。不用本地缓存也可以。
 
-    每次运行最多有约 2,000 个请求、1,000 个不同的键，容得下约 100,000 条命令和定时器，所以两次重试之间至少等 10 毫秒。拆分存入的字符串请用 `indexOf` 和 `substring`，不能用 `split`。
+    每次运行最多有约 2,000 个请求、1,000 个不同的键，容得下约 100,000 条命令和定时器，所以两次重试之间至少等 10 毫秒。
   en: |
     Write `MyLoading implements LoadingCache`. Up to 5 instances each have such an object, and share a cache and a database. The cache begins empty, and a command takes up to 10 ms each way. `context.lifetimeMicros()` is the **lifetime**, from 2 to 20 s.
 
@@ -32,7 +32,7 @@ task:
     6. **Reloads are spread:** where 48 keys or more are each asked for in every twentieth of a lifetime, and nothing goes wrong, at most half are loaded again within any such time. It is enough to spread expiry evenly over a quarter of a lifetime.
     7. **A small near cache:** at the end of a run, an instance keeps at most 50,000 bytes in its fields, which is ample for 100 entries. You need no near cache at all.
 
-    A run has up to some 2,000 requests for 1,000 keys, and room for some 100,000 commands and timers, so pause for 10 ms or more between two tries. To take a stored string apart, use `indexOf` and `substring`: `split` is not allowed.
+    A run has up to some 2,000 requests for 1,000 keys, and room for some 100,000 commands and timers, so pause for 10 ms or more between two tries.
 steps: 50000000
 reveal: trace
 stages:

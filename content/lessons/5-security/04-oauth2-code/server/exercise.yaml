@@ -17,6 +17,16 @@ task:
     客户端装在人们的手机上，守不住秘密：`clientId` 只是自称。请求里的每个字，都可能是攻击者写的。
 
     要记住的事放进 `context.store()`。服务器会崩溃，也可能不止一台；数据库不会崩溃，大家共用。有两台的时候，发令牌的请求只能写一次。授权码至少 30 秒有效，最多 600 秒，上限按兑换它的那台服务器的时钟算；有人拿它配着错误的证明来过之后，可以提前作废。用过的授权码或刷新令牌在签发后 30 秒内再次出现，这次登录的所有令牌都要作废；来得更晚、请求里别处就有错，或者头一个请求还没答完，拒绝它即可。
+
+    以下规则同样计分：
+
+    - 只重定向到该客户端登记过的地址，且必须完全一致；报错时也一样。
+    - 地址已登记、且带有 S256 challenge 的请求必须得到授权码。重定向带上 `code`、原样的 `state` 和 `iss`（或者一个错误），不带其他参数。
+    - 每个授权码和令牌都包含各自的 `context.newSecret()`。
+    - 授权码只能兑换一次，且客户端、重定向地址和 S256 verifier 都必须匹配。
+    - 必须发放刷新令牌，`context.senderKey()` 为空时可以不发。刷新令牌只能使用一次，除非它绑定了该密钥。
+    - 令牌的权限范围不超过用户同意的范围；刷新时请求了哪些范围，就给哪些范围。
+    - 只承认你自己发放的令牌。除非这次登录出现过可疑请求，最新的访问令牌和刷新令牌至少 30 秒内有效。
   en: |
     Write the **policy** of an authorization server: `MyServer implements AuthorizationServer`. Each method answers one kind of HTTP request.
 
@@ -28,6 +38,16 @@ task:
     Clients run on people's phones and keep no secret, so `clientId` is what they say, and no proof. Every word of a request can be an attacker's.
 
     What has to be remembered goes into `context.store()`. Servers crash, and there may be two of them; they share the database, which does not crash. Where there are two, a request that gives tokens writes once. A code is good for 30 seconds at least, and for 600 at most by the clock of the server that redeems it. You may end it early once somebody has shown it with a wrong proof. A code or refresh token that is used up and comes again within 30 seconds of its making ends all tokens of that sign-in; later it is enough to refuse it, and so it is where something else is wrong with the request, or while the first one is still being answered.
+
+    These rules are graded as well:
+
+    - Redirect only to an address that the client registered, compared exactly. This also applies to errors.
+    - A request with a registered address and an S256 challenge gets a code. The redirect carries `code`, the unchanged `state` and `iss`, or an error, and no other parameter.
+    - Each code and each token contains its own `context.newSecret()`.
+    - A code can be redeemed once, and only with the matching client, redirect address and S256 verifier.
+    - Issue a refresh token, except that you may omit it where `context.senderKey()` is empty. It can be used once, unless it is bound to that key.
+    - A token never has more scopes than the user granted. A refresh that requests scopes gets exactly those.
+    - Accept only tokens that you issued. The newest access token and refresh token are valid for at least 30 seconds, unless their sign-in has seen a suspicious request.
 steps: 20000000
 reveal: trace
 stages:

@@ -12,7 +12,7 @@ task:
     - `context.learn(value)`：说出选定的是哪个值。说了就不能改口；崩溃重启之后要再说一次。
     - `start`、`onMessage`、`onTimer`：启动，收到消息，定时器到点。节点之间说什么由你定：可以用 `Prepare`、`Promise`、`Accept`、`Accepted`、`Nack`，也可以自己写 `record … implements Payload`。
 
-    一共三到五个节点，编号 0 到 `context.nodeCount() - 1`；给自己也可以发消息。网络正常时，一条消息最多走 10 毫秒。
+    一共三到五个节点，编号 0 到 `context.nodeCount() - 1`；给自己也可以发消息。网络正常时，一条消息最多走 10 毫秒。消息可能丢失、重复、延迟和乱序，节点可能崩溃。各节点的时钟并不一致，定时器最多可能快或慢 30%。
 
     必须做到：
 
@@ -26,7 +26,7 @@ task:
     - `context.learn(value)`: say which value is chosen. You cannot take it back, and after a crash you have to say it again.
     - `start`, `onMessage`, `onTimer`: the node starts, a message has arrived, a timer has run out. What nodes say to one another is up to you: use `Prepare`, `Promise`, `Accept`, `Accepted`, `Nack`, or write your own `record … implements Payload`.
 
-    There are three to five nodes, numbered 0 to `context.nodeCount() - 1`. A node may send to itself. On a healthy network a message takes 10 milliseconds at most.
+    There are three to five nodes, numbered 0 to `context.nodeCount() - 1`. A node may send to itself. On a healthy network a message takes 10 milliseconds at most. Messages may be lost, duplicated, delayed and reordered, and nodes may crash. Clocks differ between nodes, and timers may run up to 30% fast or slow.
 
     What must hold:
 
