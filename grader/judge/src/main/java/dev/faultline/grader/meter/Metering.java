@@ -44,6 +44,7 @@ public final class Metering {
     for (ClassNode node : classes) {
       writeOut(node);
       ObjectMethods.add(node, classes);
+      ConstructorReferences.rewrite(node);
       node.methods.forEach(Metering::enableAssertions);
       node.methods.forEach(method -> redirects.apply(method, closed));
     }
