@@ -33,15 +33,22 @@ final class Classes {
         .toList();
   }
 
-  /// Whether `folder` is a platform's download. One Canvas name is not enough: a student may submit
-  /// a file that was downloaded from there.
+  /// Whether `folder` is a platform's download. Other names than Moodle's count only if several
+  /// students have an answer: `run_1_100_plot.png` has the form of a Canvas name too.
   private static boolean holdsPersons(Folder folder, Exercise exercise) {
-    List<Item> named = folder.items().stream().filter(it -> FileNames.isPerson(it.name())).toList();
-    return Pile.gradescopeMetadata(folder).isPresent()
-        || named.stream()
-            .anyMatch(
-                it -> PlatformName.parse(it.name()).orElseThrow() instanceof PlatformName.Moodle)
-        || Roster.group(named, exercise).stream().filter(it -> !it.id().isEmpty()).count() > 1;
+    List<String> names = folder.items().stream().map(Item::name).toList();
+    boolean isMoodle =
+        names.stream()
+            .flatMap(name -> PlatformName.parse(name).stream())
+            .anyMatch(PlatformName.Moodle.class::isInstance);
+    boolean isGradescope =
+        names.contains(GradescopeMetadata.FILE_NAME)
+            && names.stream().anyMatch(name -> name.matches("submission_\\d+"));
+    long answers =
+        Roster.group(folder.items(), exercise).stream()
+            .filter(it -> !it.id().isEmpty() && Search.holdsAnswer(it.work(), exercise))
+            .count();
+    return isMoodle || isGradescope || answers > 1;
   }
 
   /// Whether the folders are sections: each holds folders, all named differently, and several of

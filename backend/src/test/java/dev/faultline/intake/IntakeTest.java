@@ -250,6 +250,21 @@ class IntakeTest {
   }
 
   @Test
+  void filesOfOneStudentDoNotMakeAClass() throws IOException {
+    new Bundle()
+        .with("ann/MyCall.java", ANSWER)
+        .with("ann/run_1_100_plot.png", "")
+        .with("ann/run_2_100_plot.png", "")
+        .with("ann/submission_metadata.yml", "")
+        .with("monday/bob_1_7_MyCall.java", ANSWER)
+        .with("monday/cy_2_8_MyCall.java", ANSWER)
+        .layInto(folder);
+
+    assertThat(Pile.in((Item.Folder) Intake.read(folder), exercise).classes(exercise))
+        .containsExactly("monday");
+  }
+
+  @Test
   void studentOverTheLimitDoesNotAffectOthers() throws IOException {
     byte[] deep = new Bundle().with("a/".repeat(101), "").zip();
     byte[] zip = new Bundle().with("ann.zip", deep).with("bob/MyCall.java", ANSWER).zip();
