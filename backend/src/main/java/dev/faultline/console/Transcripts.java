@@ -1,13 +1,13 @@
 package dev.faultline.console;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.faultline.grader.process.ChildFailure;
 import dev.faultline.sql.Outcome;
 import dev.faultline.sql.Script;
 import dev.faultline.sql.Transcript;
 import dev.faultline.sql.Wire;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,15 +24,8 @@ final class Transcripts {
 
   private final ScriptProcesses processes;
 
-  private final Map<Script, byte[]> kept =
-      new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Script, byte[]> eldest) {
-          return size() > MOST_KEPT;
-        }
-      };
+  private final Cache<Script, byte[]> kept =
+      Caffeine.newBuilder().maximumSize(MOST_KEPT).executor(Runnable::run).build();
 
   Transcripts(ScriptProcesses processes) {
     this.processes = processes;
@@ -42,9 +35,7 @@ final class Transcripts {
   /// one, so a process stands ready for it.
   Optional<Transcript> known(Script script) {
     processes.expect();
-    synchronized (kept) {
-      return Optional.ofNullable(kept.get(script)).map(Wire::transcript);
-    }
+    return Optional.ofNullable(kept.getIfPresent(script)).map(Wire::transcript);
   }
 
   /// What comes of `script`, which is nothing when its process had to be ended; empty when too many
@@ -84,9 +75,7 @@ final class Transcripts {
       throw new ChildFailure(ChildFailure.Kind.LIED, "it told of steps that there are not");
     }
     if (bytes.length <= MOST_BYTES && isOrderly(transcript)) {
-      synchronized (kept) {
-        kept.put(script, bytes);
-      }
+      kept.put(script, bytes);
     }
     return transcript;
   }

@@ -1,10 +1,10 @@
 package dev.faultline.live;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.faultline.oauth2.Allowance;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.springframework.stereotype.Component;
 
 /// Bounds how many realms are made for requests from one address: enough for a class behind one,
@@ -17,15 +17,8 @@ final class Newcomers {
   private static final int MOST_ADDRESSES = 10_000;
 
   private final Clock clock;
-  private final Map<String, Allowance> byAddress =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Allowance> eldest) {
-          return size() > MOST_ADDRESSES;
-        }
-      };
+  private final Cache<String, Allowance> byAddress =
+      Caffeine.newBuilder().maximumSize(MOST_ADDRESSES).executor(Runnable::run).build();
 
   Newcomers(Clock clock) {
     this.clock = clock;
@@ -33,6 +26,6 @@ final class Newcomers {
 
   /// Whether one more may come from `address`.
   synchronized boolean admit(String address) {
-    return byAddress.computeIfAbsent(address, _ -> new Allowance(MOST_AT_ONCE, EACH, clock)).take();
+    return byAddress.get(address, _ -> new Allowance(MOST_AT_ONCE, EACH, clock)).take();
   }
 }

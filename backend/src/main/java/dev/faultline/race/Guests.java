@@ -1,5 +1,7 @@
 package dev.faultline.race;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.faultline.engine.cache.CacheEngine;
 import dev.faultline.engine.cache.admission.TraceFamily;
 import dev.faultline.engine.cache.replay.FamilyReplay;
@@ -8,14 +10,12 @@ import dev.faultline.explore.Strategies;
 import dev.faultline.runner.Measure;
 import dev.faultline.sim.LinkToken;
 import dev.faultline.web.Refusal;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
 
-/// Learners' policies in races. They run in the jail, as all that learners write, and what came of
-/// the last ones is kept: neither their code nor a trace changes.
+/// Learners' policies in races. They run in the jail, as all that learners write, and their results
+/// are cached: neither their code nor a trace changes.
 @Component
 final class Guests {
 
@@ -27,8 +27,8 @@ final class Guests {
 
   private final Strategies strategies;
 
-  /// The one that raced last at the end.
-  private final Map<Start, List<Long>> figures = new LinkedHashMap<>();
+  private final Cache<Start, List<Long>> figures =
+      Caffeine.newBuilder().maximumSize(KEPT).executor(Runnable::run).build();
 
   /// @param course the id of a trace, or [#FAMILIES]
   private record Start(String submission, String course) {}
@@ -62,26 +62,16 @@ final class Guests {
   }
 
   private List<Long> measured(Start start, Supplier<List<Long>> data, int count) {
-    synchronized (figures) {
-      List<Long> known = figures.get(start);
-      if (known != null) {
-        return known;
-      }
+    // Not `get(start, loader)`: a run takes seconds, and would block other keys meanwhile.
+    List<Long> known = figures.getIfPresent(start);
+    if (known != null) {
+      return known;
     }
     List<Long> found =
         strategies.measure(
             new LinkToken.Whose.Submission(start.submission()), ENGINE, new Measure(data.get()));
     List<Long> whole = found.size() == count ? found : List.of();
-    keep(start, whole);
+    figures.put(start, whole);
     return whole;
-  }
-
-  private void keep(Start start, List<Long> found) {
-    synchronized (figures) {
-      figures.put(start, found);
-      if (figures.size() > KEPT) {
-        figures.remove(figures.keySet().iterator().next());
-      }
-    }
   }
 }

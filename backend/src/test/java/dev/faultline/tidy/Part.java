@@ -80,6 +80,7 @@ record Part(
               JUDGE.packages,
               List.of(
                   "dev.faultline.sql",
+                  "com.github.benmanes.caffeine.cache",
                   "com.vladsch.flexmark",
                   "org.yaml.snakeyaml",
                   "org.owasp.html",

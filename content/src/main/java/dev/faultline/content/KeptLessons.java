@@ -1,11 +1,11 @@
 package dev.faultline.content;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 
 /// Sound lessons as they were read last, so that an edit costs the reading of one lesson and not of
@@ -13,10 +13,10 @@ import java.util.Set;
 /// read again when one of these is another. Safe to be called from any thread.
 final class KeptLessons {
 
-  /// Beyond so many, those that were not asked for longest are forgotten.
   private static final int AT_MOST = 500;
 
-  private final SequencedMap<Site.LessonFolder, Kept> kept = new LinkedHashMap<>();
+  private final Cache<Site.LessonFolder, Kept> kept =
+      Caffeine.newBuilder().maximumSize(AT_MOST).executor(Runnable::run).build();
 
   private record Kept(
       FolderPrint files,
@@ -48,9 +48,9 @@ final class KeptLessons {
   Optional<ReadLesson> read(Site site, Site.LessonFolder folder, Findings findings) {
     Path place = folder.root().resolve(folder.path());
     FolderPrint files = FolderPrint.ofFolder(place, FolderPrint.empty());
-    Optional<Kept> known = find(folder).filter(it -> it.holdsFor(site, files));
+    Optional<Kept> known =
+        Optional.ofNullable(kept.getIfPresent(folder)).filter(it -> it.holdsFor(site, files));
     if (known.isPresent()) {
-      keep(folder, known.get());
       return Optional.of(known.get().tellingTo(findings));
     }
     Set<Site.LessonFolder> linked = new HashSet<>();
@@ -58,19 +58,8 @@ final class KeptLessons {
     boolean wasAtRest = files.equals(FolderPrint.ofFolder(place, files));
     if (read.isPresent() && findings.problems().isEmpty() && wasAtRest) {
       List<Anchor> anchors = List.copyOf(findings.anchors());
-      keep(folder, new Kept(files, site.glossary(), linked, read.get(), anchors));
+      kept.put(folder, new Kept(files, site.glossary(), linked, read.get(), anchors));
     }
     return read;
-  }
-
-  private synchronized Optional<Kept> find(Site.LessonFolder folder) {
-    return Optional.ofNullable(kept.get(folder));
-  }
-
-  private synchronized void keep(Site.LessonFolder folder, Kept lesson) {
-    kept.putLast(folder, lesson);
-    if (kept.size() > AT_MOST) {
-      kept.pollFirstEntry();
-    }
   }
 }
