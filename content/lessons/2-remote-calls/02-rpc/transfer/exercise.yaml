@@ -183,8 +183,9 @@ wrong:
       - context.send(context.server(), new Call(life, number, open.firstKey(), open.get(number)));
       + int floor = Math.max(open.firstKey(), number - 16);
       + context.send(context.server(), new Call(life, number, floor, open.get(number)));
+  # Executes a late copy again. It also breaks failed-means-never; the visible runs decide which comes first.
   ForgetsWithoutAFloor:
-    breaks: failed-means-never
+    breaks: at-most-once
     edit: |
       - if (call.life() < table.life() || call.number() < table.floor()) {
       + if (call.life() < table.life()) {

@@ -168,8 +168,9 @@ wrong:
       +   transaction.heardMicros = pool.nowMicros() + IDLE_MICROS;
       + }
   # Goes on with the next statement on a connection that has lost the earlier ones.
+  # It also breaks nothing-reopened; the visible runs decide which comes first.
   CarriesOnAfterRestart:
-    breaks: nothing-reopened
+    breaks: no-needless-wait
     edit: |
       - live.remove(xid);
       - ended.put(xid, false);
