@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import dev.faultline.content.Language;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.CompileMessage;
+import dev.faultline.grader.compile.SourceSelection;
 import dev.faultline.intake.Student;
 import dev.faultline.intake.Unread;
 import dev.faultline.intake.Work;
@@ -38,6 +39,9 @@ final class WhyText {
     Optional<CompileMessage> error =
         verdict.compile().stream().filter(it -> it.severity().equals("error")).findFirst();
     text.add(error.map(this::place).orElseGet(() -> verdicts.headline(verdict)));
+    verdict.compile().stream()
+        .filter(it -> it.code().equals(SourceSelection.UNUSED_FILE))
+        .forEach(it -> text.add(verdicts.message(it)));
     if (!work.omitted().isEmpty()) {
       text.add(sentence("marks.omitted", work.omitted()));
     }

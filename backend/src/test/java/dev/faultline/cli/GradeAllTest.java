@@ -102,7 +102,8 @@ class GradeAllTest {
             .with("class/戊_5_assignsubmission_file/", "")
             .with("class/__MACOSX/._MyCall.java", "\0")
             .with("class/+1.JAVA", ("\uFEFF" + answer).getBytes(StandardCharsets.UTF_16LE))
-            .with("class/package.java", "package homework;\n" + answer)
+            .with("class/package/MyCall.java", "package homework;\n" + answer)
+            .with("class/package/Scratch.java", "class Scratch { int x =")
             .zip());
     Path table = elsewhere.resolve("table.txt");
 
@@ -114,8 +115,8 @@ class GradeAllTest {
             line -> assertThat(line).startsWith("'+1.JAVA,passed,,100,"),
             line ->
                 assertThat(line)
-                    .startsWith("package.java,rejected,compile,0,")
-                    .contains("homework"),
+                    .startsWith("package,passed,,100,")
+                    .contains("MyCall 没有用到 Scratch.java"),
             line ->
                 assertThat(line)
                     .isEqualTo(

@@ -16,6 +16,9 @@ import java.util.Set;
 /// A file is needed if a needed file mentions one of its top-level types. This is decided from
 /// identifiers, without parsing, so an unused file may have syntax errors. In doubt a file is kept.
 public record SourceSelection(List<Source> used, List<Source> unused) {
+  /// The code of the warning about an unused file.
+  public static final String UNUSED_FILE = "source.unused-file";
+
   private static final Set<String> TYPE_KEYWORDS = Set.of("class", "enum", "interface", "record");
 
   public SourceSelection {
@@ -62,7 +65,7 @@ public record SourceSelection(List<Source> used, List<Source> unused) {
     return unused.stream()
         .map(source ->
             Remark.warning(
-                source.name(), Sentence.of("grader.source.unused-file", source.name(), className)))
+                source.name(), Sentence.of("grader." + UNUSED_FILE, source.name(), className)))
         .toList();
   }
 
