@@ -7,6 +7,7 @@ import java.lang.foreign.MemorySegment;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.ZipException;
 
@@ -127,17 +128,18 @@ final class ZipDirectory {
   private MemorySegment packed(long at, long size, MemorySegment path) throws ZipException {
     require(number(file, at, 4) == LOCAL_HEADER, "no local header");
     MemorySegment copy = slice(file, at + LOCAL_HEADER_BYTES, number(file, at + 26, 2));
-    require(copy.byteSize() == path.byteSize(), "the paths of an entry differ");
-    for (long i = 0; i < path.byteSize(); i++) {
-      require(
-          comparable(copy.get(JAVA_BYTE, i)) == comparable(path.get(JAVA_BYTE, i)),
-          "the paths of an entry differ");
-    }
+    require(
+        copy.mismatch(path) < 0 || Arrays.equals(comparable(copy), comparable(path)),
+        "the paths of an entry differ");
     return slice(file, at + LOCAL_HEADER_BYTES + copy.byteSize() + number(file, at + 28, 2), size);
   }
 
-  private static int comparable(byte character) {
-    return character == '\\' ? '/' : Math.max(-1, character);
+  private static byte[] comparable(MemorySegment path) {
+    byte[] bytes = path.toArray(JAVA_BYTE);
+    for (int i = 0; i < bytes.length; i++) {
+      bytes[i] = (byte) (bytes[i] == '\\' ? '/' : Math.max(-1, bytes[i]));
+    }
+    return bytes;
   }
 
   /// Info-ZIP's UTF-8 copy of `path`, unless the entry was renamed since.

@@ -4,6 +4,8 @@ import dev.faultline.web.Refusal;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -37,7 +39,7 @@ final class UploadLimiter {
         throw busy();
       }
       try {
-        return read.get();
+        return onPlatformThread(read);
       } finally {
         running.release();
       }
@@ -46,6 +48,17 @@ final class UploadLimiter {
       throw busy();
     } finally {
       leave(visitor);
+    }
+  }
+
+  /// Virtual threads are not preempted. On a small machine the running uploads would occupy every
+  /// carrier thread, and other requests would be neither served nor refused.
+  private static <T> T onPlatformThread(Supplier<T> read) {
+    try {
+      return CompletableFuture.supplyAsync(read, Thread.ofPlatform().name("upload").daemon()::start)
+          .join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }
   }
 

@@ -31,6 +31,15 @@ class UploadLimiterTest {
   }
 
   @Test
+  void readDoesNotOccupyACarrierThread() throws Exception {
+    try (ExecutorService requests = Executors.newVirtualThreadPerTaskExecutor()) {
+      Thread reader = requests.submit(() -> limiter.run("ann", Thread::currentThread)).get();
+
+      assertThat(reader.isVirtual()).isFalse();
+    }
+  }
+
+  @Test
   void failedReadFreesItsSlot() {
     for (int i = 0; i <= MAX_ADMITTED; i++) {
       assertThatThrownBy(() -> limiter.run("ann", () -> Integer.parseInt("x")))
