@@ -1,16 +1,13 @@
 package dev.faultline.frontend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,17 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 final class BundleTest {
 
   private static final Path ASSETS = Path.of("src", "main", "resources", "static", "assets");
-  private static final long BUILD_LIMIT_SECONDS = 60;
 
   @Test
   void theCommittedBundleIsWhatTheSourcesBuild(@TempDir Path built) throws Exception {
-    assumeTrue(
-        Files.isRegularFile(Path.of("node_modules", "esbuild", "package.json")),
-        "the locked packages are not here: run npm ci in frontend/");
-    assumeTrue(runs(List.of("node", "--version")), "there is no node on the path");
+    NpmScripts.Result result = NpmScripts.run(NpmScripts.FRONTEND, "build", built.toString());
 
-    assertThat(runs(List.of("node", "build.mjs", built.toString()))).isTrue();
-
+    assertThat(result.exitCode()).as("npm run build:%n%s", result.output()).isZero();
+    assertThat(built).isNotEmptyDirectory();
     try (var files = Files.list(built)) {
       for (Path file : files.toList()) {
         Path committed = ASSETS.resolve(file.getFileName());
@@ -72,19 +65,6 @@ final class BundleTest {
     assertThat(Files.readString(Path.of("package-lock.json")))
         .doesNotContain("\"resolved\"")
         .doesNotContain("registry");
-  }
-
-  private static boolean runs(List<String> command) throws InterruptedException {
-    try {
-      Process process =
-          new ProcessBuilder(command)
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      return process.waitFor(BUILD_LIMIT_SECONDS, TimeUnit.SECONDS) && process.exitValue() == 0;
-    } catch (IOException e) {
-      return false;
-    }
   }
 
   private static int compressed(byte[] bytes) throws IOException {
