@@ -164,7 +164,10 @@ final class Views {
       long runMillis,
       long stepsUsed,
       long stepsBudget,
-      String advance) {}
+      String advance,
+      @Nullable Output output) {}
+
+  record Output(String title, String text) {}
 
   record CompileLine(String file, int line, int column, String severity, String message) {}
 
