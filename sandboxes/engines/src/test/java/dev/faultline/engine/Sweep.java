@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -20,6 +21,17 @@ import java.util.zip.CRC32C;
 final class Sweep {
 
   private static final int MADE_AGAIN = 8;
+
+  /// A text block, a string, a character, or a run of white space and comments.
+  private static final Pattern LITERAL_OR_GAP =
+      Pattern.compile(
+          String.join(
+              "|",
+              "\"\"\"(?:[^\"\\\\]++|\\\\.|\"(?!\"\"))*+\"\"\"",
+              "\"(?:[^\"\\\\]++|\\\\.)*+\"",
+              "'(?:[^'\\\\]++|\\\\.)*+'",
+              "(?<gap>(?:\\s++|//[^\\n]*+|/\\*.*?\\*/)++)"),
+          Pattern.DOTALL);
 
   private final Path kept;
   private final Path made;
@@ -81,18 +93,27 @@ final class Sweep {
     return names.get(part) + " " + Long.toHexString(finding.digest());
   }
 
-  /// A print of all Java below `main` but that of other engines than `name`.
+  /// A fingerprint of all Java below `main`, except that of engines other than `name`. Comments,
+  /// blank lines and indentation do not affect it.
   static String sourcesOf(Path main, String name) throws IOException {
     Path engines = main.resolve(Path.of("java", "dev", "faultline", "engine"));
     CRC32C print = new CRC32C();
     try (Stream<Path> walk = Files.walk(main)) {
       for (Path file : walk.filter(it -> it.toString().endsWith(".java")).sorted().toList()) {
         if (!file.startsWith(engines) || file.startsWith(engines.resolve(name))) {
-          text(file).lines().forEach(line -> print.update(line.getBytes(StandardCharsets.UTF_8)));
+          print.update(withoutComments(text(file)).getBytes(StandardCharsets.UTF_8));
         }
       }
     }
     return "sources " + Long.toHexString(print.getValue());
+  }
+
+  /// `source` with one space for each run of comments and white space outside of literals.
+  private static String withoutComments(String source) {
+    return LITERAL_OR_GAP
+        .matcher(source.replace("\r\n", "\n"))
+        .replaceAll(match -> match.group("gap") == null ? "$0" : " ")
+        .strip();
   }
 
   /// Whatever its bytes are.

@@ -109,6 +109,34 @@ class SweepTest {
     assertThat(List.of(before, renamed, Sweep.sourcesOf(folder, "one"))).doesNotHaveDuplicates();
   }
 
+  @Test
+  void commentsDoNotChangeTheFingerprint() throws IOException {
+    String plain = fingerprint("char c = '\"';\nint a;\n");
+
+    assertThat(fingerprint("/// It's new.\nchar c = '\"'; // \"why\n\n  /* a\nb */ int a;\n"))
+        .isEqualTo(plain);
+  }
+
+  @Test
+  void literalsThatLookLikeCommentsChangeTheFingerprint() throws IOException {
+    for (String source :
+        List.of(
+            "s = \"//X\";",
+            "s = \"\\\" /* X */\";",
+            "s = \"\"\"\n\" \n// X\n\"\"\";",
+            "s = \"a X\";",
+            "/* a */ X /* b */")) {
+      assertThat(fingerprint(source))
+          .as(source)
+          .isNotEqualTo(fingerprint(source.replace("X", " ")));
+    }
+  }
+
+  private String fingerprint(String source) throws IOException {
+    write("engine/one/One.java", source);
+    return Sweep.sourcesOf(folder, "one");
+  }
+
   private void assertAllWereRun() {
     assertThat(run).containsAll(IntStream.range(0, PARTS).boxed().toList());
   }
