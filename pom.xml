@@ -413,6 +413,30 @@
         </plugins>
       </build>
     </profile>
+    <!-- ./faultline test with the option `full`: adds the long suites, whose names do not end in Test. -->
+    <profile>
+      <id>full</id>
+      <activation>
+        <property>
+          <name>faultline.full</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>**/*Test.java</include>
+                <include>**/*Suite.java</include>
+                <include>**/KeptAttacks.java</include>
+              </includes>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Spotless on an older Java says that it is limited, and not by what. The file that is asked for
          here is none: its name is what Maven prints then. -->
     <profile>

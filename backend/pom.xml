@@ -158,9 +158,8 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <includes>
-                <include>**/PackageTest.java</include>
-              </includes>
+              <!-- Not `includes`, which -Dtest overrides: the named classes would run twice. -->
+              <test>PackageTest</test>
             </configuration>
           </execution>
         </executions>

@@ -16,7 +16,11 @@ import java.util.zip.CRC32C;
 /// Where proofs of exercises and puzzles lie, and which parts of them are made again.
 final class Proofs {
 
-  static final Path KEPT = Path.of("src", "test", "resources", "proofs");
+  /// The committed results, or for `./faultline test --full` a folder that does not exist.
+  static final Path KEPT =
+      Path.of(
+          Boolean.getBoolean("faultline.full") ? "target/no-proofs" : "src/test/resources/proofs");
+
   static final Path MADE = Path.of("target", "proofs");
 
   private static final int MADE_AGAIN = 8;

@@ -36,7 +36,11 @@ class EveryEngineTest {
   /// `-Dgate.copies=5` proves each so often, to see what more roles would cost.
   private static final int COPIES = Math.max(1, Integer.getInteger("gate.copies", 1));
 
-  private static final Path KEPT = Path.of("src", "test", "resources", "proofs");
+  /// The committed results, or for `./faultline test --full` a folder that does not exist.
+  private static final Path KEPT =
+      Path.of(
+          Boolean.getBoolean("faultline.full") ? "target/no-proofs" : "src/test/resources/proofs");
+
   private static final Path MADE = Path.of("target", "proofs");
 
   /// Excuses nothing that the plain strategy does not survive.
