@@ -176,6 +176,24 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <!-- A resource, not on the class path: see LegacyH2Recovery. -->
+          <execution>
+            <id>legacy-h2</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.h2database</groupId>
+                  <artifactId>h2</artifactId>
+                  <version>2.4.240</version>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.outputDirectory}/legacy</outputDirectory>
+            </configuration>
+          </execution>
           <execution>
             <id>lib</id>
             <phase>package</phase>

@@ -1,6 +1,7 @@
 package dev.faultline.storage;
 
 import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.FileSystem;
@@ -83,8 +84,8 @@ final class BackupArchive {
           files.add(file);
         }
       }
-    } catch (ZipException | IllegalArgumentException e) {
-      throw new IOException("it is damaged: " + e.getMessage(), e);
+    } catch (ZipException | EOFException | IllegalArgumentException e) {
+      throw new IOException("it is damaged: " + reason(e), e);
     }
     if (!found.equals(listed)) {
       throw new IOException("it is damaged: it lists " + listed + " but contains " + found);
@@ -98,9 +99,13 @@ final class BackupArchive {
   private static Set<String> listedNames(Path zip) throws IOException {
     try (ZipFile file = new ZipFile(zip.toFile())) {
       return file.stream().map(ZipEntry::getName).collect(Collectors.toCollection(TreeSet::new));
-    } catch (ZipException | IllegalArgumentException e) {
-      throw new IOException("it is no zip file, or a damaged one: " + e.getMessage(), e);
+    } catch (ZipException | EOFException | IllegalArgumentException e) {
+      throw new IOException("it is no zip file, or a damaged one: " + reason(e), e);
     }
+  }
+
+  private static String reason(Exception e) {
+    return e instanceof EOFException ? "unexpected end of file" : String.valueOf(e.getMessage());
   }
 
   private static void readAllRows(Connection connection) throws SQLException {

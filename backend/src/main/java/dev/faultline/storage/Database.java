@@ -51,10 +51,12 @@ public final class Database extends AbstractDataSource implements AutoCloseable 
         () -> open(data), Thread.ofPlatform().name("database-start")::start);
   }
 
-  /// The database in the folder `data` for reading alone: nothing is made, migrated or changed.
+  /// The database in the folder `data` for reading alone: nothing is made or migrated. Only
+  /// [LegacyH2Recovery] may write to the file, and it changes no committed data.
   ///
   /// @throws SQLException when there is none, or another process has it
   public static Connection openedForReading(Path data) throws SQLException {
+    LegacyH2Recovery.recoverIfNeeded(data);
     return DriverManager.getConnection(
         url(data) + ";IFEXISTS=TRUE;ACCESS_MODE_DATA=r;TRACE_LEVEL_FILE=0", "faultline", "");
   }
@@ -118,24 +120,25 @@ public final class Database extends AbstractDataSource implements AutoCloseable 
     return made;
   }
 
-  private static String url(Path data) {
+  static String url(Path data) {
     return "jdbc:h2:" + FILES + data.toAbsolutePath().resolve("faultline") + OPTIONS;
   }
 
   private static Database open(Path data) {
     Database database = new Database(data);
     try {
-      if (!new Migrator(data, Database::migrations).migrate(database)) {
-        return database;
+      LegacyH2Recovery.recoverIfNeeded(data);
+      if (new Migrator(data, Database::migrations).migrate(database)) {
+        database.close();
+        database = new Database(data);
       }
-      database.close();
-      database = new Database(data);
-      // Takes the lock on the new file now, not at the first request.
-      database.getConnection().close();
+      try (Connection connection = database.getConnection()) {
+        LegacyH2Recovery.markAsCurrent(connection);
+      }
       return database;
     } catch (SQLException e) {
       database.close();
-      throw new DataAccessResourceFailureException("the migrated database cannot be opened", e);
+      throw new DataAccessResourceFailureException("the database cannot be opened", e);
     } catch (RuntimeException e) {
       database.close();
       throw e;

@@ -40,7 +40,7 @@ public final class ManualBackups {
     this.data = data;
   }
 
-  /// Makes a backup, or has the running server make it. Never migrates or changes the database.
+  /// Makes a backup, or has the running server make it. Never migrates the database.
   ///
   /// @param pickupTimeout how long a server may take to begin; the backup itself may take longer
   /// @return the backup, which has been verified
