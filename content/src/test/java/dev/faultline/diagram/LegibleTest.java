@@ -22,8 +22,6 @@ import org.w3c.dom.Element;
 /// stand on others.
 class LegibleTest {
 
-  private static final List<String> ENGINES =
-      List.of("remote", "commit", "cache", "security", "consensus");
   private static final List<String> WORDS = List.of("what", "said", "cell", "broke", "lit", "gap");
   private static final Pattern PIECE =
       Pattern.compile("M(-?[\\d.]+) (-?[\\d.]+)L(-?[\\d.]+) (-?[\\d.]+)");
@@ -36,7 +34,7 @@ class LegibleTest {
   static Stream<Trace> runs() {
     List<Trace> runs = new ArrayList<>();
     RunOptions options = new RunOptions(Long.MAX_VALUE, true, MAX_EVENTS);
-    for (String name : ENGINES) {
+    for (String name : Runs.engineNames()) {
       Engine engine = Engines.named(name);
       engine.presets().stream()
           .map(preset ->

@@ -8,15 +8,23 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.Scenario;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Runs to draw.
 final class Runs {
 
   private static final RunOptions RECORDED = new RunOptions(Long.MAX_VALUE, true);
+
+  private static final Path ENGINE_SOURCES =
+      Path.of("../sandboxes/engines/src/main/java/dev/faultline/engine");
 
   private static final int MOST_EVENTS = 6_000;
 
@@ -25,6 +33,15 @@ final class Runs {
   private static final int MOST_BESIDES = 12 + 2 * 17 + 6;
 
   private Runs() {}
+
+  /// The names of all engines, read from their source folders.
+  static List<String> engineNames() {
+    try (Stream<Path> folders = Files.list(ENGINE_SOURCES)) {
+      return folders.map(folder -> folder.getFileName().toString()).sorted().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   /// Every family of every role of some engines, each with some seeds. Runs that are too long to be
   /// shown whole are left out.
