@@ -1,6 +1,5 @@
 package dev.faultline.cli;
 
-import dev.faultline.content.Catalogue;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.grader.Secret;
@@ -47,11 +46,11 @@ final class GradeAllCommand {
       throw new Usage("--csv '" + csv + "' can not be written: name a file in a folder of yours");
     }
     Item.Folder folder = Submitted.folder(handedIn, zipEncoding(arguments), language);
-    Optional<Catalogue> catalogue = Contents.load(Contents.folders(arguments), console);
-    if (catalogue.isEmpty()) {
+    Optional<Exercise> loaded = Submitted.exercise(Contents.folders(arguments), id, console);
+    if (loaded.isEmpty()) {
       return Exit.INCONCLUSIVE;
     }
-    Exercise exercise = Submitted.exercise(catalogue.get(), id);
+    Exercise exercise = loaded.get();
     Pile pile = Pile.in(folder, exercise);
     tell(folder, pile, pile.classes(exercise));
     Roster roster = Roster.of(pile, exercise);

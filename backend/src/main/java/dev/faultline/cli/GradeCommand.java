@@ -1,6 +1,6 @@
 package dev.faultline.cli;
 
-import dev.faultline.content.Catalogue;
+import dev.faultline.content.ContentFolders;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.grader.ExerciseSpec;
@@ -37,24 +37,29 @@ final class GradeCommand {
       throw new Usage("grade needs an exercise and a file, such as: grade paxos/acceptor A.java");
     }
     Language language = arguments.language();
-    Optional<Catalogue> catalogue = Contents.load(Contents.folders(arguments), console);
-    if (catalogue.isEmpty()) {
-      return Exit.INCONCLUSIVE;
+    ContentFolders folders = Contents.folders(arguments);
+    // The compiler and the runner start while the exercise is read.
+    try (Judge judge = Judge.start(JudgeOptions.oneAtATime())) {
+      Optional<Exercise> exercise =
+          Submitted.exercise(folders, arguments.positional().getFirst(), console);
+      return exercise.isEmpty()
+          ? Exit.INCONCLUSIVE
+          : grade(judge, exercise.get(), arguments, language);
     }
-    Exercise exercise = Submitted.exercise(catalogue.get(), arguments.positional().getFirst());
+  }
+
+  private int grade(Judge judge, Exercise exercise, Arguments arguments, Language language)
+      throws Usage {
     ExerciseSpec spec = arguments.has("--reveal") ? revealing(exercise.spec()) : exercise.spec();
     List<SourceFile> files =
         Submitted.sources(
             arguments.positional().subList(1, arguments.positional().size()), exercise, language);
     Secret secret = Submitted.secret(arguments, console);
-    Verdict verdict;
-    try (Judge judge = Judge.start(JudgeOptions.oneAtATime())) {
-      Submission submission = new Submission(spec, files, Submission.Mode.SUBMIT);
-      verdict =
-          arguments.has("--quick")
-              ? judge.judge(submission, secret, Progress.NONE)
-              : judge.judgeToTheEnd(submission, secret);
-    }
+    Submission submission = new Submission(spec, files, Submission.Mode.SUBMIT);
+    Verdict verdict =
+        arguments.has("--quick")
+            ? judge.judge(submission, secret, Progress.NONE)
+            : judge.judgeToTheEnd(submission, secret);
     VerdictWords sentences = VerdictWords.of(spec.engine(), language);
     console
         .out()

@@ -1,7 +1,9 @@
 package dev.faultline.cli;
 
 import dev.faultline.content.Catalogue;
+import dev.faultline.content.ContentFolders;
 import dev.faultline.content.Exercise;
+import dev.faultline.content.ExerciseLoader;
 import dev.faultline.content.Language;
 import dev.faultline.grader.Secret;
 import dev.faultline.grader.SourceFile;
@@ -22,15 +24,21 @@ final class Submitted {
 
   private Submitted() {}
 
-  static Exercise exercise(Catalogue catalogue, String id) throws Usage {
-    return catalogue
-        .exercise(id)
-        .orElseThrow(() ->
-            new Usage(
-                "there is no exercise '"
-                    + id
-                    + "'; there are: "
-                    + String.join(", ", Contents.exerciseIds(catalogue))));
+  /// The exercise `id`, for grading; empty, with the problems printed, if it cannot be loaded. The
+  /// whole catalogue is read only to explain a failure.
+  static Optional<Exercise> exercise(ContentFolders folders, String id, Console console)
+      throws Usage {
+    Optional<Exercise> alone = ExerciseLoader.withoutProse(folders, id);
+    if (alone.isPresent()) {
+      return alone;
+    }
+    Optional<Catalogue> catalogue = Contents.load(folders, console);
+    if (catalogue.isPresent() && catalogue.get().exercise(id).isEmpty()) {
+      throw new Usage(
+          "there is no exercise '%s'; there are: %s"
+              .formatted(id, String.join(", ", Contents.exerciseIds(catalogue.get()))));
+    }
+    return catalogue.flatMap(all -> all.exercise(id));
   }
 
   /// The files of one submission, of which `named` are files, folders or zip files.

@@ -232,6 +232,26 @@ class CommandTest {
   }
 
   @Test
+  void gradeReadsNoOtherLesson() throws Exception {
+    Path own = Files.createDirectory(folder.resolve("own"));
+    Files.writeString(
+        own.resolve("outline.yaml"),
+        "parts: [{ id: week, zh: 周, en: Week, lessons: [{ id: draft, zh: 课, en: L }] }]\n");
+    Path lesson = Files.createDirectories(own.resolve("lessons/1-week/01-draft"));
+    Files.writeString(lesson.resolve("lesson.en.md"), "no front matter");
+    Path file = Files.writeString(folder.resolve("MyAcceptor.java"), "class MyAcceptor { int }");
+    List<String> words =
+        List.of("grade", "paxos/acceptor", "" + file, "--secret", SECRET, "--content", "" + own);
+    System.setProperty("faultline.home", "..");
+    try {
+      assertThat(run(words)).isEqualTo(2);
+      assertThat(err()).isEmpty();
+    } finally {
+      System.clearProperty("faultline.home");
+    }
+  }
+
+  @Test
   void sourceOfAMebibyteIsRejected() throws Exception {
     Path file = Files.writeString(folder.resolve("MyAcceptor.java"), "x".repeat(1 << 20));
 

@@ -10,11 +10,12 @@ import java.util.Optional;
 
 /// The folder of one exercise, of whatever kind.
 ///
-/// @param site what its texts may link to
+/// @param site what its texts may link to; empty if they are not to be rendered
 /// @param lesson in whose folder it lies
 /// @param name of the folder
 /// @param findings what is found while it is read
-record ExerciseFolder(Site site, Site.LessonFolder lesson, String name, Findings findings) {
+record ExerciseFolder(
+    Optional<Site> site, Site.LessonFolder lesson, String name, Findings findings) {
 
   static final String FILE = "exercise.yaml";
 
@@ -52,7 +53,7 @@ record ExerciseFolder(Site site, Site.LessonFolder lesson, String name, Findings
 
   /// The hints of `file`, if it has any.
   List<Text> hints(YamlObject file) {
-    if (!file.has("hints")) {
+    if (site.isEmpty() || !file.has("hints")) {
       return List.of();
     }
     List<Text> hints = new ArrayList<>();
@@ -64,6 +65,9 @@ record ExerciseFolder(Site site, Site.LessonFolder lesson, String name, Findings
 
   /// Sanitised HTML of a text that is Markdown.
   Text html(BothLanguages both) {
+    if (site.isEmpty()) {
+      return new Text("", "");
+    }
     return new Text(html(both.zh(), Language.ZH), html(both.en(), Language.EN));
   }
 
@@ -84,6 +88,7 @@ record ExerciseFolder(Site site, Site.LessonFolder lesson, String name, Findings
   }
 
   private Surroundings surroundings(Language language) {
-    return new LinkResolver(site, lesson, language, problems(), false, findings.anchors());
+    return new LinkResolver(
+        site.orElseThrow(), lesson, language, problems(), false, findings.anchors());
   }
 }

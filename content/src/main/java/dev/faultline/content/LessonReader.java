@@ -86,7 +86,7 @@ final class LessonReader {
     Map<String, Optional<Exercise>> written = new LinkedHashMap<>();
     Map<ExerciseFolder, YamlObject> toBreak = new LinkedHashMap<>();
     for (String name : folder.exercises()) {
-      ExerciseFolder files = new ExerciseFolder(site, folder, name, findings);
+      ExerciseFolder files = new ExerciseFolder(Optional.of(site), folder, name, findings);
       Optional<YamlObject> yaml = files.yaml();
       if (yaml.isPresent() && isPuzzle(yaml.get(), files)) {
         toBreak.put(files, yaml.get());
@@ -102,7 +102,7 @@ final class LessonReader {
             .ifPresent(puzzle -> puzzles.put(files.name(), puzzle)));
   }
 
-  private static boolean isPuzzle(YamlObject yaml, ExerciseFolder files) {
+  static boolean isPuzzle(YamlObject yaml, ExerciseFolder files) {
     if (!yaml.has("kind")) {
       return false;
     }

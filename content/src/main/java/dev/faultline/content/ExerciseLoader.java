@@ -1,0 +1,47 @@
+package dev.faultline.content;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/// Loads one exercise for grading, without reading lesson texts, the glossary or other exercises.
+public final class ExerciseLoader {
+
+  private ExerciseLoader() {}
+
+  /// The exercise `id`, such as `paxos/acceptor`. Its task and hints are empty, because grading
+  /// does not show them and rendering Markdown is slow in a new JVM.
+  ///
+  /// @return empty if there is no such exercise, or if it or an outline has a problem;
+  ///   [Catalogue#load(ContentFolders)] reports the reason
+  public static Optional<Exercise> withoutProse(ContentFolders folders, String id) {
+    Findings findings = Findings.none();
+    Site.LessonFolder lesson = lessonFolders(folders, findings).get(id.split("/", 2)[0]);
+    String name = id.substring(id.indexOf('/') + 1);
+    if (lesson == null || !id.contains("/") || !lesson.exercises().contains(name)) {
+      return Optional.empty();
+    }
+    ExerciseFolder folder = new ExerciseFolder(Optional.empty(), lesson, name, findings);
+    return folder
+        .yaml()
+        .filter(yaml -> !LessonReader.isPuzzle(yaml, folder))
+        .flatMap(new ExerciseReader(folder)::read)
+        .filter(_ -> findings.problems().isEmpty());
+  }
+
+  private static Map<String, Site.LessonFolder> lessonFolders(
+      ContentFolders folders, Findings findings) {
+    Outline outline = Outline.EMPTY;
+    Map<String, Site.LessonFolder> lessons = new HashMap<>();
+    for (Path root : folders.all()) {
+      Optional<Outline> read = Outline.read(root, outline, findings.problems());
+      if (read.isEmpty()) {
+        return Map.of();
+      }
+      new SiteReader(root, findings.problems()).read(read.get()).forEach(lessons::putIfAbsent);
+      outline = outline.with(read.get());
+    }
+    return lessons;
+  }
+}
