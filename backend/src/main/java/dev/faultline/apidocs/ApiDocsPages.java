@@ -1,14 +1,14 @@
 package dev.faultline.apidocs;
 
 import dev.faultline.content.Language;
-import dev.faultline.content.WaysBack;
+import dev.faultline.content.LessonBacklinks;
 import dev.faultline.lesson.CachedPages;
-import dev.faultline.shelf.Edition;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.shelf.ContentHolder;
+import dev.faultline.shelf.ContentSnapshot;
 import dev.faultline.web.CachedBytes;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
 import dev.faultline.web.Renderer;
+import dev.faultline.web.RequestRefusedException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,7 +28,7 @@ final class ApiDocsPages {
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
   private static final CacheControl REVALIDATED = CacheControl.noCache().cachePublic();
 
-  private final Shelf shelf;
+  private final ContentHolder contentHolder;
   private final CachedPages whole;
   private final Renderer renderer;
   private final MessageSource messages;
@@ -36,8 +36,9 @@ final class ApiDocsPages {
   /// Parts by path; the API does not change while the server runs.
   private final Map<String, CachedBytes> parts = new ConcurrentHashMap<>();
 
-  ApiDocsPages(Shelf shelf, CachedPages whole, Renderer renderer, MessageSource messages) {
-    this.shelf = shelf;
+  ApiDocsPages(
+      ContentHolder contentHolder, CachedPages whole, Renderer renderer, MessageSource messages) {
+    this.contentHolder = contentHolder;
     this.whole = whole;
     this.renderer = renderer;
     this.messages = messages;
@@ -49,10 +50,10 @@ final class ApiDocsPages {
     Language chosen = PageLanguage.named(language);
     String path = "/" + chosen.code() + "/apidocs/" + engine;
     String title = messages.getMessage("apidocs.title", new Object[] {engine}, chosen.locale());
-    Edition edition = shelf.current();
+    ContentSnapshot snapshot = contentHolder.current();
     return whole
         .at(
-            edition,
+            snapshot,
             path,
             () ->
                 renderer.page(
@@ -64,7 +65,7 @@ final class ApiDocsPages {
                         "apidocs",
                         view(engine),
                         "ways",
-                        new WaysBack(edition.catalogue(), chosen).fromApi(engine))))
+                        new LessonBacklinks(snapshot.catalogue(), chosen).fromApi(engine))))
         .answer(exchange.getRequest(), PAGE, REVALIDATED);
   }
 
@@ -86,6 +87,6 @@ final class ApiDocsPages {
   }
 
   private static ApiDocsView view(String engine) {
-    return ApiDocs.of(engine).map(ApiDocsView::of).orElseThrow(Refusal::notFound);
+    return ApiDocs.of(engine).map(ApiDocsView::of).orElseThrow(RequestRefusedException::notFound);
   }
 }

@@ -1,4 +1,4 @@
-/// The documentation of what strategies are written against, as the build made it from the sources.
+/// The learner API documentation, which the build generates from the sources.
 @NullMarked
 package dev.faultline.apidocs;
 

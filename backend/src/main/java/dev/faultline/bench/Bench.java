@@ -51,7 +51,7 @@ public final class Bench {
   private final Path home;
   private final Catalogue catalogue;
   private final List<Exercise> chosen;
-  private final Work work;
+  private final BenchWorkload work;
 
   /// @param home the folder of the launcher
   /// @param catalogue whose exercises are the work
@@ -60,7 +60,7 @@ public final class Bench {
     this.chosen = List.copyOf(chosen);
     this.home = home;
     this.catalogue = catalogue;
-    work = new Work(exercise("paxos/acceptor"));
+    work = new BenchWorkload(exercise("paxos/acceptor"));
   }
 
   /// What the benchmark `name` needs and this machine has not.
@@ -78,12 +78,13 @@ public final class Bench {
   /// Runs the benchmarks `names` and returns their report, as Markdown or JSON.
   public String run(List<String> names, boolean json)
       throws IOException, ReflectiveOperationException, InterruptedException {
-    List<Figure> figures = new ArrayList<>();
+    List<Measurement> figures = new ArrayList<>();
     for (String name : names) {
       switch (name) {
         case "simulator" -> figures.add(SimulatorBench.paxos(work));
         case "raft" ->
-            figures.add(SimulatorBench.raft(new Work(exercise("multi-paxos-raft/replica"))));
+            figures.add(
+                SimulatorBench.raft(new BenchWorkload(exercise("multi-paxos-raft/replica"))));
         case "traffic" -> figures.addAll(new TrafficBench().run());
         case "verdict" -> figures.addAll(new VerdictBench(work).run());
         case "exercises", "verdicts" -> figures.addAll(new ExercisesBench(home, chosen).run());
@@ -93,7 +94,8 @@ public final class Bench {
         case "throughput" -> figures.add(new ThroughputBench(work).run());
         case "shrink" -> figures.add(new ShrinkBench(work).run());
         case "check" -> figures.add(new CheckBench(exercise("paxos/node")).run());
-        case "ping" -> figures.add(new PingBench(new Work(exercise("hello-fault/coffee"))).run());
+        case "ping" ->
+            figures.add(new PingBench(new BenchWorkload(exercise("hello-fault/coffee"))).run());
         case "diagram" -> figures.add(new DiagramBench().run());
         case "panel" -> figures.addAll(new PanelBench(home, catalogue).run());
         case "flow" -> figures.add(new FlowBench(home).run());
@@ -102,8 +104,8 @@ public final class Bench {
         case "explore" -> figures.addAll(new ExploreBench(home).run());
         case "linear" -> figures.addAll(new LinearBench(place(PORCUPINE).orElseThrow()).run());
         case "store" ->
-            figures.addAll(new StoreBench(new Work(exercise("wal-aries/recovery"))).run());
-        case "room" -> figures.addAll(new RoomBench(home, catalogue).run());
+            figures.addAll(new StoreBench(new BenchWorkload(exercise("wal-aries/recovery"))).run());
+        case "room" -> figures.addAll(new StorageBench(home, catalogue).run());
         case "start" -> figures.add(new StartBench(home).run());
         default -> throw new IllegalArgumentException("there is no benchmark '" + name + "'");
       }
@@ -133,7 +135,7 @@ public final class Bench {
         .orElseThrow(() -> new IllegalStateException("there is no exercise " + id));
   }
 
-  private static String markdown(List<Figure> figures) {
+  private static String markdown(List<Measurement> figures) {
     StringBuilder out = new StringBuilder();
     out.append(
         "%s, %s, %d cores, Java %s.%n%n"
@@ -144,24 +146,24 @@ public final class Bench {
                 System.getProperty("java.vm.version")));
     out.append("| name | median | 10 % to 90 % | unit | rounds | due | aim | |\n");
     out.append("| --- | ---: | ---: | --- | ---: | ---: | ---: | --- |\n");
-    for (Figure figure : figures) {
+    for (Measurement figure : figures) {
       out.append(
           "| `%s` | %s | %s to %s | %s | %d | %s | %s | %s |%n"
               .formatted(
                   figure.name(),
-                  Figure.number(figure.median()),
-                  Figure.number(figure.low()),
-                  Figure.number(figure.high()),
+                  Measurement.number(figure.median()),
+                  Measurement.number(figure.low()),
+                  Measurement.number(figure.high()),
                   figure.unit(),
                   figure.rounds(),
-                  Figure.number(figure.goal().due()),
-                  Figure.number(figure.goal().aim()),
+                  Measurement.number(figure.goal().due()),
+                  Measurement.number(figure.goal().aim()),
                   figure.standing()));
     }
     return out.toString();
   }
 
-  private static String json(List<Figure> figures) {
+  private static String json(List<Measurement> figures) {
     return figures.stream()
         .map(figure ->
             String.format(

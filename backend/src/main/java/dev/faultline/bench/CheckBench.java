@@ -1,8 +1,8 @@
 package dev.faultline.bench;
 
 import dev.faultline.content.Exercise;
-import dev.faultline.content.Gate;
-import dev.faultline.content.Report;
+import dev.faultline.content.ExerciseValidator;
+import dev.faultline.content.ValidationReport;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
 import java.util.List;
@@ -21,19 +21,20 @@ final class CheckBench {
   }
 
   /// Seconds. In the first round caches may have to be made, as at an author's first check.
-  Figure run() throws InterruptedException {
+  Measurement run() throws InterruptedException {
     double[] samples = new double[ROUNDS];
     for (int round = 0; round < ROUNDS; round++) {
       long before = System.nanoTime();
       try (Judge judge = Judge.start(JudgeOptions.defaults())) {
-        Gate.train(judge, List.of(exercise));
-        Report report = new Gate().check(exercise, judge, Gate.fixedSecrets(SECRETS));
+        ExerciseValidator.train(judge, List.of(exercise));
+        ValidationReport report =
+            new ExerciseValidator().check(exercise, judge, ExerciseValidator.fixedSecrets(SECRETS));
         if (!report.ok()) {
           throw new IllegalStateException(exercise.id() + " does not pass the gate");
         }
       }
       samples[round] = (System.nanoTime() - before) / 1e9;
     }
-    return Figure.of("check", "s", samples, new Figure.Goal(60, 20, false));
+    return Measurement.of("check", "s", samples, new Measurement.Goal(60, 20, false));
   }
 }

@@ -20,7 +20,7 @@ final class ColdPair implements AutoCloseable {
   private final Path folder;
   private final String classPath;
 
-  ColdPair(Work work, ExerciseSpec spec) throws IOException {
+  ColdPair(BenchWorkload work, ExerciseSpec spec) throws IOException {
     this.spec = spec;
     folder = Files.createTempDirectory("faultline-bench");
     classPath = locationOf(Engines.class) + File.pathSeparator + locationOf(ColdRun.class);

@@ -16,12 +16,12 @@ final class DiagramBench {
 
   private static final int NODES = 5;
   private static final int EVENTS = 200;
-  private static final int MOST_SEEDS = 1_000;
+  private static final int MAX_SEEDS = 1_000;
   private static final int WARM_UP_ROUNDS = 400;
   private static final int ROUNDS = 301;
 
   /// Milliseconds.
-  Figure run() {
+  Measurement run() {
     Trace trace = trace();
     double[] samples = new double[ROUNDS];
     for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
@@ -38,12 +38,12 @@ final class DiagramBench {
         samples[round] = millis;
       }
     }
-    return Figure.of("diagram", "ms", samples, new Figure.Goal(5, 1, false));
+    return Measurement.of("diagram", "ms", samples, new Measurement.Goal(5, 1, false));
   }
 
   private static Trace trace() {
     Engine engine = Engines.named("consensus");
-    for (int seed = 0; seed < MOST_SEEDS; seed++) {
+    for (int seed = 0; seed < MAX_SEEDS; seed++) {
       Trace trace =
           Objects.requireNonNull(
               engine

@@ -32,10 +32,10 @@ final class ExercisesBench {
   /// visits it would fall behind, and do so in the middle of later ones.
   private static final Duration SHORTEST_VISIT = Duration.ofMillis(5_200);
 
-  private static final Figure.Goal FIRST_RED = new Figure.Goal(150, 60, false);
-  private static final Figure.Goal SUBMIT = new Figure.Goal(600, 300, false);
-  private static final Figure.Goal RUN = new Figure.Goal(200, 100, false);
-  private static final Figure.Goal SUBMIT_AGAIN = new Figure.Goal(250, 100, false);
+  private static final Measurement.Goal FIRST_RED = new Measurement.Goal(150, 60, false);
+  private static final Measurement.Goal SUBMIT = new Measurement.Goal(600, 300, false);
+  private static final Measurement.Goal RUN = new Measurement.Goal(200, 100, false);
+  private static final Measurement.Goal SUBMIT_AGAIN = new Measurement.Goal(250, 100, false);
 
   private final Path content;
   private final List<Exercise> exercises;
@@ -47,15 +47,15 @@ final class ExercisesBench {
   }
 
   /// Milliseconds of *Run* for each exercise; then of *Submit*, behind which second looks go on.
-  List<Figure> run() throws IOException, InterruptedException {
-    List<Figure> figures = new ArrayList<>();
-    try (LocalSite site = LocalSite.start(content)) {
+  List<Measurement> run() throws IOException, InterruptedException {
+    List<Measurement> figures = new ArrayList<>();
+    try (InProcessServer site = InProcessServer.start(content)) {
       site.settle();
       for (String mode : List.of("run", "submit")) {
         List<Waits> all = exercises.stream().map(exercise -> new Waits(exercise, mode)).toList();
         for (int round = 0; round < ROUNDS; round++) {
           for (Waits waits : all) {
-            waits.visit(new Learner(site.address()), round);
+            waits.visit(new SimulatedLearner(site.address()), round);
           }
         }
         all.forEach(waits -> figures.addAll(waits.figures()));
@@ -72,7 +72,7 @@ final class ExercisesBench {
     private final Iterator<WrongStrategy> untried;
     private final double[] first = new double[ROUNDS];
     private final double[] fifth = new double[ROUNDS];
-    private final List<Learner.Heard> failures = new ArrayList<>();
+    private final List<SimulatedLearner.Heard> failures = new ArrayList<>();
 
     Waits(Exercise exercise, String mode) {
       this.exercise = exercise;
@@ -81,7 +81,7 @@ final class ExercisesBench {
       untried = exercise.wrong().iterator();
     }
 
-    void visit(Learner learner, int round) throws IOException, InterruptedException {
+    void visit(SimulatedLearner learner, int round) throws IOException, InterruptedException {
       long end = System.nanoTime() + SHORTEST_VISIT.toNanos();
       learner.open(exercise.id());
       Thread.sleep(SETTLE_MILLIS);
@@ -97,10 +97,11 @@ final class ExercisesBench {
     }
 
     /// With the next of the exercise's wrong strategies that *Run* finds out.
-    private void fail(Learner learner) throws IOException, InterruptedException {
+    private void fail(SimulatedLearner learner) throws IOException, InterruptedException {
       while (untried.hasNext()) {
         Thread.sleep(THINK_MILLIS);
-        Learner.Heard heard = learner.handIn(exercise.id(), untried.next().source().text(), mode);
+        SimulatedLearner.Heard heard =
+            learner.handIn(exercise.id(), untried.next().source().text(), mode);
         if (heard.redMillis().isPresent()) {
           failures.add(heard);
           return;
@@ -108,16 +109,16 @@ final class ExercisesBench {
       }
     }
 
-    List<Figure> figures() {
+    List<Measurement> figures() {
       String name = mode + " " + exercise.id();
-      List<Figure> figures = new ArrayList<>();
-      figures.add(Figure.of(name, "ms", first, isWhole ? SUBMIT : RUN));
-      figures.add(Figure.of(name + ", fifth", "ms", fifth, isWhole ? SUBMIT_AGAIN : RUN));
+      List<Measurement> figures = new ArrayList<>();
+      figures.add(Measurement.of(name, "ms", first, isWhole ? SUBMIT : RUN));
+      figures.add(Measurement.of(name + ", fifth", "ms", fifth, isWhole ? SUBMIT_AGAIN : RUN));
       if (!isWhole) {
         double[] red = failures.stream().mapToDouble(it -> it.redMillis().orElseThrow()).toArray();
-        double[] whole = failures.stream().mapToDouble(Learner.Heard::millis).toArray();
-        figures.add(Figure.of(name + ", first red", "ms", red, FIRST_RED));
-        figures.add(Figure.of(name + ", failed", "ms", whole, RUN));
+        double[] whole = failures.stream().mapToDouble(SimulatedLearner.Heard::millis).toArray();
+        figures.add(Measurement.of(name + ", first red", "ms", red, FIRST_RED));
+        figures.add(Measurement.of(name + ", failed", "ms", whole, RUN));
       }
       return figures;
     }

@@ -23,9 +23,9 @@ final class ExploreBench {
 
   /// What three and four participants are held against: three and ten times what a public framework
   /// for such exercises reaches, 37 and 20 thousand.
-  private static final Figure.Goal THREE = new Figure.Goal(111, 370, true);
+  private static final Measurement.Goal THREE = new Measurement.Goal(111, 370, true);
 
-  private static final Figure.Goal FOUR = new Figure.Goal(60, 200, true);
+  private static final Measurement.Goal FOUR = new Measurement.Goal(60, 200, true);
 
   private final Path home;
 
@@ -35,7 +35,7 @@ final class ExploreBench {
   }
 
   /// Thousand states a second, of three and four participants, in each of the ways to search.
-  List<Figure> run() throws IOException, InterruptedException {
+  List<Measurement> run() throws IOException, InterruptedException {
     Map<Way, List<Double>> samples = new LinkedHashMap<>();
     Path classes = Files.createTempDirectory("faultline-bench-explore");
     String path = classes + File.pathSeparator + System.getProperty("java.class.path");
@@ -49,7 +49,7 @@ final class ExploreBench {
     if (process.waitFor() != 0) {
       throw new IllegalStateException("the search could not be measured");
     }
-    List<Figure> figures = new ArrayList<>();
+    List<Measurement> figures = new ArrayList<>();
     samples.forEach((way, values) -> figures.add(figure(way, values)));
     return figures;
   }
@@ -91,8 +91,8 @@ final class ExploreBench {
     }
   }
 
-  private static Figure figure(Way way, List<Double> values) {
-    return Figure.of(
+  private static Measurement figure(Way way, List<Double> values) {
+    return Measurement.of(
         "explore %d %s %s".formatted(way.participants, way.succession, way.part),
         "thousand a CPU second, of %,d states, depth %d".formatted(way.states, way.depth),
         values.stream().mapToDouble(Double::doubleValue).toArray(),

@@ -2,7 +2,7 @@ package dev.faultline.bench;
 
 import dev.faultline.content.Language;
 import dev.faultline.content.flow.FlowPreset;
-import dev.faultline.flow.FlowChoice;
+import dev.faultline.flow.FlowSelection;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,7 +19,7 @@ final class FlowBench {
   private static final String ENGINE = "traffic";
   private static final int WARM_UP_ROUNDS = 300;
   private static final int ROUNDS = 301;
-  private static final Figure.Goal GOAL = new Figure.Goal(50, 20, false);
+  private static final Measurement.Goal GOAL = new Measurement.Goal(50, 20, false);
 
   private final Path content;
 
@@ -29,22 +29,22 @@ final class FlowBench {
   }
 
   /// Milliseconds.
-  Figure run() throws IOException, InterruptedException {
+  Measurement run() throws IOException, InterruptedException {
     List<String> panels =
         FlowPreset.of(FlowPreset.engine(ENGINE).orElseThrow())
-            .map(FlowChoice::opening)
+            .map(FlowSelection::opening)
             .filter(choice -> choice.sides().size() == 2)
             .map(choice -> choice.address(Language.EN))
             .toList();
     double[] samples = new double[WARM_UP_ROUNDS + ROUNDS];
-    try (LocalSite site = LocalSite.start(content);
+    try (InProcessServer site = InProcessServer.start(content);
         HttpClient client = HttpClient.newHttpClient()) {
       for (int round = 0; round < samples.length; round++) {
         samples[round] =
             move(client, site.address().resolve(panels.get(round % panels.size())), round);
       }
     }
-    return Figure.of(
+    return Measurement.of(
         "flow", "ms", Arrays.copyOfRange(samples, WARM_UP_ROUNDS, samples.length), GOAL);
   }
 

@@ -18,9 +18,9 @@ final class FramesBench {
   private static final int SLOWDOWN = 4;
   private static final int WARM_UP_ROUNDS = 600;
 
-  private static final Figure.Goal PAINT = new Figure.Goal(50, 30, false);
-  private static final Figure.Goal FRAMES = new Figure.Goal(50, 58, true);
-  private static final Figure.Goal TASK = new Figure.Goal(50, 0, false);
+  private static final Measurement.Goal PAINT = new Measurement.Goal(50, 30, false);
+  private static final Measurement.Goal FRAMES = new Measurement.Goal(50, 58, true);
+  private static final Measurement.Goal TASK = new Measurement.Goal(50, 0, false);
 
   private static final Map<String, ?> PHONE =
       Map.of("width", 390, "height", 844, "deviceScaleFactor", 2, "mobile", true);
@@ -71,9 +71,9 @@ final class FramesBench {
     this.chromium = chromium;
   }
 
-  List<Figure> run() throws IOException, InterruptedException {
-    List<Figure> figures = new ArrayList<>();
-    try (LocalSite site = LocalSite.start(content);
+  List<Measurement> run() throws IOException, InterruptedException {
+    List<Measurement> figures = new ArrayList<>();
+    try (InProcessServer site = InProcessServer.start(content);
         HttpClient client = HttpClient.newHttpClient();
         Chromium page = Chromium.start(chromium)) {
       for (int round = 0; round < WARM_UP_ROUNDS; round++) {
@@ -92,20 +92,20 @@ final class FramesBench {
     return figures;
   }
 
-  private static JsonNode watch(Chromium page, LocalSite site, String preset, int slowdown)
+  private static JsonNode watch(Chromium page, InProcessServer site, String preset, int slowdown)
       throws IOException, InterruptedException {
     page.call("Emulation.setCPUThrottlingRate", Map.of("rate", slowdown));
     page.open(panel(site, preset));
     return page.evaluate(MEASURE);
   }
 
-  private static URI panel(LocalSite site, String preset) {
+  private static URI panel(InProcessServer site, String preset) {
     return site.address().resolve("/en/flow?engine=traffic&t=4000&preset=" + preset);
   }
 
-  private static Figure figure(
-      String name, String unit, JsonNode seen, String what, Figure.Goal goal) {
+  private static Measurement figure(
+      String name, String unit, JsonNode seen, String what, Measurement.Goal goal) {
     double[] samples = seen.path(what).valueStream().mapToDouble(JsonNode::asDouble).toArray();
-    return Figure.of(name, unit, samples, goal);
+    return Measurement.of(name, unit, samples, goal);
   }
 }

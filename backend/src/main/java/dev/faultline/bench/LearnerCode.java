@@ -1,10 +1,10 @@
 package dev.faultline.bench;
 
 import dev.faultline.grader.JudgeOptions;
+import dev.faultline.grader.compile.CompilePipeline;
 import dev.faultline.grader.compile.CompileReply;
 import dev.faultline.grader.compile.CompileRequest;
-import dev.faultline.grader.compile.Pipeline;
-import dev.faultline.grader.compile.Source;
+import dev.faultline.grader.compile.CompilerSource;
 import dev.faultline.grader.process.ClassPath;
 import dev.faultline.grader.shadow.ShadowJar;
 import dev.faultline.sim.StrategyLoader;
@@ -52,8 +52,9 @@ final class LearnerCode {
       throws IOException, ReflectiveOperationException {
     Path shadows = ClassPath.shadows(JudgeOptions.defaults().cacheFolder());
     CompileRequest request =
-        new CompileRequest(name, type.getName(), List.of(new Source(name + ".java", source)));
-    if (!(new Pipeline(ShadowJar.index(shadows)).handle(request)
+        new CompileRequest(
+            name, type.getName(), List.of(new CompilerSource(name + ".java", source)));
+    if (!(new CompilePipeline(ShadowJar.index(shadows)).handle(request)
         instanceof CompileReply.Compiled compiled)) {
       throw new IllegalStateException(name + " does not compile");
     }

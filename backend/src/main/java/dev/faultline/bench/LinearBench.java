@@ -20,7 +20,7 @@ final class LinearBench {
 
   private static final int WARM_UP_ROUNDS = 10;
   private static final int ROUNDS = 5;
-  private static final Figure.Goal GOAL = new Figure.Goal(1, 3, true);
+  private static final Measurement.Goal GOAL = new Measurement.Goal(1, 3, true);
 
   private static final Pattern BENCHMARK =
       Pattern.compile(
@@ -38,14 +38,14 @@ final class LinearBench {
     this.porcupine = porcupine;
   }
 
-  List<Figure> run() throws IOException, InterruptedException {
+  List<Measurement> run() throws IOException, InterruptedException {
     List<Case> cases = cases();
     for (int round = 0; round < WARM_UP_ROUNDS; round++) {
       cases.forEach(LinearBench::nanos);
     }
     Map<String, List<Case>> groups = new LinkedHashMap<>();
     cases.forEach(it -> groups.computeIfAbsent(it.group(), _ -> new ArrayList<>()).add(it));
-    List<Figure> figures = new ArrayList<>();
+    List<Measurement> figures = new ArrayList<>();
     for (Map.Entry<String, List<Case>> group : groups.entrySet()) {
       double[] ratios = new double[ROUNDS];
       for (int round = 0; round < ROUNDS; round++) {
@@ -53,7 +53,7 @@ final class LinearBench {
         ratios[round] = theirs / group.getValue().stream().mapToLong(LinearBench::nanos).sum();
       }
       String unit = "times Porcupine's speed, %d histories".formatted(group.getValue().size());
-      figures.add(Figure.of("linear " + group.getKey(), unit, ratios, GOAL));
+      figures.add(Measurement.of("linear " + group.getKey(), unit, ratios, GOAL));
     }
     return figures;
   }

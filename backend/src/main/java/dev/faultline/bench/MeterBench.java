@@ -1,12 +1,12 @@
 package dev.faultline.bench;
 
 import dev.faultline.grader.JudgeOptions;
+import dev.faultline.grader.compile.CompilePipeline;
 import dev.faultline.grader.compile.CompileReply;
 import dev.faultline.grader.compile.CompileRequest;
-import dev.faultline.grader.compile.Pipeline;
-import dev.faultline.grader.compile.Source;
+import dev.faultline.grader.compile.CompilerSource;
 import dev.faultline.grader.process.ClassPath;
-import dev.faultline.grader.process.Runners;
+import dev.faultline.grader.process.RunnerPool;
 import dev.faultline.grader.shadow.ShadowJar;
 import dev.faultline.runner.ClassFile;
 import dev.faultline.sim.Engines;
@@ -32,7 +32,7 @@ final class MeterBench {
       List.of(
           new Program(
               "meter, sieve",
-              new Figure.Goal(1.6, 1.2, false),
+              new Measurement.Goal(1.6, 1.2, false),
               """
               boolean[] composite = new boolean[1_000_000];
               int primes = 0;
@@ -48,7 +48,7 @@ final class MeterBench {
               """),
           new Program(
               "meter, map",
-              new Figure.Goal(1.8, 1.4, false),
+              new Measurement.Goal(1.8, 1.4, false),
               """
               Map<Integer, Integer> counts = new HashMap<>();
               for (int i = 0; i < 200_000; i++) {
@@ -62,7 +62,7 @@ final class MeterBench {
               """),
           new Program(
               "meter, fib",
-              new Figure.Goal(3.5, 2, false),
+              new Measurement.Goal(3.5, 2, false),
               """
               return "" + fib(24);
               }
@@ -72,7 +72,7 @@ final class MeterBench {
               """),
           new Program(
               "shadow",
-              new Figure.Goal(1.8, 1.4, false),
+              new Measurement.Goal(1.8, 1.4, false),
               """
               List<Integer> list = new ArrayList<>();
               for (int i = 0; i < 20_000; i++) {
@@ -95,7 +95,7 @@ final class MeterBench {
               """));
 
   /// @param body of a method that returns a text
-  private record Program(String name, Figure.Goal goal, String body) {
+  private record Program(String name, Measurement.Goal goal, String body) {
 
     private String source() {
       return """
@@ -113,11 +113,11 @@ final class MeterBench {
   }
 
   /// The ratios.
-  List<Figure> run() throws IOException, InterruptedException {
-    List<Figure> figures = new ArrayList<>();
+  List<Measurement> run() throws IOException, InterruptedException {
+    List<Measurement> figures = new ArrayList<>();
     for (Program program : PROGRAMS) {
       double[] ratios = ratios(program);
-      figures.add(Figure.of(program.name(), "of plain", ratios, program.goal()));
+      figures.add(Measurement.of(program.name(), "of plain", ratios, program.goal()));
     }
     return figures;
   }
@@ -134,7 +134,7 @@ final class MeterBench {
         Files.write(metered.resolve(made.name() + ".class"), made.bytes());
       }
       List<String> command = new ArrayList<>(List.of(tool("java")));
-      command.addAll(Runners.options());
+      command.addAll(RunnerPool.options());
       ClassPath own = ClassPath.of(Engines.class, MeterRun.class);
       command.addAll(
           List.of(
@@ -154,8 +154,10 @@ final class MeterBench {
   private static List<ClassFile> metered(Program program, Path shadows) throws IOException {
     CompileRequest request =
         new CompileRequest(
-            NAME, Supplier.class.getName(), List.of(new Source(NAME + ".java", program.source())));
-    CompileReply reply = new Pipeline(ShadowJar.index(shadows)).handle(request);
+            NAME,
+            Supplier.class.getName(),
+            List.of(new CompilerSource(NAME + ".java", program.source())));
+    CompileReply reply = new CompilePipeline(ShadowJar.index(shadows)).handle(request);
     if (reply instanceof CompileReply.Compiled compiled) {
       return compiled.classes();
     }

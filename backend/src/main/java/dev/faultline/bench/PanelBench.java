@@ -5,7 +5,7 @@ import dev.faultline.content.Puzzle;
 import dev.faultline.sim.LinkToken;
 import dev.faultline.sql.Isolation;
 import dev.faultline.sql.Presets;
-import dev.faultline.sql.Script;
+import dev.faultline.sql.SqlScript;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -43,7 +43,7 @@ final class PanelBench {
   }
 
   /// Milliseconds.
-  List<Figure> run() throws IOException, InterruptedException {
+  List<Measurement> run() throws IOException, InterruptedException {
     Puzzle puzzle = catalogue.puzzle(LEARNERS).orElseThrow();
     LinkToken.Panel learners =
         new LinkToken.Panel(
@@ -55,20 +55,21 @@ final class PanelBench {
     LinkToken.Panel engines =
         new LinkToken.Panel(
             learners.engine(), 1, learners.base(), new LinkToken.Whose.Engine(), List.of());
-    try (LocalSite server = LocalSite.start(content)) {
+    try (InProcessServer server = InProcessServer.start(content)) {
       String site = server.address() + "en/";
       String address = site + "explore/";
       return List.of(
-          measured("panel", actions(address + engines.encode()), new Figure.Goal(20, 5, false)),
+          measured(
+              "panel", actions(address + engines.encode()), new Measurement.Goal(20, 5, false)),
           measured(
               "panel, learner's",
               actions(address + learners.encode()),
-              new Figure.Goal(150, 60, false)),
-          measured("panel, sessions", statements(site), new Figure.Goal(50, 15, false)));
+              new Measurement.Goal(150, 60, false)),
+          measured("panel, sessions", statements(site), new Measurement.Goal(50, 15, false)));
     }
   }
 
-  private Figure measured(String name, List<URI> actions, Figure.Goal goal)
+  private Measurement measured(String name, List<URI> actions, Measurement.Goal goal)
       throws IOException, InterruptedException {
     double[] samples = new double[ROUNDS];
     for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
@@ -83,7 +84,7 @@ final class PanelBench {
         samples[round] = millis;
       }
     }
-    return Figure.of(name, "ms", samples, goal);
+    return Measurement.of(name, "ms", samples, goal);
   }
 
   /// The messages that can be dropped, each at the first moment at which it can.
@@ -102,12 +103,12 @@ final class PanelBench {
 
   /// A session for each round, so that none is known; each ends with a statement that has to wait.
   private static List<URI> statements(String site) {
-    Script script =
+    SqlScript script =
         Presets.named("blocked-writer", List.of(Isolation.READ_COMMITTED)).orElseThrow();
     return IntStream.range(0, WARM_UP_ROUNDS + ROUNDS)
-        .mapToObj(n -> new Script.Step("B", "UPDATE item SET n = %d WHERE id = 1".formatted(n)))
+        .mapToObj(n -> new SqlScript.Step("B", "UPDATE item SET n = %d WHERE id = 1".formatted(n)))
         .map(last -> List.of(script.steps().getFirst(), script.steps().get(1), last))
-        .map(steps -> new Script(script.setup(), script.sessions(), steps))
+        .map(steps -> new SqlScript(script.setup(), script.sessions(), steps))
         .map(session -> URI.create(site + "sql?script=" + session.toLink()))
         .toList();
   }

@@ -28,14 +28,14 @@ final class PingBench {
   private static final RunOptions UNRECORDED = new RunOptions(Long.MAX_VALUE, false);
 
   private final Engine engine = Engines.named("remote");
-  private final Work work;
+  private final BenchWorkload work;
 
-  PingBench(Work work) {
+  PingBench(BenchWorkload work) {
     this.work = work;
   }
 
   /// Milliseconds.
-  Figure run() throws IOException, ReflectiveOperationException {
+  Measurement run() throws IOException, ReflectiveOperationException {
     Strategy strategy = work.metered();
     double[] samples = new double[ROUNDS];
     for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
@@ -51,7 +51,7 @@ final class PingBench {
         samples[round] = millis;
       }
     }
-    return Figure.of("ping", "ms", samples, new Figure.Goal(30, 3, false));
+    return Measurement.of("ping", "ms", samples, new Measurement.Goal(30, 3, false));
   }
 
   private static Plan plan() {

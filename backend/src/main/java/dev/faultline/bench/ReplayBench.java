@@ -67,21 +67,33 @@ final class ReplayBench {
   private final Accesses accesses = MadeTraces.of(TraceName.ZIPF);
   private final int capacity = accesses.distinct() / 20;
 
-  List<Figure> run() throws IOException, ReflectiveOperationException {
+  List<Measurement> run() throws IOException, ReflectiveOperationException {
     Supplier<Eviction> plain = LearnerCode.plain(NAME, SOURCE, Eviction.class);
     Supplier<Eviction> metered = LearnerCode.metered(NAME, SOURCE, Eviction.class);
     double[] reference =
         ratios(this::linkedHashMap, () -> Replay.hits(accesses, Known.LRU, capacity), 0);
     double[] learners = ratios(() -> replay(plain.get()), () -> replay(metered.get()), 0);
     return List.of(
-        Figure.of(
-            "replay", "of a LinkedHashMap's speed", reference, new Figure.Goal(0.8, 1.2, true)),
-        Figure.of(
-            "replay, W-TinyLFU", "of Caffeine's speed", admission(), new Figure.Goal(1, 1.5, true)),
-        Figure.of(
-            "replay, learner's", "of unmetered speed", learners, new Figure.Goal(0.4, 0.7, true)),
-        Figure.of(
-            "replay, curves", "ms of one processor", curves(), new Figure.Goal(300, 100, false)));
+        Measurement.of(
+            "replay",
+            "of a LinkedHashMap's speed",
+            reference,
+            new Measurement.Goal(0.8, 1.2, true)),
+        Measurement.of(
+            "replay, W-TinyLFU",
+            "of Caffeine's speed",
+            admission(),
+            new Measurement.Goal(1, 1.5, true)),
+        Measurement.of(
+            "replay, learner's",
+            "of unmetered speed",
+            learners,
+            new Measurement.Goal(0.4, 0.7, true)),
+        Measurement.of(
+            "replay, curves",
+            "ms of one processor",
+            curves(),
+            new Measurement.Goal(300, 100, false)));
   }
 
   /// Caffeine has to look keys up, so ours numbers them within its time; Caffeine gets them boxed.

@@ -15,14 +15,14 @@ final class RunnerBench {
   private static final int WARM_UP_ROUNDS = 5;
   private static final int ROUNDS = 21;
 
-  private final Work work;
+  private final BenchWorkload work;
 
-  RunnerBench(Work work) {
+  RunnerBench(BenchWorkload work) {
     this.work = work;
   }
 
   /// Milliseconds.
-  List<Figure> run() throws IOException, InterruptedException {
+  List<Measurement> run() throws IOException, InterruptedException {
     Path jailedCache = Files.createTempDirectory("faultline-bench-jailed");
     Path freeCache = Files.createTempDirectory("faultline-bench-free");
     Job rehearsal = work.rehearsal();
@@ -39,8 +39,8 @@ final class RunnerBench {
         }
       }
       return List.of(
-          Figure.of("runner", "ms", inside, new Figure.Goal(150, 70, false)),
-          Figure.of("runner, no jail", "ms", outside, new Figure.Goal(150, 70, false)));
+          Measurement.of("runner", "ms", inside, new Measurement.Goal(150, 70, false)),
+          Measurement.of("runner, no jail", "ms", outside, new Measurement.Goal(150, 70, false)));
     } catch (ChildFailure e) {
       throw new IOException("a runner did not become ready", e);
     }

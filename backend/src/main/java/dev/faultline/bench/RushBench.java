@@ -22,10 +22,10 @@ final class RushBench {
   private static final int SUBMISSIONS = 10;
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final Duration BETWEEN_PAGES = Duration.ofMillis(250);
-  private static final double MOST_PAGES = 0.95;
+  private static final double MAX_PAGES = 0.95;
 
-  private static final Figure.Goal LAST_VERDICT = new Figure.Goal(90, 60, false);
-  private static final Figure.Goal PAGE = new Figure.Goal(100, 50, false);
+  private static final Measurement.Goal LAST_VERDICT = new Measurement.Goal(90, 60, false);
+  private static final Measurement.Goal PAGE = new Measurement.Goal(100, 50, false);
 
   private final Path content;
   private final List<Exercise> exercises;
@@ -44,10 +44,10 @@ final class RushBench {
 
   /// Seconds from the first click to the last verdict; and milliseconds of a lesson's page
   /// meanwhile.
-  List<Figure> run() throws IOException, InterruptedException {
-    try (LocalSite site = LocalSite.start(content);
+  List<Measurement> run() throws IOException, InterruptedException {
+    try (InProcessServer site = InProcessServer.start(content);
         ExecutorService seats = Executors.newFixedThreadPool(LEARNERS)) {
-      Learner reader = new Learner(site.address());
+      SimulatedLearner reader = new SimulatedLearner(site.address());
       for (String page : pages) {
         reader.read(page);
       }
@@ -63,11 +63,11 @@ final class RushBench {
         last = Math.max(last, end.get());
       }
       return List.of(
-          Figure.of("rush", "s", new double[] {(last - begin) / 1e9}, LAST_VERDICT),
-          Figure.of(
+          Measurement.of("rush", "s", new double[] {(last - begin) / 1e9}, LAST_VERDICT),
+          Measurement.of(
               "rush, page",
               "ms, 95 % of " + millis.length,
-              new double[] {Figure.at(millis, MOST_PAGES)},
+              new double[] {Measurement.at(millis, MAX_PAGES)},
               PAGE));
     } catch (ExecutionException e) {
       throw new IllegalStateException("a learner did not get through", e.getCause());
@@ -76,10 +76,10 @@ final class RushBench {
 
   /// Clicks are spread evenly over the minute. Whoever still waits for a verdict clicks when it is
   /// there, so that no submission takes the place of another. Returns when the last one came.
-  private long work(LocalSite site, int seat, long beginNanos)
+  private long work(InProcessServer site, int seat, long beginNanos)
       throws IOException, InterruptedException {
     Exercise exercise = exercises.get(seat % exercises.size());
-    Learner learner = new Learner(site.address());
+    SimulatedLearner learner = new SimulatedLearner(site.address());
     learner.open(exercise.id());
     int clicks = LEARNERS * SUBMISSIONS;
     for (int click = seat; click < clicks; click += LEARNERS) {
@@ -91,7 +91,7 @@ final class RushBench {
   }
 
   /// How long each page took, ascending.
-  private double[] read(Learner reader, BooleanSupplier isOver)
+  private double[] read(SimulatedLearner reader, BooleanSupplier isOver)
       throws IOException, InterruptedException {
     List<Double> millis = new ArrayList<>();
     do {

@@ -26,7 +26,7 @@ final class ShrinkBench {
   private static final String ROLE = "acceptor";
   private static final String FAMILY = "lossy";
   private static final int LEAST_EVENTS = 2_000;
-  private static final int MOST_EVENTS = 2_400;
+  private static final int MAX_EVENTS = 2_400;
   private static final int MAX_SEEDS = 10_000;
   private static final int WARM_UP_ROUNDS = 10;
   private static final int ROUNDS = 21;
@@ -37,14 +37,14 @@ final class ShrinkBench {
   private static final RunOptions RECORDED = new RunOptions(Long.MAX_VALUE, true);
 
   private final Engine engine = Engines.named("consensus");
-  private final Work work;
+  private final BenchWorkload work;
 
-  ShrinkBench(Work work) {
+  ShrinkBench(BenchWorkload work) {
     this.work = work;
   }
 
   /// Milliseconds.
-  Figure run() throws IOException, ReflectiveOperationException {
+  Measurement run() throws IOException, ReflectiveOperationException {
     Strategy strategy = work.metered(work.wrong("ForgetsItsPromise"));
     long seed = failingSeed(strategy);
     double[] samples = new double[ROUNDS];
@@ -59,7 +59,7 @@ final class ShrinkBench {
         samples[round] = millis;
       }
     }
-    return Figure.of("shrink", "ms", samples, new Figure.Goal(200, 20, false));
+    return Measurement.of("shrink", "ms", samples, new Measurement.Goal(200, 20, false));
   }
 
   private Shrinker.Shrunk shrink(Strategy strategy, long seed) {
@@ -76,7 +76,7 @@ final class ShrinkBench {
       RunResult result = engine.run(setting, strategy, UNRECORDED);
       if (result.outcome() instanceof Outcome.Broken
           && result.events() >= LEAST_EVENTS
-          && result.events() <= MOST_EVENTS) {
+          && result.events() <= MAX_EVENTS) {
         return seed;
       }
     }

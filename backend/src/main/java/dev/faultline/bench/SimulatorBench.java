@@ -11,25 +11,25 @@ final class SimulatorBench {
   private static final int WARM_UP_ROUNDS = 20;
   private static final int ROUNDS = 21;
 
-  private final Work work;
+  private final BenchWorkload work;
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
 
-  private SimulatorBench(Work work) {
+  private SimulatorBench(BenchWorkload work) {
     this.work = work;
   }
 
   /// @param work of an acceptor, whose messages are a few numbers
-  static Figure paxos(Work work) throws IOException, ReflectiveOperationException {
-    return new SimulatorBench(work).run("simulator", 400, new Figure.Goal(15, 25, true));
+  static Measurement paxos(BenchWorkload work) throws IOException, ReflectiveOperationException {
+    return new SimulatorBench(work).run("simulator", 400, new Measurement.Goal(15, 25, true));
   }
 
   /// @param work of a replica, which sends lists of entries, and stores its whole log each time
-  static Figure raft(Work work) throws IOException, ReflectiveOperationException {
-    return new SimulatorBench(work).run("raft", 20, new Figure.Goal(2, 5, true));
+  static Measurement raft(BenchWorkload work) throws IOException, ReflectiveOperationException {
+    return new SimulatorBench(work).run("raft", 20, new Measurement.Goal(2, 5, true));
   }
 
   /// Million events per second.
-  private Figure run(String name, int runsPerFamily, Figure.Goal goal)
+  private Measurement run(String name, int runsPerFamily, Measurement.Goal goal)
       throws IOException, ReflectiveOperationException {
     dev.faultline.sim.Strategy strategy = work.metered();
     double[] samples = new double[ROUNDS];
@@ -45,6 +45,6 @@ final class SimulatorBench {
         samples[round] = events * 1e3 / (threads.getCurrentThreadCpuTime() - before);
       }
     }
-    return Figure.of(name, "million events a second", samples, goal);
+    return Measurement.of(name, "million events a second", samples, goal);
   }
 }

@@ -26,7 +26,7 @@ final class StartBench {
   }
 
   /// Seconds.
-  Figure run() throws IOException, InterruptedException {
+  Measurement run() throws IOException, InterruptedException {
     double[] samples = new double[ROUNDS];
     for (int round = -1; round < ROUNDS; round++) {
       double seconds = seconds();
@@ -34,7 +34,7 @@ final class StartBench {
         samples[round] = seconds;
       }
     }
-    return Figure.of("start", "s", samples, new Figure.Goal(4, 2, false));
+    return Measurement.of("start", "s", samples, new Measurement.Goal(4, 2, false));
   }
 
   private double seconds() throws IOException, InterruptedException {

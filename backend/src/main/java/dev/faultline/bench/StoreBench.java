@@ -26,15 +26,15 @@ final class StoreBench {
   private static final int READS = 9;
   private static final int KEYS = 40;
 
-  private final Work work;
+  private final BenchWorkload work;
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
 
   /// @param work in which databases recover
-  StoreBench(Work work) {
+  StoreBench(BenchWorkload work) {
     this.work = work;
   }
 
-  List<Figure> run() throws IOException, ReflectiveOperationException {
+  List<Measurement> run() throws IOException, ReflectiveOperationException {
     Strategy strategy = work.metered();
     List<History> histories = new ArrayList<>();
     for (int seed = 0; seed < HISTORIES; seed++) {
@@ -44,7 +44,7 @@ final class StoreBench {
         figure(
             "store",
             "runs a second",
-            new Figure.Goal(20_000, 50_000, true),
+            new Measurement.Goal(20_000, 50_000, true),
             () -> {
               for (String family : work.families()) {
                 for (int seed = 0; seed < RUNS_PER_FAMILY; seed++) {
@@ -56,7 +56,7 @@ final class StoreBench {
         figure(
             "store histories",
             "histories a second",
-            new Figure.Goal(2_000, 5_000, true),
+            new Measurement.Goal(2_000, 5_000, true),
             () -> {
               for (History history : histories) {
                 Judgement.of(history).allows(Level.SERIALIZABLE);
@@ -69,7 +69,7 @@ final class StoreBench {
     int done();
   }
 
-  private Figure figure(String name, String unit, Figure.Goal goal, Round round) {
+  private Measurement figure(String name, String unit, Measurement.Goal goal, Round round) {
     double[] samples = new double[ROUNDS];
     for (int i = -WARM_UP_ROUNDS; i < ROUNDS; i++) {
       long before = threads.getCurrentThreadCpuTime();
@@ -78,7 +78,7 @@ final class StoreBench {
         samples[i] = done * 1e9 / (threads.getCurrentThreadCpuTime() - before);
       }
     }
-    return Figure.of(name, unit, samples, goal);
+    return Measurement.of(name, unit, samples, goal);
   }
 
   /// Twenty transactions, each with nine reads and a write, four at a time, and nobody stops them.

@@ -2,10 +2,10 @@ package dev.faultline.bench;
 
 import dev.faultline.content.Exercise;
 import dev.faultline.grader.ExerciseSpec;
+import dev.faultline.grader.GradingProgressListener;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
-import dev.faultline.grader.Progress;
-import dev.faultline.grader.Secret;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
@@ -27,14 +27,14 @@ final class ThroughputBench {
   private static final int IN_A_ROUND = 20;
   private static final int ROUNDS = 5;
 
-  private final Work work;
+  private final BenchWorkload work;
 
-  ThroughputBench(Work work) {
+  ThroughputBench(BenchWorkload work) {
     this.work = work;
   }
 
   /// Submissions a second.
-  Figure run() throws IOException, ReflectiveOperationException, InterruptedException {
+  Measurement run() throws IOException, ReflectiveOperationException, InterruptedException {
     Exercise exercise = work.exercise();
     ExerciseSpec spec = work.scaledTo(EVENTS, work.metered());
     double[] rates = new double[ROUNDS];
@@ -47,7 +47,8 @@ final class ThroughputBench {
         rates[round] = IN_A_ROUND / seconds(judge, spec, senders, IN_A_ROUND, first);
       }
     }
-    return Figure.of("throughput", "submissions a second", rates, new Figure.Goal(10, 15, true));
+    return Measurement.of(
+        "throughput", "submissions a second", rates, new Measurement.Goal(10, 15, true));
   }
 
   private double seconds(
@@ -59,7 +60,8 @@ final class ThroughputBench {
       Submission submission =
           new Submission(
               spec, List.of(new SourceFile("MyAcceptor.java", text)), Submission.Mode.SUBMIT);
-      submissions.add(() -> judge.judge(submission, Secret.PUBLIC, Progress.NONE));
+      submissions.add(
+          () -> judge.judge(submission, GradingSecret.PUBLIC, GradingProgressListener.NONE));
     }
     long before = System.nanoTime();
     for (Future<Verdict> judged : senders.invokeAll(submissions)) {

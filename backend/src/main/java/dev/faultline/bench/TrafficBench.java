@@ -53,7 +53,7 @@ final class TrafficBench {
       """
           .formatted(WORKERS, WORK_MICROS, PER_SECOND, SECONDS);
 
-  List<Figure> run() throws InterruptedException {
+  List<Measurement> run() throws InterruptedException {
     double[] millions = new double[ROUNDS];
     double[] ofLoop = new double[ROUNDS];
     double[] ofSimpy = new double[ROUNDS];
@@ -67,12 +67,18 @@ final class TrafficBench {
       }
     }
     return Stream.of(
-            Figure.of(
-                "traffic", "million requests a second", millions, new Figure.Goal(1, 3, true)),
-            Figure.of(
-                "traffic, loop", "of a bare loop's speed", ofLoop, new Figure.Goal(0.1, 0.3, true)),
-            Figure.of(
-                "traffic, SimPy", "times SimPy's speed", ofSimpy, new Figure.Goal(10, 30, true)))
+            Measurement.of(
+                "traffic", "million requests a second", millions, new Measurement.Goal(1, 3, true)),
+            Measurement.of(
+                "traffic, loop",
+                "of a bare loop's speed",
+                ofLoop,
+                new Measurement.Goal(0.1, 0.3, true)),
+            Measurement.of(
+                "traffic, SimPy",
+                "times SimPy's speed",
+                ofSimpy,
+                new Measurement.Goal(10, 30, true)))
         .filter(figure -> figure.median() > 0)
         .toList();
   }

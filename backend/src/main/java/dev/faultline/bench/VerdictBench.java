@@ -2,10 +2,10 @@ package dev.faultline.bench;
 
 import dev.faultline.content.Exercise;
 import dev.faultline.grader.ExerciseSpec;
+import dev.faultline.grader.GradingProgressListener;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
-import dev.faultline.grader.Progress;
-import dev.faultline.grader.Secret;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
@@ -23,14 +23,14 @@ final class VerdictBench {
   /// Real time that the runners started ahead are given to become ready between two rounds.
   private static final long SETTLE_MILLIS = 1_500;
 
-  private final Work work;
+  private final BenchWorkload work;
 
-  VerdictBench(Work work) {
+  VerdictBench(BenchWorkload work) {
     this.work = work;
   }
 
   /// Milliseconds to a verdict, and its ratio to a cold pair.
-  List<Figure> run() throws IOException, ReflectiveOperationException, InterruptedException {
+  List<Measurement> run() throws IOException, ReflectiveOperationException, InterruptedException {
     Exercise exercise = work.exercise();
     ExerciseSpec spec = work.scaledTo(EVENTS, work.metered());
     double[] millis = new double[ROUNDS];
@@ -49,8 +49,8 @@ final class VerdictBench {
       }
     }
     return List.of(
-        Figure.of("verdict", "ms", millis, new Figure.Goal(120, 60, false)),
-        Figure.of("pair", "of a cold pair", ratios, new Figure.Goal(0.2, 0.08, false)));
+        Measurement.of("verdict", "ms", millis, new Measurement.Goal(120, 60, false)),
+        Measurement.of("pair", "of a cold pair", ratios, new Measurement.Goal(0.2, 0.08, false)));
   }
 
   private double verdictMillis(Judge judge, ExerciseSpec spec, int round) {
@@ -58,9 +58,9 @@ final class VerdictBench {
     Submission submission =
         new Submission(
             spec, List.of(new SourceFile("MyAcceptor.java", text)), Submission.Mode.SUBMIT);
-    Secret secret = Secret.ofHex("%064x".formatted(round + WARM_UP_ROUNDS + 1));
+    GradingSecret secret = GradingSecret.ofHex("%064x".formatted(round + WARM_UP_ROUNDS + 1));
     long before = System.nanoTime();
-    Verdict verdict = judge.judge(submission, secret, Progress.NONE);
+    Verdict verdict = judge.judge(submission, secret, GradingProgressListener.NONE);
     double millis = (System.nanoTime() - before) / 1e6;
     if (verdict.verdict() != Verdict.Kind.PASSED) {
       throw new IllegalStateException("the reference did not pass: " + verdict.says());

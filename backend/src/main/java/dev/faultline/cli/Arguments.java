@@ -29,7 +29,7 @@ final class Arguments {
 
   /// Reads `words`. Options may stand anywhere, as `--name value` or `--name=value`; after `--`
   /// come no more of them.
-  static Arguments parse(List<String> words, Known known) throws Usage {
+  static Arguments parse(List<String> words, Known known) throws UsageException {
     Arguments arguments = new Arguments();
     int at = 0;
     while (at < words.size()) {
@@ -48,11 +48,11 @@ final class Arguments {
         arguments.flags.add(name);
       } else if (known.valued().contains(name)) {
         if (equals < 0 && at == words.size()) {
-          throw new Usage(name + " needs a value");
+          throw new UsageException(name + " needs a value");
         }
         arguments.put(name, equals < 0 ? words.get(at++) : word.substring(equals + 1));
       } else {
-        throw new Usage("there is no option '" + word + "' here");
+        throw new UsageException("there is no option '" + word + "' here");
       }
     }
     return arguments;
@@ -76,12 +76,12 @@ final class Arguments {
   }
 
   /// The whole number in `[least, most]` after `option`.
-  int number(String option, int otherwise, int least, int most) throws Usage {
+  int number(String option, int otherwise, int least, int most) throws UsageException {
     return optionalNumber(option, least, most).orElse(otherwise);
   }
 
   /// The same, if it stands there.
-  OptionalInt optionalNumber(String option, int least, int most) throws Usage {
+  OptionalInt optionalNumber(String option, int least, int most) throws UsageException {
     Optional<String> text = value(option);
     if (text.isEmpty()) {
       return OptionalInt.empty();
@@ -94,23 +94,23 @@ final class Arguments {
     } catch (NumberFormatException _) {
       // Said below.
     }
-    throw new Usage(
+    throw new UsageException(
         option + " '" + text.get() + "' is not a whole number in [" + least + ", " + most + "]");
   }
 
   /// The language after `--lang`; that of the machine where none is named, or English.
-  Language language() throws Usage {
+  Language language() throws UsageException {
     Optional<String> code = value("--lang");
     if (code.isEmpty()) {
       return Language.of(Locale.getDefault().getLanguage()).orElse(Language.EN);
     }
     return Language.of(code.get())
-        .orElseThrow(() -> new Usage("--lang '" + code.get() + "' is neither zh nor en"));
+        .orElseThrow(() -> new UsageException("--lang '" + code.get() + "' is neither zh nor en"));
   }
 
-  private void put(String name, String value) throws Usage {
+  private void put(String name, String value) throws UsageException {
     if (values.put(name, value) != null) {
-      throw new Usage(name + " stands there twice");
+      throw new UsageException(name + " stands there twice");
     }
   }
 }

@@ -24,29 +24,31 @@ final class BackupCommand {
     this.console = console;
   }
 
-  int run(List<String> words) throws Usage, Hindrance {
+  int run(List<String> words) throws UsageException, ServerStartException {
     Arguments arguments = Arguments.parse(words, KNOWN);
     if (!arguments.positional().isEmpty()) {
-      throw new Usage("backup takes no '" + arguments.positional().getFirst() + "'");
+      throw new UsageException("backup takes no '" + arguments.positional().getFirst() + "'");
     }
-    Path data = arguments.path("--data", Home.data()).toAbsolutePath().normalize();
+    Path data = arguments.path("--data", InstallationPaths.data()).toAbsolutePath().normalize();
     DataFolder.requireNameForDatabase(data);
     if (Files.notExists(Database.file(data))) {
-      throw new Usage("there is no database in '" + data + "'; name the data folder with --data");
+      throw new UsageException(
+          "there is no database in '" + data + "'; name the data folder with --data");
     }
     if (!Files.isWritable(data)) {
-      throw new Hindrance("cannot write to '" + data + "'; run this as the server's user");
+      throw new ServerStartException(
+          "cannot write to '" + data + "'; run this as the server's user");
     }
     try {
       console.out().println(new ManualBackups(data).make(PICKUP_TIMEOUT));
-      return Exit.OK;
+      return ExitCode.OK;
     } catch (IOException | SQLException e) {
       String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-      throw new Hindrance(
-          "no backup of '" + data + "' was made: " + OrdinaryFailure.text(e).orElse(reason));
+      throw new ServerStartException(
+          "no backup of '" + data + "' was made: " + EnvironmentErrors.text(e).orElse(reason));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw new Hindrance("interrupted while waiting for the server's backup");
+      throw new ServerStartException("interrupted while waiting for the server's backup");
     }
   }
 }

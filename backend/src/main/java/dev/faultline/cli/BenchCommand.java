@@ -22,18 +22,18 @@ final class BenchCommand {
     this.console = console;
   }
 
-  int run(List<String> words) throws Usage {
+  int run(List<String> words) throws UsageException {
     Arguments arguments = Arguments.parse(words, KNOWN);
     boolean all = arguments.positional().isEmpty();
     List<String> names = all ? Bench.NAMES : arguments.positional();
     for (String name : names) {
       if (!Bench.NAMES.contains(name) && !Bench.OTHER_NAMES.contains(name)) {
-        throw new Usage("there is no benchmark '" + name + "'; there are " + Bench.NAMES);
+        throw new UsageException("there is no benchmark '" + name + "'; there are " + Bench.NAMES);
       }
     }
     List<String> only = arguments.value("--only").stream().toList();
     if (!only.isEmpty() && !names.equals(List.of("exercises"))) {
-      throw new Usage("--only goes with 'bench exercises' alone");
+      throw new UsageException("--only goes with 'bench exercises' alone");
     }
     List<String> possible = new ArrayList<>();
     for (String name : names) {
@@ -43,18 +43,19 @@ final class BenchCommand {
               () -> possible.add(name));
     }
     if (possible.isEmpty()) {
-      return Exit.FAILED;
+      return ExitCode.FAILED;
     }
-    ContentFolders folders = Contents.folders(Optional.empty());
-    Optional<Catalogue> catalogue = Contents.load(folders, console);
+    ContentFolders folders = CommandInputs.folders(Optional.empty());
+    Optional<Catalogue> catalogue = CommandInputs.load(folders, console);
     if (catalogue.isEmpty()) {
-      return Exit.FAILED;
+      return ExitCode.FAILED;
     }
     List<Exercise> chosen = new ExerciseChoice(catalogue.get(), folders).of(only);
     if (chosen.isEmpty()) {
-      throw new Usage("--only %s names no exercise with code to hand in; name one".formatted(only));
+      throw new UsageException(
+          "--only %s names no exercise with code to hand in; name one".formatted(only));
     }
-    Bench bench = new Bench(Home.folder(), catalogue.get(), chosen);
+    Bench bench = new Bench(InstallationPaths.folder(), catalogue.get(), chosen);
     try {
       boolean json = arguments.has("--json");
       String report = bench.run(possible, json);
@@ -62,10 +63,10 @@ final class BenchCommand {
       if (all && !json) {
         bench.write(report);
       }
-      return Exit.OK;
+      return ExitCode.OK;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Exit.FAILED;
+      return ExitCode.FAILED;
     } catch (IOException | ReflectiveOperationException e) {
       throw new IllegalStateException("a benchmark could not be run", e);
     }

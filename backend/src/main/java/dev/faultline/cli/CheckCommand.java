@@ -3,15 +3,15 @@ package dev.faultline.cli;
 import dev.faultline.content.Catalogue;
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.Exercise;
-import dev.faultline.content.Gate;
+import dev.faultline.content.ExerciseValidator;
 import dev.faultline.content.Lesson;
 import dev.faultline.content.Puzzle;
-import dev.faultline.content.PuzzleCheck;
-import dev.faultline.content.Report;
+import dev.faultline.content.PuzzleValidator;
+import dev.faultline.content.ValidationReport;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
-import dev.faultline.grader.Secret;
-import dev.faultline.scaffold.Unwritten;
+import dev.faultline.scaffold.UneditedFile;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -41,15 +41,15 @@ final class CheckCommand {
     this.console = console;
   }
 
-  int run(List<String> words) throws Usage {
+  int run(List<String> words) throws UsageException {
     Arguments arguments = Arguments.parse(words, KNOWN);
     int more = arguments.number("--secrets", 0, 0, MAX_SECRETS);
     refuseBoth(arguments, "--mutants", "--json");
     refuseBoth(arguments, "--mutants", "--quick");
     ContentFolders folders = folders(arguments);
-    Optional<Catalogue> catalogue = Contents.load(folders, console);
+    Optional<Catalogue> catalogue = CommandInputs.load(folders, console);
     if (catalogue.isEmpty()) {
-      return Exit.FAILED;
+      return ExitCode.FAILED;
     }
     ExerciseChoice choice = new ExerciseChoice(catalogue.get(), folders);
     List<Exercise> exercises = choice.of(arguments.positional());
@@ -60,84 +60,86 @@ final class CheckCommand {
     if (arguments.has("--mutants")) {
       return new MutantReport(console).of(exercises, more);
     }
-    List<Secret> secrets = secrets(more);
-    List<Report> reports = new ArrayList<>();
+    List<GradingSecret> secrets = secrets(more);
+    List<ValidationReport> reports = new ArrayList<>();
     Map<Puzzle, List<String>> complaints = new LinkedHashMap<>();
     List<Lesson> lessons = choice.lessonsOf(arguments.positional());
-    CheckFigures figures;
+    FigureCheckResult figures;
     try (Judge judge = Judge.start(JudgeOptions.defaults())) {
-      Gate.train(judge, exercises);
+      ExerciseValidator.train(judge, exercises);
       for (Exercise exercise : exercises) {
-        Report report = gate(arguments).check(exercise, judge, secrets);
+        ValidationReport report = gate(arguments).check(exercise, judge, secrets);
         reports.add(report);
         if (!arguments.has("--json")) {
           console.out().println(CheckText.of(report));
         }
       }
       for (Puzzle puzzle : puzzles) {
-        complaints.put(puzzle, PuzzleCheck.complaints(puzzle, judge));
+        complaints.put(puzzle, PuzzleValidator.complaints(puzzle, judge));
         if (!arguments.has("--json")) {
           console.out().println(CheckText.of(puzzle, complaints.get(puzzle)));
         }
       }
-      figures = CheckFigures.of(lessons, catalogue.get(), folders, judge);
+      figures = FigureCheckResult.of(lessons, catalogue.get(), folders, judge);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Exit.FAILED;
+      return ExitCode.FAILED;
     }
     if (!arguments.has("--json")) {
       figures.text().lines().forEach(console.out()::println);
       lessons.stream()
           .flatMap(lesson -> catalogue.get().folderOfLesson(lesson.id()).stream())
-          .flatMap(folder -> Unwritten.in(folder).stream())
+          .flatMap(folder -> UneditedFile.in(folder).stream())
           .forEach(unwritten -> console.out().println(unwritten));
     } else {
       console.out().println(CheckJson.of(reports, complaints, figures).toPrettyString());
     }
     boolean isSound =
         figures.ok()
-            && reports.stream().allMatch(Report::ok)
+            && reports.stream().allMatch(ValidationReport::ok)
             && complaints.values().stream().allMatch(List::isEmpty);
-    return isSound ? Exit.OK : Exit.FAILED;
+    return isSound ? ExitCode.OK : ExitCode.FAILED;
   }
 
-  private static Gate gate(Arguments arguments) {
-    Gate thorough = new Gate().lookingAgain();
+  private static ExerciseValidator gate(Arguments arguments) {
+    ExerciseValidator thorough = new ExerciseValidator().lookingAgain();
     return arguments.has("--quick") ? thorough.quickAfter(FIXED_SECRETS) : thorough;
   }
 
-  private static void refuseBoth(Arguments arguments, String one, String other) throws Usage {
+  private static void refuseBoth(Arguments arguments, String one, String other)
+      throws UsageException {
     if (arguments.has(one) && arguments.has(other)) {
-      throw new Usage("%s and %s do not go together; leave one out".formatted(one, other));
+      throw new UsageException("%s and %s do not go together; leave one out".formatted(one, other));
     }
   }
 
   /// What `--content` says; or else the content folder that a path among the names leads into.
-  private static ContentFolders folders(Arguments arguments) throws Usage {
+  private static ContentFolders folders(Arguments arguments) throws UsageException {
     if (arguments.value("--content").isPresent()) {
-      return Contents.folders(arguments);
+      return CommandInputs.folders(arguments);
     }
     Set<Path> named = new LinkedHashSet<>();
     for (String name : arguments.positional()) {
       ExerciseChoice.existing(name)
           .flatMap(ContentFolders::above)
-          .filter(folder -> !ContentFolders.isSame(folder, Home.content()))
+          .filter(folder -> !ContentFolders.isSame(folder, InstallationPaths.content()))
           .ifPresent(named::add);
     }
     if (named.size() > 1) {
-      throw new Usage("these lie in different content folders; check one at a time: " + named);
+      throw new UsageException(
+          "these lie in different content folders; check one at a time: " + named);
     }
-    return Contents.folders(named.stream().findFirst());
+    return CommandInputs.folders(named.stream().findFirst());
   }
 
   /// The fixed ones, and `count` random ones.
-  private static List<Secret> secrets(int count) {
+  private static List<GradingSecret> secrets(int count) {
     SecureRandom random = new SecureRandom();
-    List<Secret> secrets = new ArrayList<>(Gate.fixedSecrets(FIXED_SECRETS));
+    List<GradingSecret> secrets = new ArrayList<>(ExerciseValidator.fixedSecrets(FIXED_SECRETS));
     for (int i = 0; i < count; i++) {
       byte[] bytes = new byte[SECRET_BYTES];
       random.nextBytes(bytes);
-      secrets.add(Secret.ofHex(HexFormat.of().formatHex(bytes)));
+      secrets.add(GradingSecret.ofHex(HexFormat.of().formatHex(bytes)));
     }
     return secrets;
   }

@@ -3,7 +3,7 @@ package dev.faultline.cli;
 import dev.faultline.content.ErrorRate;
 import dev.faultline.content.Language;
 import dev.faultline.content.Puzzle;
-import dev.faultline.content.Report;
+import dev.faultline.content.ValidationReport;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,13 +20,15 @@ final class CheckJson {
 
   /// @param complaints what is wrong with each puzzle
   static ObjectNode of(
-      List<Report> reports, Map<Puzzle, List<String>> complaints, CheckFigures figures) {
+      List<ValidationReport> reports,
+      Map<Puzzle, List<String>> complaints,
+      FigureCheckResult figures) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("schema", SCHEMA);
     json.put(
         "sound",
         figures.ok()
-            && reports.stream().allMatch(Report::ok)
+            && reports.stream().allMatch(ValidationReport::ok)
             && complaints.values().stream().allMatch(List::isEmpty));
     ArrayNode exercises = json.putArray("exercises");
     reports.forEach(report -> exercises.add(exercise(report)));
@@ -51,7 +53,7 @@ final class CheckJson {
     return json;
   }
 
-  private static ObjectNode exercise(Report report) {
+  private static ObjectNode exercise(ValidationReport report) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("exercise", report.exercise());
     json.put("exerciseVersion", report.exerciseVersion());
@@ -67,7 +69,7 @@ final class CheckJson {
     return json;
   }
 
-  private static ObjectNode score(Report.Score score, List<String> families) {
+  private static ObjectNode score(ValidationReport.Score score, List<String> families) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("part", score.part().name().toLowerCase(Locale.ROOT));
     json.put("strategy", score.strategy());
@@ -78,7 +80,7 @@ final class CheckJson {
     return json;
   }
 
-  private static ObjectNode row(Report.Row row) {
+  private static ObjectNode row(ValidationReport.Row row) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("part", row.part().name().toLowerCase(Locale.ROOT));
     json.put("strategy", row.strategy());

@@ -2,8 +2,8 @@ package dev.faultline.cli;
 
 import dev.faultline.content.ErrorRate;
 import dev.faultline.content.Puzzle;
-import dev.faultline.content.Report;
-import dev.faultline.content.Report.Score;
+import dev.faultline.content.ValidationReport;
+import dev.faultline.content.ValidationReport.Score;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,14 +15,14 @@ final class CheckText {
 
   private static final String NEVER = ".";
 
-  private final Report report;
+  private final ValidationReport report;
   private final StringBuilder text = new StringBuilder();
 
-  private CheckText(Report report) {
+  private CheckText(ValidationReport report) {
     this.report = report;
   }
 
-  static String of(Report report) {
+  static String of(ValidationReport report) {
     return new CheckText(report).text();
   }
 
@@ -58,16 +58,16 @@ final class CheckText {
 
   /// What is wrong, once for each strategy, with the first secret under which it was seen.
   private void complaints() {
-    Map<String, List<Report.Row>> same = new LinkedHashMap<>();
-    for (Report.Row row : report.rows()) {
+    Map<String, List<ValidationReport.Row>> same = new LinkedHashMap<>();
+    for (ValidationReport.Row row : report.rows()) {
       if (!row.ok()) {
         // Counts of steps and runs differ from secret to secret.
         String kind = row.message().replaceAll("\\b[0-9]+\\b", "");
         same.computeIfAbsent(row.strategy() + "\n" + kind, _ -> new ArrayList<>()).add(row);
       }
     }
-    for (List<Report.Row> rows : same.values()) {
-      Report.Row first = rows.getFirst();
+    for (List<ValidationReport.Row> rows : same.values()) {
+      ValidationReport.Row first = rows.getFirst();
       String others = rows.size() == 1 ? "" : " and %d more".formatted(rows.size() - 1);
       line(
           "  %s, secret %s%s: %s"

@@ -14,19 +14,20 @@ final class DataFolder {
   private DataFolder() {}
 
   /// Makes `folder` where it is not there, and holds that files can be made in it.
-  static void make(Path folder) throws Usage {
+  static void make(Path folder) throws UsageException {
     if (Files.exists(folder) && !Files.isDirectory(folder)) {
-      throw new Usage("'" + folder + "' is a file; name a folder for the data with --data");
+      throw new UsageException(
+          "'" + folder + "' is a file; name a folder for the data with --data");
     }
     try {
       Files.createDirectories(folder);
     } catch (IOException e) {
-      throw new Usage(
+      throw new UsageException(
           "'%s' can not be made (%s); name another folder for the data with --data"
               .formatted(folder, reason(e)));
     }
     if (!Files.isWritable(folder)) {
-      throw new Usage(
+      throw new UsageException(
           "'%s' can not be written to by this user; name another folder for the data with --data"
               .formatted(folder));
     }
@@ -34,11 +35,11 @@ final class DataFolder {
 
   /// Holds that a database can be in `folder`: H2 reads `;` as the begin of settings, and `\` as a
   /// folder's end on every system.
-  static void requireNameForDatabase(Path folder) throws Usage {
+  static void requireNameForDatabase(Path folder) throws UsageException {
     String name = folder.toString().replace(File.separatorChar, '/');
     for (String character : new String[] {";", "\\"}) {
       if (name.contains(character)) {
-        throw new Usage(
+        throw new UsageException(
             "'%s' has a '%s' in its path, which the database can not have; name another folder for the"
                     .formatted(folder, character)
                 + " data with --data");

@@ -26,17 +26,17 @@ final class ExerciseChoice {
 
   /// The exercises that `names` are about. There may be none in a lesson or a folder of lessons.
   ///
-  /// @throws Usage when a name is about nothing that is there
-  List<Exercise> of(List<String> names) throws Usage {
+  /// @throws UsageException when a name is about nothing that is there
+  List<Exercise> of(List<String> names) throws UsageException {
     for (String name : names) {
       if (!isKnown(name)) {
-        throw new Usage(
+        throw new UsageException(
             ("'%s' names no written lesson and no exercise; there are the lessons %s,"
                     + " and the exercises %s")
                 .formatted(
                     name,
                     String.join(", ", catalogue.lessons().stream().map(Lesson::id).toList()),
-                    String.join(", ", Contents.exerciseIds(catalogue))));
+                    String.join(", ", CommandInputs.exerciseIds(catalogue))));
       }
     }
     return catalogue.exercises().stream()

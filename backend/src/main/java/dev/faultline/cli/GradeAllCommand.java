@@ -2,10 +2,10 @@ package dev.faultline.cli;
 
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
-import dev.faultline.grader.Secret;
-import dev.faultline.intake.Item;
-import dev.faultline.intake.Pile;
-import dev.faultline.intake.Roster;
+import dev.faultline.grader.GradingSecret;
+import dev.faultline.intake.ClassDownload;
+import dev.faultline.intake.ClassRoster;
+import dev.faultline.intake.SubmittedItem;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -30,10 +30,10 @@ final class GradeAllCommand {
     this.console = console;
   }
 
-  int run(List<String> words) throws Usage {
+  int run(List<String> words) throws UsageException {
     Arguments arguments = Arguments.parse(words, KNOWN);
     if (arguments.positional().size() != 2) {
-      throw new Usage(
+      throw new UsageException(
           "grade-all needs an exercise and a folder or zip file, such as:"
               + " grade-all paxos/acceptor DIR --csv OUT");
     }
@@ -43,27 +43,30 @@ final class GradeAllCommand {
     Path csv = arguments.value("--csv").map(Path::of).orElseGet(() -> table(id, handedIn));
     VerdictCsv table = new VerdictCsv(csv, due(arguments));
     if (!table.canBeWritten()) {
-      throw new Usage("--csv '" + csv + "' can not be written: name a file in a folder of yours");
+      throw new UsageException(
+          "--csv '" + csv + "' can not be written: name a file in a folder of yours");
     }
-    Item.Folder folder = Submitted.folder(handedIn, zipEncoding(arguments), language);
-    Optional<Exercise> loaded = Submitted.exercise(Contents.folders(arguments), id, console);
+    SubmittedItem.Folder folder =
+        SubmissionArguments.folder(handedIn, zipEncoding(arguments), language);
+    Optional<Exercise> loaded =
+        SubmissionArguments.exercise(CommandInputs.folders(arguments), id, console);
     if (loaded.isEmpty()) {
-      return Exit.INCONCLUSIVE;
+      return ExitCode.INCONCLUSIVE;
     }
     Exercise exercise = loaded.get();
-    Pile pile = Pile.in(folder, exercise);
+    ClassDownload pile = ClassDownload.in(folder, exercise);
     tell(folder, pile, pile.classes(exercise));
-    Roster roster = Roster.of(pile, exercise);
+    ClassRoster roster = ClassRoster.of(pile, exercise);
     roster
         .metadataProblem()
         .ifPresent(problem -> console.say("the rows have no names: " + problem));
-    WhyText why = new WhyText(exercise.spec().engine(), language);
-    Marks marks = new Marks(roster.students(), table, why, console);
-    Secret secret = Submitted.secret(arguments, console);
-    new Marking(exercise, secret, arguments.has("--quick"))
+    VerdictSummary why = new VerdictSummary(exercise.spec().engine(), language);
+    ClassResults marks = new ClassResults(roster.students(), table, why, console);
+    GradingSecret secret = SubmissionArguments.secret(arguments, console);
+    new BatchGrader(exercise, secret, arguments.has("--quick"))
         .judge(marks.begin(exercise), marks::judged);
     console.out().println(marks.summary() + "; written to " + csv);
-    return marks.hasInconclusive() ? Exit.INCONCLUSIVE : Exit.OK;
+    return marks.hasInconclusive() ? ExitCode.INCONCLUSIVE : ExitCode.OK;
   }
 
   /// The table's usual name, where one is: of the exercise and of what was handed in.
@@ -74,38 +77,39 @@ final class GradeAllCommand {
   }
 
   /// The deadline, in this machine's time zone unless it has an offset.
-  private static Optional<Instant> due(Arguments arguments) throws Usage {
+  private static Optional<Instant> due(Arguments arguments) throws UsageException {
     Optional<String> text = arguments.value("--due");
     DateTimeFormatter format = DateTimeFormatter.ISO_DATE_TIME.withZone(ZoneId.systemDefault());
     try {
       return text.map(time -> format.parse(time, Instant::from));
     } catch (DateTimeParseException _) {
-      throw new Usage(
+      throw new UsageException(
           "--due '%s' is not a date and time: write 2026-03-01T23:59:59 or 2026-03-01T23:59:59+08:00"
               .formatted(text.orElseThrow()));
     }
   }
 
-  private static Optional<Charset> zipEncoding(Arguments arguments) throws Usage {
+  private static Optional<Charset> zipEncoding(Arguments arguments) throws UsageException {
     Optional<String> name = arguments.value("--zip-encoding");
     try {
       return name.map(Charset::forName);
     } catch (IllegalArgumentException _) {
-      throw new Usage(
+      throw new UsageException(
           "--zip-encoding '%s' is not a known encoding: name one such as Big5, GBK or Shift_JIS"
               .formatted(name.orElseThrow()));
     }
   }
 
   /// Says what was taken for the class where that is not plain, and what for nobody's work.
-  private void tell(Item.Folder folder, Pile pile, List<String> classes) throws Usage {
+  private void tell(SubmittedItem.Folder folder, ClassDownload pile, List<String> classes)
+      throws UsageException {
     if (pile.people().isEmpty()) {
-      throw new Usage(
+      throw new UsageException(
           "folder '%s' holds no submission: neither a .java file nor a folder or zip file of them"
               .formatted(folder.name()));
     }
     if (!classes.isEmpty()) {
-      throw new Usage(
+      throw new UsageException(
           "'%s' holds classes, not people: name one of them, such as '%s'"
               .formatted(folder.name(), classes.getFirst()));
     }

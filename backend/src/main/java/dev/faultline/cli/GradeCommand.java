@@ -4,15 +4,15 @@ import dev.faultline.content.ContentFolders;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.grader.ExerciseSpec;
+import dev.faultline.grader.GradingProgressListener;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
-import dev.faultline.grader.Progress;
-import dev.faultline.grader.Secret;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import dev.faultline.submission.VerdictJson;
-import dev.faultline.submission.VerdictWords;
+import dev.faultline.submission.VerdictMessages;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,43 +31,44 @@ final class GradeCommand {
     this.console = console;
   }
 
-  int run(List<String> words) throws Usage {
+  int run(List<String> words) throws UsageException {
     Arguments arguments = Arguments.parse(words, KNOWN);
     if (arguments.positional().size() < 2) {
-      throw new Usage("grade needs an exercise and a file, such as: grade paxos/acceptor A.java");
+      throw new UsageException(
+          "grade needs an exercise and a file, such as: grade paxos/acceptor A.java");
     }
     Language language = arguments.language();
-    ContentFolders folders = Contents.folders(arguments);
+    ContentFolders folders = CommandInputs.folders(arguments);
     // The compiler and the runner start while the exercise is read.
     try (Judge judge = Judge.start(JudgeOptions.oneAtATime())) {
       Optional<Exercise> exercise =
-          Submitted.exercise(folders, arguments.positional().getFirst(), console);
+          SubmissionArguments.exercise(folders, arguments.positional().getFirst(), console);
       return exercise.isEmpty()
-          ? Exit.INCONCLUSIVE
+          ? ExitCode.INCONCLUSIVE
           : grade(judge, exercise.get(), arguments, language);
     }
   }
 
   private int grade(Judge judge, Exercise exercise, Arguments arguments, Language language)
-      throws Usage {
+      throws UsageException {
     ExerciseSpec spec = arguments.has("--reveal") ? revealing(exercise.spec()) : exercise.spec();
     List<SourceFile> files =
-        Submitted.sources(
+        SubmissionArguments.sources(
             arguments.positional().subList(1, arguments.positional().size()), exercise, language);
-    Secret secret = Submitted.secret(arguments, console);
+    GradingSecret secret = SubmissionArguments.secret(arguments, console);
     Submission submission = new Submission(spec, files, Submission.Mode.SUBMIT);
     Verdict verdict =
         arguments.has("--quick")
-            ? judge.judge(submission, secret, Progress.NONE)
+            ? judge.judge(submission, secret, GradingProgressListener.NONE)
             : judge.judgeToTheEnd(submission, secret);
-    VerdictWords sentences = VerdictWords.of(spec.engine(), language);
+    VerdictMessages sentences = VerdictMessages.of(spec.engine(), language);
     console
         .out()
         .println(
             arguments.has("--json")
                 ? VerdictJson.of(verdict, sentences, language).toPrettyString()
                 : VerdictText.of(verdict, sentences, language));
-    return Exit.of(verdict.verdict());
+    return ExitCode.of(verdict.verdict());
   }
 
   private static ExerciseSpec revealing(ExerciseSpec spec) {

@@ -14,9 +14,9 @@ public final class Main {
     try {
       run(List.of(words), console).ifPresent(System::exit);
     } catch (RuntimeException e) {
-      OrdinaryFailure.text(e).ifPresentOrElse(console::say, e::printStackTrace);
+      EnvironmentErrors.text(e).ifPresentOrElse(console::say, e::printStackTrace);
       // Threads that would keep the process may have been started.
-      System.exit(Exit.INCONCLUSIVE);
+      System.exit(ExitCode.INCONCLUSIVE);
     }
   }
 
@@ -26,7 +26,7 @@ public final class Main {
       console.say(
           "name a command: serve, check, grade, grade-all, replay, backup, restore, seek, new,"
               + " bench");
-      return OptionalInt.of(Exit.USAGE);
+      return OptionalInt.of(ExitCode.USAGE);
     }
     List<String> rest = words.subList(1, words.size());
     try {
@@ -42,19 +42,19 @@ public final class Main {
         case "restore" -> OptionalInt.of(new RestoreCommand(console).run(rest));
         case "seek" -> OptionalInt.of(new SeekCommand(console).run(rest));
         case "new" -> OptionalInt.of(new NewCommand(console).run(rest));
-        default -> throw new Usage("there is no command '" + words.getFirst() + "'");
+        default -> throw new UsageException("there is no command '" + words.getFirst() + "'");
       };
-    } catch (Usage e) {
+    } catch (UsageException e) {
       console.say(e.text());
-      return OptionalInt.of(Exit.USAGE);
+      return OptionalInt.of(ExitCode.USAGE);
     } catch (InvalidPathException e) {
       console.say(
           "'%s' is no path here (%s); does the locale (LC_ALL) have its letters?"
               .formatted(e.getInput(), e.getReason()));
-      return OptionalInt.of(Exit.USAGE);
-    } catch (Hindrance e) {
+      return OptionalInt.of(ExitCode.USAGE);
+    } catch (ServerStartException e) {
       console.say(e.text());
-      return OptionalInt.of(Exit.FAILED);
+      return OptionalInt.of(ExitCode.FAILED);
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.content.Exercise;
-import dev.faultline.content.Gate;
+import dev.faultline.content.ExerciseValidator;
 import dev.faultline.content.mutant.MutantCheck;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
@@ -25,22 +25,23 @@ final class MutantReport {
   int of(List<Exercise> exercises, int more) {
     if (exercises.isEmpty()) {
       console.out().println("there is no exercise here in which a strategy is to be written");
-      return Exit.OK;
+      return ExitCode.OK;
     }
     boolean isSound = true;
     try (Judge judge = Judge.start(JudgeOptions.defaults())) {
-      Gate.train(judge, exercises);
+      ExerciseValidator.train(judge, exercises);
       for (Exercise exercise : exercises) {
         MutantCheck.Result result =
-            new MutantCheck(exercise, judge, Gate.fixedSecrets(FIXED_SECRETS + more)).run();
+            new MutantCheck(exercise, judge, ExerciseValidator.fixedSecrets(FIXED_SECRETS + more))
+                .run();
         console.out().println(text(exercise.id(), result, FIXED_SECRETS + more));
         isSound &= result.caughtPercent() >= LEAST_PERCENT;
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return Exit.FAILED;
+      return ExitCode.FAILED;
     }
-    return isSound ? Exit.OK : Exit.FAILED;
+    return isSound ? ExitCode.OK : ExitCode.FAILED;
   }
 
   static String text(String exercise, MutantCheck.Result result, int secrets) {

@@ -29,10 +29,10 @@ final class NewCommand {
     this.console = console;
   }
 
-  int run(List<String> words) throws Usage {
+  int run(List<String> words) throws UsageException {
     Arguments arguments = Arguments.parse(words, KNOWN);
     if (arguments.positional().size() != 2) {
-      throw new Usage(
+      throw new UsageException(
           "new needs a kind and an id, such as: new lesson week-one, new exercise paxos/learner,"
               + " new engine lantern");
     }
@@ -46,9 +46,9 @@ final class NewCommand {
       console.out().println();
       console.out().println("Next:");
       scaffold.next().forEach(sentence -> console.out().println("- " + sentence));
-      return Exit.OK;
+      return ExitCode.OK;
     } catch (ScaffoldException e) {
-      throw new Usage(String.valueOf(e.getMessage()));
+      throw new UsageException(String.valueOf(e.getMessage()));
     }
   }
 
@@ -59,11 +59,11 @@ final class NewCommand {
     return there.startsWith(here) ? here.relativize(there) : there;
   }
 
-  private static Scaffold scaffold(Arguments arguments) throws Usage, ScaffoldException {
+  private static Scaffold scaffold(Arguments arguments) throws UsageException, ScaffoldException {
     String kind = arguments.positional().getFirst();
     String id = arguments.positional().getLast();
-    Path content = arguments.path("--content", Home.content());
-    ContentFolders folders = ContentFolders.of(Home.content(), content);
+    Path content = arguments.path("--content", InstallationPaths.content());
+    ContentFolders folders = ContentFolders.of(InstallationPaths.content(), content);
     return switch (kind) {
       case "lesson" -> {
         refuse(arguments, kind, "--engine", "--role", "--messages", "--of");
@@ -75,31 +75,32 @@ final class NewCommand {
       }
       case "exercise" -> {
         refuse(arguments, kind, "--messages", "--of", "--title-zh", "--title-en");
-        yield new ExerciseScaffold(content, Home.folder(), exercises(folders))
+        yield new ExerciseScaffold(content, InstallationPaths.folder(), exercises(folders))
             .of(id, arguments.value("--engine"), arguments.value("--role"));
       }
       case "puzzle" -> {
         refuse(arguments, kind, "--engine", "--role", "--messages", "--title-zh", "--title-en");
-        yield new PuzzleScaffold(content, Home.folder(), exercises(folders))
+        yield new PuzzleScaffold(content, InstallationPaths.folder(), exercises(folders))
             .of(id, arguments.value("--of"));
       }
       case "engine" -> {
         refuse(arguments, kind, "--content", "--engine", "--of", "--title-zh", "--title-en");
-        yield new EngineScaffold(Home.folder())
+        yield new EngineScaffold(InstallationPaths.folder())
             .of(
                 id,
                 EngineScaffold.Names.of(arguments.value("--role"), arguments.value("--messages")));
       }
       default ->
-          throw new Usage(
+          throw new UsageException(
               "new makes a lesson, an exercise, a puzzle or an engine, and no '" + kind + "'");
     };
   }
 
-  private static void refuse(Arguments arguments, String kind, String... options) throws Usage {
+  private static void refuse(Arguments arguments, String kind, String... options)
+      throws UsageException {
     for (String option : options) {
       if (arguments.value(option).isPresent()) {
-        throw new Usage("new " + kind + " takes no " + option);
+        throw new UsageException("new " + kind + " takes no " + option);
       }
     }
   }

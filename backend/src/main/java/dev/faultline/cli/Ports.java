@@ -20,46 +20,47 @@ final class Ports {
 
   /// Holds that the site can be served at `port` of `host`.
   ///
-  /// @throws Usage when the address is not of this machine, or the port needs a right
-  /// @throws Hindrance when the port is in use
-  static void requireSite(InetAddress host, int port) throws Usage, Hindrance {
+  /// @throws UsageException when the address is not of this machine, or the port needs a right
+  /// @throws ServerStartException when the port is in use
+  static void requireSite(InetAddress host, int port) throws UsageException, ServerStartException {
     require(host, port, "--port");
   }
 
   /// The port of the health page: the chosen one; or else the next after the site's, and any free
   /// one (0) where that is taken.
-  static int management(int site, OptionalInt chosen) throws Usage, Hindrance {
+  static int management(int site, OptionalInt chosen) throws UsageException, ServerStartException {
     if (chosen.isEmpty()) {
       boolean isNextFree = site != 0 && site != MAX_PORT && refusal(LOOPBACK, site + 1).isEmpty();
       return isNextFree ? site + 1 : 0;
     }
     int port = chosen.getAsInt();
     if (port != 0 && port == site) {
-      throw new Usage(
+      throw new UsageException(
           "--management-port " + port + " is the site's; choose another for the health page");
     }
     require(LOOPBACK, port, "--management-port");
     return port;
   }
 
-  private static void require(InetAddress host, int port, String option) throws Usage, Hindrance {
+  private static void require(InetAddress host, int port, String option)
+      throws UsageException, ServerStartException {
     Optional<String> refusal = refusal(host, port);
     if (refusal.isEmpty()) {
       return;
     }
     if (refusal(host, 0).isPresent()) {
-      throw new Usage(
+      throw new UsageException(
           "'"
               + host.getHostAddress()
               + "' is no address of this machine; name one that is with --host, or 0.0.0.0 for all");
     }
     if (port < FIRST_FOR_ALL && !refusal.equals(refusalOfWhatIsInUse(host))) {
-      throw new Usage(
+      throw new UsageException(
           ("port %d can not be had (%s): those below %d need a right; choose another with %s, and let"
                   + " a reverse proxy listen there")
               .formatted(port, refusal.get(), FIRST_FOR_ALL, option));
     }
-    throw new Hindrance(
+    throw new ServerStartException(
         "port %d is in use; stop what has it, or choose another with %s".formatted(port, option));
   }
 

@@ -37,13 +37,13 @@ final class ReplayCommand {
     }
   }
 
-  int run(List<String> words) throws Usage {
+  int run(List<String> words) throws UsageException {
     Arguments arguments = Arguments.parse(words, KNOWN);
     if (arguments.positional().size() != 1) {
-      throw new Usage("replay needs one link, token or file, such as: replay run.json");
+      throw new UsageException("replay needs one link, token or file, such as: replay run.json");
     }
     Language language = arguments.language();
-    Path data = arguments.path("--data", Home.data());
+    Path data = arguments.path("--data", InstallationPaths.data());
     try {
       ExportedRun run = found(arguments.positional().getFirst(), data);
       if (arguments.has("--json")) {
@@ -51,14 +51,14 @@ final class ReplayCommand {
       } else {
         show(run, language);
       }
-      return Exit.OK;
+      return ExitCode.OK;
     } catch (NoRun e) {
       console.say(String.valueOf(e.getMessage()));
-      return Exit.FAILED;
+      return ExitCode.FAILED;
     }
   }
 
-  private static ExportedRun found(String name, Path data) throws Usage, NoRun {
+  private static ExportedRun found(String name, Path data) throws UsageException, NoRun {
     return switch (ReplaySource.of(name)) {
       case ReplaySource.File(Path file) -> exported(ReplaySource.text(file), name);
       case ReplaySource.Kept(String hash) -> kept(ReplaySource.kept(hash, data));

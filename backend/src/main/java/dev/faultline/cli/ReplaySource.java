@@ -38,7 +38,7 @@ sealed interface ReplaySource {
   record Panel(String engine, String preset) implements ReplaySource {}
 
   /// What `name` stands for.
-  static ReplaySource of(String name) throws Usage {
+  static ReplaySource of(String name) throws UsageException {
     Optional<Path> file = file(name);
     if (file.isPresent()) {
       return new File(file.get());
@@ -48,7 +48,7 @@ sealed interface ReplaySource {
       return new Kept(address.group(1));
     }
     if (!name.matches("[A-Za-z0-9_-]+")) {
-      throw new Usage(
+      throw new UsageException(
           "there is no file '" + name + "', and a token has only letters, digits, '-' and '_'");
     }
     try {
@@ -57,7 +57,8 @@ sealed interface ReplaySource {
         case LinkToken.Panel panel -> new Panel(panel.engine(), begun(panel.base()));
       };
     } catch (BadLinkException e) {
-      throw new Usage("there is no file '" + name + "', and as a token: " + e.getMessage());
+      throw new UsageException(
+          "there is no file '" + name + "', and as a token: " + e.getMessage());
     }
   }
 
@@ -84,9 +85,9 @@ sealed interface ReplaySource {
   }
 
   /// The run that the server whose folder is `data` keeps under `hash`.
-  static RunTrace kept(String hash, Path data) throws Usage, ReplayCommand.NoRun {
+  static RunTrace kept(String hash, Path data) throws UsageException, ReplayCommand.NoRun {
     if (!Files.isRegularFile(Database.file(data))) {
-      throw new Usage(
+      throw new UsageException(
           "there is no database in '"
               + data
               + "'; name the data folder of the server with --data, or export the run from its page"

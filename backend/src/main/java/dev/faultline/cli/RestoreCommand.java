@@ -1,6 +1,6 @@
 package dev.faultline.cli;
 
-import dev.faultline.storage.Copies;
+import dev.faultline.storage.BackupStore;
 import dev.faultline.storage.Database;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,22 +23,22 @@ final class RestoreCommand {
     this.console = console;
   }
 
-  int run(List<String> words) throws Usage, Hindrance {
+  int run(List<String> words) throws UsageException, ServerStartException {
     Arguments arguments = Arguments.parse(words, KNOWN);
     if (!arguments.positional().isEmpty()) {
-      throw new Usage("restore takes no '" + arguments.positional().getFirst() + "'");
+      throw new UsageException("restore takes no '" + arguments.positional().getFirst() + "'");
     }
-    Path data = arguments.path("--data", Home.data()).toAbsolutePath().normalize();
+    Path data = arguments.path("--data", InstallationPaths.data()).toAbsolutePath().normalize();
     try {
-      Copies copies = new Copies(data);
+      BackupStore copies = new BackupStore(data);
       List<Path> all = copies.all();
       if (all.isEmpty() && arguments.value("--copy").isEmpty()) {
-        throw new Usage(
+        throw new UsageException(
             "there is no copy in '" + data.resolve("copies") + "'; name one with --copy");
       }
       Path copy = arguments.path("--copy", all.isEmpty() ? data : all.getFirst());
       if (!Files.isRegularFile(copy)) {
-        throw new Usage("--copy '" + copy + "' is no file");
+        throw new UsageException("--copy '" + copy + "' is no file");
       }
       requireFree(data);
       Path before = restore(copies, copy);
@@ -49,33 +49,34 @@ final class RestoreCommand {
           console.out().println("Another copy (" + Files.size(other) + " bytes): " + other);
         }
       }
-      return Exit.OK;
+      return ExitCode.OK;
     } catch (IOException e) {
-      throw new Hindrance("the backups in '" + data + "' cannot be listed: " + reason(e));
+      throw new ServerStartException(
+          "the backups in '" + data + "' cannot be listed: " + reason(e));
     }
   }
 
-  private static Path restore(Copies copies, Path copy) throws Hindrance {
+  private static Path restore(BackupStore copies, Path copy) throws ServerStartException {
     try {
       return copies.restore(copy, Instant.now());
     } catch (IOException | SQLException e) {
-      throw new Hindrance(
+      throw new ServerStartException(
           "'%s' was not restored (%s). Nothing was lost; name another backup with --copy"
               .formatted(copy, reason(e)));
     }
   }
 
   private static String reason(Exception e) {
-    return OrdinaryFailure.text(e)
+    return EnvironmentErrors.text(e)
         .orElse(String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
   }
 
-  private static void requireFree(Path data) throws Hindrance {
+  private static void requireFree(Path data) throws ServerStartException {
     try (Connection _ = Database.openedForReading(data)) {
       // Nobody else has it.
     } catch (SQLException e) {
       if (Database.isInUse(e)) {
-        throw new Hindrance("a server uses the data in '" + data + "'; stop it first");
+        throw new ServerStartException("a server uses the data in '" + data + "'; stop it first");
       }
     }
   }

@@ -2,11 +2,11 @@ package dev.faultline.cli;
 
 import dev.faultline.content.Catalogue;
 import dev.faultline.content.Puzzle;
-import dev.faultline.content.PuzzleCheck;
+import dev.faultline.content.PuzzleValidator;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
 import dev.faultline.grader.process.ChildFailure;
-import dev.faultline.grader.process.Player;
+import dev.faultline.grader.process.InteractiveRunner;
 import dev.faultline.sim.ActionText;
 import dev.faultline.sim.BreakSearch;
 import java.time.Duration;
@@ -29,52 +29,52 @@ final class SeekCommand {
     this.console = console;
   }
 
-  int run(List<String> words) throws Usage {
+  int run(List<String> words) throws UsageException {
     Arguments arguments = Arguments.parse(words, KNOWN);
     int runs = arguments.number("--runs", RUNS, 1, RUNS_AT_MOST);
     if (arguments.positional().size() != 1) {
-      throw new Usage("name one 'break' exercise, such as paxos/stale-answer");
+      throw new UsageException("name one 'break' exercise, such as paxos/stale-answer");
     }
     String id = arguments.positional().getFirst();
-    Optional<Catalogue> catalogue = Contents.load(Contents.folders(arguments), console);
+    Optional<Catalogue> catalogue = CommandInputs.load(CommandInputs.folders(arguments), console);
     if (catalogue.isEmpty()) {
-      return Exit.FAILED;
+      return ExitCode.FAILED;
     }
     Puzzle puzzle =
         catalogue
             .get()
             .puzzle(id)
             .orElseThrow(() ->
-                new Usage(
+                new UsageException(
                     "'%s' is no 'break' exercise; there are %s"
                         .formatted(
                             id, catalogue.get().puzzles().stream().map(Puzzle::id).toList())));
     try (Judge judge = Judge.start(JudgeOptions.defaults())) {
-      return seek(puzzle, judge, new PuzzleCheck.Effort(runs, AT_MOST));
+      return seek(puzzle, judge, new PuzzleValidator.Effort(runs, AT_MOST));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Exit.FAILED;
+      return ExitCode.FAILED;
     }
   }
 
-  private int seek(Puzzle puzzle, Judge judge, PuzzleCheck.Effort effort)
+  private int seek(Puzzle puzzle, Judge judge, PuzzleValidator.Effort effort)
       throws InterruptedException {
     return switch (judge.open(puzzle.strategy().submission())) {
-      case Judge.Opening.Opened(Player player) -> {
+      case Judge.Opening.Opened(InteractiveRunner player) -> {
         try (player) {
-          yield tell(puzzle, PuzzleCheck.seek(puzzle, player, effort));
+          yield tell(puzzle, PuzzleValidator.seek(puzzle, player, effort));
         } catch (ChildFailure e) {
           console.say("the search broke off: " + e.getMessage());
-          yield Exit.INCONCLUSIVE;
+          yield ExitCode.INCONCLUSIVE;
         }
       }
       case Judge.Opening.Refused _ -> {
         console.say("its strategy is refused; './faultline check " + puzzle.id() + "' says why");
-        yield Exit.REJECTED;
+        yield ExitCode.REJECTED;
       }
       case Judge.Opening.Failed _ -> {
         console.say("its strategy could not be run");
-        yield Exit.INCONCLUSIVE;
+        yield ExitCode.INCONCLUSIVE;
       }
     };
   }
@@ -86,7 +86,7 @@ final class SeekCommand {
           .printf(
               "nothing in %d runs: no list of up to %d actions breaks '%s'; --runs tries more%n",
               found.runs(), found.complete(), puzzle.property());
-      return Exit.FAILED;
+      return ExitCode.FAILED;
     }
     boolean isShortest = found.complete() >= found.actions().size() - 1;
     console
@@ -97,7 +97,7 @@ final class SeekCommand {
             found.runs(),
             isShortest ? "all shorter lists were tried" : "shorter ones may be left");
     found.actions().forEach(it -> console.out().println("  - " + yaml(ActionText.write(it))));
-    return Exit.OK;
+    return ExitCode.OK;
   }
 
   /// `text` as a value: in quotes where YAML would take a part of it for a comment or a key.

@@ -1,13 +1,13 @@
 package dev.faultline.cli;
 
 import dev.faultline.content.ContentFolders;
-import dev.faultline.content.Library;
+import dev.faultline.content.ContentLoader;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
-import dev.faultline.grader.process.Walls;
+import dev.faultline.grader.process.JailStatus;
 import dev.faultline.server.FaultlineServer;
 import dev.faultline.storage.Database;
-import dev.faultline.submission.Admission;
+import dev.faultline.submission.CodeExecutionFilter;
 import dev.faultline.web.ServerOptions;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -41,15 +41,16 @@ final class ServeCommand {
     this.console = console;
   }
 
-  OptionalInt run(List<String> words) throws Usage, Hindrance {
+  OptionalInt run(List<String> words) throws UsageException, ServerStartException {
     Arguments arguments = arguments(words);
     ServerOptions options = options(arguments);
     requireReachableOnlyFromHere(options, ServeCommand::walls);
-    ContentFolders folders = Contents.folders(arguments.value("--content").map(Home::absolute));
+    ContentFolders folders =
+        CommandInputs.folders(arguments.value("--content").map(InstallationPaths::absolute));
     DataFolder.requireNameForDatabase(options.data());
     DataFolder.make(options.data());
     DataFolder.lossIn(options.data()).ifPresent(console::say);
-    Stop stop = Stop.whenTold(console);
+    GracefulShutdown stop = GracefulShutdown.whenTold(console);
     try {
       return serve(options, folders, stop);
     } finally {
@@ -57,12 +58,12 @@ final class ServeCommand {
     }
   }
 
-  private OptionalInt serve(ServerOptions options, ContentFolders folders, Stop stop) {
+  private OptionalInt serve(ServerOptions options, ContentFolders folders, GracefulShutdown stop) {
     CompletableFuture<Database> database = Database.opening(options.data());
-    Optional<Library> library = Contents.open(folders, console);
+    Optional<ContentLoader> library = CommandInputs.open(folders, console);
     if (library.isEmpty()) {
       database.thenAccept(Database::close).join();
-      return OptionalInt.of(Exit.FAILED);
+      return OptionalInt.of(ExitCode.FAILED);
     }
     try {
       ConfigurableApplicationContext context =
@@ -73,12 +74,12 @@ final class ServeCommand {
       String address = address(options, context);
       console.out().println("Faultline is ready: " + address);
       tellHealthPage(options, context);
-      Admission admission = context.getBean(Admission.class);
-      Thread.ofPlatform().daemon().name("walls").start(() -> tellWalls(admission, address));
+      CodeExecutionFilter executionFilter = context.getBean(CodeExecutionFilter.class);
+      Thread.ofPlatform().daemon().name("walls").start(() -> tellWalls(executionFilter, address));
       return OptionalInt.empty();
     } catch (RuntimeException e) {
-      console.say(OrdinaryFailure.ofStart(e, options.data()).orElseThrow(() -> e));
-      return OptionalInt.of(Exit.FAILED);
+      console.say(EnvironmentErrors.ofStart(e, options.data()).orElseThrow(() -> e));
+      return OptionalInt.of(ExitCode.FAILED);
     }
   }
 
@@ -91,12 +92,12 @@ final class ServeCommand {
   }
 
   /// Which walls stand, once; and, where one is missing, how code can be handed in all the same.
-  private void tellWalls(Admission admission, String address) {
+  private void tellWalls(CodeExecutionFilter executionFilter, String address) {
     try {
-      Walls walls = admission.walls();
+      JailStatus walls = executionFilter.walls();
       console.say("layers of the jail in force: " + String.join(", ", walls.inForce()));
       walls.missing().forEach(wall -> console.say("missing: " + wall));
-      admission
+      executionFilter
           .tokenBehind(walls)
           .ifPresent(token ->
               console.say(
@@ -110,15 +111,16 @@ final class ServeCommand {
     }
   }
 
-  private static Arguments arguments(List<String> words) throws Usage {
+  private static Arguments arguments(List<String> words) throws UsageException {
     Arguments arguments = Arguments.parse(words, KNOWN);
     if (!arguments.positional().isEmpty()) {
-      throw new Usage("serve takes no '" + arguments.positional().getFirst() + "'");
+      throw new UsageException("serve takes no '" + arguments.positional().getFirst() + "'");
     }
     return arguments;
   }
 
-  private static ServerOptions options(Arguments arguments) throws Usage, Hindrance {
+  private static ServerOptions options(Arguments arguments)
+      throws UsageException, ServerStartException {
     int port = arguments.number("--port", DEFAULT_PORT, 0, MAX_PORT);
     String host = arguments.value("--host").orElse("127.0.0.1");
     Ports.requireSite(address(host), port);
@@ -126,7 +128,7 @@ final class ServeCommand {
         port,
         host,
         Ports.management(port, arguments.optionalNumber("--management-port", 0, MAX_PORT)),
-        arguments.path("--data", Home.data()).toAbsolutePath().normalize(),
+        arguments.path("--data", InstallationPaths.data()).toAbsolutePath().normalize(),
         new ServerOptions.Content(true, arguments.value("--content").isPresent()),
         arguments.has("--allow-weaker-jail"));
   }
@@ -135,14 +137,14 @@ final class ServeCommand {
   /// reached by it.
   ///
   /// @param walls those of this machine; asked for only where it matters
-  static void requireReachableOnlyFromHere(ServerOptions options, Supplier<Walls> walls)
-      throws Usage {
+  static void requireReachableOnlyFromHere(ServerOptions options, Supplier<JailStatus> walls)
+      throws UsageException {
     if (address(options.host()).isLoopbackAddress() || options.weakerJailAllowed()) {
       return;
     }
-    Walls known = walls.get();
+    JailStatus known = walls.get();
     if (!known.areWhole()) {
-      throw new Usage(
+      throw new UsageException(
           "--host "
               + options.host()
               + " would let other machines run code here, and the jail around it is not whole"
@@ -153,20 +155,20 @@ final class ServeCommand {
   }
 
   /// The walls that a grader on this machine has.
-  private static Walls walls() {
+  private static JailStatus walls() {
     try (Judge judge = Judge.start(JudgeOptions.oneAtATime())) {
       return judge.walls(PATIENCE);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Walls(false, List.of(), List.of("nobody waited for them"));
+      return new JailStatus(false, List.of(), List.of("nobody waited for them"));
     }
   }
 
-  private static InetAddress address(String host) throws Usage {
+  private static InetAddress address(String host) throws UsageException {
     try {
       return InetAddress.getByName(host);
     } catch (UnknownHostException _) {
-      throw new Usage("--host '" + host + "' is no address of this machine");
+      throw new UsageException("--host '" + host + "' is no address of this machine");
     }
   }
 

@@ -1,8 +1,8 @@
 package dev.faultline.cli;
 
 import dev.faultline.content.Catalogue;
+import dev.faultline.content.ContentLoader;
 import dev.faultline.content.Language;
-import dev.faultline.content.Library;
 import dev.faultline.server.FaultlineServer;
 import dev.faultline.storage.Database;
 import dev.faultline.web.ServerOptions;
@@ -32,13 +32,14 @@ final class TrainCommand {
     this.console = console;
   }
 
-  int run(List<String> words) throws Usage {
+  int run(List<String> words) throws UsageException {
     if (!words.isEmpty()) {
-      throw new Usage("train takes no '" + words.getFirst() + "'");
+      throw new UsageException("train takes no '" + words.getFirst() + "'");
     }
-    Optional<Library> library = Contents.open(Contents.folders(Optional.empty()), console);
+    Optional<ContentLoader> library =
+        CommandInputs.open(CommandInputs.folders(Optional.empty()), console);
     if (library.isEmpty()) {
-      return Exit.FAILED;
+      return ExitCode.FAILED;
     }
     try {
       Path data = Files.createTempDirectory("faultline-train");
@@ -47,14 +48,14 @@ final class TrainCommand {
       } finally {
         delete(data);
       }
-      return Exit.OK;
+      return ExitCode.OK;
     } catch (IOException e) {
       console.say("the training run failed: " + e.getMessage());
-      return Exit.FAILED;
+      return ExitCode.FAILED;
     }
   }
 
-  private static void serve(Path data, Library library) throws IOException {
+  private static void serve(Path data, ContentLoader library) throws IOException {
     ServerOptions.Content content = new ServerOptions.Content(false, false);
     ServerOptions options = new ServerOptions(0, "127.0.0.1", 0, data, content, false);
     try (ConfigurableApplicationContext context =

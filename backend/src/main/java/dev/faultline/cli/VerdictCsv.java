@@ -2,10 +2,10 @@ package dev.faultline.cli;
 
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.FamilyResult;
+import dev.faultline.intake.ReadFailure;
 import dev.faultline.intake.Student;
 import dev.faultline.intake.Student.Attempt;
-import dev.faultline.intake.Unread;
-import dev.faultline.visitor.Cells;
+import dev.faultline.visitor.CsvCells;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ final class VerdictCsv {
     String late = attempt.isLate(due).map(String::valueOf).orElse("");
     Object[] last = line(why, student.name(), student.id(), attempt.time(), late);
     System.arraycopy(last, 0, line, line.length - last.length, last.length);
-    line[0] = Cells.plain(student.submission());
+    line[0] = CsvCells.plain(student.submission());
     lines.add(line);
   }
 
@@ -89,7 +89,7 @@ final class VerdictCsv {
   }
 
   /// Writes to `line` that there was nothing to judge: that is no verdict, and no score.
-  void put(int line, Unread unread, String why) {
+  void put(int line, ReadFailure unread, String why) {
     put(line, "unread", unread.reason().word(), "", "", "", "", "", "", why);
   }
 
@@ -100,7 +100,7 @@ final class VerdictCsv {
   /// What a learner called a file, and what a message quotes of it, is text and nothing else.
   private static Object[] line(Object... cells) {
     return Arrays.stream(cells)
-        .map(cell -> cell instanceof String text ? Cells.plain(text) : cell)
+        .map(cell -> cell instanceof String text ? CsvCells.plain(text) : cell)
         .toArray();
   }
 
@@ -112,11 +112,11 @@ final class VerdictCsv {
   }
 
   /// Writes the table whole, or leaves what stood there.
-  void write() throws Usage {
+  void write() throws UsageException {
     try {
       replace();
     } catch (IOException e) {
-      throw new Usage("--csv '" + file + "' can not be written: " + e.getMessage());
+      throw new UsageException("--csv '" + file + "' can not be written: " + e.getMessage());
     }
   }
 

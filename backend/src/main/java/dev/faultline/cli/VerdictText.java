@@ -7,7 +7,7 @@ import dev.faultline.grader.Verdict.Counterexample;
 import dev.faultline.grader.Verdict.FamilyResult;
 import dev.faultline.run.TraceReader;
 import dev.faultline.sim.Narration;
-import dev.faultline.submission.VerdictWords;
+import dev.faultline.submission.VerdictMessages;
 import java.util.Locale;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +17,7 @@ final class VerdictText {
 
   private VerdictText() {}
 
-  static String of(Verdict verdict, VerdictWords words, Language language) {
+  static String of(Verdict verdict, VerdictMessages words, Language language) {
     StringJoiner text = new StringJoiner("\n");
     text.add(
         "%s: %s, %d / 100".formatted(verdict.exercise(), name(verdict.verdict()), verdict.score()));
@@ -42,7 +42,7 @@ final class VerdictText {
     return text.toString();
   }
 
-  private static String compileLine(CompileMessage message, VerdictWords words) {
+  private static String compileLine(CompileMessage message, VerdictMessages words) {
     String place =
         message.line() == 0
             ? message.file()
@@ -50,7 +50,7 @@ final class VerdictText {
     return "%s: %s: %s".formatted(place, message.severity(), words.message(message));
   }
 
-  private static String familyLine(FamilyResult family, VerdictWords words) {
+  private static String familyLine(FamilyResult family, VerdictMessages words) {
     return "  %s %-16s %3d  %s"
         .formatted(
             family.passed() ? "+" : "-",

@@ -1,5 +1,5 @@
-/// The command line: one class a command, and {@link dev.faultline.cli.Main} that picks it. Only
-/// `serve` starts Spring.
+/// The command line: one class per command, and {@link dev.faultline.cli.Main}, which selects it.
+/// Only `serve` starts Spring.
 @NullMarked
 package dev.faultline.cli;
 

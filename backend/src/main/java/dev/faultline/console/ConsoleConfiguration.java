@@ -1,7 +1,7 @@
 package dev.faultline.console;
 
 import dev.faultline.grader.JudgeOptions;
-import dev.faultline.sql.ScriptAnswer;
+import dev.faultline.sql.ScriptRequestHandler;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -12,11 +12,13 @@ class ConsoleConfiguration {
   @Bean
   ScriptProcesses scriptProcesses() {
     return new ScriptProcesses(
-        ScriptAnswer.class, ScriptProcesses.PATIENCE, JudgeOptions.defaults().cacheFolder());
+        ScriptRequestHandler.class,
+        ScriptProcesses.PATIENCE,
+        JudgeOptions.defaults().cacheFolder());
   }
 
   @Bean
-  Transcripts transcripts(ScriptProcesses processes) {
-    return new Transcripts(processes);
+  TranscriptCache transcripts(ScriptProcesses processes) {
+    return new TranscriptCache(processes);
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.console;
 
-import dev.faultline.grader.process.Walls;
+import dev.faultline.grader.process.JailStatus;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
@@ -18,7 +18,7 @@ final class ConsoleHealth implements HealthIndicator {
 
   @Override
   public Health health() {
-    Walls walls = processes.walls();
+    JailStatus walls = processes.walls();
     return Health.up()
         .withDetail("ready", processes.ready())
         .withDetail("jailLayers", walls.inForce())

@@ -1,15 +1,15 @@
 package dev.faultline.console;
 
 import dev.faultline.content.Language;
-import dev.faultline.explore.Turns;
+import dev.faultline.explore.PanelRunLimiter;
 import dev.faultline.sql.BadLinkException;
 import dev.faultline.sql.BadScriptException;
 import dev.faultline.sql.Isolation;
 import dev.faultline.sql.Presets;
-import dev.faultline.sql.Script;
+import dev.faultline.sql.SqlScript;
 import dev.faultline.sql.Transcript;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
@@ -33,11 +33,11 @@ final class ConsolePages {
 
   private static final String OPENING = "lost-update";
 
-  private final Transcripts transcripts;
-  private final Turns turns;
-  private final ConsoleAnswers answers;
+  private final TranscriptCache transcripts;
+  private final PanelRunLimiter turns;
+  private final ConsoleResponses answers;
 
-  ConsolePages(Transcripts transcripts, Turns turns, ConsoleAnswers answers) {
+  ConsolePages(TranscriptCache transcripts, PanelRunLimiter turns, ConsoleResponses answers) {
     this.transcripts = transcripts;
     this.turns = turns;
     this.answers = answers;
@@ -53,11 +53,12 @@ final class ConsolePages {
       @RequestParam(defaultValue = "read-committed") String levels,
       @RequestParam(defaultValue = "0") int at,
       ServerWebExchange exchange) {
-    Script script = link == null ? preset(preset, levels) : script(link);
+    SqlScript script = link == null ? preset(preset, levels) : script(link);
     if (at < 0 || at > script.steps().size()) {
-      throw Refusal.field("at", "sql-at", script.steps().size());
+      throw RequestRefusedException.field("at", "sql-at", script.steps().size());
     }
-    return answer(script, Written.nothing(script), at, PageLanguage.named(language), exchange);
+    return answer(
+        script, ConsoleFormState.nothing(script), at, PageLanguage.named(language), exchange);
   }
 
   @PostMapping(
@@ -66,9 +67,9 @@ final class ConsolePages {
   ResponseEntity<byte[]> change(@PathVariable String language, ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
     var form = Objects.requireNonNull(exchange.getFormData().block());
-    Script before = script(Objects.requireNonNullElse(form.getFirst("script"), ""));
-    Edit edit = Edit.of(before, form);
-    Script after;
+    SqlScript before = script(Objects.requireNonNullElse(form.getFirst("script"), ""));
+    ConsoleEdit edit = ConsoleEdit.of(before, form);
+    SqlScript after;
     String address;
     try {
       after = edit.apply();
@@ -77,47 +78,55 @@ final class ConsolePages {
       String why = e.why().name().toLowerCase(Locale.ROOT);
       return answer(before, edit.refused(why), 0, chosen, exchange);
     }
-    return ConsoleAnswers.isScript(exchange)
+    return ConsoleResponses.isScript(exchange)
         ? answer(after, edit.rest(after), 0, chosen, exchange)
         : ResponseEntity.status(HttpStatus.SEE_OTHER).location(URI.create(address)).build();
   }
 
   private ResponseEntity<byte[]> answer(
-      Script script, Written written, int at, Language language, ServerWebExchange exchange) {
+      SqlScript script,
+      ConsoleFormState written,
+      int at,
+      Language language,
+      ServerWebExchange exchange) {
     Transcript transcript =
         transcripts.known(script).orElseGet(() -> turns.inTurn(exchange, () -> run(script)));
     ConsoleView view = new ConsoleViews(script, transcript, language).view(written, at);
     return answers.answer(view, language, exchange);
   }
 
-  private Transcript run(Script script) {
+  private Transcript run(SqlScript script) {
     try {
       return transcripts
           .run(script)
-          .orElseThrow(() -> Refusal.of(HttpStatus.SERVICE_UNAVAILABLE, "sql-busy"));
+          .orElseThrow(
+              () -> RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "sql-busy"));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw Refusal.of(HttpStatus.SERVICE_UNAVAILABLE, "sql-busy");
+      throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "sql-busy");
     }
   }
 
-  private static Script preset(String name, String levels) {
+  private static SqlScript preset(String name, String levels) {
     List<Isolation> parsed =
         Arrays.stream(levels.split(",", -1))
-            .map(id -> Isolation.of(id).orElseThrow(() -> Refusal.field("levels", "sql-levels")))
+            .map(id ->
+                Isolation.of(id)
+                    .orElseThrow(() -> RequestRefusedException.field("levels", "sql-levels")))
             .toList();
-    return Presets.named(name, parsed).orElseThrow(() -> Refusal.field("preset", "sql-preset"));
+    return Presets.named(name, parsed)
+        .orElseThrow(() -> RequestRefusedException.field("preset", "sql-preset"));
   }
 
-  private static Script script(String link) {
+  private static SqlScript script(String link) {
     try {
-      Script script = Script.fromLink(link);
+      SqlScript script = SqlScript.fromLink(link);
       if (script.sessions().isEmpty()) {
-        throw Refusal.field("script", "sql-link");
+        throw RequestRefusedException.field("script", "sql-link");
       }
       return script;
     } catch (BadLinkException e) {
-      throw Refusal.field("script", e.isLater() ? "sql-later" : "sql-link");
+      throw RequestRefusedException.field("script", e.isLater() ? "sql-later" : "sql-link");
     }
   }
 }

@@ -3,9 +3,9 @@ package dev.faultline.console;
 import dev.faultline.content.Language;
 import dev.faultline.sql.Anomalies;
 import dev.faultline.sql.Isolation;
-import dev.faultline.sql.Outcome;
 import dev.faultline.sql.Presets;
-import dev.faultline.sql.Script;
+import dev.faultline.sql.SqlScript;
+import dev.faultline.sql.StatementOutcome;
 import dev.faultline.sql.Transcript;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -21,21 +21,21 @@ final class ConsoleViews {
   /// Adds to the address of a script the step whose locks are shown.
   static final String AT = "&at=";
 
-  private final Script script;
+  private final SqlScript script;
   private final Transcript transcript;
   private final Language language;
-  private final Ours ours;
+  private final LockingComparison ours;
 
   /// The outcome that each step had in the end, and the step at which it had it.
   private final Map<Integer, Ended> ended = new HashMap<>();
 
-  private record Ended(int at, Outcome outcome) {}
+  private record Ended(int at, StatementOutcome outcome) {}
 
-  ConsoleViews(Script script, Transcript transcript, Language language) {
+  ConsoleViews(SqlScript script, Transcript transcript, Language language) {
     this.script = script;
     this.transcript = transcript;
     this.language = language;
-    ours = new Ours(script, transcript);
+    ours = new LockingComparison(script, transcript);
     List<Transcript.Entry> entries = transcript.steps();
     for (int at = 0; at < entries.size(); at++) {
       for (Transcript.Released released : entries.get(at).released()) {
@@ -46,10 +46,10 @@ final class ConsoleViews {
 
   /// @param written what stands in the form
   /// @param at the number of the step whose locks are shown; 0 for the usual one
-  ConsoleView view(Written written, int at) {
+  ConsoleView view(ConsoleFormState written, int at) {
     String url = address(script, language);
     String preset = Presets.nameOf(script).orElse("");
-    List<Script.Step> steps = script.steps();
+    List<SqlScript.Step> steps = script.steps();
     List<ConsoleView.Row> rows = new ArrayList<>();
     for (int step = 0; step < steps.size(); step++) {
       rows.add(row(step));
@@ -69,7 +69,7 @@ final class ConsoleViews {
         rows,
         end(),
         !steps.isEmpty(),
-        script.sessions().size() < Script.MAX_SESSIONS,
+        script.sessions().size() < SqlScript.MAX_SESSIONS,
         written.why(),
         transcript.ending() instanceof Transcript.Ending.BadSetup
             ? null
@@ -80,7 +80,7 @@ final class ConsoleViews {
     return "/" + language.code() + "/sql";
   }
 
-  static String address(Script script, Language language) {
+  static String address(SqlScript script, Language language) {
     return base(language) + PARAMETER + script.toLink();
   }
 
@@ -90,9 +90,9 @@ final class ConsoleViews {
         .orElse("");
   }
 
-  private List<ConsoleView.Lane> lanes(Written written) {
+  private List<ConsoleView.Lane> lanes(ConsoleFormState written) {
     List<ConsoleView.Lane> lanes = new ArrayList<>();
-    for (Script.Session session : script.sessions()) {
+    for (SqlScript.Session session : script.sessions()) {
       int index = lanes.size();
       Isolation chosen = written.levels().get(index);
       List<ConsoleView.Level> levels =
@@ -127,7 +127,7 @@ final class ConsoleViews {
   }
 
   private ConsoleView.Cell cell(String session, int at) {
-    Script.Step step = script.steps().get(at);
+    SqlScript.Step step = script.steps().get(at);
     if (step.session().equals(session)) {
       return new ConsoleView.Cell(session, "step", at + 1, step.sql(), result(at), ours.beside(at));
     }
@@ -146,21 +146,22 @@ final class ConsoleViews {
     if (end == null || end.at > at) {
       return new ConsoleView.Cell(session, "waits", step + 1, "", null, null);
     }
-    ConsoleView.Result result = Results.of(end.outcome, script.steps().get(step).sql(), 0);
+    ConsoleView.Result result =
+        StatementResultViews.of(end.outcome, script.steps().get(step).sql(), 0);
     return new ConsoleView.Cell(session, "through", step + 1, "", result, null);
   }
 
   private boolean isBlocked(int step) {
     return step < transcript.steps().size()
-        && transcript.steps().get(step).outcome() instanceof Outcome.Blocked;
+        && transcript.steps().get(step).outcome() instanceof StatementOutcome.Blocked;
   }
 
   private ConsoleView.Result result(int step) {
     if (step >= transcript.steps().size()) {
-      return Results.none();
+      return StatementResultViews.none();
     }
     @Nullable Ended end = ended.get(step);
-    return Results.of(
+    return StatementResultViews.of(
         transcript.steps().get(step).outcome(),
         script.steps().get(step).sql(),
         end == null ? 0 : end.at + 1);
@@ -170,10 +171,11 @@ final class ConsoleViews {
     return switch (transcript.ending()) {
       case Transcript.Ending.Complete(List<Integer> waiting) ->
           new ConsoleView.End(waiting.isEmpty() ? "whole" : "waiting", "", null);
-      case Transcript.Ending.BadSetup(int statement, Outcome outcome) ->
-          new ConsoleView.End("setup", String.valueOf(statement + 1), Results.of(outcome, "", 0));
+      case Transcript.Ending.BadSetup(int statement, StatementOutcome outcome) ->
+          new ConsoleView.End(
+              "setup", String.valueOf(statement + 1), StatementResultViews.of(outcome, "", 0));
       case Transcript.Ending.Race(List<String> sessions) ->
-          new ConsoleView.End("race", Results.names(sessions), null);
+          new ConsoleView.End("race", StatementResultViews.names(sessions), null);
       case Transcript.Ending.Stopped _ -> new ConsoleView.End("stopped", "", null);
     };
   }

@@ -1,9 +1,9 @@
 package dev.faultline.console;
 
-import dev.faultline.sql.Script;
-import dev.faultline.sql.locking.Lock;
-import dev.faultline.sql.locking.Moment;
-import dev.faultline.sql.locking.Place;
+import dev.faultline.sql.SqlScript;
+import dev.faultline.sql.locking.LockSnapshot;
+import dev.faultline.sql.locking.LockedRange;
+import dev.faultline.sql.locking.RangeLock;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -20,21 +20,21 @@ import org.jspecify.annotations.Nullable;
 final class LocksViews {
 
   /// The most places that are shown.
-  private static final int MOST = 12;
+  private static final int MAX = 12;
 
-  private static final Comparator<Place> ORDER =
-      Comparator.comparing(Place::table)
-          .thenComparing(Place::isRow)
-          .thenComparingLong(Place::from)
-          .thenComparingLong(Place::to);
+  private static final Comparator<LockedRange> ORDER =
+      Comparator.comparing(LockedRange::table)
+          .thenComparing(LockedRange::isRow)
+          .thenComparingLong(LockedRange::from)
+          .thenComparingLong(LockedRange::to);
 
   private final List<String> sessions;
-  private final List<Moment> moments;
+  private final List<LockSnapshot> moments;
   private final String url;
 
   /// @param url of the panel, to which a moment can be added
-  LocksViews(Script script, List<Moment> moments, String url) {
-    sessions = script.sessions().stream().map(Script.Session::name).toList();
+  LocksViews(SqlScript script, List<LockSnapshot> moments, String url) {
+    sessions = script.sessions().stream().map(SqlScript.Session::name).toList();
     this.moments = moments;
     this.url = url;
   }
@@ -48,8 +48,8 @@ final class LocksViews {
     if (shown < 0) {
       return null;
     }
-    Moment moment = moments.get(shown);
-    Map<Place, List<String>> rows = rows(moment);
+    LockSnapshot moment = moments.get(shown);
+    Map<LockedRange, List<String>> rows = rows(moment);
     List<LocksView.Wait> waits =
         moment.waits().stream()
             .map(wait ->
@@ -66,13 +66,13 @@ final class LocksViews {
             .toList(),
         sessions,
         rows.entrySet().stream()
-            .limit(MOST)
+            .limit(MAX)
             .map(row -> new LocksView.Row(place(row.getKey()), row.getValue()))
             .toList(),
-        rows.size() > MOST,
+        rows.size() > MAX,
         waits,
         moment.gaveUp(),
-        WaitPicture.of(sessions, waits, moment.gaveUp()));
+        WaitForGraphPicture.of(sessions, waits, moment.gaveUp()));
   }
 
   private int usual() {
@@ -83,7 +83,7 @@ final class LocksViews {
             .orElseGet(() -> last(moment -> !moment.locks().isEmpty()).orElse(-1));
   }
 
-  private Optional<Integer> last(Predicate<Moment> isMeant) {
+  private Optional<Integer> last(Predicate<LockSnapshot> isMeant) {
     return IntStream.range(0, moments.size())
         .filter(index -> isMeant.test(moments.get(index)))
         .boxed()
@@ -91,24 +91,25 @@ final class LocksViews {
   }
 
   /// What each session has or wants, by place.
-  private Map<Place, List<String>> rows(Moment moment) {
-    Map<Place, List<String>> rows = new TreeMap<>(ORDER);
+  private Map<LockedRange, List<String>> rows(LockSnapshot moment) {
+    Map<LockedRange, List<String>> rows = new TreeMap<>(ORDER);
     moment.locks().forEach(held -> put(rows, held.session(), "", held.lock()));
     moment.waits().forEach(wait -> put(rows, wait.session(), "wants-", wait.over()));
     return rows;
   }
 
-  private void put(Map<Place, List<String>> rows, String session, String how, Lock lock) {
+  private void put(
+      Map<LockedRange, List<String>> rows, String session, String how, RangeLock lock) {
     rows.computeIfAbsent(
             lock.place(), _ -> new ArrayList<>(Collections.nCopies(sessions.size(), "none")))
         .set(sessions.indexOf(session), how + mode(lock));
   }
 
-  private static String mode(Lock lock) {
+  private static String mode(RangeLock lock) {
     return lock.mode().name().toLowerCase(Locale.ROOT);
   }
 
-  private static LocksView.Place place(Place place) {
+  private static LocksView.Place place(LockedRange place) {
     String kind =
         place.isRow()
             ? "row"

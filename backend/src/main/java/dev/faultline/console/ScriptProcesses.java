@@ -3,12 +3,12 @@ package dev.faultline.console;
 import dev.faultline.grader.process.ChildFailure;
 import dev.faultline.grader.process.ClassPath;
 import dev.faultline.grader.process.Jail;
-import dev.faultline.grader.process.Servant;
-import dev.faultline.grader.process.Servants;
-import dev.faultline.grader.process.Surroundings;
-import dev.faultline.grader.process.Walls;
-import dev.faultline.runner.AnswerMain;
+import dev.faultline.grader.process.JailStatus;
+import dev.faultline.grader.process.OnDemandProcess;
+import dev.faultline.grader.process.OnDemandProcessPool;
+import dev.faultline.grader.process.ProcessEnvironment;
 import dev.faultline.runner.Frame;
+import dev.faultline.runner.RequestHandlerMain;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -40,13 +40,13 @@ final class ScriptProcesses implements AutoCloseable {
           "-Dfile.encoding=UTF-8");
 
   /// A script ends itself after some seconds of a processor; who takes longer is broken.
-  static final Servant.Patience PATIENCE =
-      new Servant.Patience(
+  static final OnDemandProcess.Patience PATIENCE =
+      new OnDemandProcess.Patience(
           Duration.ofSeconds(30), Duration.ofSeconds(6), Duration.ofMinutes(10), 32);
 
-  private final ScheduledExecutorService clock = Surroundings.clock("sql-clock");
+  private final ScheduledExecutorService clock = ProcessEnvironment.clock("sql-clock");
   private final Jail jail = Jail.system();
-  private final Servants servants;
+  private final OnDemandProcessPool servants;
 
   /// Starts nothing yet: the first question does.
   ///
@@ -54,18 +54,18 @@ final class ScriptProcesses implements AutoCloseable {
   /// @param caches where AOT caches are kept, if anywhere
   ScriptProcesses(
       Class<? extends UnaryOperator<byte[]>> answers,
-      Servant.Patience patience,
+      OnDemandProcess.Patience patience,
       Optional<Path> caches) {
     List<String> options =
-        Stream.concat(OPTIONS.stream(), Stream.of(AnswerMain.option(answers))).toList();
+        Stream.concat(OPTIONS.stream(), Stream.of(RequestHandlerMain.option(answers))).toList();
     this.servants =
-        new Servants(
-            new Servant.Program(
+        new OnDemandProcessPool(
+            new OnDemandProcess.Program(
                 "sql",
-                new Surroundings(jail, clock, caches),
+                new ProcessEnvironment(jail, clock, caches),
                 options,
-                ClassPath.of(AnswerMain.class, answers, Driver.class),
-                AnswerMain.class),
+                ClassPath.of(RequestHandlerMain.class, answers, Driver.class),
+                RequestHandlerMain.class),
             patience);
   }
 
@@ -92,7 +92,7 @@ final class ScriptProcesses implements AutoCloseable {
   }
 
   /// Which walls stand around them; none is known before the first of them is ready.
-  Walls walls() {
+  JailStatus walls() {
     return jail.walls();
   }
 

@@ -1,5 +1,5 @@
-/// The SQL console: two or three sessions on a real database, each script of them run in a process
-/// of its own, and the panel that shows what came of it.
+/// The SQL console: two or three sessions on a real database, with one process per script, and the
+/// panel that shows the results.
 @NullMarked
 package dev.faultline.console;
 

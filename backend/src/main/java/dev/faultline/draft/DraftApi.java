@@ -3,11 +3,11 @@ package dev.faultline.draft;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.faultline.content.Exercise;
 import dev.faultline.draft.DraftTable.Standing;
+import dev.faultline.shelf.ContentHolder;
 import dev.faultline.shelf.ExerciseOpened;
-import dev.faultline.shelf.Shelf;
-import dev.faultline.visitor.Visitors;
+import dev.faultline.visitor.VisitorService;
 import dev.faultline.web.Csrf;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.SourceLimits;
 import java.time.Instant;
 import java.util.List;
@@ -28,15 +28,19 @@ import org.springframework.web.server.ServerWebExchange;
 final class DraftApi {
 
   /// Versions that a request may name as seen; a page names the last ones that it met.
-  private static final int MOST_SEEN = 20;
+  private static final int MAX_SEEN = 20;
 
-  private final Shelf shelf;
-  private final Drafts drafts;
-  private final Visitors visitors;
+  private final ContentHolder contentHolder;
+  private final DraftService drafts;
+  private final VisitorService visitors;
   private final ApplicationEventPublisher events;
 
-  DraftApi(Shelf shelf, Drafts drafts, Visitors visitors, ApplicationEventPublisher events) {
-    this.shelf = shelf;
+  DraftApi(
+      ContentHolder contentHolder,
+      DraftService drafts,
+      VisitorService visitors,
+      ApplicationEventPublisher events) {
+    this.contentHolder = contentHolder;
     this.drafts = drafts;
     this.visitors = visitors;
     this.events = events;
@@ -44,7 +48,7 @@ final class DraftApi {
 
   /// What is written. Tabs of the first release send the source alone.
   ///
-  /// @param version names this text, as in {@link Version}
+  /// @param version names this text, as in {@link DraftVersion}
   /// @param seen versions that the writer knew
   record Sent(
       @Nullable String source, @Nullable String version, @Nullable List<@Nullable String> seen) {}
@@ -60,7 +64,7 @@ final class DraftApi {
       return new Draft(
           whole ? draft.text().source() : null,
           draft.text().version().toString(),
-          draft.seen().stream().map(Version::toString).toList(),
+          draft.seen().stream().map(DraftVersion::toString).toList(),
           draft.text().writtenAt());
     }
   }
@@ -71,7 +75,7 @@ final class DraftApi {
       @PathVariable String lesson, @PathVariable String exercise, ServerWebExchange exchange) {
     Exercise opened = known(lesson, exercise);
     Csrf.token(exchange);
-    if (shelf.current().isOpen(opened)) {
+    if (contentHolder.current().isOpen(opened)) {
       events.publishEvent(new ExerciseOpened(opened));
     }
     return visitors
@@ -95,36 +99,36 @@ final class DraftApi {
       drafts.writeUnnamed(visitors.knownOrNew(exchange), id, source);
       return ResponseEntity.noContent().build();
     }
-    Version version = version(written.version(), "version");
-    List<Version> seen = seen(written.seen());
+    DraftVersion version = version(written.version(), "version");
+    List<DraftVersion> seen = seen(written.seen());
     Standing now = drafts.write(visitors.knownOrNew(exchange), id, source, version, seen);
     return ResponseEntity.ok(Draft.of(now, !now.text().source().equals(source)));
   }
 
-  private static List<Version> seen(@Nullable List<@Nullable String> seen) {
+  private static List<DraftVersion> seen(@Nullable List<@Nullable String> seen) {
     if (seen == null) {
       return List.of();
     }
-    if (seen.size() > MOST_SEEN) {
-      throw Refusal.field("seen", "draft-seen", MOST_SEEN);
+    if (seen.size() > MAX_SEEN) {
+      throw RequestRefusedException.field("seen", "draft-seen", MAX_SEEN);
     }
     return seen.stream().map(name -> version(name, "seen")).toList();
   }
 
   /// The version that `name` names.
-  static Version version(@Nullable String name, String field) {
+  static DraftVersion version(@Nullable String name, String field) {
     try {
-      return Version.of(name == null ? "" : name);
+      return DraftVersion.of(name == null ? "" : name);
     } catch (IllegalArgumentException e) {
-      throw Refusal.field(field, "draft-version", field);
+      throw RequestRefusedException.field(field, "draft-version", field);
     }
   }
 
   private Exercise known(String lesson, String exercise) {
-    return shelf
+    return contentHolder
         .current()
         .catalogue()
         .exercise(lesson + "/" + exercise)
-        .orElseThrow(Refusal::notFound);
+        .orElseThrow(RequestRefusedException::notFound);
   }
 }

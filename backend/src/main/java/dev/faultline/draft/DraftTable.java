@@ -28,14 +28,14 @@ public final class DraftTable {
   ///
   /// @param seen versions that its writer knew
   /// @param keptAt when a text of this draft was last put among the earlier ones; null until then
-  record Standing(Text text, List<Version> seen, @Nullable Instant keptAt) {
+  record Standing(DraftText text, List<DraftVersion> seen, @Nullable Instant keptAt) {
 
     Standing {
       seen = List.copyOf(seen);
     }
 
     /// Whether this text is `version`, or came of it.
-    boolean cameOf(Version version) {
+    boolean cameOf(DraftVersion version) {
       return version.isKnownFrom(seen) || version.isKnownFrom(List.of(text.version()));
     }
   }
@@ -81,14 +81,14 @@ public final class DraftTable {
             .param("exercise", exercise)
             .param("source", first.text().source())
             .param("version", first.text().version().toString())
-            .param("seen", Version.list(first.seen()))
+            .param("seen", DraftVersion.list(first.seen()))
             .param("at", first.text().writtenAt().atOffset(ZoneOffset.UTC))
             .update()
         == 1;
   }
 
   /// Puts `next` in the place of `old`. False when that stands there no more.
-  boolean replace(UUID visitor, String exercise, Version old, Standing next) {
+  boolean replace(UUID visitor, String exercise, DraftVersion old, Standing next) {
     return jdbc.sql(
                 """
                 update draft
@@ -98,7 +98,7 @@ public final class DraftTable {
                 """)
             .param("source", next.text().source())
             .param("version", next.text().version().toString())
-            .param("seen", Version.list(next.seen()))
+            .param("seen", DraftVersion.list(next.seen()))
             .param("at", next.text().writtenAt().atOffset(ZoneOffset.UTC))
             .param("keptAt", next.keptAt() == null ? null : next.keptAt().atOffset(ZoneOffset.UTC))
             .param("visitor", visitor)
@@ -111,11 +111,11 @@ public final class DraftTable {
   private static Standing read(ResultSet row, int index) throws SQLException {
     OffsetDateTime keptAt = row.getObject("kept_at", OffsetDateTime.class);
     return new Standing(
-        new Text(
+        new DraftText(
             row.getString("source"),
-            Version.of(row.getString("version")),
+            DraftVersion.of(row.getString("version")),
             row.getObject("updated_at", OffsetDateTime.class).toInstant()),
-        Version.all(row.getString("seen")),
+        DraftVersion.all(row.getString("seen")),
         keptAt == null ? null : keptAt.toInstant());
   }
 }

@@ -1,4 +1,4 @@
-/// What a visitor is writing and has not handed in.
+/// Drafts: source code that a visitor is editing and has not submitted.
 @NullMarked
 package dev.faultline.draft;
 

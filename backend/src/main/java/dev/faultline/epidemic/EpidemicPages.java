@@ -1,8 +1,8 @@
 package dev.faultline.epidemic;
 
 import dev.faultline.content.Language;
-import dev.faultline.content.WaysBack;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.content.LessonBacklinks;
+import dev.faultline.shelf.ContentHolder;
 import dev.faultline.web.CachedBytes;
 import dev.faultline.web.PageLanguage;
 import dev.faultline.web.Renderer;
@@ -27,12 +27,12 @@ final class EpidemicPages {
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
   private static final CacheControl REVALIDATED = CacheControl.noCache().cachePublic();
 
-  private final Shelf shelf;
+  private final ContentHolder contentHolder;
   private final Renderer renderer;
   private final MessageSource messages;
 
-  EpidemicPages(Shelf shelf, Renderer renderer, MessageSource messages) {
-    this.shelf = shelf;
+  EpidemicPages(ContentHolder contentHolder, Renderer renderer, MessageSource messages) {
+    this.contentHolder = contentHolder;
     this.renderer = renderer;
     this.messages = messages;
   }
@@ -43,11 +43,12 @@ final class EpidemicPages {
       @RequestParam MultiValueMap<String, String> query,
       ServerHttpRequest request) {
     Language chosen = PageLanguage.named(language);
-    EpidemicChoice choice = EpidemicChoice.of(query);
+    EpidemicSelection choice = EpidemicSelection.of(query);
     EpidemicView view = EpidemicViews.of(choice, chosen);
     String title = messages.getMessage("epidemic.title", null, chosen.locale());
-    List<WaysBack.Way> ways =
-        new WaysBack(shelf.current().catalogue(), chosen).fromEpidemic(choice.setup());
+    List<LessonBacklinks.Way> ways =
+        new LessonBacklinks(contentHolder.current().catalogue(), chosen)
+            .fromEpidemic(choice.setup());
     Map<String, Object> model = Map.of("epidemic", view, "ways", ways);
     byte[] page = renderer.page("epidemic", chosen, view.url(), title, model);
     return new CachedBytes(page).answer(request, PAGE, REVALIDATED);
@@ -60,7 +61,7 @@ final class EpidemicPages {
       ServerHttpRequest request) {
     Language chosen = PageLanguage.named(language);
     Map<String, Object> model =
-        Map.of("epidemic", EpidemicViews.of(EpidemicChoice.of(query), chosen));
+        Map.of("epidemic", EpidemicViews.of(EpidemicSelection.of(query), chosen));
     String part = renderer.fragment("fragments/epidemic", "epidemic", chosen, model);
     return new CachedBytes(part.getBytes(StandardCharsets.UTF_8))
         .answer(request, PAGE, REVALIDATED);

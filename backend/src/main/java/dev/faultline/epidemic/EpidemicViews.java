@@ -31,14 +31,14 @@ public final class EpidemicViews {
 
   /// The panel as a lesson has it.
   public static EpidemicView opened(Opening opening, Language language) {
-    return of(EpidemicChoice.opening(opening), language);
+    return of(EpidemicSelection.opening(opening), language);
   }
 
-  static EpidemicView of(EpidemicChoice choice, Language language) {
+  static EpidemicView of(EpidemicSelection choice, Language language) {
     Setup setup = choice.setup();
     Epidemic epidemic = new Epidemic(setup);
     Equation equation = new Equation(setup);
-    Dots dots = new Dots();
+    NodeGrid dots = new NodeGrid();
     List<Row> rows = new ArrayList<>();
     for (int round = 0; round <= ROUNDS; round++) {
       if (round > 0) {
@@ -60,7 +60,7 @@ public final class EpidemicViews {
         rows,
         dots.layers(choice.round()),
         dots.film(),
-        setup.hasAbsentee(0) ? Dots.ring(Setup.ABSENTEE) : "",
+        setup.hasAbsentee(0) ? NodeGrid.ring(Setup.ABSENTEE) : "",
         new EpidemicView.Curves(points(rows, Row::run), points(rows, Row::equation)),
         setup.news().deletes() ? ofDelete(holders) : ofUpdate(holders, epidemic),
         setup.way().id());

@@ -1,4 +1,5 @@
-/// The panel of a thousand nodes that gossip: dots, and their curve beside the epidemic equation.
+/// The gossip panel: a thousand nodes as dots, and their infection curve beside the epidemic
+/// equation.
 ///
 /// Its state is its address. A run costs at most 200,000 simulated calls, so each request makes its
 /// own and nothing is kept.

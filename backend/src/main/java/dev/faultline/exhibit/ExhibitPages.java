@@ -2,12 +2,12 @@ package dev.faultline.exhibit;
 
 import dev.faultline.content.Exhibit;
 import dev.faultline.content.Language;
-import dev.faultline.content.WaysBack;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.content.LessonBacklinks;
+import dev.faultline.shelf.ContentHolder;
 import dev.faultline.web.CachedBytes;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
 import dev.faultline.web.Renderer;
+import dev.faultline.web.RequestRefusedException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -28,12 +28,12 @@ final class ExhibitPages {
 
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
 
-  private final Shelf shelf;
+  private final ContentHolder contentHolder;
   private final Renderer renderer;
   private final MessageSource messages;
 
-  ExhibitPages(Shelf shelf, Renderer renderer, MessageSource messages) {
-    this.shelf = shelf;
+  ExhibitPages(ContentHolder contentHolder, Renderer renderer, MessageSource messages) {
+    this.contentHolder = contentHolder;
     this.renderer = renderer;
     this.messages = messages;
   }
@@ -45,12 +45,12 @@ final class ExhibitPages {
       @RequestParam MultiValueMap<String, String> query,
       ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
-    Exhibit exhibit = Exhibit.of(name).orElseThrow(Refusal::notFound);
+    Exhibit exhibit = Exhibit.of(name).orElseThrow(RequestRefusedException::notFound);
     ExhibitQuery state = ExhibitQuery.read(exhibit, query);
     ExhibitView view = ExhibitView.of(exhibit, state.preset(), state.done(), chosen);
     String title = messages.getMessage("exhibit." + exhibit.id(), null, chosen.locale());
-    List<WaysBack.Way> ways =
-        new WaysBack(shelf.current().catalogue(), chosen).fromExhibit(exhibit);
+    List<LessonBacklinks.Way> ways =
+        new LessonBacklinks(contentHolder.current().catalogue(), chosen).fromExhibit(exhibit);
     Map<String, Object> model = Map.of("exhibit", view, "ways", ways);
     byte[] page = renderer.page("exhibit", chosen, view.address() + view.query(), title, model);
     return CachedBytes.fleeting(page)

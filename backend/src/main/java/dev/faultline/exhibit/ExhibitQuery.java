@@ -1,7 +1,7 @@
 package dev.faultline.exhibit;
 
 import dev.faultline.content.Exhibit;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import java.util.List;
 import java.util.Objects;
 import org.springframework.util.MultiValueMap;
@@ -13,11 +13,11 @@ record ExhibitQuery(String preset, String done) {
   private static final String PRESET = "preset";
   private static final String DONE = "done";
 
-  /// @throws Refusal when `exhibit` has no such preset
+  /// @throws RequestRefusedException when `exhibit` has no such preset
   static ExhibitQuery read(Exhibit exhibit, MultiValueMap<String, String> query) {
     String preset = last(query, PRESET);
     if (!preset.isEmpty() && !exhibit.presets().contains(preset)) {
-      throw Refusal.choice(PRESET, preset, exhibit.presets());
+      throw RequestRefusedException.choice(PRESET, preset, exhibit.presets());
     }
     return new ExhibitQuery(
         preset.isEmpty() ? exhibit.presets().getFirst() : preset, last(query, DONE));
@@ -28,10 +28,11 @@ record ExhibitQuery(String preset, String done) {
     return "?" + PRESET + "=" + preset + (done.isEmpty() ? "" : "&" + DONE + "=" + done);
   }
 
-  /// @throws Refusal unless `done` is at most `most` of `letters`
+  /// @throws RequestRefusedException unless `done` is at most `most` of `letters`
   static void check(String done, String letters, int most) {
     if (done.length() > most || done.chars().anyMatch(letter -> letters.indexOf(letter) < 0)) {
-      throw Refusal.field(DONE, "exhibit-done", Refusal.shown(done), most, letters);
+      throw RequestRefusedException.field(
+          DONE, "exhibit-done", RequestRefusedException.shown(done), most, letters);
     }
   }
 

@@ -27,9 +27,9 @@ public record ExhibitView(
 
   /// The same after what was `done`, in the exhibit's own letters.
   ///
-  /// @throws dev.faultline.web.Refusal when that can not be done there
+  /// @throws dev.faultline.web.RequestRefusedException when that can not be done there
   static ExhibitView of(Exhibit exhibit, String preset, String done, Language language) {
-    ExhibitWords words = new ExhibitWords(language);
+    ExhibitMessages words = new ExhibitMessages(language);
     Record shown =
         switch (exhibit) {
           case SKETCH -> SketchView.of(preset.equals(exhibit.presets().getFirst()), done);

@@ -27,7 +27,7 @@ public record OrdersView(
     String staleOrder) {
 
   private static final String ROWS = "012";
-  private static final int MOST_STEPS = 32;
+  private static final int MAX_STEPS = 32;
 
   public OrdersView {
     rows = List.copyOf(rows);
@@ -57,9 +57,9 @@ public record OrdersView(
     }
   }
 
-  /// @throws dev.faultline.web.Refusal when `order` is none
-  static OrdersView of(String id, String order, ExhibitWords words) {
-    ExhibitQuery.check(order, ROWS, MOST_STEPS);
+  /// @throws dev.faultline.web.RequestRefusedException when `order` is none
+  static OrdersView of(String id, String order, ExhibitMessages words) {
+    ExhibitQuery.check(order, ROWS, MAX_STEPS);
     Shuffle.Played played = Shuffle.play(id, order);
     List<Shuffle.Played> all = Shuffle.all(id);
     List<Shuffle.Played> stale = all.stream().filter(Shuffle.Played::isStale).toList();
@@ -89,7 +89,7 @@ public record OrdersView(
         + order.substring(end);
   }
 
-  private static Step step(Shuffle.Played played, int at, ExhibitWords words) {
+  private static Step step(Shuffle.Played played, int at, ExhibitMessages words) {
     Shuffle.Step step = played.steps().get(at);
     String order = played.order();
     long number = order.chars().limit(at).filter(row -> row == order.charAt(at)).count();

@@ -31,10 +31,10 @@ public record RedisView(
   /// A graph is as wide as a film has frames, and so high.
   private static final int HEIGHT = 1_000;
 
-  private static final List<Recording> RECORDED = Recording.all();
+  private static final List<RedisMeasurement> RECORDED = RedisMeasurement.all();
 
   /// They are few, and always the same.
-  private static final Map<Recording, Film> FILMS = new ConcurrentHashMap<>();
+  private static final Map<RedisMeasurement, Film> FILMS = new ConcurrentHashMap<>();
 
   public RedisView {
     sides = List.copyOf(sides);
@@ -53,9 +53,10 @@ public record RedisView(
   /// @param path their graph, in the language of SVG
   public record Run(int loads, int peak, long failed, String path) {}
 
-  static RedisView of(String preset, ExhibitWords words) {
-    List<Recording> recorded = RECORDED.stream().filter(it -> it.preset().equals(preset)).toList();
-    Recording first = recorded.getFirst();
+  static RedisView of(String preset, ExhibitMessages words) {
+    List<RedisMeasurement> recorded =
+        RECORDED.stream().filter(it -> it.preset().equals(preset)).toList();
+    RedisMeasurement first = recorded.getFirst();
     int millis = film(first).millis();
     int most =
         most(
@@ -89,11 +90,11 @@ public record RedisView(
     return Named.find(preset.role().policies(), id, "there is no policy").strategy(Script.CALM);
   }
 
-  private static Film film(Recording recording) {
+  private static Film film(RedisMeasurement recording) {
     return FILMS.computeIfAbsent(
         recording,
         it -> {
-          FlowPreset preset = new FlowPreset(ExhibitWords.ENGINE, it.preset());
+          FlowPreset preset = new FlowPreset(ExhibitMessages.ENGINE, it.preset());
           Script script = preset.opening().script();
           return preset.engine().film(preset.role().id(), script, policy(preset, it.policy()));
         });

@@ -21,7 +21,7 @@ public record SketchView(
     boolean isHalved,
     boolean isFull) {
 
-  static final int MOST_REQUESTS = 1_000;
+  static final int MAX_REQUESTS = 1_000;
 
   private static final String KEYS = "ABCDEF";
   private static final char STRANGER = 'x';
@@ -30,7 +30,7 @@ public record SketchView(
   private static final int SAMPLE = 40;
 
   /// The most that one button adds. So long a halving stays in sight, too.
-  private static final int MOST_AT_ONCE = 10;
+  private static final int MAX_AT_ONCE = 10;
 
   public SketchView {
     rows = List.copyOf(rows);
@@ -54,9 +54,9 @@ public record SketchView(
     return keys.stream().anyMatch(key -> key.isLast() && key.estimate() == Sketch.MOST);
   }
 
-  /// @throws dev.faultline.web.Refusal when `done` are no requests, or too many
+  /// @throws dev.faultline.web.RequestRefusedException when `done` are no requests, or too many
   static SketchView of(boolean ages, String done) {
-    ExhibitQuery.check(done, KEYS + STRANGER, MOST_REQUESTS);
+    ExhibitQuery.check(done, KEYS + STRANGER, MAX_REQUESTS);
     int sample = ages ? SAMPLE : Sketch.NO_AGEING;
     Sketch sketch = new Sketch(ROWS, COLUMNS, sample);
     int[][] before = new int[ROWS][COLUMNS];
@@ -70,7 +70,7 @@ public record SketchView(
         halvings++;
       }
     }
-    boolean isHalved = halvings > 0 && done.length() - halvedAt <= MOST_AT_ONCE;
+    boolean isHalved = halvings > 0 && done.length() - halvedAt <= MAX_AT_ONCE;
     return new SketchView(
         done,
         rows(sketch, isHalved ? before : new int[ROWS][COLUMNS], done),
@@ -79,7 +79,7 @@ public record SketchView(
         sample,
         halvings,
         isHalved,
-        done.length() + MOST_AT_ONCE > MOST_REQUESTS);
+        done.length() + MAX_AT_ONCE > MAX_REQUESTS);
   }
 
   /// The counters with one more request for `key`, before they are halved.

@@ -1,4 +1,5 @@
-/// Small panels that show one thing each. Their state is their address, and each is a plain form.
+/// Exhibits: small panels that each demonstrate one concept. Their state is their address, and each
+/// is a plain form.
 @NullMarked
 package dev.faultline.exhibit;
 

@@ -4,7 +4,7 @@ import dev.faultline.content.flow.FlowPreset;
 import dev.faultline.sim.LinkToken;
 import dev.faultline.sim.flow.Film;
 import dev.faultline.sim.flow.Script;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 
 /// Where films of other strategies than the engine's own come from.
 public interface FilmRunner {
@@ -13,6 +13,7 @@ public interface FilmRunner {
   /// exercise allows for a run.
   ///
   /// @param script one that the role of `preset` has checked
-  /// @throws Refusal when there is no such strategy for that role, or it can not be run
+  /// @throws RequestRefusedException when there is no such strategy for that role, or it can not be
+  ///   run
   Film film(LinkToken.Whose whose, FlowPreset preset, Script script);
 }

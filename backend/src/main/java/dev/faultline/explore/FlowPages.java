@@ -1,11 +1,11 @@
 package dev.faultline.explore;
 
 import dev.faultline.content.Language;
-import dev.faultline.content.WaysBack;
-import dev.faultline.flow.FlowChoice;
+import dev.faultline.content.LessonBacklinks;
 import dev.faultline.flow.FlowQuery;
+import dev.faultline.flow.FlowSelection;
 import dev.faultline.flow.FlowView;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.shelf.ContentHolder;
 import dev.faultline.web.CachedBytes;
 import dev.faultline.web.PageLanguage;
 import dev.faultline.web.Renderer;
@@ -28,14 +28,15 @@ final class FlowPages {
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
 
   private final FlowPanels flows;
-  private final Turns turns;
-  private final Shelf shelf;
+  private final PanelRunLimiter turns;
+  private final ContentHolder contentHolder;
   private final Renderer renderer;
 
-  FlowPages(FlowPanels flows, Turns turns, Shelf shelf, Renderer renderer) {
+  FlowPages(
+      FlowPanels flows, PanelRunLimiter turns, ContentHolder contentHolder, Renderer renderer) {
     this.flows = flows;
     this.turns = turns;
-    this.shelf = shelf;
+    this.contentHolder = contentHolder;
     this.renderer = renderer;
   }
 
@@ -46,7 +47,7 @@ final class FlowPages {
       ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
     FlowQuery query = new FlowQuery(fields);
-    FlowChoice choice =
+    FlowSelection choice =
         query.applied(query.run().map(flows::failed).orElseGet(query::opening), chosen);
     boolean isPart = fields.containsKey("part");
     if (query.isForm() && !isPart) {
@@ -59,15 +60,15 @@ final class FlowPages {
                 .answer(exchange.getRequest(), PAGE, CacheControl.noStore()));
   }
 
-  private byte[] render(FlowChoice choice, boolean isPart, Language language) {
+  private byte[] render(FlowSelection choice, boolean isPart, Language language) {
     FlowView flow = flows.view(choice, language);
     if (isPart) {
       return renderer
           .fragment("fragments/flow", "flow", language, Map.of("flow", flow))
           .getBytes(StandardCharsets.UTF_8);
     }
-    List<WaysBack.Way> ways =
-        new WaysBack(shelf.current().catalogue(), language)
+    List<LessonBacklinks.Way> ways =
+        new LessonBacklinks(contentHolder.current().catalogue(), language)
             .fromPanel(choice.preset().engineName(), choice.preset().name());
     return renderer.page(
         "flow",

@@ -2,8 +2,8 @@ package dev.faultline.explore;
 
 import dev.faultline.content.Language;
 import dev.faultline.content.flow.FlowPreset;
-import dev.faultline.flow.FlowChoice;
-import dev.faultline.flow.FlowChoice.Guest;
+import dev.faultline.flow.FlowSelection;
+import dev.faultline.flow.FlowSelection.Guest;
 import dev.faultline.flow.FlowView;
 import dev.faultline.flow.FlowViews;
 import dev.faultline.run.RunTrace;
@@ -19,7 +19,7 @@ import dev.faultline.sim.flow.FlowEngine;
 import dev.faultline.sim.flow.FlowRole;
 import dev.faultline.sim.flow.Script;
 import dev.faultline.sim.flow.Trouble;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,12 +33,12 @@ import org.springframework.stereotype.Service;
 @Service
 final class FlowPanels {
 
-  private final Panels panels;
+  private final PanelService panels;
   private final RunTraceTable runs;
   private final FilmRunner films;
   private final FlowViews views;
 
-  FlowPanels(Panels panels, RunTraceTable runs, FilmRunner films, FlowViews views) {
+  FlowPanels(PanelService panels, RunTraceTable runs, FilmRunner films, FlowViews views) {
     this.panels = panels;
     this.runs = runs;
     this.films = films;
@@ -46,7 +46,7 @@ final class FlowPanels {
   }
 
   /// The panel of flows that `panel` leads to; empty where it is a puzzle, or no flow.
-  Optional<FlowChoice> instead(LinkToken.Panel panel) {
+  Optional<FlowSelection> instead(LinkToken.Panel panel) {
     if (FlowPreset.engine(panel.engine()).isEmpty()) {
       return Optional.empty();
     }
@@ -61,19 +61,20 @@ final class FlowPanels {
   }
 
   /// The failing run of `hash`, with the policy that failed.
-  FlowChoice failed(String hash) {
-    RunTrace run = runs.find(hash).orElseThrow(Refusal::notFound);
+  FlowSelection failed(String hash) {
+    RunTrace run = runs.find(hash).orElseThrow(RequestRefusedException::notFound);
     if (run.isLetGo()) {
-      throw Refusal.of(HttpStatus.GONE, "run-let-go");
+      throw RequestRefusedException.of(HttpStatus.GONE, "run-let-go");
     }
     if (!(TraceReader.read(run.json()) instanceof TraceReader.Reading.Whole whole)) {
-      throw Refusal.of(HttpStatus.GONE, "run-broken");
+      throw RequestRefusedException.of(HttpStatus.GONE, "run-broken");
     }
-    FlowEngine engine = FlowPreset.engine(whole.trace().engine()).orElseThrow(Refusal::notFound);
+    FlowEngine engine =
+        FlowPreset.engine(whole.trace().engine()).orElseThrow(RequestRefusedException::notFound);
     return opening(engine.name(), panels.kept(engine, hash)).with(new Guest.Failed(hash));
   }
 
-  FlowView view(FlowChoice choice, Language language) {
+  FlowView view(FlowSelection choice, Language language) {
     Optional<String> submission =
         switch (choice.guest()) {
           case Guest.Nobody _, Guest.Flawed _ -> Optional.empty();
@@ -81,13 +82,13 @@ final class FlowPanels {
           case Guest.Failed(String hash) ->
               Optional.of(
                   runs.submissionOf(hash)
-                      .orElseThrow(Refusal::notFound)
+                      .orElseThrow(RequestRefusedException::notFound)
                       .toString()
                       .replace("-", ""));
         };
     Optional<Film> film =
         submission
-            .filter(_ -> choice.sides().contains(FlowChoice.Side.GUEST))
+            .filter(_ -> choice.sides().contains(FlowSelection.Side.GUEST))
             .map(id ->
                 films.film(new LinkToken.Whose.Submission(id), choice.preset(), choice.script()));
     return views.panel(choice, film, language);
@@ -104,10 +105,10 @@ final class FlowPanels {
             .mapToObj(actions::get)
             .toList();
     Script script = Script.of(run.world().setting(done));
-    FlowChoice choice =
+    FlowSelection choice =
         opening(run.engine().name(), run.world())
             .with(script)
-            .with(new Guest.Flawed(PanelAddress.of(run.panel(), language)))
+            .with(new Guest.Flawed(PanelUrl.of(run.panel(), language)))
             .at(atMillis);
     Messages messages = Messages.of(run.engine().name(), language.locale());
     FlowRole<?> role = choice.preset().role();
@@ -116,7 +117,7 @@ final class FlowPanels {
       List<Action> others = toggled(done, push.word());
       pushes.add(
           new FlowView.Option(
-              PanelAddress.of(run.panel().with(others), language),
+              PanelUrl.of(run.panel().with(others), language),
               messages.render(role.says(script, push)),
               others.size() < done.size()));
     }
@@ -137,17 +138,19 @@ final class FlowPanels {
     return actions;
   }
 
-  private static FlowChoice opening(String engine, World world) {
+  private static FlowSelection opening(String engine, PanelSetup world) {
     try {
       return switch (world) {
-        case World.Of(Preset preset, _) ->
-            FlowChoice.opening(new FlowPreset(engine, preset.name()));
-        case World.Kept kept ->
-            FlowChoice.opening(FlowPreset.first(engine, kept.role()).orElseThrow(Refusal::notFound))
+        case PanelSetup.Of(Preset preset, _) ->
+            FlowSelection.opening(new FlowPreset(engine, preset.name()));
+        case PanelSetup.Kept kept ->
+            FlowSelection.opening(
+                    FlowPreset.first(engine, kept.role())
+                        .orElseThrow(RequestRefusedException::notFound))
                 .with(Script.of(kept.replay().setting()));
       };
     } catch (BadScript _) {
-      throw Refusal.of(HttpStatus.GONE, "run-broken");
+      throw RequestRefusedException.of(HttpStatus.GONE, "run-broken");
     }
   }
 }

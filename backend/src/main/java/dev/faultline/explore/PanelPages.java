@@ -37,10 +37,10 @@ final class PanelPages {
 
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
 
-  private final Panels panels;
+  private final PanelService panels;
   private final FlowPanels flows;
-  private final Turns turns;
-  private final Solutions solutions;
+  private final PanelRunLimiter turns;
+  private final PuzzleSolutionService solutions;
   private final Renderer renderer;
 
   /// How somebody looks at a run.
@@ -49,9 +49,14 @@ final class PanelPages {
   /// @param whole whether nothing is folded
   /// @param part whether only the panel itself is wanted
   /// @param undone why something that was to be done could not be; null where nothing was
-  private record Look(int at, boolean whole, boolean part, @Nullable Undone undone) {}
+  private record Look(int at, boolean whole, boolean part, @Nullable ActionFailure undone) {}
 
-  PanelPages(Panels panels, FlowPanels flows, Turns turns, Solutions solutions, Renderer renderer) {
+  PanelPages(
+      PanelService panels,
+      FlowPanels flows,
+      PanelRunLimiter turns,
+      PuzzleSolutionService solutions,
+      Renderer renderer) {
     this.panels = panels;
     this.flows = flows;
     this.turns = turns;
@@ -63,12 +68,12 @@ final class PanelPages {
   ResponseEntity<Void> preset(
       @PathVariable String language, @PathVariable String engine, @PathVariable String preset) {
     Language chosen = PageLanguage.named(language);
-    LinkToken.Panel panel = Panels.untouched(engine, preset);
+    LinkToken.Panel panel = PanelService.untouched(engine, preset);
     return seeOther(
         flows
             .instead(panel)
             .map(flow -> flow.address(chosen))
-            .orElseGet(() -> PanelAddress.of(panel, chosen)));
+            .orElseGet(() -> PanelUrl.of(panel, chosen)));
   }
 
   @GetMapping("/{language:zh|en}/explore/{token}")
@@ -97,7 +102,7 @@ final class PanelPages {
   /// Flows have a panel of their own. Only their puzzles are here, since a solution is a token.
   private Optional<ResponseEntity<byte[]>> toFlow(String language, String token) {
     return flows
-        .instead(PanelAddress.read(token))
+        .instead(PanelUrl.read(token))
         .map(flow -> seeOther(flow.address(PageLanguage.named(language))));
   }
 
@@ -107,10 +112,11 @@ final class PanelPages {
       MultiValueMap<String, String> query,
       ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
-    PanelRun run = panels.run(PanelAddress.read(token));
+    PanelRun run = panels.run(PanelUrl.read(token));
     int at = number(query.getFirst("at")).orElse(run.opening());
     boolean isWhole = query.containsKey("all");
-    Look look = new Look(at, isWhole, query.containsKey("part"), Undone.in(query).orElse(null));
+    Look look =
+        new Look(at, isWhole, query.containsKey("part"), ActionFailure.in(query).orElse(null));
     return answer(run, look, chosen, exchange);
   }
 
@@ -120,23 +126,23 @@ final class PanelPages {
       MultiValueMap<String, String> form,
       ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
-    PanelRun before = panels.run(PanelAddress.read(token));
+    PanelRun before = panels.run(PanelUrl.read(token));
     int at = before.acting(number(form.getFirst("at")).orElse(before.opening()));
-    Action deed = Deed.of(form, at);
+    Action deed = PanelAction.of(form, at);
     List<Action> actions = new ArrayList<>();
     before.panel().actions().stream()
         .filter(done -> done.atEvent() < deed.atEvent())
         .forEach(actions::add);
     actions.add(deed);
-    PanelRun after = panels.run(Panels.followed(before.panel(), actions));
+    PanelRun after = panels.run(PanelService.followed(before.panel(), actions));
     boolean isDone = !after.missed().contains(actions.size() - 1);
     PanelRun shown = isDone ? after : before;
     int cursor = isDone ? shown.after(deed.atEvent()) : shown.cursor(at);
-    Undone undone = isDone ? null : Undone.of(deed, before, at);
+    ActionFailure undone = isDone ? null : ActionFailure.of(deed, before, at);
     if (form.containsKey("part")) {
       return answer(shown, new Look(cursor, false, true, undone), chosen, exchange);
     }
-    String address = PanelAddress.of(shown.panel(), cursor, chosen);
+    String address = PanelUrl.of(shown.panel(), cursor, chosen);
     return seeOther(undone == null ? address : address + "&" + undone.inQuery());
   }
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 record PanelRun(
     Engine engine,
     LinkToken.Panel panel,
-    World world,
+    PanelSetup world,
     Outcome outcome,
     List<Integer> missed,
     Trace trace,

@@ -58,7 +58,7 @@ final class PanelViews {
         run.engine().name(),
         title(""),
         title(".about"),
-        PanelAddress.of(run.panel(), language),
+        PanelUrl.of(run.panel(), language),
         at,
         says(),
         brokenAt() >= 0,
@@ -68,7 +68,7 @@ final class PanelViews {
         run.missed().size(),
         run.isOld(),
         presets(),
-        PanelAddress.of(run.panel().with(List.of()), language),
+        PanelUrl.of(run.panel().with(List.of()), language),
         undo(),
         run.panel().actions().size(),
         state.nodes(),
@@ -105,9 +105,9 @@ final class PanelViews {
       return suffix.isEmpty() ? puzzle.get().title().in(language) : "";
     }
     return switch (run.world()) {
-      case World.Of(Preset preset, _) ->
+      case PanelSetup.Of(Preset preset, _) ->
           messages.render(Sentence.of("preset." + preset.name() + suffix));
-      case World.Kept _ -> suffix.isEmpty() ? says() : "";
+      case PanelSetup.Kept _ -> suffix.isEmpty() ? says() : "";
     };
   }
 
@@ -153,11 +153,11 @@ final class PanelViews {
     }
     return run.engine().presets(run.trace().role()).stream()
         .map(preset -> {
-          LinkToken.Panel panel = Panels.untouched(run.engine().name(), preset.name());
+          LinkToken.Panel panel = PanelService.untouched(run.engine().name(), preset.name());
           return new PanelView.Choice(
               preset.name(),
               messages.render(Sentence.of("preset." + preset.name())),
-              PanelAddress.of(panel, language),
+              PanelUrl.of(panel, language),
               panel.base().equals(run.panel().base()));
         })
         .toList();
@@ -169,11 +169,11 @@ final class PanelViews {
       return null;
     }
     LinkToken.Panel before = run.panel().with(actions.subList(0, actions.size() - 1));
-    return PanelAddress.of(before, actions.getLast().atEvent(), language);
+    return PanelUrl.of(before, actions.getLast().atEvent(), language);
   }
 
   private Diagram.Drawn diagram() {
-    String stepUrl = PanelAddress.of(run.panel(), language) + "?at=";
+    String stepUrl = PanelUrl.of(run.panel(), language) + "?at=";
     return Diagram.of(run.trace(), brokenAt(), language.locale())
         .cutBy(run.world().plan())
         .draw(new Diagram.Wish(PREFIX + run.trace().family(), at, whole, stepUrl));

@@ -2,11 +2,11 @@ package dev.faultline.explore;
 
 import dev.faultline.content.Language;
 import dev.faultline.content.Puzzle;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.shelf.ContentHolder;
 import dev.faultline.sim.LinkToken;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
 import dev.faultline.web.Renderer;
+import dev.faultline.web.RequestRefusedException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -29,14 +29,19 @@ final class PuzzlePages {
 
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
 
-  private final Shelf shelf;
-  private final Panels panels;
-  private final Turns turns;
-  private final Solutions solutions;
+  private final ContentHolder contentHolder;
+  private final PanelService panels;
+  private final PanelRunLimiter turns;
+  private final PuzzleSolutionService solutions;
   private final Renderer renderer;
 
-  PuzzlePages(Shelf shelf, Panels panels, Turns turns, Solutions solutions, Renderer renderer) {
-    this.shelf = shelf;
+  PuzzlePages(
+      ContentHolder contentHolder,
+      PanelService panels,
+      PanelRunLimiter turns,
+      PuzzleSolutionService solutions,
+      Renderer renderer) {
+    this.contentHolder = contentHolder;
     this.panels = panels;
     this.turns = turns;
     this.solutions = solutions;
@@ -58,17 +63,17 @@ final class PuzzlePages {
       ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
     Puzzle puzzle = puzzle(lesson, exercise);
-    LinkToken.Panel panel = PanelAddress.read(form.token() == null ? "" : form.token());
+    LinkToken.Panel panel = PanelUrl.read(form.token() == null ? "" : form.token());
     PanelRun run = turns.inTurn(exchange, () -> panels.run(panel));
     if (!run.world().puzzle().equals(Optional.of(puzzle))) {
-      throw Refusal.of(HttpStatus.BAD_REQUEST, "panel-link");
+      throw RequestRefusedException.of(HttpStatus.BAD_REQUEST, "panel-link");
     }
     if (!run.isSolved()) {
-      throw Refusal.of(HttpStatus.UNPROCESSABLE_CONTENT, "puzzle-unsolved");
+      throw RequestRefusedException.of(HttpStatus.UNPROCESSABLE_CONTENT, "puzzle-unsolved");
     }
     solutions.keep(exchange, puzzle, panel);
     return ResponseEntity.status(HttpStatus.SEE_OTHER)
-        .location(URI.create(PanelAddress.of(panel, run.opening(), chosen)))
+        .location(URI.create(PanelUrl.of(panel, run.opening(), chosen)))
         .build();
   }
 
@@ -94,10 +99,10 @@ final class PuzzlePages {
   }
 
   private Puzzle puzzle(String lesson, String exercise) {
-    return shelf
+    return contentHolder
         .current()
         .catalogue()
         .puzzle(lesson + "/" + exercise)
-        .orElseThrow(Refusal::notFound);
+        .orElseThrow(RequestRefusedException::notFound);
   }
 }

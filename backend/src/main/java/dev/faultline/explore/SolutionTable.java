@@ -1,8 +1,8 @@
 package dev.faultline.explore;
 
 import dev.faultline.content.Puzzle;
-import dev.faultline.visitor.Belongings;
-import dev.faultline.visitor.Export;
+import dev.faultline.visitor.ExportZip;
+import dev.faultline.visitor.UserRecords;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -17,7 +17,7 @@ import org.springframework.stereotype.Repository;
 
 /// The table of solved puzzles: the best of each visitor.
 @Repository
-public final class SolutionTable implements Belongings {
+public final class SolutionTable implements UserRecords {
 
   private final JdbcClient jdbc;
   private final Clock clock;
@@ -72,7 +72,7 @@ public final class SolutionTable implements Belongings {
   }
 
   @Override
-  public void export(UUID visitor, Export export) {
+  public void export(UUID visitor, ExportZip export) {
     List<List<?>> rows = new ArrayList<>();
     rows.add(List.of("exercise", "actions", "solved", "panel"));
     String panel = "/" + export.language().code() + "/explore/";

@@ -1,5 +1,5 @@
-/// Panels: runs that a person makes by hand. The server keeps none of it: what a panel shows is
-/// what its address says.
+/// Interactive panels, in which a user controls a run by hand. The server keeps none of it: what a
+/// panel shows is what its address says.
 @NullMarked
 package dev.faultline.explore;
 

@@ -21,7 +21,7 @@ enum Curve {
   static final int SMOOTHED = 3;
 
   /// Requests a second, or milliseconds; not a number where nothing was answered.
-  double at(Take take, int frame) {
+  double at(FlowSnapshot take, int frame) {
     List<Film.Frame> frames = take.film().frames();
     Tally ended = frames.get(frame).ended();
     double micro = ended.served() == 0 && ended.degraded() == 0 ? Double.NaN : 1.0 / Flow.MILLI;
@@ -41,7 +41,7 @@ enum Curve {
   }
 
   /// How many a second, of what is counted by frame.
-  static double rate(Take take, int frame, IntToDoubleFunction count) {
+  static double rate(FlowSnapshot take, int frame, IntToDoubleFunction count) {
     int first = Math.max(0, frame + 1 - SMOOTHED);
     double sum = 0;
     for (int i = first; i <= frame; i++) {

@@ -28,20 +28,20 @@ final class FlowPicture {
           "hung", "m-2.5-6v12m5 0v-12",
           "down", "m-9-6l18 12m0-12l-18 12");
 
-  private final Take take;
-  private final FlowWords words;
-  private final Floor floor;
-  private final Motion motion;
+  private final FlowSnapshot take;
+  private final FlowMessages words;
+  private final StationLayout floor;
+  private final RequestAnimation motion;
 
-  FlowPicture(Take take, FlowWords words) {
+  FlowPicture(FlowSnapshot take, FlowMessages words) {
     this.take = take;
     this.words = words;
-    floor = new Floor(take);
-    motion = new Motion(take.film(), floor);
+    floor = new StationLayout(take);
+    motion = new RequestAnimation(take.film(), floor);
   }
 
   /// Those that can be seen in it.
-  Stream<Sign> signs() {
+  Stream<FlowMarker> signs() {
     return motion.legs().entrySet().stream()
         .filter(it -> take.isLive() || spots(it.getValue()).findAny().isPresent())
         .map(Map.Entry::getKey);
@@ -50,7 +50,7 @@ final class FlowPicture {
   /// @param label what it is, for who does not see it
   String html(String label) {
     Xml xml = new Xml();
-    String box = "0 0 " + Floor.WIDTH + " " + floor.height();
+    String box = "0 0 " + StationLayout.WIDTH + " " + floor.height();
     xml.start("svg").set("viewBox", box).set("role", "img").set("aria-label", label);
     xml.start("path")
         .set("class", "flow-links")
@@ -69,7 +69,7 @@ final class FlowPicture {
     return xml.end().end("svg").toString();
   }
 
-  private static String curve(Motion.Link link) {
+  private static String curve(RequestAnimation.Link link) {
     int across = link.to().left() - link.from().right();
     int down = link.to().y() - link.from().y();
     return "M"
@@ -89,14 +89,14 @@ final class FlowPicture {
   }
 
   private void station(Xml xml, int station) {
-    Floor.Stand stand = floor.stands().get(station);
+    StationLayout.Stand stand = floor.stands().get(station);
     IntFunction<Film.Gauge> gauge = frame -> take.gauge(frame, station);
     xml.start("g").set("transform", "translate(" + stand.x() + " " + stand.y() + ")");
     take.attribute(xml, "data-health", frame -> gauge.apply(frame).health());
     boolean works = take.works(station);
     box(xml, "flow-box", stand)
         .set("width", stand.width())
-        .set("rx", works ? 1 : Floor.BOX_HEIGHT / 2)
+        .set("rx", works ? 1 : StationLayout.BOX_HEIGHT / 2)
         .end();
     if (works) {
       take.attribute(
@@ -118,7 +118,7 @@ final class FlowPicture {
   private String ailments(int frame) {
     StringBuilder path = new StringBuilder("M0 0");
     for (int station = 0; station < floor.stands().size(); station++) {
-      Floor.Stand stand = floor.stands().get(station);
+      StationLayout.Stand stand = floor.stands().get(station);
       String shape = AILMENTS.get(take.gauge(frame, station).health());
       if (shape != null) {
         path.append('M').append(stand.x()).append(' ').append(stand.y()).append(shape);
@@ -127,37 +127,39 @@ final class FlowPicture {
     return path.toString();
   }
 
-  private static Xml box(Xml xml, String css, Floor.Stand stand) {
+  private static Xml box(Xml xml, String css, StationLayout.Stand stand) {
     return xml.start("rect")
         .set("class", css)
         .set("x", -stand.width() / 2)
-        .set("y", -Floor.BOX_HEIGHT / 2)
-        .set("height", Floor.BOX_HEIGHT);
+        .set("y", -StationLayout.BOX_HEIGHT / 2)
+        .set("height", StationLayout.BOX_HEIGHT);
   }
 
   /// A stroke for each call that waits, and their number where there is no room for all.
-  private void queue(Xml xml, Floor.Stand stand, IntUnaryOperator waiting) {
+  private void queue(Xml xml, StationLayout.Stand stand, IntUnaryOperator waiting) {
     int head = -stand.width() / 2 - 2;
-    int most = Math.min(Floor.QUEUE_WIDTH, floor.pitch() / 4) / TICK;
+    int most = Math.min(StationLayout.QUEUE_WIDTH, floor.pitch() / 4) / TICK;
     xml.start("line").set("class", "flow-queue").set("x1", head);
     take.attribute(xml, "x2", frame -> head - TICK * Math.min(most, waiting.applyAsInt(frame)));
     xml.end()
         .start("text")
         .set("class", "flow-waiting")
         .set("x", head - TICK * most - 1)
-        .set("y", stand.room() < Floor.TWO_LINES ? TICK : -TICK);
+        .set("y", stand.room() < StationLayout.TWO_LINES ? TICK : -TICK);
     take.text(
         xml,
         frame -> waiting.applyAsInt(frame) > most ? String.valueOf(waiting.applyAsInt(frame)) : "");
     xml.end("text");
   }
 
-  private void labels(Xml xml, Floor.Stand stand, String name, IntFunction<Object> state) {
+  private void labels(Xml xml, StationLayout.Stand stand, String name, IntFunction<Object> state) {
     boolean isBeside = stand.column() == floor.columns() - 1;
-    boolean isOneLine = isBeside && stand.room() < Floor.TWO_LINES;
+    boolean isOneLine = isBeside && stand.room() < StationLayout.TWO_LINES;
     int x = isBeside ? stand.width() / 2 + 5 : 0;
     int room =
-        isBeside ? Floor.WIDTH - stand.x() - x - 1 : Math.min(2 * stand.x(), floor.pitch() - 2);
+        isBeside
+            ? StationLayout.WIDTH - stand.x() - x - 1
+            : Math.min(2 * stand.x(), floor.pitch() - 2);
     xml.start("g").set("class", isBeside ? "flow-beside" : "flow-above");
     xml.start("text").set("x", x).set("y", isBeside ? 1 : 1 - LINE);
     if (name.codePoints().mapToDouble(it -> Character.isIdeographic(it) ? IDEOGRAPH : LETTER).sum()
@@ -170,14 +172,14 @@ final class FlowPicture {
       xml.end("tspan");
     } else {
       xml.end("text").start("text").set("class", "flow-state").set("x", x);
-      take.text(xml.set("y", LINE + (isBeside ? 0 : Floor.BOX_HEIGHT / 2)), state);
+      take.text(xml.set("y", LINE + (isBeside ? 0 : StationLayout.BOX_HEIGHT / 2)), state);
     }
     xml.end("text").end("g");
   }
 
   /// For the script a leg is three numbers: its start after that of the one before, its length, and
   /// the index of its route.
-  private void dots(Xml xml, Sign sign, List<Motion.Leg> legs) {
+  private void dots(Xml xml, FlowMarker sign, List<RequestAnimation.Leg> legs) {
     String now =
         spots(legs)
             .map(it -> "M" + it.x() + " " + it.y() + sign.shape())
@@ -187,7 +189,7 @@ final class FlowPicture {
       Map<List<Integer>, Integer> routes = new LinkedHashMap<>();
       StringBuilder numbers = new StringBuilder();
       int before = 0;
-      for (Motion.Leg leg : legs) {
+      for (RequestAnimation.Leg leg : legs) {
         List<Integer> route = List.of(leg.from().x(), leg.from().y(), leg.to().x(), leg.to().y());
         numbers.append(',').append(leg.fromMillis() - before);
         numbers.append(',').append(leg.untilMillis() - leg.fromMillis());
@@ -200,7 +202,7 @@ final class FlowPicture {
     xml.end();
   }
 
-  private Stream<Motion.Spot> spots(List<Motion.Leg> legs) {
+  private Stream<RequestAnimation.Spot> spots(List<RequestAnimation.Leg> legs) {
     return legs.stream()
         .map(leg -> leg.at(take.atMillis()))
         .filter(Optional::isPresent)

@@ -2,15 +2,15 @@ package dev.faultline.flow;
 
 import dev.faultline.content.Language;
 import dev.faultline.content.flow.FlowPreset;
-import dev.faultline.flow.FlowChoice.Guest;
-import dev.faultline.flow.FlowChoice.Side;
+import dev.faultline.flow.FlowSelection.Guest;
+import dev.faultline.flow.FlowSelection.Side;
 import dev.faultline.sim.Messages;
 import dev.faultline.sim.flow.BadScript;
 import dev.faultline.sim.flow.Dial;
 import dev.faultline.sim.flow.FlowRole;
 import dev.faultline.sim.flow.Script;
 import dev.faultline.sim.flow.Trouble;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ public record FlowQuery(Map<String, String> fields) {
 
   /// Whether a form sent it, so that there is a shorter link to the same.
   public boolean isForm() {
-    return fields.containsKey(FlowChoice.SIDES.getFirst() + PICK);
+    return fields.containsKey(FlowSelection.SIDES.getFirst() + PICK);
   }
 
   /// The hash of the failing run that it begins with, if it names one.
@@ -54,33 +54,34 @@ public record FlowQuery(Map<String, String> fields) {
 
   /// What it begins with where it names no run.
   ///
-  /// @throws Refusal when there is no such preset
-  public FlowChoice opening() {
+  /// @throws RequestRefusedException when there is no such preset
+  public FlowSelection opening() {
     String engine = fields.getOrDefault("engine", "");
     String name = fields.getOrDefault("preset", "");
     if (engine.isEmpty() || name.isEmpty()) {
-      throw Refusal.field("preset", "panel-link");
+      throw RequestRefusedException.field("preset", "panel-link");
     }
     FlowPreset preset =
         FlowPreset.find(engine, name)
-            .orElseThrow(() -> Refusal.of(HttpStatus.GONE, "panel-gone", engine, name));
-    return FlowChoice.opening(preset)
+            .orElseThrow(
+                () -> RequestRefusedException.of(HttpStatus.GONE, "panel-gone", engine, name));
+    return FlowSelection.opening(preset)
         .with(id("guest").<Guest>map(Guest.Submitted::new).orElseGet(Guest.Nobody::new));
   }
 
   /// What it makes of `opening`.
   ///
-  /// @throws Refusal when it asks for what is not there
-  public FlowChoice applied(FlowChoice opening, Language language) {
+  /// @throws RequestRefusedException when it asks for what is not there
+  public FlowSelection applied(FlowSelection opening, Language language) {
     FlowRole<?> role = opening.preset().role();
     try {
       Script script = opening.isFixed() ? opening.script() : script(role, opening.script());
       role.check(script);
-      return new FlowChoice(
+      return new FlowSelection(
           opening.preset(), script, sides(role, opening), opening.guest(), atMillis());
     } catch (BadScript bad) {
       Messages messages = Messages.of(opening.preset().engineName(), language.locale());
-      throw Refusal.field("script", "flow-script", messages.render(bad.says()));
+      throw RequestRefusedException.field("script", "flow-script", messages.render(bad.says()));
     }
   }
 
@@ -118,10 +119,10 @@ public record FlowQuery(Map<String, String> fields) {
         millis / 2);
   }
 
-  private List<Side> sides(FlowRole<?> role, FlowChoice opening) {
+  private List<Side> sides(FlowRole<?> role, FlowSelection opening) {
     Map<String, String> usual = opening.fields();
     List<Side> sides = new ArrayList<>();
-    for (String name : FlowChoice.SIDES) {
+    for (String name : FlowSelection.SIDES) {
       Side before = Side.read(fields.getOrDefault(name, usual.getOrDefault(name, "")));
       String id = fields.getOrDefault(name + PICK, before.policy());
       if (id.equals(Side.GUEST.policy()) && !(opening.guest() instanceof Guest.Nobody)) {
@@ -158,7 +159,7 @@ public record FlowQuery(Map<String, String> fields) {
       return OptionalInt.empty();
     }
     if (!NUMBER.matcher(text).matches() || Integer.parseInt(text) > most) {
-      throw Refusal.field(name, "flow-number", name, most);
+      throw RequestRefusedException.field(name, "flow-number", name, most);
     }
     return OptionalInt.of(Integer.parseInt(text));
   }
@@ -166,7 +167,7 @@ public record FlowQuery(Map<String, String> fields) {
   private Optional<String> id(String name) {
     String id = fields.get(name);
     if (id != null && !ID.matcher(id).matches()) {
-      throw Refusal.field(name, "panel-link");
+      throw RequestRefusedException.field(name, "panel-link");
     }
     return Optional.ofNullable(id);
   }

@@ -3,8 +3,8 @@ package dev.faultline.flow;
 import dev.faultline.content.Language;
 import dev.faultline.content.flow.FlowFigure;
 import dev.faultline.content.flow.FlowPreset;
-import dev.faultline.flow.FlowChoice.Guest;
-import dev.faultline.flow.FlowChoice.Side;
+import dev.faultline.flow.FlowSelection.Guest;
+import dev.faultline.flow.FlowSelection.Side;
 import dev.faultline.sim.Messages;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.flow.BadScript;
@@ -28,7 +28,7 @@ public final class FlowViews {
   private final MessageSource messages;
 
   /// One side, and the signs that its picture uses.
-  private record Drawn(FlowView.Shown shown, List<Sign> signs) {}
+  private record Drawn(FlowView.Shown shown, List<FlowMarker> signs) {}
 
   FlowViews(MessageSource messages) {
     this.messages = messages;
@@ -37,26 +37,27 @@ public final class FlowViews {
   /// The panel of `choice`.
   ///
   /// @param guest the film of [Side#GUEST], where that is shown
-  public FlowView panel(FlowChoice choice, Optional<Film> guest, Language language) {
+  public FlowView panel(FlowSelection choice, Optional<Film> guest, Language language) {
     return view(choice, guest, language, /* isLive= */ true);
   }
 
   /// A figure of a lesson.
   public FlowView still(FlowFigure figure, Language language) {
-    FlowChoice choice = FlowChoice.opening(figure.preset()).at(OptionalInt.of(figure.atMillis()));
+    FlowSelection choice =
+        FlowSelection.opening(figure.preset()).at(OptionalInt.of(figure.atMillis()));
     return view(choice, Optional.empty(), language, /* isLive= */ false);
   }
 
   private FlowView view(
-      FlowChoice choice, Optional<Film> guest, Language language, boolean isLive) {
+      FlowSelection choice, Optional<Film> guest, Language language, boolean isLive) {
     FlowPreset preset = choice.preset();
     FlowRole<?> role = preset.role();
-    FlowWords words =
-        new FlowWords(Messages.of(preset.engineName(), language.locale()), messages, language);
+    FlowMessages words =
+        new FlowMessages(Messages.of(preset.engineName(), language.locale()), messages, language);
     FlowView.Clock clock = clock(choice, role.millis(choice.script()), guest, words);
-    List<Take> takes =
-        films(choice, role, guest).map(film -> new Take(film, clock.at(), isLive)).toList();
-    Graphs graphs = new Graphs(takes, choice.script(), words);
+    List<FlowSnapshot> takes =
+        films(choice, role, guest).map(film -> new FlowSnapshot(film, clock.at(), isLive)).toList();
+    FlowGraphs graphs = new FlowGraphs(takes, choice.script(), words);
     List<Drawn> sides =
         IntStream.range(0, takes.size())
             .parallel()
@@ -83,11 +84,11 @@ public final class FlowViews {
                 new FlowView.Legend(
                     sign.id(), "M0 0" + sign.shape(), words.say("sign." + sign.id())))
             .toList(),
-        isLive ? new Controls(choice, role, words).form() : null);
+        isLive ? new FlowControls(choice, role, words).form() : null);
   }
 
   private static Drawn draw(
-      FlowChoice choice, Side side, Take take, Graphs graphs, FlowWords words) {
+      FlowSelection choice, Side side, FlowSnapshot take, FlowGraphs graphs, FlowMessages words) {
     String policy = words.policy(side.policy(), choice.guest());
     FlowPicture picture = new FlowPicture(take, words);
     Tally whole = take.film().whole();
@@ -105,7 +106,7 @@ public final class FlowViews {
 
   /// Both sides follow the same requests, so that more dots mean more calls. Victims come on top of
   /// those, and only for a guest.
-  private static Stream<Film> films(FlowChoice choice, FlowRole<?> role, Optional<Film> guest) {
+  private static Stream<Film> films(FlowSelection choice, FlowRole<?> role, Optional<Film> guest) {
     List<Side> sides = choice.sides();
     List<Film> films =
         sides.parallelStream()
@@ -116,14 +117,14 @@ public final class FlowViews {
         .mapToObj(i -> films.get(i).thinned(oneIn, sides.get(i).equals(Side.GUEST)));
   }
 
-  private static Film film(FlowChoice choice, FlowRole<?> role, Side side) {
+  private static Film film(FlowSelection choice, FlowRole<?> role, Side side) {
     Strategy strategy = BadScript.find(role.policies(), side.policy()).strategy(side.parameters());
     return choice.preset().engine().film(role.id(), choice.script(), strategy);
   }
 
   /// The moment that was asked for, or that at which a guest failed, or the middle of a trouble.
   private static FlowView.Clock clock(
-      FlowChoice choice, int millis, Optional<Film> guest, FlowWords words) {
+      FlowSelection choice, int millis, Optional<Film> guest, FlowMessages words) {
     Optional<Integer> failed = guest.flatMap(Film::ending).map(Film.Ending::atMillis);
     int troubled =
         choice.script().troubles().stream()
@@ -138,7 +139,7 @@ public final class FlowViews {
   }
 
   private static FlowView.End end(
-      Film.Ending ending, FlowChoice choice, Side side, FlowWords words) {
+      Film.Ending ending, FlowSelection choice, Side side, FlowMessages words) {
     String stopped = words.say(side.equals(Side.GUEST) ? "stopped.guest" : "stopped");
     return new FlowView.End(
         ending.property().isEmpty()
@@ -150,7 +151,7 @@ public final class FlowViews {
         choice.at(OptionalInt.of(ending.atMillis())).address(words.language()));
   }
 
-  private static String brief(Tally whole, FlowWords words) {
+  private static String brief(Tally whole, FlowMessages words) {
     double all = Math.max(1, whole.count());
     if (!isAnswered(whole)) {
       return words.say("brief.unanswered", whole.lost() / all);
@@ -163,7 +164,7 @@ public final class FlowViews {
         whole.degraded() / all);
   }
 
-  private static String summary(Tally whole, FlowWords words) {
+  private static String summary(Tally whole, FlowMessages words) {
     int open = whole.count() - whole.served() - whole.degraded() - whole.lost();
     String times =
         isAnswered(whole)
@@ -181,7 +182,7 @@ public final class FlowViews {
   }
 
   /// Where all ends at one station, such as a database: how many calls came so far.
-  private static String reached(Film film, FlowWords words) {
+  private static String reached(Film film, FlowMessages words) {
     Film.Place last = film.places().getLast();
     if (film.places().stream().filter(place -> place.column() >= last.column()).count() > 1) {
       return "";

@@ -1,5 +1,5 @@
-/// The view of flows: what a link says, and its films as pictures, graphs, words and sliders. It
-/// knows no role, and runs none but an engine's own policies.
+/// The request flow view: parses its links and renders its recordings as pictures, graphs, text and
+/// sliders. It knows no role, and runs none but an engine's own policies.
 @NullMarked
 package dev.faultline.flow;
 

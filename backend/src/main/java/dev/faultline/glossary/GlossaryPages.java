@@ -2,11 +2,11 @@ package dev.faultline.glossary;
 
 import dev.faultline.content.Catalogue;
 import dev.faultline.content.Language;
+import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.Term;
-import dev.faultline.content.WaysBack;
 import dev.faultline.lesson.CachedPages;
-import dev.faultline.shelf.Edition;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.shelf.ContentHolder;
+import dev.faultline.shelf.ContentSnapshot;
 import dev.faultline.web.PageLanguage;
 import dev.faultline.web.Renderer;
 import java.nio.charset.StandardCharsets;
@@ -30,13 +30,14 @@ final class GlossaryPages {
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
   private static final CacheControl REVALIDATED = CacheControl.noCache().cachePublic();
 
-  private final Shelf shelf;
+  private final ContentHolder contentHolder;
   private final CachedPages pages;
   private final Renderer renderer;
   private final MessageSource messages;
 
-  GlossaryPages(Shelf shelf, CachedPages pages, Renderer renderer, MessageSource messages) {
-    this.shelf = shelf;
+  GlossaryPages(
+      ContentHolder contentHolder, CachedPages pages, Renderer renderer, MessageSource messages) {
+    this.contentHolder = contentHolder;
     this.pages = pages;
     this.renderer = renderer;
     this.messages = messages;
@@ -45,25 +46,25 @@ final class GlossaryPages {
   @GetMapping("/{language:zh|en}/glossary")
   ResponseEntity<byte[]> page(@PathVariable String language, ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
-    Edition edition = shelf.current();
+    ContentSnapshot snapshot = contentHolder.current();
     String path = "/" + chosen.code() + "/glossary";
     return pages
-        .at(edition, path, () -> render(edition, chosen, path))
+        .at(snapshot, path, () -> render(snapshot, chosen, path))
         .answer(exchange.getRequest(), PAGE, REVALIDATED);
   }
 
-  private byte[] render(Edition edition, Language language, String path) {
+  private byte[] render(ContentSnapshot snapshot, Language language, String path) {
     return renderer.page(
         "glossary",
         language,
         path,
         messages.getMessage("glossary.title", null, language.locale()),
-        Map.of("edition", edition.number(), "terms", terms(edition.catalogue(), language)));
+        Map.of("edition", snapshot.number(), "terms", terms(snapshot.catalogue(), language)));
   }
 
   /// All terms, in the order in which a reader of `language` looks for them.
   private static List<TermView> terms(Catalogue catalogue, Language language) {
-    WaysBack ways = new WaysBack(catalogue, language);
+    LessonBacklinks ways = new LessonBacklinks(catalogue, language);
     Comparator<Object> order = Collator.getInstance(language.locale());
     return catalogue.glossary().terms().stream()
         .sorted(Comparator.comparing(term -> term.name(language), order))
@@ -71,7 +72,7 @@ final class GlossaryPages {
         .toList();
   }
 
-  private static TermView view(Term term, WaysBack ways) {
+  private static TermView view(Term term, LessonBacklinks ways) {
     return new TermView(
         term.id(),
         joined(term, ways.language()),

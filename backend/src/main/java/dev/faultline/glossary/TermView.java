@@ -1,6 +1,6 @@
 package dev.faultline.glossary;
 
-import dev.faultline.content.WaysBack;
+import dev.faultline.content.LessonBacklinks;
 import java.util.List;
 
 /// A term as a template shows it.
@@ -16,7 +16,7 @@ record TermView(
     String otherNames,
     String about,
     String sourceHtml,
-    List<WaysBack.Way> uses) {
+    List<LessonBacklinks.Way> uses) {
 
   TermView {
     uses = List.copyOf(uses);

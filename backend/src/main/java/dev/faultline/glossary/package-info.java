@@ -1,4 +1,4 @@
-/// The page that explains terms.
+/// The glossary page.
 @NullMarked
 package dev.faultline.glossary;
 

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 final class FoundSource {
 
   private final Directory directory;
-  private final Item.Java file;
+  private final SubmittedItem.Java file;
   private final JavaOutline outline;
 
-  FoundSource(Directory directory, Item.Java file) {
+  FoundSource(Directory directory, SubmittedItem.Java file) {
     this.directory = directory;
     this.file = file;
     this.outline = JavaOutline.of(file.text());
@@ -42,7 +42,7 @@ final class FoundSource {
     return directory;
   }
 
-  Item.Java file() {
+  SubmittedItem.Java file() {
     return file;
   }
 

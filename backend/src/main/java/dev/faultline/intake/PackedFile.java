@@ -18,7 +18,7 @@ import org.tukaani.xz.LZMAInputStream;
 ///
 /// @param size the declared size after unpacking
 record PackedFile(MemorySegment packed, int method, boolean isEncrypted, long size, long crc)
-    implements Content {
+    implements FileContent {
 
   private static final int STORED = 0;
   private static final int DEFLATED = 8;

@@ -13,10 +13,11 @@ import java.util.Optional;
 ///   the answer
 /// @param name empty if the download does not give it
 /// @param id the platform's identifier; empty if the download does not give it
-public record Student(String submission, String name, String id, Attempt attempt, Item work) {
+public record Student(
+    String submission, String name, String id, Attempt attempt, SubmittedItem work) {
 
   /// A student of whom only the name of the file or folder is known.
-  public static Student of(Item work) {
+  public static Student of(SubmittedItem work) {
     return new Student(work.name(), "", "", Attempt.UNKNOWN, work);
   }
 

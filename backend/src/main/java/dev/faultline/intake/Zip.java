@@ -2,8 +2,8 @@ package dev.faultline.intake;
 
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 
-import dev.faultline.intake.Room.Limit;
-import dev.faultline.intake.Unread.Reason;
+import dev.faultline.intake.ReadBudget.Limit;
+import dev.faultline.intake.ReadFailure.Reason;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -52,12 +52,12 @@ final class Zip {
   ///
   /// @param nesting 0 among the files of a class, 1 in a student's zip file, and so on
   /// @param encoding of the names in zip files, if the user chose one
-  record Scope(Room room, int nesting, Optional<Charset> encoding) {}
+  record Scope(ReadBudget room, int nesting, Optional<Charset> encoding) {}
 
   /// A folder under construction.
-  private record Branch(Map<String, Branch> folders, List<Item> files) {
+  private record Branch(Map<String, Branch> folders, List<SubmittedItem> files) {
 
-    Branch folder(String name, Room room) throws Room.Full {
+    Branch folder(String name, ReadBudget room) throws ReadBudget.Full {
       Branch folder = folders.get(name);
       if (folder == null) {
         room.addFolder(name);
@@ -67,35 +67,35 @@ final class Zip {
       return folder;
     }
 
-    Item.Folder grown(String name) {
-      List<Item> items = new ArrayList<>(files);
+    SubmittedItem.Folder grown(String name) {
+      List<SubmittedItem> items = new ArrayList<>(files);
       folders.forEach((inner, branch) -> items.add(branch.grown(inner)));
-      return new Item.Folder(name, items);
+      return new SubmittedItem.Folder(name, items);
     }
   }
 
   /// Reads the zip file that the user named: that of a class, or of a person.
-  static Item named(String name, Path file, Scope scope) throws IOException {
+  static SubmittedItem named(String name, Path file, Scope scope) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       return open(name, map(file, arena), scope);
-    } catch (Room.Full full) {
+    } catch (ReadBudget.Full full) {
       return full.in(name);
     }
   }
 
   /// Reads a student's zip file in the folder of a class.
-  static Item found(String name, Path file, Scope around) throws IOException {
+  static SubmittedItem found(String name, Path file, Scope around) throws IOException {
     try (Arena arena = Arena.ofConfined()) {
       return ofStudent(name, map(file, arena), around);
     }
   }
 
   /// Reads a zip file that was uploaded, or that is an entry of another.
-  static Item packed(String name, Content content, Scope around) throws IOException {
+  static SubmittedItem packed(String name, FileContent content, Scope around) throws IOException {
     if (around.nesting() == MAX_NESTING) {
       return Limit.NESTING.exceededBy(name, MAX_NESTING);
     }
-    Room room = around.room();
+    ReadBudget room = around.room();
     boolean isStudents = around.nesting() == 0;
     int maxMebibytes = isStudents ? MAX_MEBIBYTES : MAX_NESTED_MEBIBYTES;
     Optional<byte[]> bytes =
@@ -115,32 +115,34 @@ final class Zip {
     }
   }
 
-  private static Item ofStudent(String name, MemorySegment file, Scope around) throws Room.Full {
-    Item item;
+  private static SubmittedItem ofStudent(String name, MemorySegment file, Scope around)
+      throws ReadBudget.Full {
+    SubmittedItem item;
     try {
       item = open(name, file, new Scope(around.room().forStudent(), 1, around.encoding()));
-    } catch (Room.Full full) {
+    } catch (ReadBudget.Full full) {
       return full.in(name);
     }
-    if (item instanceof Item.Folder folder) {
-      for (Item inner : folder.items()) {
+    if (item instanceof SubmittedItem.Folder folder) {
+      for (SubmittedItem inner : folder.items()) {
         around.room().keep(inner);
       }
     }
     return item;
   }
 
-  private static Item open(String name, MemorySegment file, Scope scope) throws Room.Full {
+  private static SubmittedItem open(String name, MemorySegment file, Scope scope)
+      throws ReadBudget.Full {
     try {
       ZipDirectory directory = new ZipDirectory(file);
       Charset undeclared = encodingOfPaths(directory, scope.encoding());
       Zip zip = new Zip(scope);
       directory.forEach(entry -> zip.add(entry, undeclared));
       return zip.root.grown(name);
-    } catch (Room.Full full) {
+    } catch (ReadBudget.Full full) {
       throw full;
     } catch (IOException _) {
-      return new Item.Closed(name, Unread.of(Reason.BROKEN_ZIP, name));
+      return new SubmittedItem.Closed(name, ReadFailure.of(Reason.BROKEN_ZIP, name));
     }
   }
 
@@ -164,11 +166,11 @@ final class Zip {
         : chosen.orElseGet(() -> Encodings.legacy(paths, WESTERN));
   }
 
-  private void add(ZipDirectory.Entry entry, Charset undeclared) throws Room.Full {
+  private void add(ZipDirectory.Entry entry, Charset undeclared) throws ReadBudget.Full {
     Charset charset = entry.isUtf8() ? StandardCharsets.UTF_8 : undeclared;
     String whole = new String(entry.path().toArray(JAVA_BYTE), charset).replace('\\', '/');
     if (whole.length() > MAX_PATH_CHARACTERS) {
-      throw new Room.Full(Limit.PATH, MAX_PATH_CHARACTERS);
+      throw new ReadBudget.Full(Limit.PATH, MAX_PATH_CHARACTERS);
     }
     List<String> path =
         Arrays.stream(whole.split("/"))
@@ -178,7 +180,7 @@ final class Zip {
       return;
     }
     if (path.size() > MAX_DEPTH) {
-      throw new Room.Full(Limit.DEPTH, MAX_DEPTH);
+      throw new ReadBudget.Full(Limit.DEPTH, MAX_DEPTH);
     }
     boolean isFolder = whole.endsWith("/");
     Branch branch = root;
@@ -191,17 +193,18 @@ final class Zip {
     }
   }
 
-  private Item file(ZipDirectory.Entry entry, String name) throws Room.Full {
+  private SubmittedItem file(ZipDirectory.Entry entry, String name) throws ReadBudget.Full {
     PackedFile data = entry.data();
     try {
-      return Opened.found(name, entry.changedAt(), data, scope);
-    } catch (Room.Full full) {
+      return OpenedFile.found(name, entry.changedAt(), data, scope);
+    } catch (ReadBudget.Full full) {
       throw full;
     } catch (PackedFile.Unsupported _) {
-      Unread why = Unread.of(Reason.BROKEN_ZIP, name, data.method());
-      return new Item.Closed(name, why.detailed(data.isEncrypted() ? "password" : "method"));
+      ReadFailure why = ReadFailure.of(Reason.BROKEN_ZIP, name, data.method());
+      return new SubmittedItem.Closed(
+          name, why.detailed(data.isEncrypted() ? "password" : "method"));
     } catch (IOException _) {
-      return new Item.Closed(name, Unread.damaged(name));
+      return new SubmittedItem.Closed(name, ReadFailure.damaged(name));
     }
   }
 }

@@ -1,5 +1,4 @@
-/// Java files as people save them and hand them in: every command and page that takes one reads it
-/// here.
+/// Reads submitted Java files, folders and zip files for every command and page that accepts them.
 @NullMarked
 package dev.faultline.intake;
 

@@ -1,7 +1,7 @@
 package dev.faultline.lesson;
 
 import dev.faultline.content.Language;
-import dev.faultline.shelf.Edition;
+import dev.faultline.shelf.ContentSnapshot;
 import dev.faultline.web.CachedBytes;
 import dev.faultline.web.Renderer;
 import java.util.Map;
@@ -23,11 +23,11 @@ public final class CachedPages {
   }
 
   /// With the front pages in it, which are asked for first.
-  public static CachedPages withFrontPages(Edition edition, Renderer renderer) {
+  public static CachedPages withFrontPages(ContentSnapshot snapshot, Renderer renderer) {
     CachedPages pages = new CachedPages();
     FrontPage front = new FrontPage(renderer);
     for (Language language : Language.values()) {
-      pages.at(edition, FrontPage.path(language), () -> front.render(edition, language));
+      pages.at(snapshot, FrontPage.path(language), () -> front.render(snapshot, language));
     }
     return pages;
   }
@@ -37,15 +37,15 @@ public final class CachedPages {
   /// @param isComplete whether nothing is missing that may come yet; only then it is kept
   record Rendered(CachedBytes bytes, boolean isComplete) {}
 
-  /// The page at `path` of `edition`, which `render` makes.
-  public CachedBytes at(Edition edition, String path, Supplier<byte[]> render) {
-    return completeAt(edition, path, () -> new Rendered(new CachedBytes(render.get()), true));
+  /// The page at `path` of `snapshot`, which `render` makes.
+  public CachedBytes at(ContentSnapshot snapshot, String path, Supplier<byte[]> render) {
+    return completeAt(snapshot, path, () -> new Rendered(new CachedBytes(render.get()), true));
   }
 
   /// The same of a page that may lack something for now. Two readers at once may have it rendered
   /// twice.
-  CachedBytes completeAt(Edition edition, String path, Supplier<Rendered> render) {
-    Map<String, CachedBytes> pages = pagesOf(edition.number());
+  CachedBytes completeAt(ContentSnapshot snapshot, String path, Supplier<Rendered> render) {
+    Map<String, CachedBytes> pages = pagesOf(snapshot.number());
     CachedBytes page = pages.get(path);
     if (page != null) {
       return page;

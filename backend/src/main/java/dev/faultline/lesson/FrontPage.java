@@ -1,7 +1,7 @@
 package dev.faultline.lesson;
 
 import dev.faultline.content.Language;
-import dev.faultline.shelf.Edition;
+import dev.faultline.shelf.ContentSnapshot;
 import dev.faultline.web.Renderer;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +21,8 @@ final class FrontPage {
     return "/" + language.code() + "/";
   }
 
-  byte[] render(Edition edition, Language language) {
-    List<PartView> parts = new LessonViews(edition).parts(language);
+  byte[] render(ContentSnapshot snapshot, Language language) {
+    List<PartView> parts = new LessonViews(snapshot).parts(language);
     List<LessonLink> lessons = parts.stream().flatMap(part -> part.lessons().stream()).toList();
     List<LessonLink> open = lessons.stream().filter(lesson -> !lesson.planned()).toList();
     return renderer.page(
@@ -32,7 +32,7 @@ final class FrontPage {
         "Faultline",
         Map.of(
             "edition",
-            edition.number(),
+            snapshot.number(),
             "parts",
             parts,
             "openCount",

@@ -3,11 +3,11 @@ package dev.faultline.lesson;
 import dev.faultline.content.Catalogue;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
-import dev.faultline.shelf.Edition;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.shelf.ContentHolder;
+import dev.faultline.shelf.ContentSnapshot;
 import dev.faultline.web.Csrf;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import java.util.List;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -18,10 +18,10 @@ import org.springframework.web.server.ServerWebExchange;
 @RestController
 final class LessonApi {
 
-  private final Shelf shelf;
+  private final ContentHolder contentHolder;
 
-  LessonApi(Shelf shelf) {
-    this.shelf = shelf;
+  LessonApi(ContentHolder contentHolder) {
+    this.contentHolder = contentHolder;
   }
 
   /// The list of all lessons.
@@ -47,7 +47,7 @@ final class LessonApi {
   @GetMapping("/api/lessons")
   LessonList lessons(ServerWebExchange exchange) {
     Language language = PageLanguage.preferred(exchange.getRequest());
-    Catalogue catalogue = shelf.current().catalogue();
+    Catalogue catalogue = contentHolder.current().catalogue();
     Csrf.token(exchange);
     return new LessonList(
         language.code(),
@@ -70,10 +70,13 @@ final class LessonApi {
   ExerciseOfApi exercise(
       @PathVariable String lesson, @PathVariable String exercise, ServerWebExchange exchange) {
     Language language = PageLanguage.preferred(exchange.getRequest());
-    Edition edition = shelf.current();
+    ContentSnapshot snapshot = contentHolder.current();
     Exercise found =
-        edition.catalogue().exercise(lesson + "/" + exercise).orElseThrow(Refusal::notFound);
-    ExerciseView view = new LessonViews(edition).exercise(found, language);
+        snapshot
+            .catalogue()
+            .exercise(lesson + "/" + exercise)
+            .orElseThrow(RequestRefusedException::notFound);
+    ExerciseView view = new LessonViews(snapshot).exercise(found, language);
     Csrf.token(exchange);
     return new ExerciseOfApi(
         view.id(),

@@ -3,16 +3,16 @@ package dev.faultline.lesson;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
+import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.Puzzle;
-import dev.faultline.content.WaysBack;
-import dev.faultline.explore.Panels;
-import dev.faultline.shelf.Edition;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.explore.PanelService;
+import dev.faultline.shelf.ContentHolder;
+import dev.faultline.shelf.ContentSnapshot;
 import dev.faultline.web.CachedBytes;
 import dev.faultline.web.Csrf;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
 import dev.faultline.web.Renderer;
+import dev.faultline.web.RequestRefusedException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -34,15 +34,19 @@ final class LessonPages {
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
   private static final CacheControl REVALIDATED = CacheControl.noCache().cachePublic();
 
-  private final Shelf shelf;
+  private final ContentHolder contentHolder;
   private final Renderer renderer;
   private final CachedPages pages;
   private final FrontPage front;
-  private final Pictures pictures;
+  private final LessonFigureSources pictures;
 
   LessonPages(
-      Shelf shelf, Renderer renderer, CachedPages pages, FrontPage front, Pictures pictures) {
-    this.shelf = shelf;
+      ContentHolder contentHolder,
+      Renderer renderer,
+      CachedPages pages,
+      FrontPage front,
+      LessonFigureSources pictures) {
+    this.contentHolder = contentHolder;
     this.pictures = pictures;
     this.front = front;
     this.renderer = renderer;
@@ -61,9 +65,9 @@ final class LessonPages {
   @GetMapping("/{language:zh|en}/")
   ResponseEntity<byte[]> home(@PathVariable String language, ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
-    Edition edition = shelf.current();
+    ContentSnapshot snapshot = contentHolder.current();
     return pages
-        .at(edition, FrontPage.path(chosen), () -> front.render(edition, chosen))
+        .at(snapshot, FrontPage.path(chosen), () -> front.render(snapshot, chosen))
         .answer(exchange.getRequest(), PAGE, REVALIDATED);
   }
 
@@ -71,11 +75,12 @@ final class LessonPages {
   ResponseEntity<byte[]> lesson(
       @PathVariable String language, @PathVariable String lesson, ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
-    Edition edition = shelf.current();
-    Lesson found = edition.catalogue().lesson(lesson).orElseThrow(Refusal::notFound);
+    ContentSnapshot snapshot = contentHolder.current();
+    Lesson found =
+        snapshot.catalogue().lesson(lesson).orElseThrow(RequestRefusedException::notFound);
     String path = "/" + chosen.code() + "/lessons/" + found.id();
     return pages
-        .completeAt(edition, path, () -> lessonPage(edition, found, chosen, path))
+        .completeAt(snapshot, path, () -> lessonPage(snapshot, found, chosen, path))
         .answer(exchange.getRequest(), PAGE, REVALIDATED);
   }
 
@@ -86,15 +91,16 @@ final class LessonPages {
       @PathVariable String exercise,
       ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
-    Edition edition = shelf.current();
+    ContentSnapshot snapshot = contentHolder.current();
     String id = lesson + "/" + exercise;
-    Optional<Puzzle> puzzle = edition.catalogue().puzzle(id);
+    Optional<Puzzle> puzzle = snapshot.catalogue().puzzle(id);
     if (puzzle.isPresent()) {
       return ResponseEntity.status(HttpStatus.FOUND)
-          .location(URI.create(Panels.address(puzzle.get(), chosen)))
+          .location(URI.create(PanelService.address(puzzle.get(), chosen)))
           .build();
     }
-    Exercise found = edition.catalogue().exercise(id).orElseThrow(Refusal::notFound);
+    Exercise found =
+        snapshot.catalogue().exercise(id).orElseThrow(RequestRefusedException::notFound);
     byte[] page =
         renderer.page(
             "exercise",
@@ -103,19 +109,19 @@ final class LessonPages {
             found.title().in(chosen),
             Map.of(
                 "edition",
-                edition.number(),
+                snapshot.number(),
                 "exercise",
-                new LessonViews(edition).exercise(found, chosen),
+                new LessonViews(snapshot).exercise(found, chosen),
                 "ways",
-                new WaysBack(edition.catalogue(), chosen).fromExercise(found.id()),
+                new LessonBacklinks(snapshot.catalogue(), chosen).fromExercise(found.id()),
                 "_csrf",
                 Csrf.token(exchange)));
     return ResponseEntity.ok().contentType(PAGE).body(page);
   }
 
   private CachedPages.Rendered lessonPage(
-      Edition edition, Lesson lesson, Language language, String path) {
-    LessonViews views = new LessonViews(edition);
+      ContentSnapshot snapshot, Lesson lesson, Language language, String path) {
+    LessonViews views = new LessonViews(snapshot);
     LessonView view = views.lesson(lesson, language, pictures);
     byte[] page =
         renderer.page(
@@ -123,7 +129,7 @@ final class LessonPages {
             language,
             path,
             lesson.text(language).title(),
-            Map.of("edition", edition.number(), "lesson", view, "parts", views.parts(language)));
+            Map.of("edition", snapshot.number(), "lesson", view, "parts", views.parts(language)));
     return new CachedPages.Rendered(new CachedBytes(page), view.isComplete());
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.lesson;
 
 import dev.faultline.console.ConsoleCard;
-import dev.faultline.content.Source;
+import dev.faultline.content.Citation;
 import dev.faultline.epidemic.EpidemicView;
 import dev.faultline.exhibit.ExhibitView;
 import dev.faultline.explore.FigureView;
@@ -25,7 +25,7 @@ public record LessonView(
     String partTitle,
     List<Place> contents,
     List<BlockView> blocks,
-    List<Source> sources,
+    List<Citation> sources,
     @Nullable LessonLink next) {
 
   public LessonView {

@@ -3,26 +3,26 @@ package dev.faultline.lesson;
 import dev.faultline.console.ConsoleCard;
 import dev.faultline.content.Block;
 import dev.faultline.content.Catalogue;
-import dev.faultline.content.Entry;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
+import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.LessonText;
-import dev.faultline.content.Part;
+import dev.faultline.content.OutlineEntry;
+import dev.faultline.content.OutlinePart;
 import dev.faultline.content.Puzzle;
 import dev.faultline.content.StageText;
-import dev.faultline.content.WaysBack;
 import dev.faultline.content.flow.FlowFigure;
 import dev.faultline.content.flow.FlowPreset;
 import dev.faultline.content.markdown.JavaHighlighter;
 import dev.faultline.epidemic.EpidemicViews;
 import dev.faultline.exhibit.ExhibitView;
-import dev.faultline.explore.Panels;
-import dev.faultline.flow.FlowChoice;
+import dev.faultline.explore.PanelService;
+import dev.faultline.flow.FlowSelection;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.FamilySpec;
 import dev.faultline.protocols.ProtocolViews;
-import dev.faultline.shelf.Edition;
+import dev.faultline.shelf.ContentSnapshot;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Messages;
 import dev.faultline.sim.RunLimits;
@@ -42,18 +42,18 @@ import org.jspecify.annotations.Nullable;
 /// Makes what templates show from what authors wrote, in one edition.
 final class LessonViews {
 
-  private final Edition edition;
+  private final ContentSnapshot snapshot;
   private final Catalogue catalogue;
 
-  LessonViews(Edition edition) {
-    this.edition = edition;
-    this.catalogue = edition.catalogue();
+  LessonViews(ContentSnapshot snapshot) {
+    this.snapshot = snapshot;
+    this.catalogue = snapshot.catalogue();
   }
 
   /// The list of all lessons, by part.
   List<PartView> parts(Language language) {
     List<PartView> parts = new ArrayList<>();
-    for (Part part : catalogue.parts()) {
+    for (OutlinePart part : catalogue.parts()) {
       parts.add(
           new PartView(
               String.valueOf(parts.size()),
@@ -63,7 +63,7 @@ final class LessonViews {
     return parts;
   }
 
-  LessonView lesson(Lesson lesson, Language language, Pictures pictures) {
+  LessonView lesson(Lesson lesson, Language language, LessonFigureSources pictures) {
     LessonText text = lesson.text(language);
     return new LessonView(
         lesson.id(),
@@ -71,7 +71,7 @@ final class LessonViews {
         lesson.text(PageLanguage.other(language)).title(),
         text.summary(),
         partTitle(lesson, language),
-        new LessonContents(catalogue, language).of(text),
+        new TableOfContents(catalogue, language).of(text),
         text.blocks().stream().map(block -> block(block, language, pictures)).toList(),
         text.sources(),
         catalogue.after(lesson.id()).map(next -> link(next, language)).orElse(null));
@@ -109,11 +109,11 @@ final class LessonViews {
   }
 
   private String closed(Exercise exercise) {
-    Edition.@Nullable Closed why = edition.closed().get(exercise.id());
+    ContentSnapshot.@Nullable Closed why = snapshot.closed().get(exercise.id());
     return why == null ? "" : why.name().toLowerCase(Locale.ROOT);
   }
 
-  private LessonLink link(Entry entry, Language language) {
+  private LessonLink link(OutlineEntry entry, Language language) {
     return new LessonLink(
         entry.id(),
         entry.title().in(language),
@@ -141,7 +141,7 @@ final class LessonViews {
         .orElse("");
   }
 
-  private LessonView.BlockView block(Block block, Language language, Pictures pictures) {
+  private LessonView.BlockView block(Block block, Language language, LessonFigureSources pictures) {
     return switch (block) {
       case Block.Prose(String html) -> LessonView.BlockView.prose(html);
       case Block.Figure(String id, String svg, String captionHtml) ->
@@ -157,27 +157,32 @@ final class LessonViews {
               .map(puzzle -> LessonView.BlockView.puzzle(card(puzzle, language)))
               .orElseGet(() -> exerciseBlock(id, language));
       case Block.SqlPlace(String preset, List<Isolation> levels) ->
-          LessonView.BlockView.sql(WaysBack.idOf(block), ConsoleCard.of(preset, levels, language));
+          LessonView.BlockView.sql(
+              LessonBacklinks.idOf(block), ConsoleCard.of(preset, levels, language));
       case Block.ExhibitPlace place ->
           LessonView.BlockView.exhibit(
-              WaysBack.idOf(block), ExhibitView.opened(place.exhibit(), place.preset(), language));
-      case Block.LivePlace() -> LessonView.BlockView.live(WaysBack.idOf(block));
+              LessonBacklinks.idOf(block),
+              ExhibitView.opened(place.exhibit(), place.preset(), language));
+      case Block.LivePlace() -> LessonView.BlockView.live(LessonBacklinks.idOf(block));
       case Block.SandboxPlace(String engine, String preset)
           when FlowPreset.find(engine, preset).isPresent() -> {
-        FlowChoice opening = FlowChoice.opening(new FlowPreset(engine, preset));
+        FlowSelection opening = FlowSelection.opening(new FlowPreset(engine, preset));
         yield LessonView.BlockView.flow(
-            WaysBack.idOf(block), pictures.flows().panel(opening, Optional.empty(), language));
+            LessonBacklinks.idOf(block),
+            pictures.flows().panel(opening, Optional.empty(), language));
       }
       case Block.SandboxPlace(String engine, String preset) ->
           LessonView.BlockView.sandbox(
-              WaysBack.idOf(block), Panels.opened(engine, preset, language));
+              LessonBacklinks.idOf(block), PanelService.opened(engine, preset, language));
       case Block.EpidemicPlace place ->
           LessonView.BlockView.epidemic(
-              WaysBack.idOf(block), EpidemicViews.opened(place.opening(), language));
+              LessonBacklinks.idOf(block), EpidemicViews.opened(place.opening(), language));
       case Block.ProtocolsPlace() ->
-          LessonView.BlockView.protocols(WaysBack.idOf(block), ProtocolViews.opened(language));
+          LessonView.BlockView.protocols(
+              LessonBacklinks.idOf(block), ProtocolViews.opened(language));
       case Block.RacePlace place ->
-          LessonView.BlockView.race(WaysBack.idOf(block), pictures.races().opened(place, language));
+          LessonView.BlockView.race(
+              LessonBacklinks.idOf(block), pictures.races().opened(place, language));
     };
   }
 
@@ -193,7 +198,7 @@ final class LessonViews {
         puzzle.taskHtml().in(language),
         messages.render(Sentence.of("property." + puzzle.property())),
         puzzle.shortest().size(),
-        Panels.address(puzzle, language),
+        PanelService.address(puzzle, language),
         "/" + language.code() + "/exercises/" + puzzle.id() + "/best");
   }
 

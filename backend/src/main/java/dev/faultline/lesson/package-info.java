@@ -1,4 +1,4 @@
-/// The list of lessons, lessons and exercises, as pages and as JSON.
+/// The lesson list, lessons and exercises, as pages and as JSON.
 @NullMarked
 package dev.faultline.lesson;
 

@@ -25,12 +25,12 @@ import reactor.core.scheduler.Scheduler;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class HostFilter implements WebFilter {
 
-  private final OwnHost host;
+  private final OAuthServerHost host;
   private final AuthorizationServer server;
   private final Scheduler threads;
 
   /// @param streams threads that may take their time, which signing does
-  HostFilter(OwnHost host, AuthorizationServer server, Scheduler streams) {
+  HostFilter(OAuthServerHost host, AuthorizationServer server, Scheduler streams) {
     this.host = host;
     this.server = server;
     this.threads = streams;

@@ -1,5 +1,5 @@
-/// The live authorization server on its own host name, and the panel in which a visitor plays user,
-/// client and attacker.
+/// The live OAuth 2 authorization server on its own host name, and the panel in which a visitor
+/// acts as user, client and attacker.
 @NullMarked
 package dev.faultline.live;
 

@@ -1,9 +1,9 @@
 package dev.faultline.progress;
 
 import dev.faultline.content.Language;
-import dev.faultline.visitor.Visitors;
+import dev.faultline.visitor.VisitorService;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
 import org.springframework.http.ResponseEntity;
@@ -18,9 +18,9 @@ import org.springframework.web.server.ServerWebExchange;
 final class ProgressApi {
 
   private final ProgressViews views;
-  private final Visitors visitors;
+  private final VisitorService visitors;
 
-  ProgressApi(ProgressViews views, Visitors visitors) {
+  ProgressApi(ProgressViews views, VisitorService visitors) {
     this.views = views;
     this.visitors = visitors;
   }
@@ -34,7 +34,7 @@ final class ProgressApi {
     Language language =
         lang == null
             ? PageLanguage.preferred(exchange.getRequest())
-            : Language.of(lang).orElseThrow(() -> Refusal.field("lang", "lang"));
+            : Language.of(lang).orElseThrow(() -> RequestRefusedException.field("lang", "lang"));
     return visitors
         .known(exchange)
         .map(visitor ->

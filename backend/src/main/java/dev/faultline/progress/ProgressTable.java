@@ -1,7 +1,7 @@
 package dev.faultline.progress;
 
-import dev.faultline.visitor.Belongings;
-import dev.faultline.visitor.Export;
+import dev.faultline.visitor.ExportZip;
+import dev.faultline.visitor.UserRecords;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
@@ -17,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /// The table of what visitors have reached: a row for each exercise that they have a verdict on.
 @Repository
-public final class ProgressTable implements Belongings {
+public final class ProgressTable implements UserRecords {
 
   private static final TypeReference<List<String>> IDS = new TypeReference<>() {};
 
@@ -30,7 +30,7 @@ public final class ProgressTable implements Belongings {
   }
 
   /// Adds `reached` to what `visitor` has reached before. The same twice changes nothing.
-  public void add(UUID visitor, Reached reached) {
+  public void add(UUID visitor, ExerciseProgress reached) {
     if (insert(visitor, reached) == 0) {
       keepBest(visitor, reached);
       keepLatest(visitor, reached);
@@ -38,7 +38,7 @@ public final class ProgressTable implements Belongings {
   }
 
   /// Forgets what `visitor` has reached in `exercise`, and adds `all` instead.
-  public void replace(UUID visitor, String exercise, List<Reached> all) {
+  public void replace(UUID visitor, String exercise, List<ExerciseProgress> all) {
     jdbc.sql("delete from progress where visitor = :visitor and exercise = :exercise")
         .param("visitor", visitor)
         .param("exercise", exercise)
@@ -47,7 +47,7 @@ public final class ProgressTable implements Belongings {
   }
 
   /// All that `visitor` has reached.
-  public List<Reached> of(UUID visitor) {
+  public List<ExerciseProgress> of(UUID visitor) {
     return jdbc.sql(
             """
             select exercise, passed, score, families, latest, latest_kind, latest_at
@@ -64,10 +64,10 @@ public final class ProgressTable implements Belongings {
   }
 
   @Override
-  public void export(UUID visitor, Export export) {
+  public void export(UUID visitor, ExportZip export) {
     List<List<?>> rows = new ArrayList<>();
     rows.add(List.of("exercise", "passed", "best score", "latest verdict", "latest submission"));
-    for (Reached each : of(visitor)) {
+    for (ExerciseProgress each : of(visitor)) {
       rows.add(
           List.of(
               each.exercise(), each.passed(), each.score(), each.latestKind(), each.latestAt()));
@@ -86,7 +86,7 @@ public final class ProgressTable implements Belongings {
     jdbc.sql("delete from progress where visitor = :visitor").param("visitor", visitor).update();
   }
 
-  private int insert(UUID visitor, Reached reached) {
+  private int insert(UUID visitor, ExerciseProgress reached) {
     return with(
             """
             insert into progress
@@ -100,7 +100,7 @@ public final class ProgressTable implements Belongings {
         .update();
   }
 
-  private void keepBest(UUID visitor, Reached reached) {
+  private void keepBest(UUID visitor, ExerciseProgress reached) {
     with(
             """
             update progress set
@@ -114,7 +114,7 @@ public final class ProgressTable implements Belongings {
         .update();
   }
 
-  private void keepLatest(UUID visitor, Reached reached) {
+  private void keepLatest(UUID visitor, ExerciseProgress reached) {
     with(
             """
             update progress
@@ -126,7 +126,7 @@ public final class ProgressTable implements Belongings {
         .update();
   }
 
-  private StatementSpec with(String sql, UUID visitor, Reached reached) {
+  private StatementSpec with(String sql, UUID visitor, ExerciseProgress reached) {
     return jdbc.sql(sql)
         .param("visitor", visitor)
         .param("exercise", reached.exercise())
@@ -138,8 +138,8 @@ public final class ProgressTable implements Belongings {
         .param("latestAt", reached.latestAt().atOffset(ZoneOffset.UTC));
   }
 
-  private Reached read(ResultSet row, int index) throws SQLException {
-    return new Reached(
+  private ExerciseProgress read(ResultSet row, int index) throws SQLException {
+    return new ExerciseProgress(
         row.getString("exercise"),
         row.getBoolean("passed"),
         row.getInt("score"),

@@ -3,7 +3,7 @@ package dev.faultline.progress;
 import dev.faultline.content.Catalogue;
 import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.shelf.ContentHolder;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -17,13 +17,17 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ProgressViews {
 
-  private final Shelf shelf;
+  private final ContentHolder contentHolder;
   private final ProgressTable progress;
-  private final Standings standings;
+  private final ProgressService standings;
   private final MessageSource messages;
 
-  ProgressViews(Shelf shelf, ProgressTable progress, Standings standings, MessageSource messages) {
-    this.shelf = shelf;
+  ProgressViews(
+      ContentHolder contentHolder,
+      ProgressTable progress,
+      ProgressService standings,
+      MessageSource messages) {
+    this.contentHolder = contentHolder;
     this.progress = progress;
     this.standings = standings;
     this.messages = messages;
@@ -31,11 +35,11 @@ public final class ProgressViews {
 
   /// How far `visitor` has come.
   public ProgressView of(UUID visitor, Language language) {
-    Catalogue catalogue = shelf.current().catalogue();
-    List<Reached> reached = progress.of(visitor);
-    Standing standing = standings.of(visitor, reached);
-    Map<String, Reached> byExercise =
-        reached.stream().collect(Collectors.toMap(Reached::exercise, Function.identity()));
+    Catalogue catalogue = contentHolder.current().catalogue();
+    List<ExerciseProgress> reached = progress.of(visitor);
+    LearnerProgress standing = standings.of(visitor, reached);
+    Map<String, ExerciseProgress> byExercise =
+        reached.stream().collect(Collectors.toMap(ExerciseProgress::exercise, Function.identity()));
     return new ProgressView(
         language.code(),
         standing.next().map(next -> goOn(next, standing, catalogue, language)).orElse(null),
@@ -51,20 +55,20 @@ public final class ProgressViews {
   }
 
   private ProgressView.GoOn goOn(
-      Next next, Standing standing, Catalogue catalogue, Language language) {
-    NextView view = NextView.of(next, catalogue, language);
+      NextStep next, LearnerProgress standing, Catalogue catalogue, Language language) {
+    NextStepView view = NextStepView.of(next, catalogue, language);
     String mark = say("progress.mark", language);
     return switch (next) {
-      case Next.Step(String id) -> {
+      case NextStep.Step(String id) -> {
         String key = standing.isBegun(id) ? "progress.back" : "progress.next";
         String says = say(key, language, view.title());
         yield new ProgressView.GoOn(view.kind(), id, placeOf(id, language), says, mark);
       }
-      case Next.Lesson(String id) -> {
+      case NextStep.Lesson(String id) -> {
         String says = say("progress.next", language, view.title());
         yield new ProgressView.GoOn(view.kind(), id, view.url(), says, mark);
       }
-      case Next.AllLessons() ->
+      case NextStep.AllLessons() ->
           new ProgressView.GoOn(view.kind(), "", view.url(), say("progress.all", language), mark);
     };
   }
@@ -75,12 +79,13 @@ public final class ProgressViews {
     return "/" + language.code() + "/lessons/" + lesson + "#exercise-" + step.replace('/', '-');
   }
 
-  private static boolean isTouched(Lesson lesson, Standing standing) {
+  private static boolean isTouched(Lesson lesson, LearnerProgress standing) {
     return lesson.steps().stream()
         .anyMatch(step -> standing.isDone(step) || standing.isBegun(step));
   }
 
-  private ProgressView.LessonView lesson(Lesson lesson, Standing standing, Language language) {
+  private ProgressView.LessonView lesson(
+      Lesson lesson, LearnerProgress standing, Language language) {
     int of = lesson.steps().size();
     int done = (int) lesson.steps().stream().filter(standing::isDone).count();
     String key = done == of ? "progress.lesson.done" : "progress.lesson";
@@ -88,7 +93,7 @@ public final class ProgressViews {
   }
 
   private ProgressView.StepView step(
-      String id, boolean done, @Nullable Reached reached, Language language) {
+      String id, boolean done, @Nullable ExerciseProgress reached, Language language) {
     if (reached == null) {
       String key = done ? "progress.solved" : "progress.begun";
       return new ProgressView.StepView(

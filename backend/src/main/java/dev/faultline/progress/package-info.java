@@ -1,4 +1,5 @@
-/// What visitors have reached, in few words: it is asked with every page, and outlives submissions.
+/// A compact record of each visitor's progress, which every page requests and which outlives
+/// submissions.
 @NullMarked
 package dev.faultline.progress;
 

@@ -69,7 +69,7 @@ record EngineJars(byte[] api, byte[] apiSources, byte[] simulator) {
   }
 
   private static byte[] jar(Map<String, byte[]> files, String root, Predicate<String> chosen) {
-    Archive jar = new Archive();
+    ReproducibleZip jar = new ReproducibleZip();
     files.forEach((path, content) -> {
       if (path.startsWith(root) && chosen.test(path.substring(root.length()))) {
         jar.with(path.substring(root.length()), content);

@@ -4,7 +4,7 @@ import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.FamilySpec;
-import dev.faultline.grader.Secret;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.sim.Messages;
 import dev.faultline.sim.Sentence;
 import java.io.IOException;
@@ -45,7 +45,7 @@ final class ExerciseProject {
   ///
   /// @param source the class as it is so far
   byte[] zip(EngineJars jars, String source) {
-    Archive zip = new Archive();
+    ReproducibleZip zip = new ReproducibleZip();
     Map<String, String> words = words();
     addRepository(zip, jars, words);
     String className = exercise.spec().className();
@@ -64,7 +64,7 @@ final class ExerciseProject {
     return zip.bytes();
   }
 
-  private void addRepository(Archive zip, EngineJars jars, Map<String, String> words) {
+  private void addRepository(ReproducibleZip zip, EngineJars jars, Map<String, String> words) {
     FolderRepository repository = new FolderRepository(zip, name);
     String api = "faultline-api-" + exercise.spec().engine();
     String simulator = "faultline-simulator-" + exercise.spec().engine();
@@ -106,7 +106,7 @@ final class ExerciseProject {
     for (FamilySpec family : spec.families()) {
       String title = engine.render(Sentence.of("family." + family.id()));
       List<Long> seeds =
-          Secret.PUBLIC.seeds(spec.id(), spec.version(), family.id(), family.visibleRuns());
+          GradingSecret.PUBLIC.seeds(spec.id(), spec.version(), family.id(), family.visibleRuns());
       for (int i = 0; i < seeds.size(); i++) {
         runs.add(
             "        Arguments.of(%s, %d, %s, 0x%016xL)"

@@ -14,11 +14,11 @@ final class FolderRepository {
   private static final String GROUP = "dev.faultline";
   private static final int HASH_CHARACTERS = 12;
 
-  private final Archive project;
+  private final ReproducibleZip project;
   private final String root;
 
   /// @param root the project's folder in the archive
-  FolderRepository(Archive project, String root) {
+  FolderRepository(ReproducibleZip project, String root) {
     this.project = project;
     this.root = root;
   }

@@ -3,11 +3,11 @@ package dev.faultline.project;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.draft.DraftTable;
-import dev.faultline.shelf.Shelf;
-import dev.faultline.visitor.Visitors;
+import dev.faultline.shelf.ContentHolder;
+import dev.faultline.visitor.VisitorService;
 import dev.faultline.web.CachedBytes;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
 import org.springframework.http.MediaType;
@@ -24,13 +24,17 @@ final class ProjectApi {
 
   private static final MediaType ZIP = MediaType.parseMediaType("application/zip");
 
-  private final Shelf shelf;
-  private final Projects projects;
+  private final ContentHolder contentHolder;
+  private final ProjectService projects;
   private final DraftTable drafts;
-  private final Visitors visitors;
+  private final VisitorService visitors;
 
-  ProjectApi(Shelf shelf, Projects projects, DraftTable drafts, Visitors visitors) {
-    this.shelf = shelf;
+  ProjectApi(
+      ContentHolder contentHolder,
+      ProjectService projects,
+      DraftTable drafts,
+      VisitorService visitors) {
+    this.contentHolder = contentHolder;
     this.projects = projects;
     this.drafts = drafts;
     this.visitors = visitors;
@@ -47,15 +51,15 @@ final class ProjectApi {
       @RequestParam(required = false) @Nullable String lang,
       ServerWebExchange exchange) {
     Exercise found =
-        shelf
+        contentHolder
             .current()
             .catalogue()
             .exercise(lesson + "/" + exercise)
-            .orElseThrow(Refusal::notFound);
+            .orElseThrow(RequestRefusedException::notFound);
     Language language =
         lang == null
             ? PageLanguage.preferred(exchange.getRequest())
-            : Language.of(lang).orElseThrow(() -> Refusal.field("lang", "lang"));
+            : Language.of(lang).orElseThrow(() -> RequestRefusedException.field("lang", "lang"));
     String fileName = "faultline-" + lesson + "-" + exercise + ".zip";
     if (!exchange.getRequest().getQueryParams().containsKey("mine")) {
       return projects

@@ -1,4 +1,4 @@
-/// An exercise as a Maven project, for whoever likes to write in an editor of their own.
+/// Exports an exercise as a Maven project, for learners who use their own IDE.
 @NullMarked
 package dev.faultline.project;
 

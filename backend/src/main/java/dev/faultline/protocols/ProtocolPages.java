@@ -1,14 +1,14 @@
 package dev.faultline.protocols;
 
 import dev.faultline.content.Language;
-import dev.faultline.content.WaysBack;
+import dev.faultline.content.LessonBacklinks;
 import dev.faultline.engine.commit.compare.Accident;
-import dev.faultline.explore.Turns;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.explore.PanelRunLimiter;
+import dev.faultline.shelf.ContentHolder;
 import dev.faultline.web.CachedBytes;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
 import dev.faultline.web.Renderer;
+import dev.faultline.web.RequestRefusedException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +32,17 @@ final class ProtocolPages {
 
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
 
-  private final Shelf shelf;
-  private final Turns turns;
+  private final ContentHolder contentHolder;
+  private final PanelRunLimiter turns;
   private final Renderer renderer;
   private final MessageSource messages;
 
-  ProtocolPages(Shelf shelf, Turns turns, Renderer renderer, MessageSource messages) {
-    this.shelf = shelf;
+  ProtocolPages(
+      ContentHolder contentHolder,
+      PanelRunLimiter turns,
+      Renderer renderer,
+      MessageSource messages) {
+    this.contentHolder = contentHolder;
     this.turns = turns;
     this.renderer = renderer;
     this.messages = messages;
@@ -53,7 +57,8 @@ final class ProtocolPages {
     Set<Accident> accidents = accidents(query);
     ProtocolsView view = turns.inTurn(exchange, () -> ProtocolViews.of(accidents, chosen));
     String title = messages.getMessage("protocols.title", null, chosen.locale());
-    List<WaysBack.Way> ways = new WaysBack(shelf.current().catalogue(), chosen).fromProtocols();
+    List<LessonBacklinks.Way> ways =
+        new LessonBacklinks(contentHolder.current().catalogue(), chosen).fromProtocols();
     byte[] page =
         renderer.page(
             "protocols", chosen, view.url(), title, Map.of("protocols", view, "ways", ways));
@@ -61,7 +66,7 @@ final class ProtocolPages {
         .answer(exchange.getRequest(), PAGE, CacheControl.noCache().cachePublic());
   }
 
-  /// @throws Refusal when `query` names what is no accident
+  /// @throws RequestRefusedException when `query` names what is no accident
   private static Set<Accident> accidents(MultiValueMap<String, String> query) {
     if (!query.containsKey(ProtocolViews.FIELD) && !query.containsKey(ProtocolViews.CHOSEN)) {
       return ProtocolViews.OPENING;
@@ -77,7 +82,7 @@ final class ProtocolPages {
         .filter(accident -> accident.id().equals(id))
         .findFirst()
         .orElseThrow(() ->
-            Refusal.choice(
+            RequestRefusedException.choice(
                 ProtocolViews.FIELD, id, Stream.of(Accident.values()).map(Accident::id).toList()));
   }
 }

@@ -1,13 +1,13 @@
 package dev.faultline.protocols;
 
 import dev.faultline.content.Language;
-import dev.faultline.content.trace.Making;
+import dev.faultline.content.trace.RunRecipe;
 import dev.faultline.engine.commit.compare.Accident;
 import dev.faultline.engine.commit.compare.Comparison;
 import dev.faultline.engine.commit.compare.Figures;
 import dev.faultline.engine.commit.compare.Heat;
 import dev.faultline.engine.commit.compare.Protocol;
-import dev.faultline.explore.Panels;
+import dev.faultline.explore.PanelService;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Messages;
 import dev.faultline.sim.Outcome;
@@ -76,7 +76,7 @@ public final class ProtocolViews {
   private static ProtocolsView.Row row(
       Protocol protocol, Set<Accident> accidents, Language language) {
     Comparison.Result result =
-        Comparison.of(Engines.named(ENGINE), protocol, accidents, Making.MAX_EVENTS);
+        Comparison.of(Engines.named(ENGINE), protocol, accidents, RunRecipe.MAX_EVENTS);
     Heat heat = result.heat();
     Figures figures = heat.figures();
     int at = heat.trace().events().size() - 1;
@@ -90,7 +90,7 @@ public final class ProtocolViews {
     return new ProtocolsView.Row(
         id(protocol),
         "/" + language.code() + "/lessons/" + protocol.lesson(),
-        Panels.address(ENGINE, protocol.preset(), heat.actions(), at, language),
+        PanelService.address(ENGINE, protocol.preset(), heat.actions(), at, language),
         id(figures.ending()),
         says,
         figures.orders(),

@@ -1,4 +1,4 @@
-/// The protocols of the shop side by side, under accidents that a reader chooses.
+/// Compares the shop's transaction protocols under faults that the reader selects.
 @NullMarked
 package dev.faultline.protocols;
 

@@ -28,7 +28,7 @@ final class FamilyResults {
   ///
   /// @param figures as [FamilyReplay#run] has them, or none
   FamiliesView beside(List<Long> figures, Language language) {
-    Messages words = Messages.of(Guests.ENGINE, language.locale());
+    Messages words = Messages.of(LearnerPolicyRunner.ENGINE, language.locale());
     return new FamiliesView(
         FamilyReplay.TRACES,
         OTHERS.stream().map(Known::id).toList(),

@@ -2,9 +2,9 @@ package dev.faultline.race;
 
 import dev.faultline.content.Block;
 import dev.faultline.content.Language;
-import dev.faultline.content.WaysBack;
-import dev.faultline.explore.Turns;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.content.LessonBacklinks;
+import dev.faultline.explore.PanelRunLimiter;
+import dev.faultline.shelf.ContentHolder;
 import dev.faultline.web.CachedBytes;
 import dev.faultline.web.PageLanguage;
 import dev.faultline.web.Renderer;
@@ -30,16 +30,21 @@ final class RacePages {
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
   private static final CacheControl REVALIDATED = CacheControl.noCache().cachePublic();
 
-  private final Races races;
-  private final Turns turns;
-  private final Shelf shelf;
+  private final RaceResultCache races;
+  private final PanelRunLimiter turns;
+  private final ContentHolder contentHolder;
   private final Renderer renderer;
   private final MessageSource messages;
 
-  RacePages(Races races, Turns turns, Shelf shelf, Renderer renderer, MessageSource messages) {
+  RacePages(
+      RaceResultCache races,
+      PanelRunLimiter turns,
+      ContentHolder contentHolder,
+      Renderer renderer,
+      MessageSource messages) {
     this.races = races;
     this.turns = turns;
-    this.shelf = shelf;
+    this.contentHolder = contentHolder;
     this.renderer = renderer;
     this.messages = messages;
   }
@@ -52,9 +57,9 @@ final class RacePages {
     Language chosen = PageLanguage.named(language);
     RaceView race = race(query, chosen, exchange);
     String title = messages.getMessage("race.title", null, chosen.locale());
-    RaceChoice choice = RaceChoice.of(query);
-    List<WaysBack.Way> ways =
-        new WaysBack(shelf.current().catalogue(), chosen)
+    RaceSelection choice = RaceSelection.of(query);
+    List<LessonBacklinks.Way> ways =
+        new LessonBacklinks(contentHolder.current().catalogue(), chosen)
             .fromRace(new Block.RacePlace(choice.trace(), choice.policies()));
     byte[] page =
         renderer.page("race", chosen, race.url(), title, Map.of("race", race, "ways", ways));
@@ -87,7 +92,7 @@ final class RacePages {
   /// A learner's policy runs in a process of its own, for one visitor at a time.
   private RaceView race(
       MultiValueMap<String, String> query, Language language, ServerWebExchange exchange) {
-    RaceChoice choice = RaceChoice.of(query);
+    RaceSelection choice = RaceSelection.of(query);
     return choice.guest().isEmpty()
         ? races.view(choice, language)
         : turns.inTurn(exchange, () -> races.view(choice, language));

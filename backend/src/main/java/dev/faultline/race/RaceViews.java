@@ -21,18 +21,21 @@ final class RaceViews {
 
   private static final String OPTIMUM = Known.OPTIMUM.id();
 
-  private final RaceChoice choice;
-  private final Results results;
+  private final RaceSelection choice;
+  private final PolicyResults results;
   private final int size;
 
-  private RaceViews(RaceChoice choice, Results results) {
+  private RaceViews(RaceSelection choice, PolicyResults results) {
     this.choice = choice;
     this.results = results;
     size = Math.min(choice.size(), results.sizes() - 1);
   }
 
   static RaceView of(
-      RaceChoice choice, Results results, @Nullable FamiliesView families, Language language) {
+      RaceSelection choice,
+      PolicyResults results,
+      @Nullable FamiliesView families,
+      Language language) {
     return new RaceViews(choice, results).view(families, language);
   }
 
@@ -45,7 +48,7 @@ final class RaceViews {
         choice.address(language),
         results.trace() == choice.trace(),
         choice.guest(),
-        !choice.guest().isEmpty() && !results.policies().contains(RaceChoice.GUEST),
+        !choice.guest().isEmpty() && !results.policies().contains(RaceSelection.GUEST),
         Arrays.stream(TraceName.values())
             .map(trace -> new RaceView.Trace(trace.id(), trace == choice.trace()))
             .toList(),
@@ -117,8 +120,8 @@ final class RaceViews {
     return new RaceView.Plot(lines, across, levels(), "");
   }
 
-  private RaceView.Real real(Results.Beside beside) {
-    RealResult real = beside.real();
+  private RaceView.Real real(PolicyResults.Beside beside) {
+    RedisTraceResult real = beside.real();
     double ratio = (double) real.hits() / results.length();
     double least = results.capacity(0);
     double share =
@@ -131,7 +134,7 @@ final class RaceViews {
         percent(ratio),
         percent((double) beside.exactHits() / results.length()),
         place(share),
-        Scale.number(Scale.up(ratio)),
+        ChartScale.number(ChartScale.up(ratio)),
         real.version(),
         real.date());
   }
@@ -149,7 +152,7 @@ final class RaceViews {
     StringBuilder points = new StringBuilder();
     for (int i = 0; i < count; i++) {
       points.append(i == 0 ? "" : " ");
-      points.append(Scale.point(across.applyAsDouble(i), up.applyAsDouble(i)));
+      points.append(ChartScale.point(across.applyAsDouble(i), up.applyAsDouble(i)));
     }
     return new RaceView.Line(policy, points.toString());
   }
@@ -157,12 +160,13 @@ final class RaceViews {
   private static List<RaceView.Mark> levels() {
     return Arrays.stream(LEVELS)
         .mapToObj(level ->
-            new RaceView.Mark(Scale.number(Scale.up(level / 100.0)), String.valueOf(level)))
+            new RaceView.Mark(
+                ChartScale.number(ChartScale.up(level / 100.0)), String.valueOf(level)))
         .toList();
   }
 
   private static String place(double share) {
-    return Scale.number(Scale.across(share));
+    return ChartScale.number(ChartScale.across(share));
   }
 
   private static String count(long number) {

@@ -1,18 +1,18 @@
 package dev.faultline.run;
 
 import dev.faultline.content.Language;
-import dev.faultline.content.WaysBack;
+import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.flow.FlowPreset;
 import dev.faultline.diagram.Diagram;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.shelf.ContentHolder;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Messages;
 import dev.faultline.sim.Replay;
 import dev.faultline.sim.Trace;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
 import dev.faultline.web.Renderer;
+import dev.faultline.web.RequestRefusedException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -38,13 +38,14 @@ final class RunPages {
   private static final Pattern EVENT = Pattern.compile("[0-9]{1,8}");
 
   private final RunTraceTable runs;
-  private final Shelf shelf;
+  private final ContentHolder contentHolder;
   private final Renderer renderer;
   private final MessageSource messages;
 
-  RunPages(RunTraceTable runs, Shelf shelf, Renderer renderer, MessageSource messages) {
+  RunPages(
+      RunTraceTable runs, ContentHolder contentHolder, Renderer renderer, MessageSource messages) {
     this.runs = runs;
-    this.shelf = shelf;
+    this.contentHolder = contentHolder;
     this.renderer = renderer;
     this.messages = messages;
   }
@@ -113,8 +114,8 @@ final class RunPages {
         : "";
   }
 
-  private List<WaysBack.Way> waysBack(String hash, Language language) {
-    WaysBack ways = new WaysBack(shelf.current().catalogue(), language);
+  private List<LessonBacklinks.Way> waysBack(String hash, Language language) {
+    LessonBacklinks ways = new LessonBacklinks(contentHolder.current().catalogue(), language);
     return runs.exerciseOf(hash).map(ways::fromExercise).orElseGet(List::of);
   }
 
@@ -131,11 +132,11 @@ final class RunPages {
 
   private RunTrace kept(String hash) {
     if (!HASH.matcher(hash).matches()) {
-      throw Refusal.notFound();
+      throw RequestRefusedException.notFound();
     }
-    RunTrace run = runs.open(hash).orElseThrow(Refusal::notFound);
+    RunTrace run = runs.open(hash).orElseThrow(RequestRefusedException::notFound);
     if (run.isLetGo()) {
-      throw Refusal.of(HttpStatus.GONE, "run-let-go");
+      throw RequestRefusedException.of(HttpStatus.GONE, "run-let-go");
     }
     return run;
   }
@@ -144,8 +145,9 @@ final class RunPages {
     return switch (TraceReader.read(run.json())) {
       case TraceReader.Reading.Whole whole -> whole;
       case TraceReader.Reading.OtherFormat(int format) ->
-          throw Refusal.of(HttpStatus.GONE, "run-format", format);
-      case TraceReader.Reading.Broken _ -> throw Refusal.of(HttpStatus.GONE, "run-broken");
+          throw RequestRefusedException.of(HttpStatus.GONE, "run-format", format);
+      case TraceReader.Reading.Broken _ ->
+          throw RequestRefusedException.of(HttpStatus.GONE, "run-broken");
     };
   }
 

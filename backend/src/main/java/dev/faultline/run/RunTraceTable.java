@@ -1,7 +1,7 @@
 package dev.faultline.run;
 
 import dev.faultline.sim.Sentence;
-import dev.faultline.storage.Packed;
+import dev.faultline.storage.CompressedText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -19,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class RunTraceTable {
 
   /// What H2 takes as `bytea`, about. A run that packs to more is kept as text; none has yet.
-  public static final int MOST_PACKED_BYTES = 1_000_000;
+  public static final int MAX_PACKED_BYTES = 1_000_000;
 
   private final JdbcClient jdbc;
   private final JsonMapper json;
@@ -35,7 +35,7 @@ public final class RunTraceTable {
   public String keep(RunTrace run) {
     String hash = run.hash();
     byte[] packed = packed(run.json());
-    boolean small = packed.length <= MOST_PACKED_BYTES;
+    boolean small = packed.length <= MAX_PACKED_BYTES;
     boolean isNew =
         jdbc.sql(
                     """
@@ -122,12 +122,14 @@ public final class RunTraceTable {
   /// The trace of a row that has the columns `packed` and `trace`.
   public static String trace(ResultSet row) throws SQLException {
     byte @Nullable [] packed = row.getBytes("packed");
-    return packed == null ? row.getString("trace") : LeanTrace.json(Packed.plain(packed));
+    return packed == null
+        ? row.getString("trace")
+        : CompactTraceCodec.json(CompressedText.plain(packed));
   }
 
   /// `trace` as it is kept.
   public static byte[] packed(String trace) {
-    return Packed.bytes(LeanTrace.of(trace));
+    return CompressedText.bytes(CompactTraceCodec.of(trace));
   }
 
   /// The exercise that a strategy failed with the run of that hash; the first, where several did.

@@ -1,4 +1,4 @@
-/// Failing runs: their traces are stored by hash and shown as transcripts.
+/// Failing runs, whose traces are stored by hash and shown as transcripts.
 @NullMarked
 package dev.faultline.run;
 

@@ -36,7 +36,7 @@ public final class ExerciseScaffold {
   /// The scaffold of `id`, which is of the form `LESSON/NAME`.
   public Scaffold of(String id, Optional<String> engineName, Optional<String> roleName)
       throws ScaffoldException {
-    ExercisePlace place = ExercisePlace.of(id, content, home);
+    ExerciseLocation place = ExerciseLocation.of(id, content, home);
     String lesson = place.lesson();
     Engine engine = engine(lesson, engineName);
     Role role = role(engine, lesson, roleName);
@@ -134,8 +134,8 @@ public final class ExerciseScaffold {
     words.put("role", role.id());
     words.put("class", strategies.className());
     words.put("interface", role.strategyType().getSimpleName());
-    words.put("titleZh", YamlWord.of("待写：" + title));
-    words.put("titleEn", YamlWord.of(title));
+    words.put("titleZh", YamlQuoting.of("待写：" + title));
+    words.put("titleEn", YamlQuoting.of(title));
     words.put("steps", String.valueOf(strategies.steps()));
     words.put("reveal", strategies.reveal());
     words.put("families", String.join(", ", role.families()));

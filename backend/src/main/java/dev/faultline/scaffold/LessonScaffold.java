@@ -170,7 +170,7 @@ public final class LessonScaffold {
   }
 
   private List<String> next(String id) {
-    String option = builtIn.isPresent() ? " --content " + ShellWord.of(content) : "";
+    String option = builtIn.isPresent() ? " --content " + ShellQuoting.of(content) : "";
     return List.of(
         "write what each sentence asks for, in both languages; titles stand in " + OUTLINE + " too",
         "./faultline serve" + option + " shows it at /en/lessons/" + id,

@@ -53,7 +53,7 @@ final class OutlineText {
   record Title(String id, String zh, String en) {
 
     private String inline() {
-      return "{ id: %s, zh: %s, en: %s }".formatted(id, YamlWord.of(zh), YamlWord.of(en));
+      return "{ id: %s, zh: %s, en: %s }".formatted(id, YamlQuoting.of(zh), YamlQuoting.of(en));
     }
   }
 
@@ -115,8 +115,8 @@ final class OutlineText {
     }
     lines.add(indent + "- id: " + part.id());
     if (!part.zh().isEmpty()) {
-      lines.add(indent + "  zh: " + YamlWord.of(part.zh()));
-      lines.add(indent + "  en: " + YamlWord.of(part.en()));
+      lines.add(indent + "  zh: " + YamlQuoting.of(part.zh()));
+      lines.add(indent + "  en: " + YamlQuoting.of(part.en()));
     }
     lines.add(indent + "  lessons:");
     lines.add(indent + "    - " + lesson.inline());

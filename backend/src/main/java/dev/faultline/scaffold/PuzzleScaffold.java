@@ -37,7 +37,7 @@ public final class PuzzleScaffold {
   ///
   /// @param of the name of the exercise whose reference is spoilt; the lesson's first where empty
   public Scaffold of(String id, Optional<String> of) throws ScaffoldException {
-    ExercisePlace place = ExercisePlace.of(id, content, home);
+    ExerciseLocation place = ExerciseLocation.of(id, content, home);
     Exercise exercise = exercise(place.lesson(), of);
     ExerciseSpec spec = exercise.spec();
     Role role =
@@ -51,8 +51,8 @@ public final class PuzzleScaffold {
     words.put("modeline", place.modeline(files));
     words.put("id", id);
     words.put("class", spec.className());
-    words.put("titleZh", YamlWord.of("待写：" + title));
-    words.put("titleEn", YamlWord.of(title));
+    words.put("titleZh", YamlQuoting.of("待写：" + title));
+    words.put("titleEn", YamlQuoting.of(title));
     words.put("of", nameOf(exercise));
     words.putAll(flaw(exercise, role));
     files.add(

@@ -122,7 +122,7 @@ record RoleStrategies(
             "DoesNothing",
             stub.of(className, false),
             property.orElseGet(() -> role.properties().getFirst().id()),
-            plain.flatMap(IdleEdit::of).orElse("")),
+            plain.flatMap(NoOpStrategyEdit::of).orElse("")),
         Optional.empty(),
         stages(role),
         STEPS,
@@ -147,7 +147,7 @@ record RoleStrategies(
     StringBuilder text =
         new StringBuilder(
             "  - title: { zh: %s, en: %s }\n    families:\n"
-                .formatted(YamlWord.of(zh), YamlWord.of(en)));
+                .formatted(YamlQuoting.of(zh), YamlQuoting.of(en)));
     for (FamilySpec family : families) {
       text.append(
           "      - { id: %s, %s, points: %d }\n"

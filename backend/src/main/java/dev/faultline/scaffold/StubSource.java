@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 /// same.
 final class StubSource {
 
-  private static final int MOST_TODOS = 3;
-  private static final int MOST_COLUMNS = 100;
+  private static final int MAX_TODOS = 3;
+  private static final int MAX_COLUMNS = 100;
 
   private final Class<?> type;
   private final TreeSet<String> imports = new TreeSet<>();
@@ -41,7 +41,7 @@ final class StubSource {
     for (Method method : methods()) {
       number++;
       String comment =
-          comments && number <= MOST_TODOS
+          comments && number <= MAX_TODOS
               ? Template.named("exercise/todo").filled(Map.of("number", String.valueOf(number)))
               : "Nothing yet.";
       body.append(method(method, comments ? comment : "Nothing."));
@@ -87,12 +87,12 @@ final class StubSource {
     }
     String head = "  public " + name(method.getGenericReturnType()) + " " + method.getName() + "(";
     String line = head + String.join(", ", parameters) + ") {";
-    if (line.length() > MOST_COLUMNS) {
+    if (line.length() > MAX_COLUMNS) {
       String joined = "      " + String.join(", ", parameters) + ") {";
       line =
           head
               + "\n"
-              + (joined.length() <= MOST_COLUMNS
+              + (joined.length() <= MAX_COLUMNS
                   ? joined
                   : "      " + String.join(",\n      ", parameters) + ") {");
     }

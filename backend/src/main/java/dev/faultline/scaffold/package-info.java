@@ -1,5 +1,5 @@
-/// What authors begin with: lessons, exercises and engines that pass their checks as far as a
-/// scaffold can. Templates stand in the resource folder `scaffold`.
+/// Generates lessons, exercises and engines for authors to start from; they pass validation as far
+/// as generated content can. Templates stand in the resource folder `scaffold`.
 @NullMarked
 package dev.faultline.scaffold;
 

@@ -1,8 +1,8 @@
 package dev.faultline.search;
 
 import dev.faultline.content.Language;
-import dev.faultline.shelf.Edition;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.shelf.ContentHolder;
+import dev.faultline.shelf.ContentSnapshot;
 import dev.faultline.web.CachedBytes;
 import dev.faultline.web.PageLanguage;
 import dev.faultline.web.Renderer;
@@ -29,15 +29,15 @@ final class SearchPages {
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
   private static final CacheControl REVALIDATED = CacheControl.noCache().cachePublic();
 
-  private final Shelf shelf;
+  private final ContentHolder contentHolder;
   private final Renderer renderer;
   private final MessageSource messages;
   private OfEdition newest = new OfEdition(-1, Map.of());
 
-  private record OfEdition(long number, Map<Language, Index> indexes) {}
+  private record OfEdition(long number, Map<Language, SearchIndex> indexes) {}
 
-  SearchPages(Shelf shelf, Renderer renderer, MessageSource messages) {
-    this.shelf = shelf;
+  SearchPages(ContentHolder contentHolder, Renderer renderer, MessageSource messages) {
+    this.contentHolder = contentHolder;
     this.renderer = renderer;
     this.messages = messages;
   }
@@ -48,7 +48,7 @@ final class SearchPages {
       @RequestParam(defaultValue = "") String q,
       ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
-    Query query = Query.of(q);
+    SearchQuery query = SearchQuery.of(q);
     String asked =
         query.text().isEmpty()
             ? ""
@@ -69,7 +69,7 @@ final class SearchPages {
       @RequestParam(defaultValue = "") String q,
       ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
-    Query query = Query.of(q);
+    SearchQuery query = SearchQuery.of(q);
     byte[] list =
         renderer
             .fragment(
@@ -81,29 +81,31 @@ final class SearchPages {
     return new CachedBytes(list).answer(exchange.getRequest(), PAGE, REVALIDATED);
   }
 
-  private List<FoundView> found(Query query, Language language) {
+  private List<SearchResultView> found(SearchQuery query, Language language) {
     return query.words().isEmpty()
         ? List.of()
-        : index(shelf.current(), language).find(query).stream().map(SearchPages::view).toList();
+        : index(contentHolder.current(), language).find(query).stream()
+            .map(SearchPages::view)
+            .toList();
   }
 
-  private static FoundView view(Index.Hit hit) {
-    Entry entry = hit.entry();
-    return new FoundView(
+  private static SearchResultView view(SearchIndex.Hit hit) {
+    SearchEntry entry = hit.entry();
+    return new SearchResultView(
         entry.kind().name().toLowerCase(Locale.ROOT),
         entry.url(),
-        Marked.whole(entry.title(), hit.wanted()),
+        HighlightedText.whole(entry.title(), hit.wanted()),
         entry.within(),
-        Marked.part(entry.text(), hit.wanted()));
+        HighlightedText.part(entry.text(), hit.wanted()));
   }
 
   /// Made when somebody first looks for something in this edition, in a tenth of a second.
-  private synchronized Index index(Edition edition, Language language) {
-    if (newest.number() != edition.number()) {
-      newest = new OfEdition(edition.number(), new EnumMap<>(Language.class));
+  private synchronized SearchIndex index(ContentSnapshot snapshot, Language language) {
+    if (newest.number() != snapshot.number()) {
+      newest = new OfEdition(snapshot.number(), new EnumMap<>(Language.class));
     }
     return newest
         .indexes()
-        .computeIfAbsent(language, _ -> Entries.index(edition.catalogue(), language));
+        .computeIfAbsent(language, _ -> SearchEntries.index(snapshot.catalogue(), language));
   }
 }

@@ -5,8 +5,8 @@ import java.util.List;
 
 /// Names for the same thing, in both languages.
 ///
-/// @param groups the usual name in the reader's language first; all as {@link Query#joined} writes
-///   them
+/// @param groups the usual name in the reader's language first; all as {@link SearchQuery#joined}
+///   writes them
 record Synonyms(List<List<String>> groups) {
 
   private static final int QUERIES_AT_MOST = 4;
@@ -16,8 +16,8 @@ record Synonyms(List<List<String>> groups) {
   }
 
   /// `query`, and the same with the usual name of something in the place of another.
-  List<Query> of(Query query) {
-    List<Query> queries = new ArrayList<>(List.of(query));
+  List<SearchQuery> of(SearchQuery query) {
+    List<SearchQuery> queries = new ArrayList<>(List.of(query));
     String typed = " " + query.joined() + " ";
     for (List<String> group : groups) {
       String usual = group.getFirst();
@@ -33,6 +33,6 @@ record Synonyms(List<List<String>> groups) {
   }
 
   private static boolean isHan(String name) {
-    return Folded.isHan(name.charAt(0));
+    return TextNormalizer.isHan(name.charAt(0));
   }
 }

@@ -1,12 +1,12 @@
 package dev.faultline.server;
 
-import dev.faultline.content.Library;
+import dev.faultline.content.ContentLoader;
 import dev.faultline.lesson.CachedPages;
-import dev.faultline.shelf.Shelf;
-import dev.faultline.storage.CarefulTemplate;
+import dev.faultline.shelf.ContentHolder;
 import dev.faultline.storage.Database;
-import dev.faultline.storage.Room;
-import dev.faultline.web.AuthorRule;
+import dev.faultline.storage.DiskSpace;
+import dev.faultline.storage.GuardedJdbcTemplate;
+import dev.faultline.web.AuthorAccessPolicy;
 import dev.faultline.web.Renderer;
 import dev.faultline.web.ServerOptions;
 import java.util.Map;
@@ -99,29 +99,29 @@ public final class FaultlineServer {
   ///
   /// @param database as {@link Database#opening} gives it
   public static ConfigurableApplicationContext start(
-      ServerOptions options, Library library, CompletableFuture<Database> database) {
-    return start(options, library, database, _ -> {});
+      ServerOptions options, ContentLoader loader, CompletableFuture<Database> database) {
+    return start(options, loader, database, _ -> {});
   }
 
   /// The same with further beans, which a test puts in the place of ours.
   static ConfigurableApplicationContext start(
       ServerOptions options,
-      Library library,
+      ContentLoader loader,
       CompletableFuture<Database> database,
       Consumer<GenericApplicationContext> more) {
-    Shelf shelf = new Shelf(library);
-    boolean authored = AuthorRule.isPossible(options);
+    ContentHolder contentHolder = new ContentHolder(loader);
+    boolean authored = AuthorAccessPolicy.isPossible(options);
     CompletableFuture<Renderer> renderer =
         inBackground("templates-start", () -> Renderer.create(authored));
     CompletableFuture<CachedPages> pages =
-        renderer.thenApply(ready -> CachedPages.withFrontPages(shelf.current(), ready));
+        renderer.thenApply(ready -> CachedPages.withFrontPages(contentHolder.current(), ready));
     // Ours is in force already; see Logging.
     System.setProperty(LoggingSystem.SYSTEM_PROPERTY, LoggingSystem.NONE);
     SpringApplication application = new SpringApplication(FaultlineServer.class);
     application.setWebApplicationType(WebApplicationType.REACTIVE);
     application.setBannerMode(Banner.Mode.OFF);
     application.setLogStartupInfo(false);
-    // Who starts the server ends it, in one order; see Stop.
+    // Who starts the server ends it, in one order; see GracefulShutdown.
     application.setRegisterShutdownHook(false);
     application.setDefaultProperties(
         Map.of(
@@ -130,13 +130,15 @@ public final class FaultlineServer {
             "management.server.port", options.managementPort()));
     application.addInitializers((GenericApplicationContext context) -> {
       context.getBeanFactory().registerSingleton("serverOptions", options);
-      context.getBeanFactory().registerSingleton("library", library);
-      context.getBeanFactory().registerSingleton("shelf", shelf);
+      context.getBeanFactory().registerSingleton("library", loader);
+      context.getBeanFactory().registerSingleton("shelf", contentHolder);
       context.registerBean("database", Database.class, () -> ready(database));
-      Room room = new Room(options.data());
-      context.registerBean("room", Room.class, () -> room);
+      DiskSpace diskSpace = new DiskSpace(options.data());
+      context.registerBean("room", DiskSpace.class, () -> diskSpace);
       context.registerBean(
-          "jdbcTemplate", JdbcTemplate.class, () -> new CarefulTemplate(ready(database), room));
+          "jdbcTemplate",
+          JdbcTemplate.class,
+          () -> new GuardedJdbcTemplate(ready(database), diskSpace));
       context.registerBean("renderer", Renderer.class, () -> ready(renderer));
       context.registerBean("cachedPages", CachedPages.class, () -> ready(pages));
       more.accept(context);

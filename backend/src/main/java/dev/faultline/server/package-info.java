@@ -1,4 +1,4 @@
-/// The web application put together and started.
+/// Assembles and starts the web application.
 @NullMarked
 package dev.faultline.server;
 

@@ -2,7 +2,7 @@ package dev.faultline.shelf;
 
 import dev.faultline.content.ContentProblem;
 import dev.faultline.content.Language;
-import dev.faultline.web.AuthorRule;
+import dev.faultline.web.AuthorAccessPolicy;
 import dev.faultline.web.PageLanguage;
 import dev.faultline.web.Renderer;
 import java.nio.charset.StandardCharsets;
@@ -19,8 +19,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
-/// What is wrong with the content, for the author at this machine; see {@link AuthorRule}. To all
-/// others these pages are not there.
+/// What is wrong with the content, for the author at this machine; see {@link AuthorAccessPolicy}.
+/// To all others these pages are not there.
 @RestController
 final class ProblemPages {
 
@@ -33,13 +33,17 @@ final class ProblemPages {
   /// More are told on the console; nobody mends more at once.
   private static final int SHOWN_AT_MOST = 200;
 
-  private final Shelf shelf;
-  private final AuthorRule rule;
+  private final ContentHolder contentHolder;
+  private final AuthorAccessPolicy rule;
   private final Renderer renderer;
   private final MessageSource messages;
 
-  ProblemPages(Shelf shelf, AuthorRule rule, Renderer renderer, MessageSource messages) {
-    this.shelf = shelf;
+  ProblemPages(
+      ContentHolder contentHolder,
+      AuthorAccessPolicy rule,
+      Renderer renderer,
+      MessageSource messages) {
+    this.contentHolder = contentHolder;
     this.rule = rule;
     this.renderer = renderer;
     this.messages = messages;
@@ -56,7 +60,7 @@ final class ProblemPages {
   ResponseEntity<byte[]> problems(@PathVariable String language, ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
     rule.require(exchange.getRequest());
-    Edition edition = shelf.current();
+    ContentSnapshot edition = contentHolder.current();
     String title = messages.getMessage("problems.title", null, chosen.locale());
     byte[] page =
         renderer.page(
@@ -93,7 +97,7 @@ final class ProblemPages {
     if (!rule.isAuthor(exchange.getRequest())) {
       return ResponseEntity.status(STOP_ASKING).cacheControl(PRIVATE).build();
     }
-    Edition now = shelf.current();
+    ContentSnapshot now = contentHolder.current();
     String stamp = stamp(now);
     boolean isOld = edition != 0 && edition != now.number();
     if (isOld || (!listed.isEmpty() && !listed.equals(stamp))) {
@@ -121,11 +125,11 @@ final class ProblemPages {
     return ResponseEntity.ok().contentType(PAGE).cacheControl(PRIVATE).body(banner);
   }
 
-  private static String stamp(Edition edition) {
+  private static String stamp(ContentSnapshot edition) {
     return Integer.toHexString(31 * edition.problems().hashCode() + edition.edited().hashCode());
   }
 
-  private static List<ProblemView> views(Edition edition, Language language) {
+  private static List<ProblemView> views(ContentSnapshot edition, Language language) {
     return edition.problems().stream()
         .limit(SHOWN_AT_MOST)
         .map(problem -> ProblemView.of(problem, language))

@@ -1,5 +1,5 @@
-/// What the site shows now: the one place that everybody asks for lessons and exercises, and how it
-/// follows the folders that they are read from.
+/// Holds the current lessons and exercises for the whole site, and reloads them when their folders
+/// change.
 @NullMarked
 package dev.faultline.shelf;
 

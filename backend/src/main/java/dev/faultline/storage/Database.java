@@ -112,7 +112,7 @@ public final class Database extends AbstractDataSource implements AutoCloseable 
     made.setPassword("");
     made.setMaximumPoolSize(MAX_CONNECTIONS);
     made.setExceptionOverride(
-        new OutageNotice(() -> {
+        new DatabaseClosedListener(() -> {
           if (made.equals(pool)) {
             isBroken = true;
           }

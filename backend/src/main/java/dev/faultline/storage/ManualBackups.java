@@ -100,7 +100,11 @@ public final class ManualBackups {
     String state = DONE;
     String text;
     try {
-      text = new Copies(data).make(database, now, Copies.Kind.MANUAL).getFileName().toString();
+      text =
+          new BackupStore(data)
+              .make(database, now, BackupStore.Kind.MANUAL)
+              .getFileName()
+              .toString();
     } catch (IOException | SQLException e) {
       state = FAILED;
       text = String.valueOf(e.getMessage());
@@ -125,7 +129,8 @@ public final class ManualBackups {
   private Optional<Path> makeUnlessLocked() throws IOException, SQLException {
     try (Connection connection = Database.openedForReading(data)) {
       DataSource database = new SingleConnectionDataSource(connection, true);
-      return Optional.of(new Copies(data).make(database, Instant.now(), Copies.Kind.MANUAL));
+      return Optional.of(
+          new BackupStore(data).make(database, Instant.now(), BackupStore.Kind.MANUAL));
     } catch (SQLException e) {
       if (Database.isInUse(e)) {
         return Optional.empty();

@@ -87,7 +87,8 @@ final class Migrator {
       if (!tables.isEmpty()) {
         backup =
             Optional.of(
-                new Copies(data).make(original, Instant.now(), Copies.Kind.BEFORE_MIGRATION));
+                new BackupStore(data)
+                    .make(original, Instant.now(), BackupStore.Kind.BEFORE_MIGRATION));
         LOG.info("migrating the database");
       }
       migrateInStaging(original, backup, repair, tables);

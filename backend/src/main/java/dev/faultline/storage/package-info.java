@@ -1,4 +1,4 @@
-/// The database that everything is kept in.
+/// The database: connections, migrations and backups.
 @NullMarked
 package dev.faultline.storage;
 

@@ -1,7 +1,7 @@
 package dev.faultline.submission;
 
 import dev.faultline.content.Language;
-import dev.faultline.visitor.Visitors;
+import dev.faultline.visitor.VisitorService;
 import dev.faultline.web.PageLanguage;
 import dev.faultline.web.Renderer;
 import java.nio.charset.StandardCharsets;
@@ -22,12 +22,13 @@ final class ComparisonPages {
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
   private static final CacheControl OF_ONE_ALONE = CacheControl.noStore().cachePrivate();
 
-  private final Sequels sequels;
-  private final Visitors visitors;
+  private final FollowUpService sequels;
+  private final VisitorService visitors;
   private final Renderer renderer;
   private final MessageSource messages;
 
-  ComparisonPages(Sequels sequels, Visitors visitors, Renderer renderer, MessageSource messages) {
+  ComparisonPages(
+      FollowUpService sequels, VisitorService visitors, Renderer renderer, MessageSource messages) {
     this.sequels = sequels;
     this.visitors = visitors;
     this.renderer = renderer;

@@ -28,7 +28,7 @@ final class ComparisonViews {
     List<String> allRight = lines(right);
     List<String> first = shown(allLeft);
     List<String> second = shown(allRight);
-    Comparison comparison = Comparison.of(first, second);
+    SideBySideDiff comparison = SideBySideDiff.of(first, second);
     return new ComparisonView(
         title,
         back,
@@ -43,12 +43,12 @@ final class ComparisonViews {
   }
 
   private static List<String> shown(List<String> lines) {
-    return lines.subList(0, Math.min(lines.size(), Comparison.MOST_LINES));
+    return lines.subList(0, Math.min(lines.size(), SideBySideDiff.MAX_LINES));
   }
 
   /// The highlighter keeps its marks within lines.
   private static List<ComparisonView.LineView> column(
-      List<Comparison.Line> column, List<String> lines) {
+      List<SideBySideDiff.Line> column, List<String> lines) {
     String[] html = JavaHighlighter.html(String.join("\n", lines)).split("\n", -1);
     return column.stream()
         .map(line ->

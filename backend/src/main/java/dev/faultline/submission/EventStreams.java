@@ -25,7 +25,8 @@ final class EventStreams {
 
   /// The events of `statuses`, each shown by `show`, which runs off the event loop. What looks as
   /// it did before is left out.
-  Flux<ServerSentEvent<String>> of(Flux<Status> statuses, Function<Status, String> show) {
+  Flux<ServerSentEvent<String>> of(
+      Flux<SubmissionStatus> statuses, Function<SubmissionStatus, String> show) {
     Flux<ServerSentEvent<String>> news =
         statuses
             .publishOn(streams, 1)
@@ -40,7 +41,8 @@ final class EventStreams {
         .map(_ -> ServerSentEvent.<String>builder().comment("").build());
   }
 
-  private static ServerSentEvent<String> event(Status status, Function<Status, String> show) {
+  private static ServerSentEvent<String> event(
+      SubmissionStatus status, Function<SubmissionStatus, String> show) {
     return ServerSentEvent.<String>builder()
         .event(status.isOver() ? DONE : "update")
         .data(show.apply(status))

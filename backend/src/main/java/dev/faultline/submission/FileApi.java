@@ -3,13 +3,13 @@ package dev.faultline.submission;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.grader.SourceFile;
-import dev.faultline.intake.Intake;
-import dev.faultline.intake.Unread;
-import dev.faultline.intake.Work;
-import dev.faultline.shelf.Shelf;
-import dev.faultline.visitor.Visitors;
+import dev.faultline.intake.ReadFailure;
+import dev.faultline.intake.SelectedAnswer;
+import dev.faultline.intake.SubmissionReader;
+import dev.faultline.shelf.ContentHolder;
+import dev.faultline.visitor.VisitorService;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.SourceLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,17 +35,22 @@ import tools.jackson.databind.node.ObjectNode;
 @RestController
 final class FileApi {
 
-  private final Shelf shelf;
-  private final Desk desk;
-  private final Following following;
+  private final ContentHolder contentHolder;
+  private final SubmissionService submissionService;
+  private final SubmissionStatusService statusService;
   private final SubmissionJson json;
-  private final Visitors visitors;
+  private final VisitorService visitors;
   private final UploadLimiter uploads = new UploadLimiter();
 
-  FileApi(Shelf shelf, Desk desk, Following following, SubmissionJson json, Visitors visitors) {
-    this.shelf = shelf;
-    this.desk = desk;
-    this.following = following;
+  FileApi(
+      ContentHolder contentHolder,
+      SubmissionService submissionService,
+      SubmissionStatusService statusService,
+      SubmissionJson json,
+      VisitorService visitors) {
+    this.contentHolder = contentHolder;
+    this.submissionService = submissionService;
+    this.statusService = statusService;
     this.json = json;
     this.visitors = visitors;
   }
@@ -66,7 +71,7 @@ final class FileApi {
       @RequestParam(defaultValue = "") String name,
       @RequestBody(required = false) byte @Nullable [] bytes,
       ServerWebExchange exchange) {
-    Work.Found work =
+    SelectedAnswer.Found work =
         uploads.run(visitors.nameOf(exchange), () -> work(lesson + "/" + exercise, name, bytes));
     SourceFile answer = work.answer();
     return new Text(
@@ -87,25 +92,30 @@ final class FileApi {
       @RequestBody(required = false) byte @Nullable [] bytes,
       ServerWebExchange exchange) {
     String id = lesson + "/" + exercise;
-    Work.Found work = uploads.run(visitors.nameOf(exchange), () -> work(id, name, bytes));
+    SelectedAnswer.Found work = uploads.run(visitors.nameOf(exchange), () -> work(id, name, bytes));
     List<SourceFile> files = storable(work, exercise(id));
     StoredSubmission submission =
-        desk.handIn(visitors.knownOrNew(exchange), id, files, SubmissionApi.mode(mode));
+        submissionService.handIn(
+            visitors.knownOrNew(exchange), id, files, SubmissionApi.mode(mode));
     Language language = PageLanguage.preferred(exchange.getRequest());
     return ResponseEntity.accepted()
         .location(URI.create("/api/submissions/" + submission.id()))
-        .body(json.of(submission, following.now(submission), language));
+        .body(json.of(submission, statusService.now(submission), language));
   }
 
   private Exercise exercise(String id) {
-    return shelf.current().catalogue().exercise(id).orElseThrow(Refusal::notFound);
+    return contentHolder
+        .current()
+        .catalogue()
+        .exercise(id)
+        .orElseThrow(RequestRefusedException::notFound);
   }
 
   /// The files under names that are distinct and safe to write, as the export of a visitor's work
   /// does. The names in a zip file may be neither.
-  private static List<SourceFile> storable(Work.Found work, Exercise exercise) {
+  private static List<SourceFile> storable(SelectedAnswer.Found work, Exercise exercise) {
     if (work.files().size() > SubmissionApi.MAX_FILES) {
-      throw Refusal.field("files", "files", SubmissionApi.MAX_FILES);
+      throw RequestRefusedException.field("files", "files", SubmissionApi.MAX_FILES);
     }
     Set<String> taken = new HashSet<>(Set.of(exercise.spec().className() + ".java"));
     List<SourceFile> files = new ArrayList<>();
@@ -127,25 +137,28 @@ final class FileApi {
     return files;
   }
 
-  private Work.Found work(String id, String name, byte @Nullable [] bytes) {
+  private SelectedAnswer.Found work(String id, String name, byte @Nullable [] bytes) {
     Exercise exercise = exercise(id);
     String file = name.isBlank() ? exercise.spec().className() + ".java" : name;
     try {
-      Work work = Work.in(Intake.read(file, bytes == null ? new byte[0] : bytes), exercise);
+      SelectedAnswer work =
+          SelectedAnswer.in(
+              SubmissionReader.read(file, bytes == null ? new byte[0] : bytes), exercise);
       return switch (work) {
-        case Work.Found found -> {
+        case SelectedAnswer.Found found -> {
           SourceLimits.checkLength(found.files().stream().mapToInt(it -> it.text().length()).sum());
           yield found;
         }
-        case Work.Missing(Unread why) ->
-            throw Refusal.of(status(why.reason()), why.key(), why.arguments().toArray());
+        case SelectedAnswer.Missing(ReadFailure why) ->
+            throw RequestRefusedException.of(
+                status(why.reason()), why.key(), why.arguments().toArray());
       };
     } catch (IOException e) {
       throw new UncheckedIOException("bytes in memory can not be read", e);
     }
   }
 
-  private static HttpStatus status(Unread.Reason reason) {
+  private static HttpStatus status(ReadFailure.Reason reason) {
     return switch (reason) {
       case TOO_LARGE, TOO_MUCH -> HttpStatus.CONTENT_TOO_LARGE;
       case NO_FILE,

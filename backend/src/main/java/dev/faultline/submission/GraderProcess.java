@@ -1,15 +1,15 @@
 package dev.faultline.submission;
 
 import dev.faultline.content.Exercise;
-import dev.faultline.content.Gate;
-import dev.faultline.content.Report;
+import dev.faultline.content.ExerciseValidator;
+import dev.faultline.content.ValidationReport;
+import dev.faultline.grader.GradingProgressListener;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Judge;
-import dev.faultline.grader.Progress;
-import dev.faultline.grader.Secret;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
-import dev.faultline.grader.process.Walls;
+import dev.faultline.grader.process.JailStatus;
 import dev.faultline.shelf.ExerciseOpened;
 import java.time.Duration;
 import java.util.List;
@@ -25,14 +25,14 @@ import org.springframework.context.event.EventListener;
 
 /// The judge of this server, with its secret. Its processes start when the site is open: the first
 /// page is not to wait for them. Who wants a verdict earlier waits.
-final class GraderProcess implements Judging, AutoCloseable {
+final class GraderProcess implements GraderGateway, AutoCloseable {
 
   private static final Duration BETWEEN_WARM_UPS = Duration.ofSeconds(5);
 
   private final CompletableFuture<Judge> judge = new CompletableFuture<>();
-  private final Warmth warmth = new Warmth(this::rehearse, BETWEEN_WARM_UPS);
+  private final WarmupScheduler warmth = new WarmupScheduler(this::rehearse, BETWEEN_WARM_UPS);
   private final Supplier<Judge> starter;
-  private final Secret secret;
+  private final GradingSecret secret;
   private final Supplier<Optional<Exercise>> likely;
   private final boolean rehearses;
 
@@ -40,7 +40,7 @@ final class GraderProcess implements Judging, AutoCloseable {
   /// @param rehearses whether runners warm up while nobody waits; no verdict depends on it
   GraderProcess(
       Supplier<Judge> starter,
-      Secret secret,
+      GradingSecret secret,
       Supplier<Optional<Exercise>> likely,
       boolean rehearses) {
     this.rehearses = rehearses;
@@ -61,12 +61,12 @@ final class GraderProcess implements Judging, AutoCloseable {
   }
 
   @Override
-  public Verdict judge(Submission submission, Progress progress) {
+  public Verdict judge(Submission submission, GradingProgressListener progress) {
     return judge.join().judge(submission, secret, progress);
   }
 
   @Override
-  public Verdict judge(Submission submission, UUID visitor, Progress progress) {
+  public Verdict judge(Submission submission, UUID visitor, GradingProgressListener progress) {
     return judge.join().judge(submission, secret, visitor, progress);
   }
 
@@ -96,7 +96,7 @@ final class GraderProcess implements Judging, AutoCloseable {
   @Override
   public List<String> complaints(Exercise exercise) throws InterruptedException {
     Judge ready = judge.join();
-    Report report = new Gate(1).check(exercise, ready, List.of(secret));
+    ValidationReport report = new ExerciseValidator(1).check(exercise, ready, List.of(secret));
     if (report.ok()) {
       warmth.turnTo(exercise);
     }
@@ -107,13 +107,13 @@ final class GraderProcess implements Judging, AutoCloseable {
   }
 
   @Override
-  public Walls walls(Duration patience) throws InterruptedException {
+  public JailStatus walls(Duration patience) throws InterruptedException {
     long deadline = System.nanoTime() + patience.toNanos();
     try {
       Judge started = judge.get(patience.toNanos(), TimeUnit.NANOSECONDS);
       return started.walls(Duration.ofNanos(deadline - System.nanoTime()));
     } catch (TimeoutException _) {
-      return new Walls(false, List.of(), List.of());
+      return new JailStatus(false, List.of(), List.of());
     } catch (ExecutionException e) {
       throw new IllegalStateException("the judge did not start", e);
     }

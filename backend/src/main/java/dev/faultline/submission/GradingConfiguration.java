@@ -1,9 +1,9 @@
 package dev.faultline.submission;
 
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
-import dev.faultline.grader.Secret;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.shelf.ContentHolder;
 import dev.faultline.web.ServerOptions;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -23,13 +23,15 @@ class GradingConfiguration {
 
   /// A test with a judge of its own starts no processes.
   @Bean
-  @ConditionalOnMissingBean(Judging.class)
+  @ConditionalOnMissingBean(GraderGateway.class)
   GraderProcess judging(
-      ServerOptions options, Shelf shelf, @Value("${faultline.rehearse:true}") boolean rehearses) {
+      ServerOptions options,
+      ContentHolder contentHolder,
+      @Value("${faultline.rehearse:true}") boolean rehearses) {
     return new GraderProcess(
         () -> Judge.start(JudgeOptions.defaults().withCompilers(rehearses ? 2 : 1)),
-        Secret.loadOrCreate(options.data().resolve("grading.secret")),
-        () -> shelf.current().catalogue().exercises().stream().findFirst(),
+        GradingSecret.loadOrCreate(options.data().resolve("grading.secret")),
+        () -> contentHolder.current().catalogue().exercises().stream().findFirst(),
         rehearses);
   }
 }

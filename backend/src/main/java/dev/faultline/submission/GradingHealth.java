@@ -1,6 +1,6 @@
 package dev.faultline.submission;
 
-import dev.faultline.grader.process.Walls;
+import dev.faultline.grader.process.JailStatus;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.health.contributor.Health;
@@ -13,10 +13,10 @@ import org.springframework.stereotype.Component;
 final class GradingHealth implements HealthIndicator {
 
   private final FairQueue queue;
-  private final DueLooks looks;
-  private final Judging judging;
+  private final RecheckQueue looks;
+  private final GraderGateway judging;
 
-  GradingHealth(FairQueue queue, DueLooks looks, Judging judging) {
+  GradingHealth(FairQueue queue, RecheckQueue looks, GraderGateway judging) {
     this.queue = queue;
     this.looks = looks;
     this.judging = judging;
@@ -24,7 +24,7 @@ final class GradingHealth implements HealthIndicator {
 
   @Override
   public Health health() {
-    Walls walls = walls();
+    JailStatus walls = walls();
     return Health.up()
         .withDetail("queueLength", queue.size())
         .withDetail("secondLooks", looks.size())
@@ -34,12 +34,12 @@ final class GradingHealth implements HealthIndicator {
         .build();
   }
 
-  private Walls walls() {
+  private JailStatus walls() {
     try {
       return judging.walls(Duration.ZERO);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Walls(false, List.of(), List.of());
+      return new JailStatus(false, List.of(), List.of());
     }
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.submission;
 
-import dev.faultline.grader.Progress;
+import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.Verdict;
 import java.time.Instant;
 import java.util.Comparator;
@@ -23,7 +23,7 @@ final class ProgressBoard {
   private final Map<UUID, Track> tracks = new ConcurrentHashMap<>();
 
   /// Begins to follow a submission.
-  Track open(UUID submission, Status status) {
+  Track open(UUID submission, SubmissionStatus status) {
     Track track = new Track(status);
     tracks.put(submission, track);
     return track;
@@ -35,7 +35,7 @@ final class ProgressBoard {
   }
 
   /// When the oldest that has no verdict yet was handed in, which its id tells; see {@link
-  /// SubmissionStamp}.
+  /// SubmissionIdGenerator}.
   Optional<Instant> oldest() {
     return tracks.keySet().stream()
         .map(id -> Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16))
@@ -59,32 +59,32 @@ final class ProgressBoard {
 
   /// One submission's way. Whoever listens gets the latest status at once, and after that each new
   /// one; who is too slow misses some, never the last.
-  static final class Track implements Progress {
+  static final class Track implements GradingProgressListener {
 
-    private final Sinks.Many<Status> statuses = Sinks.many().replay().latest();
-    private Status latest;
+    private final Sinks.Many<SubmissionStatus> statuses = Sinks.many().replay().latest();
+    private SubmissionStatus latest;
 
-    private Track(Status status) {
+    private Track(SubmissionStatus status) {
       latest = status;
       publish();
     }
 
     /// Ends with the verdict, or without one when the server stops.
-    Flux<Status> statuses() {
+    Flux<SubmissionStatus> statuses() {
       return statuses.asFlux().onBackpressureLatest();
     }
 
-    synchronized Status latest() {
+    synchronized SubmissionStatus latest() {
       return latest;
     }
 
     void compiling() {
-      change(Status::compiling);
+      change(SubmissionStatus::compiling);
     }
 
     @Override
     public void compiled() {
-      change(Status::running);
+      change(SubmissionStatus::running);
     }
 
     @Override
@@ -101,7 +101,7 @@ final class ProgressBoard {
       change(status -> status.done(verdict));
     }
 
-    private synchronized void change(UnaryOperator<Status> change) {
+    private synchronized void change(UnaryOperator<SubmissionStatus> change) {
       latest = change.apply(latest);
       publish();
     }

@@ -1,6 +1,6 @@
 package dev.faultline.submission;
 
-import dev.faultline.storage.Room;
+import dev.faultline.storage.DiskSpace;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -26,14 +26,14 @@ final class StorageHealth implements HealthIndicator {
   private static final Duration STUCK = Duration.ofMinutes(10);
 
   private final JdbcClient jdbc;
-  private final Room room;
+  private final DiskSpace diskSpace;
   private final ProgressBoard board;
   private final Clock clock;
   private CompletableFuture<Boolean> question = CompletableFuture.completedFuture(true);
 
-  StorageHealth(JdbcClient jdbc, Room room, ProgressBoard board, Clock clock) {
+  StorageHealth(JdbcClient jdbc, DiskSpace diskSpace, ProgressBoard board, Clock clock) {
     this.jdbc = jdbc;
-    this.room = room;
+    this.diskSpace = diskSpace;
     this.board = board;
     this.clock = clock;
   }
@@ -42,18 +42,18 @@ final class StorageHealth implements HealthIndicator {
   public Health health() {
     Duration oldest = Duration.between(board.oldest().orElse(clock.instant()), clock.instant());
     boolean answers = answers();
-    boolean saving = answers && room.isEnough();
+    boolean saving = answers && diskSpace.isEnough();
     Health.Builder health = saving ? Health.up() : Health.outOfService();
     return health
         .withDetail("saving", saving)
-        .withDetail("freeBytes", room.freeBytes())
+        .withDetail("freeBytes", diskSpace.freeBytes())
         .withDetail("oldestWaitingSeconds", oldest.toSeconds())
         .withDetail("todo", todo(answers, oldest))
         .build();
   }
 
   private String todo(boolean answers, Duration oldest) {
-    if (!room.isEnough()) {
+    if (!diskSpace.isEnough()) {
       return "the disk is full: make room; saving goes on by itself then";
     }
     if (!answers) {
@@ -62,7 +62,7 @@ final class StorageHealth implements HealthIndicator {
     if (oldest.compareTo(STUCK) > 0) {
       return "a submission has waited for long: see 'Submissions hang' in docs/operating.md";
     }
-    return room.freeBytes() < LOW_BYTES ? "the disk is nearly full: make room" : "";
+    return diskSpace.freeBytes() < LOW_BYTES ? "the disk is nearly full: make room" : "";
   }
 
   /// Asks again only when the last question was answered, so that a database that hangs is not

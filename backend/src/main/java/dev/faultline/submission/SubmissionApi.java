@@ -3,10 +3,10 @@ package dev.faultline.submission;
 import dev.faultline.content.Language;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
-import dev.faultline.visitor.Visitors;
+import dev.faultline.visitor.VisitorService;
 import dev.faultline.web.Csrf;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.SourceLimits;
 import java.net.URI;
 import java.util.List;
@@ -39,20 +39,20 @@ final class SubmissionApi {
 
   static final int MAX_FILES = 20;
 
-  private final Desk desk;
-  private final Following following;
+  private final SubmissionService submissionService;
+  private final SubmissionStatusService statusService;
   private final SubmissionJson json;
   private final EventStreams streams;
-  private final Visitors visitors;
+  private final VisitorService visitors;
 
   SubmissionApi(
-      Desk desk,
-      Following following,
+      SubmissionService submissionService,
+      SubmissionStatusService statusService,
       SubmissionJson json,
       EventStreams streams,
-      Visitors visitors) {
-    this.desk = desk;
-    this.following = following;
+      VisitorService visitors) {
+    this.submissionService = submissionService;
+    this.statusService = statusService;
     this.json = json;
     this.streams = streams;
     this.visitors = visitors;
@@ -76,36 +76,37 @@ final class SubmissionApi {
     List<SourceFile> files = files(posted);
     Submission.Mode mode = mode(posted.mode());
     StoredSubmission submission =
-        desk.handIn(visitors.knownOrNew(exchange), lesson + "/" + exercise, files, mode);
+        submissionService.handIn(
+            visitors.knownOrNew(exchange), lesson + "/" + exercise, files, mode);
     Language language = PageLanguage.preferred(exchange.getRequest());
     return ResponseEntity.accepted()
         .location(URI.create("/api/submissions/" + submission.id()))
-        .body(json.of(submission, following.now(submission), language));
+        .body(json.of(submission, statusService.now(submission), language));
   }
 
   @GetMapping("/api/submissions/{id}")
   ObjectNode submission(@PathVariable String id, ServerWebExchange exchange) {
-    StoredSubmission submission = following.owned(id(id), visitors.known(exchange));
+    StoredSubmission submission = statusService.owned(id(id), visitors.known(exchange));
     Csrf.token(exchange);
     Language language = PageLanguage.preferred(exchange.getRequest());
-    return json.of(submission, following.now(submission), language);
+    return json.of(submission, statusService.now(submission), language);
   }
 
   @GetMapping(path = "/api/submissions/{id}/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
   ResponseEntity<Flux<ServerSentEvent<String>>> events(
       @PathVariable String id, ServerWebExchange exchange) {
-    StoredSubmission submission = following.owned(id(id), visitors.known(exchange));
+    StoredSubmission submission = statusService.owned(id(id), visitors.known(exchange));
     Language language = PageLanguage.preferred(exchange.getRequest());
     return ResponseEntity.ok(
         streams.of(
-            following.from(submission),
+            statusService.from(submission),
             status -> json.of(submission, status, language).toString()));
   }
 
   /// The id that an address names; what is none names nothing.
   static UUID id(String text) {
     if (!ID.matcher(text).matches()) {
-      throw Refusal.notFound();
+      throw RequestRefusedException.notFound();
     }
     return UUID.fromString(text);
   }
@@ -113,11 +114,11 @@ final class SubmissionApi {
   /// The mode that `text` names, of those that somebody hands in for.
   static Submission.Mode mode(@Nullable String text) {
     for (Submission.Mode mode : List.of(Submission.Mode.RUN, Submission.Mode.SUBMIT)) {
-      if (Names.of(mode).equals(text)) {
+      if (EnumNames.of(mode).equals(text)) {
         return mode;
       }
     }
-    throw Refusal.field("mode", "mode");
+    throw RequestRefusedException.field("mode", "mode");
   }
 
   private static List<SourceFile> files(Posted posted) {
@@ -126,7 +127,7 @@ final class SubmissionApi {
       return List.of(new SourceFile(DEFAULT_NAME, SourceLimits.checked(posted.source(), "source")));
     }
     if (posted.source() != null || several.isEmpty() || several.size() > MAX_FILES) {
-      throw Refusal.field("files", "files", MAX_FILES);
+      throw RequestRefusedException.field("files", "files", MAX_FILES);
     }
     List<SourceFile> files = several.stream().map(SubmissionApi::file).toList();
     SourceLimits.checkLength(files.stream().mapToInt(file -> file.text().length()).sum());
@@ -144,7 +145,7 @@ final class SubmissionApi {
   /// One of several files, whose name is one that can be written anywhere.
   static SourceFile file(@Nullable String name, @Nullable String text) {
     if (name == null || !isFileName(name)) {
-      throw Refusal.field("files", "file-name");
+      throw RequestRefusedException.field("files", "file-name");
     }
     return new SourceFile(name, SourceLimits.checked(text, "files"));
   }

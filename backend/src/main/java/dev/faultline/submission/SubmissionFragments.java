@@ -31,7 +31,8 @@ final class SubmissionFragments {
   }
 
   /// @param csrf for what the owner does there without script
-  byte[] page(StoredSubmission submission, Status status, CsrfToken csrf, Language language) {
+  byte[] page(
+      StoredSubmission submission, SubmissionStatus status, CsrfToken csrf, Language language) {
     SubmissionView view = views.view(submission, status, language);
     String title = messages.getMessage("submission.title", null, language.locale());
     Map<String, Object> model =
@@ -40,8 +41,9 @@ final class SubmissionFragments {
   }
 
   /// The page that others see, under the address of `token`.
-  byte[] shared(StoredSubmission submission, Status status, String token, Language language) {
-    String address = SharedPages.address(token, language);
+  byte[] shared(
+      StoredSubmission submission, SubmissionStatus status, String token, Language language) {
+    String address = SharedVerdictPages.address(token, language);
     SubmissionView view = views.view(submission, status, language).forOthers(token, address);
     String title = messages.getMessage("submission.title", null, language.locale());
     Map<String, Object> model = Map.of("submission", view, "exercise", submission.exercise());
@@ -54,12 +56,12 @@ final class SubmissionFragments {
     return renderer.fragment(TEMPLATE, "sharing", language, model).getBytes(StandardCharsets.UTF_8);
   }
 
-  byte[] fragment(StoredSubmission submission, Status status, Language language) {
+  byte[] fragment(StoredSubmission submission, SubmissionStatus status, Language language) {
     return html(submission, status, language).getBytes(StandardCharsets.UTF_8);
   }
 
   /// How far the second look is, alone.
-  byte[] secondLook(StoredSubmission submission, Status status, Language language) {
+  byte[] secondLook(StoredSubmission submission, SubmissionStatus status, Language language) {
     Map<String, Object> model = Map.of("submission", views.view(submission, status, language));
     return renderer
         .fragment(TEMPLATE, "secondLook", language, model)
@@ -67,11 +69,11 @@ final class SubmissionFragments {
   }
 
   Flux<ServerSentEvent<String>> events(
-      StoredSubmission submission, Flux<Status> statuses, Language language) {
+      StoredSubmission submission, Flux<SubmissionStatus> statuses, Language language) {
     return streams.of(statuses, status -> html(submission, status, language));
   }
 
-  private String html(StoredSubmission submission, Status status, Language language) {
+  private String html(StoredSubmission submission, SubmissionStatus status, Language language) {
     return renderer.fragment(
         TEMPLATE,
         FRAGMENT,

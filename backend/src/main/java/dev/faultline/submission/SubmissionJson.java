@@ -18,20 +18,20 @@ final class SubmissionJson {
     this.views = views;
   }
 
-  ObjectNode of(StoredSubmission submission, Status status, Language language) {
-    VerdictWords words = views.words(submission, language);
+  ObjectNode of(StoredSubmission submission, SubmissionStatus status, Language language) {
+    VerdictMessages words = views.words(submission, language);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("id", submission.id().toString());
     json.put("exercise", submission.exercise());
-    json.put("mode", Names.of(submission.mode()));
+    json.put("mode", EnumNames.of(submission.mode()));
     json.put("createdAt", submission.createdAt().toString());
-    json.put("state", Names.of(status.state()));
+    json.put("state", EnumNames.of(status.state()));
     json.put("place", views.place(submission, status));
     ArrayNode families = json.putArray("families");
-    for (Status.Family family : status.families()) {
+    for (SubmissionStatus.Family family : status.families()) {
       ObjectNode each = families.addObject();
       each.put("id", family.id());
-      each.put("state", Names.of(family.step()));
+      each.put("state", EnumNames.of(family.step()));
       each.put("done", family.done());
       each.put("total", family.total());
       each.put("hidden", family.hidden());
@@ -46,7 +46,7 @@ final class SubmissionJson {
     return json;
   }
 
-  private static ObjectNode advance(Stages.Reached reached, VerdictWords words) {
+  private static ObjectNode advance(StageProgress.Reached reached, VerdictMessages words) {
     return JsonNodeFactory.instance
         .objectNode()
         .put("stage", reached.done())

@@ -1,11 +1,11 @@
 package dev.faultline.submission;
 
 import dev.faultline.content.Language;
-import dev.faultline.draft.Drafts;
+import dev.faultline.draft.DraftService;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
-import dev.faultline.visitor.Visitors;
+import dev.faultline.visitor.VisitorService;
 import dev.faultline.web.Csrf;
 import dev.faultline.web.PageLanguage;
 import dev.faultline.web.SourceLimits;
@@ -33,21 +33,21 @@ final class SubmissionPages {
 
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
 
-  private final Desk desk;
-  private final Following following;
+  private final SubmissionService submissionService;
+  private final SubmissionStatusService statusService;
   private final SubmissionFragments fragments;
-  private final Visitors visitors;
-  private final Drafts drafts;
+  private final VisitorService visitors;
+  private final DraftService drafts;
 
   SubmissionPages(
-      Desk desk,
-      Following following,
+      SubmissionService submissionService,
+      SubmissionStatusService statusService,
       SubmissionFragments fragments,
-      Visitors visitors,
-      Drafts drafts) {
+      VisitorService visitors,
+      DraftService drafts) {
     this.drafts = drafts;
-    this.desk = desk;
-    this.following = following;
+    this.submissionService = submissionService;
+    this.statusService = statusService;
     this.fragments = fragments;
     this.visitors = visitors;
   }
@@ -70,12 +70,12 @@ final class SubmissionPages {
     UUID visitor = visitors.knownOrNew(exchange);
     String id = lesson + "/" + exercise;
     StoredSubmission submission =
-        desk.handIn(visitor, id, List.of(new SourceFile("", source)), mode);
+        submissionService.handIn(visitor, id, List.of(new SourceFile("", source)), mode);
     drafts.handedIn(visitor, id, source);
     if (exchange.getRequest().getHeaders().containsHeader("HX-Request")) {
       return ResponseEntity.ok()
           .contentType(PAGE)
-          .body(fragments.fragment(submission, following.now(submission), chosen));
+          .body(fragments.fragment(submission, statusService.now(submission), chosen));
     }
     return ResponseEntity.status(HttpStatus.SEE_OTHER)
         .location(URI.create("/" + chosen.code() + "/submissions/" + submission.id()))
@@ -91,13 +91,13 @@ final class SubmissionPages {
       @PathVariable String exercise,
       ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
-    return following
+    return statusService
         .newest(visitors.known(exchange), lesson + "/" + exercise)
         .map(submission ->
             ResponseEntity.ok()
                 .contentType(PAGE)
                 .cacheControl(CacheControl.noStore())
-                .body(fragments.fragment(submission, following.now(submission), chosen)))
+                .body(fragments.fragment(submission, statusService.now(submission), chosen)))
         .orElseGet(() -> ResponseEntity.noContent().build());
   }
 
@@ -113,7 +113,9 @@ final class SubmissionPages {
     }
     return ResponseEntity.ok()
         .contentType(PAGE)
-        .body(fragments.page(submission, following.now(submission), Csrf.token(exchange), chosen));
+        .body(
+            fragments.page(
+                submission, statusService.now(submission), Csrf.token(exchange), chosen));
   }
 
   @GetMapping(
@@ -123,7 +125,7 @@ final class SubmissionPages {
       @PathVariable String language, @PathVariable String id, ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
     StoredSubmission submission = owned(id, exchange);
-    return ResponseEntity.ok(fragments.events(submission, following.from(submission), chosen));
+    return ResponseEntity.ok(fragments.events(submission, statusService.from(submission), chosen));
   }
 
   /// How far the second look at a submission is. Where it has taken the verdict back, the whole
@@ -133,7 +135,7 @@ final class SubmissionPages {
       @PathVariable String language, @PathVariable String id, ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
     StoredSubmission submission = owned(id, exchange);
-    Status status = following.now(submission);
+    SubmissionStatus status = statusService.now(submission);
     ResponseEntity.BodyBuilder answer =
         ResponseEntity.ok().contentType(PAGE).cacheControl(CacheControl.noStore());
     @Nullable Verdict verdict = status.verdict();
@@ -146,6 +148,6 @@ final class SubmissionPages {
   }
 
   private StoredSubmission owned(String id, ServerWebExchange exchange) {
-    return following.owned(SubmissionApi.id(id), visitors.known(exchange));
+    return statusService.owned(SubmissionApi.id(id), visitors.known(exchange));
   }
 }

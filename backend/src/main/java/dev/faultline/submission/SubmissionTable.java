@@ -2,7 +2,7 @@ package dev.faultline.submission;
 
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
-import dev.faultline.storage.Packed;
+import dev.faultline.storage.CompressedText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
@@ -40,7 +40,7 @@ final class SubmissionTable {
         .param("visitor", submission.visitor())
         .param("exercise", submission.exercise())
         .param("mode", submission.mode().name().toLowerCase(Locale.ROOT))
-        .param("packed", Packed.text(json.writeValueAsString(submission.files())))
+        .param("packed", CompressedText.text(json.writeValueAsString(submission.files())))
         .param("createdAt", submission.createdAt().atOffset(ZoneOffset.UTC))
         .update();
   }
@@ -85,7 +85,7 @@ final class SubmissionTable {
   }
 
   /// The newest `most` of `visitor`, the latest first, without their code.
-  List<HandedInRow> listed(UUID visitor, int most) {
+  List<SubmissionSummary> listed(UUID visitor, int most) {
     return jdbc.sql(
             """
             select submission.id, exercise, mode, submission.created_at, superseded_by, kind, score
@@ -102,10 +102,10 @@ final class SubmissionTable {
         .list();
   }
 
-  private static HandedInRow listed(ResultSet row, int index) throws SQLException {
+  private static SubmissionSummary listed(ResultSet row, int index) throws SQLException {
     String kind = row.getString("kind");
     String without = row.getObject("superseded_by") == null ? "waiting" : "skipped";
-    return new HandedInRow(
+    return new SubmissionSummary(
         row.getObject("id", UUID.class),
         row.getString("exercise"),
         row.getString("mode"),
@@ -147,7 +147,7 @@ final class SubmissionTable {
         row.getObject("visitor", UUID.class),
         row.getString("exercise"),
         Submission.Mode.valueOf(row.getString("mode").toUpperCase(Locale.ROOT)),
-        json.readValue(Packed.read(row, "packed", "files"), FILES),
+        json.readValue(CompressedText.read(row, "packed", "files"), FILES),
         row.getObject("created_at", OffsetDateTime.class).toInstant(),
         row.getObject("superseded_by", UUID.class));
   }

@@ -27,7 +27,7 @@ public record SubmissionView(
     List<FamilyProgress> families,
     @Nullable VerdictView verdict,
     String secondLook,
-    @Nullable SequelView sequel,
+    @Nullable FollowUpView sequel,
     @Nullable Sharing sharing) {
 
   public SubmissionView {

@@ -1,15 +1,15 @@
 package dev.faultline.submission;
 
 import dev.faultline.content.Language;
-import dev.faultline.content.WaysBack;
+import dev.faultline.content.LessonBacklinks;
 import dev.faultline.diagram.Diagram;
-import dev.faultline.explore.Panels;
+import dev.faultline.explore.PanelService;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.Counterexample;
 import dev.faultline.run.CounterexampleView;
 import dev.faultline.run.RunTrace;
 import dev.faultline.run.TraceReader;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.shelf.ContentHolder;
 import dev.faultline.sim.Replay;
 import dev.faultline.sim.Sentence;
 import java.util.List;
@@ -22,31 +22,35 @@ import org.springframework.stereotype.Component;
 @Component
 final class SubmissionViews {
 
-  private final Shelf shelf;
+  private final ContentHolder contentHolder;
   private final FairQueue queue;
-  private final Sequels sequels;
-  private final Stages stages;
-  private final SharedTable shared;
+  private final FollowUpService sequels;
+  private final StageProgress stages;
+  private final VerdictShareTable shared;
 
   SubmissionViews(
-      Shelf shelf, FairQueue queue, Sequels sequels, Stages stages, SharedTable shared) {
-    this.shelf = shelf;
+      ContentHolder contentHolder,
+      FairQueue queue,
+      FollowUpService sequels,
+      StageProgress stages,
+      VerdictShareTable shared) {
+    this.contentHolder = contentHolder;
     this.queue = queue;
     this.sequels = sequels;
     this.stages = stages;
     this.shared = shared;
   }
 
-  SubmissionView view(StoredSubmission submission, Status status, Language language) {
-    VerdictWords words = words(submission, language);
+  SubmissionView view(StoredSubmission submission, SubmissionStatus status, Language language) {
+    VerdictMessages words = words(submission, language);
     String url = "/" + language.code() + "/submissions/" + submission.id();
     return new SubmissionView(
         submission.id().toString(),
         url,
         url + "/events",
-        status.isOver() ? "done" : Names.of(status.state()),
+        status.isOver() ? "done" : EnumNames.of(status.state()),
         place(submission, status),
-        Names.of(submission.mode()),
+        EnumNames.of(submission.mode()),
         codeOf(submission),
         status.families().stream().map(family -> family(family, words)).toList(),
         verdict(submission, status, words, language),
@@ -57,7 +61,7 @@ final class SubmissionViews {
 
   /// How far the second look is; empty where there is none.
   String secondLook(StoredSubmission submission) {
-    return sequels.look(submission).map(Names::of).orElse("");
+    return sequels.look(submission).map(EnumNames::of).orElse("");
   }
 
   /// How the verdict on `submission` is given to others.
@@ -67,23 +71,24 @@ final class SubmissionViews {
         "/" + language.code() + "/submissions/" + submission.id() + "/shared",
         shared
             .token(submission.id())
-            .map(token -> SharedPages.address(token, language))
+            .map(token -> SharedVerdictPages.address(token, language))
             .orElse(""));
   }
 
   /// What `verdict` on `submission` reached for the first time. What was taken back reached nothing
   /// new.
-  Optional<Stages.Reached> advance(
+  Optional<StageProgress.Reached> advance(
       StoredSubmission submission, @Nullable Verdict verdict, Language language) {
     return Optional.ofNullable(verdict)
         .flatMap(it -> stages.reached(submission, it, language))
-        .filter(Stages.Reached::isNew)
+        .filter(StageProgress.Reached::isNew)
         .filter(_ -> sequels.look(submission).isEmpty());
   }
 
   /// To the exercise in its lesson, while it is there.
-  List<WaysBack.Way> waysBack(StoredSubmission submission, Language language) {
-    return new WaysBack(shelf.current().catalogue(), language).fromExercise(submission.exercise());
+  List<LessonBacklinks.Way> waysBack(StoredSubmission submission, Language language) {
+    return new LessonBacklinks(contentHolder.current().catalogue(), language)
+        .fromExercise(submission.exercise());
   }
 
   /// A form ends its lines in another way than an editor.
@@ -94,29 +99,30 @@ final class SubmissionViews {
   }
 
   /// The place in line, from 1; 0 when it does not wait.
-  int place(StoredSubmission submission, Status status) {
+  int place(StoredSubmission submission, SubmissionStatus status) {
     return switch (status.state()) {
       case QUEUED -> queue.ahead(submission.id()).orElse(0) + 1;
       case COMPILING, RUNNING, DONE, SUPERSEDED -> 0;
     };
   }
 
-  VerdictWords words(StoredSubmission submission, Language language) {
+  VerdictMessages words(StoredSubmission submission, Language language) {
     @Nullable String engine =
-        shelf
+        contentHolder
             .current()
             .catalogue()
             .exercise(submission.exercise())
             .map(exercise -> exercise.spec().engine())
             .orElse(null);
-    return VerdictWords.of(engine, language);
+    return VerdictMessages.of(engine, language);
   }
 
-  private static SubmissionView.FamilyProgress family(Status.Family family, VerdictWords words) {
+  private static SubmissionView.FamilyProgress family(
+      SubmissionStatus.Family family, VerdictMessages words) {
     return new SubmissionView.FamilyProgress(
         family.id(),
         words.family(family.id()),
-        Names.of(family.step()),
+        EnumNames.of(family.step()),
         family.done(),
         family.total(),
         family.hidden(),
@@ -124,16 +130,19 @@ final class SubmissionViews {
   }
 
   private @Nullable VerdictView verdict(
-      StoredSubmission submission, Status status, VerdictWords words, Language language) {
+      StoredSubmission submission,
+      SubmissionStatus status,
+      VerdictMessages words,
+      Language language) {
     @Nullable Verdict verdict = status.verdict();
     if (verdict != null) {
       String advance = advance(submission, verdict, language).map(words::advance).orElse("");
       return verdict(submission.id(), verdict, advance, words, language);
     }
-    return status.state() == Status.State.SUPERSEDED ? superseded(words) : null;
+    return status.state() == SubmissionStatus.State.SUPERSEDED ? superseded(words) : null;
   }
 
-  private static VerdictView superseded(VerdictWords words) {
+  private static VerdictView superseded(VerdictMessages words) {
     return new VerdictView(
         "inconclusive",
         "superseded",
@@ -152,11 +161,11 @@ final class SubmissionViews {
   }
 
   private static VerdictView verdict(
-      UUID submission, Verdict verdict, String advance, VerdictWords words, Language language) {
+      UUID submission, Verdict verdict, String advance, VerdictMessages words, Language language) {
     Verdict.Output output = verdict.output();
     return new VerdictView(
-        Names.of(verdict.verdict()),
-        Names.of(verdict.reason()),
+        EnumNames.of(verdict.verdict()),
+        EnumNames.of(verdict.reason()),
         words.headline(verdict),
         words.explanation(verdict),
         words.propertyName(verdict),
@@ -180,7 +189,7 @@ final class SubmissionViews {
   }
 
   private static @Nullable CounterexampleView counterexample(
-      UUID submission, Verdict verdict, VerdictWords words, Language language) {
+      UUID submission, Verdict verdict, VerdictMessages words, Language language) {
     @Nullable Counterexample shown = verdict.counterexample();
     if (shown == null
         || !(TraceReader.read(shown.traceJson()) instanceof TraceReader.Reading.Whole whole)) {
@@ -200,6 +209,7 @@ final class SubmissionViews {
         CounterexampleView.draw(diagram, url, Diagram.NONE, false),
         replay.isEmpty()
             ? ""
-            : Panels.address(whole.trace(), run.hash(), submission, run.brokenAt(), language));
+            : PanelService.address(
+                whole.trace(), run.hash(), submission, run.brokenAt(), language));
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.submission;
 
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,7 +31,8 @@ final class UploadLimiter {
 
   /// Runs `read` as soon as a slot is free.
   ///
-  /// @throws Refusal 429 if `visitor` has too many uploads in flight, 503 if the server has
+  /// @throws RequestRefusedException 429 if `visitor` has too many uploads in flight, 503 if the
+  ///   server has
   <T> T run(String visitor, Supplier<T> read) {
     admit(visitor);
     try {
@@ -64,7 +65,8 @@ final class UploadLimiter {
 
   private synchronized void admit(String visitor) {
     if (admittedByVisitor.getOrDefault(visitor, 0) >= MAX_PER_VISITOR) {
-      throw Refusal.of(HttpStatus.TOO_MANY_REQUESTS, "too-many-uploads", MAX_PER_VISITOR);
+      throw RequestRefusedException.of(
+          HttpStatus.TOO_MANY_REQUESTS, "too-many-uploads", MAX_PER_VISITOR);
     }
     if (admitted >= MAX_ADMITTED) {
       throw busy();
@@ -78,7 +80,7 @@ final class UploadLimiter {
     admitted--;
   }
 
-  private static Refusal busy() {
-    return Refusal.of(HttpStatus.SERVICE_UNAVAILABLE, "uploads-busy");
+  private static RequestRefusedException busy() {
+    return RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "uploads-busy");
   }
 }

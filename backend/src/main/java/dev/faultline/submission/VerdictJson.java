@@ -22,7 +22,7 @@ public final class VerdictJson {
   private VerdictJson() {}
 
   /// `verdict` with its sentences in `language`.
-  public static ObjectNode of(Verdict verdict, VerdictWords words, Language language) {
+  public static ObjectNode of(Verdict verdict, VerdictMessages words, Language language) {
     ObjectNode json = JSON.objectNode();
     json.put("schema", Verdict.SCHEMA);
     json.put("lang", language.code());
@@ -33,8 +33,8 @@ public final class VerdictJson {
     json.put("jdk", verdict.jdk());
     json.put("codeHash", verdict.codeHash());
     json.put("secret", verdict.secret());
-    json.put("verdict", Names.of(verdict.verdict()));
-    json.put("reason", Names.of(verdict.reason()));
+    json.put("verdict", EnumNames.of(verdict.verdict()));
+    json.put("reason", EnumNames.of(verdict.reason()));
     json.put("score", verdict.score());
     json.put("says", words.headline(verdict));
     ArrayNode compile = json.putArray("compile");
@@ -62,7 +62,7 @@ public final class VerdictJson {
     return json;
   }
 
-  private static ObjectNode message(CompileMessage message, VerdictWords words) {
+  private static ObjectNode message(CompileMessage message, VerdictMessages words) {
     ObjectNode json = JSON.objectNode();
     json.put("file", message.file());
     json.put("line", message.line());
@@ -73,13 +73,13 @@ public final class VerdictJson {
     return json;
   }
 
-  private static ObjectNode family(FamilyResult family, VerdictWords words) {
+  private static ObjectNode family(FamilyResult family, VerdictMessages words) {
     ObjectNode json = JSON.objectNode();
     json.put("id", family.id());
     json.put("hidden", family.hidden());
     json.put("passed", family.passed());
     json.put("points", family.points());
-    json.put("kind", family.kind() == null ? null : Names.of(family.kind()));
+    json.put("kind", family.kind() == null ? null : EnumNames.of(family.kind()));
     json.put("property", family.property());
     json.put("hint", family.says() == null ? "" : words.render(family.says()));
     Verdict.@Nullable Search search = family.search();
@@ -90,7 +90,7 @@ public final class VerdictJson {
   }
 
   private static @Nullable ObjectNode counterexample(
-      @Nullable Counterexample shown, VerdictWords words, Language language) {
+      @Nullable Counterexample shown, VerdictMessages words, Language language) {
     if (shown == null) {
       return null;
     }

@@ -4,7 +4,7 @@ import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.Counterexample;
 import dev.faultline.run.RunTrace;
 import dev.faultline.run.RunTraceTable;
-import dev.faultline.storage.Packed;
+import dev.faultline.storage.CompressedText;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -38,7 +38,7 @@ final class VerdictTable {
   /// A run that was kept for a verdict that then was not written does no harm.
   ///
   /// @param look whether a second look is due; null where there is none
-  boolean append(UUID submission, Verdict verdict, @Nullable Look look) {
+  boolean append(UUID submission, Verdict verdict, @Nullable ExtendedCheckState look) {
     return jdbc.sql(
                 """
                 insert into verdict (submission, exercise_version, engine_version, grader_version,
@@ -54,10 +54,10 @@ final class VerdictTable {
             .param("kind", verdict.verdict().name().toLowerCase(Locale.ROOT))
             .param("score", verdict.score())
             .param("schemaVersion", Verdict.SCHEMA)
-            .param("packed", Packed.text(json.writeValueAsString(withTrace(verdict, ""))))
+            .param("packed", CompressedText.text(json.writeValueAsString(withTrace(verdict, ""))))
             .param("trace", kept(verdict))
             .param("createdAt", OffsetDateTime.now(clock))
-            .param("look", look == null ? null : Names.of(look))
+            .param("look", look == null ? null : EnumNames.of(look))
             .update()
         == 1;
   }
@@ -77,25 +77,25 @@ final class VerdictTable {
         .param("graderVersion", verdict.graderVersion())
         .param("kind", verdict.verdict().name().toLowerCase(Locale.ROOT))
         .param("score", verdict.score())
-        .param("packed", Packed.text(json.writeValueAsString(withTrace(verdict, ""))))
+        .param("packed", CompressedText.text(json.writeValueAsString(withTrace(verdict, ""))))
         .param("trace", kept(verdict))
         .update();
   }
 
   /// Notes how the second look at `submission` ended; null where there can be none any more.
-  void looked(UUID submission, @Nullable Look look) {
+  void looked(UUID submission, @Nullable ExtendedCheckState look) {
     jdbc.sql(
             """
             update verdict set second_look = :look
             where submission = :submission and second_look = 'due'
             """)
         .param("submission", submission)
-        .param("look", look == null ? null : Names.of(look))
+        .param("look", look == null ? null : EnumNames.of(look))
         .update();
   }
 
   /// How far the second look at `submission` is; empty where there is none.
-  Optional<Look> look(UUID submission) {
+  Optional<ExtendedCheckState> look(UUID submission) {
     return jdbc.sql(
             """
             select second_look from verdict
@@ -106,7 +106,7 @@ final class VerdictTable {
         .param("submission", submission)
         .query(String.class)
         .optional()
-        .map(look -> Look.valueOf(look.toUpperCase(Locale.ROOT)));
+        .map(look -> ExtendedCheckState.valueOf(look.toUpperCase(Locale.ROOT)));
   }
 
   /// The submissions that still have to be looked at again, the oldest verdict first.
@@ -142,7 +142,7 @@ final class VerdictTable {
   }
 
   private Verdict read(ResultSet row, int index) throws SQLException {
-    String body = Packed.read(row, "verdict_packed", "body");
+    String body = CompressedText.read(row, "verdict_packed", "body");
     Verdict verdict = json.readValue(body, Verdict.class);
     return row.getString("run") == null ? verdict : withTrace(verdict, RunTraceTable.trace(row));
   }

@@ -1,11 +1,11 @@
 package dev.faultline.submission;
 
 import dev.faultline.content.Language;
-import dev.faultline.visitor.Visitors;
+import dev.faultline.visitor.VisitorService;
 import dev.faultline.web.Csrf;
-import dev.faultline.web.OwnPages;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.PrivatePages;
+import dev.faultline.web.RequestRefusedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,13 +22,17 @@ import org.springframework.web.server.ServerWebExchange;
 final class WorkPages {
 
   private final WorkViews views;
-  private final Following following;
-  private final Visitors visitors;
-  private final OwnPages pages;
+  private final SubmissionStatusService statusService;
+  private final VisitorService visitors;
+  private final PrivatePages pages;
 
-  WorkPages(WorkViews views, Following following, Visitors visitors, OwnPages pages) {
+  WorkPages(
+      WorkViews views,
+      SubmissionStatusService statusService,
+      VisitorService visitors,
+      PrivatePages pages) {
     this.views = views;
-    this.following = following;
+    this.statusService = statusService;
     this.visitors = visitors;
     this.pages = pages;
   }
@@ -52,12 +56,12 @@ final class WorkPages {
       ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
     if (of.size() != 2) {
-      throw Refusal.field("of", "compare-two", of.size());
+      throw RequestRefusedException.field("of", "compare-two", of.size());
     }
     Optional<UUID> visitor = visitors.known(exchange);
     List<StoredSubmission> both =
         of.stream()
-            .map(id -> following.owned(SubmissionApi.id(id), visitor))
+            .map(id -> statusService.owned(SubmissionApi.id(id), visitor))
             .sorted((a, b) -> a.createdAt().compareTo(b.createdAt()))
             .toList();
     String path = "mine/comparison?of=" + of.getFirst() + "&of=" + of.getLast();

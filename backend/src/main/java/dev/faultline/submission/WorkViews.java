@@ -2,10 +2,10 @@ package dev.faultline.submission;
 
 import dev.faultline.content.Catalogue;
 import dev.faultline.content.Language;
-import dev.faultline.progress.NextView;
+import dev.faultline.progress.NextStepView;
 import dev.faultline.progress.ProgressView;
 import dev.faultline.progress.ProgressViews;
-import dev.faultline.shelf.Shelf;
+import dev.faultline.shelf.ContentHolder;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -22,35 +22,35 @@ import org.springframework.stereotype.Component;
 @Component
 final class WorkViews {
 
-  private static final int MOST_SUBMISSIONS = 500;
+  private static final int MAX_SUBMISSIONS = 500;
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT);
 
-  private final Shelf shelf;
+  private final ContentHolder contentHolder;
   private final SubmissionTable submissions;
   private final ProgressViews progress;
 
-  WorkViews(Shelf shelf, SubmissionTable submissions, ProgressViews progress) {
-    this.shelf = shelf;
+  WorkViews(ContentHolder contentHolder, SubmissionTable submissions, ProgressViews progress) {
+    this.contentHolder = contentHolder;
     this.submissions = submissions;
     this.progress = progress;
   }
 
   WorkView of(UUID visitor, Language language) {
     ProgressView reached = progress.of(visitor, language);
-    List<HandedInRow> listed = submissions.listed(visitor, MOST_SUBMISSIONS);
-    Map<String, List<HandedInRow>> byExercise =
+    List<SubmissionSummary> listed = submissions.listed(visitor, MAX_SUBMISSIONS);
+    Map<String, List<SubmissionSummary>> byExercise =
         listed.stream()
             .collect(
                 Collectors.groupingBy(
-                    HandedInRow::exercise, LinkedHashMap::new, Collectors.toList()));
-    Catalogue catalogue = shelf.current().catalogue();
+                    SubmissionSummary::exercise, LinkedHashMap::new, Collectors.toList()));
+    Catalogue catalogue = contentHolder.current().catalogue();
     List<WorkView.Part> parts = new ArrayList<>();
     for (ProgressView.StepView step : reached.exercises()) {
-      List<HandedInRow> rows = byExercise.remove(step.id());
+      List<SubmissionSummary> rows = byExercise.remove(step.id());
       parts.add(
           new WorkView.Part(
-              NextView.titleOf(step.id(), catalogue, language),
+              NextStepView.titleOf(step.id(), catalogue, language),
               ProgressViews.placeOf(step.id(), language),
               step.state(),
               step.says(),
@@ -61,20 +61,19 @@ final class WorkViews {
       boolean known = catalogue.exercise(exercise).isPresent();
       parts.add(
           new WorkView.Part(
-              NextView.titleOf(exercise, catalogue, language),
+              NextStepView.titleOf(exercise, catalogue, language),
               known ? ProgressViews.placeOf(exercise, language) : null,
               "",
               "",
               rows(rows, language)));
     });
-    return new WorkView(
-        reached.next(), parts, listed.size() > 1, listed.size() == MOST_SUBMISSIONS);
+    return new WorkView(reached.next(), parts, listed.size() > 1, listed.size() == MAX_SUBMISSIONS);
   }
 
   /// What tells a submission from others: its exercise and its time.
   String nameOf(StoredSubmission submission, Language language) {
-    Catalogue catalogue = shelf.current().catalogue();
-    String title = NextView.titleOf(submission.exercise(), catalogue, language);
+    Catalogue catalogue = contentHolder.current().catalogue();
+    String title = NextStepView.titleOf(submission.exercise(), catalogue, language);
     return title + ", " + day(submission.createdAt());
   }
 
@@ -82,7 +81,7 @@ final class WorkViews {
     return DAY.format(time.atOffset(ZoneOffset.UTC));
   }
 
-  private static List<WorkView.Row> rows(List<HandedInRow> rows, Language language) {
+  private static List<WorkView.Row> rows(List<SubmissionSummary> rows, Language language) {
     return rows.stream()
         .map(row ->
             new WorkView.Row(

@@ -1,4 +1,5 @@
-/// From a posted source to a stored verdict: table, fair queue, workers, progress.
+/// Takes a submission from the HTTP request to a stored verdict: table, fair queue, workers and
+/// progress.
 @NullMarked
 package dev.faultline.submission;
 

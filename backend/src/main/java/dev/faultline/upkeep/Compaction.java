@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 /// is out of date with the next one. H2 gathers what is still good in them on a thread that it does
 /// not have when every commit is to be on disk (`WRITE_DELAY=0`), so that is done here.
 @Component
-final class Compaction implements Chore {
+final class Compaction implements MaintenanceTask {
 
   /// How much of the file is to be good.
   private static final int GOOD_PERCENT = 85;

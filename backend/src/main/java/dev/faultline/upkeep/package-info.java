@@ -1,4 +1,4 @@
-/// What keeps the database small, a little at a time, while the server runs.
+/// Incremental database maintenance that runs in the background of the server.
 @NullMarked
 package dev.faultline.upkeep;
 

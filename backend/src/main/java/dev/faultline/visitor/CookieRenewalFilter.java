@@ -12,9 +12,9 @@ import reactor.core.publisher.Mono;
 @Component
 final class CookieRenewalFilter implements WebFilter {
 
-  private final Visitors visitors;
+  private final VisitorService visitors;
 
-  CookieRenewalFilter(Visitors visitors) {
+  CookieRenewalFilter(VisitorService visitors) {
     this.visitors = visitors;
   }
 

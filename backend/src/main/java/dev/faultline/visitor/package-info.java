@@ -1,4 +1,4 @@
-/// Who is asking: a visitor is known by a signed cookie and nothing else.
+/// Identifies visitors, by a signed cookie only.
 @NullMarked
 package dev.faultline.visitor;
 

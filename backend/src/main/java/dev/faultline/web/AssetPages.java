@@ -27,7 +27,8 @@ final class AssetPages {
       @PathVariable String name,
       @RequestParam(name = "v", defaultValue = "") String version,
       ServerWebExchange exchange) {
-    Assets.Asset asset = assets.named(name.substring(1)).orElseThrow(Refusal::notFound);
+    Assets.Asset asset =
+        assets.named(name.substring(1)).orElseThrow(RequestRefusedException::notFound);
     CacheControl caching =
         version.equals(asset.version()) ? FOR_EVER : CacheControl.noCache().cachePublic();
     return asset.bytes().answer(exchange.getRequest(), asset.type(), caching);

@@ -28,7 +28,7 @@ final class BodyFilter implements WebFilter {
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
     return exchange.getRequest().getHeaders().getContentLength() > WebConfiguration.MAX_BODY_BYTES
-        ? Mono.error(Refusal.of(HttpStatus.CONTENT_TOO_LARGE, "too-large"))
+        ? Mono.error(RequestRefusedException.of(HttpStatus.CONTENT_TOO_LARGE, "too-large"))
         : chain.filter(new FormDecoding(exchange));
   }
 
@@ -47,7 +47,8 @@ final class BodyFilter implements WebFilter {
 
     private static MultiValueMap<String, String> checked(MultiValueMap<String, String> form) {
       if (form.values().stream().mapToInt(List::size).sum() > MAX_FORM_FIELDS) {
-        throw Refusal.of(HttpStatus.CONTENT_TOO_LARGE, "too-many-fields", MAX_FORM_FIELDS);
+        throw RequestRefusedException.of(
+            HttpStatus.CONTENT_TOO_LARGE, "too-many-fields", MAX_FORM_FIELDS);
       }
       return form;
     }

@@ -15,9 +15,9 @@ public final class PageLanguage {
 
   /// The language that `code` of an address names.
   ///
-  /// @throws Refusal when it names none of ours
+  /// @throws RequestRefusedException when it names none of ours
   public static Language named(String code) {
-    return Language.of(code).orElseThrow(Refusal::notFound);
+    return Language.of(code).orElseThrow(RequestRefusedException::notFound);
   }
 
   /// The language of the address, or else the first of ours that the browser asks for, or else

@@ -1,7 +1,7 @@
 package dev.faultline.web;
 
 import dev.faultline.content.Language;
-import dev.faultline.storage.Outage;
+import dev.faultline.storage.DatabaseUnavailableException;
 import io.netty.channel.unix.Errors.NativeIoException;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +62,7 @@ final class RefusalHandler implements WebExceptionHandler {
   }
 
   /// Ends `exchange` with `refusal`.
-  Mono<Void> answer(ServerWebExchange exchange, Refusal refusal) {
+  Mono<Void> answer(ServerWebExchange exchange, RequestRefusedException refusal) {
     ServerHttpResponse response = exchange.getResponse();
     Language language = PageLanguage.of(exchange.getRequest());
     byte[] body;
@@ -81,7 +81,7 @@ final class RefusalHandler implements WebExceptionHandler {
     return response.writeWith(Mono.fromSupplier(() -> response.bufferFactory().wrap(body)));
   }
 
-  private byte[] problem(Refusal refusal, Language language) {
+  private byte[] problem(RequestRefusedException refusal, Language language) {
     Map<String, Object> problem = new LinkedHashMap<>();
     problem.put("type", "about:blank");
     problem.put("title", refusal.status().getReasonPhrase());
@@ -94,7 +94,8 @@ final class RefusalHandler implements WebExceptionHandler {
     return json.writeValueAsBytes(problem);
   }
 
-  private byte[] page(ServerWebExchange exchange, Refusal refusal, Language language) {
+  private byte[] page(
+      ServerWebExchange exchange, RequestRefusedException refusal, Language language) {
     String what = sentence(refusal, "", language);
     String path = exchange.getRequest().getPath().value();
     String samePage = PageLanguage.isPrefixed(path) ? path : "/" + language.code() + "/";
@@ -112,7 +113,7 @@ final class RefusalHandler implements WebExceptionHandler {
             sentence(refusal, ".fix", language)));
   }
 
-  private String sentence(Refusal refusal, String suffix, Language language) {
+  private String sentence(RequestRefusedException refusal, String suffix, Language language) {
     return messages.getMessage(
         "refusal." + refusal.key() + suffix, refusal.arguments().toArray(), language.locale());
   }
@@ -122,25 +123,25 @@ final class RefusalHandler implements WebExceptionHandler {
     return path.startsWith("/api/") || path.startsWith("/drafts/") || path.startsWith("/actuator");
   }
 
-  private static Refusal refusalOf(Throwable thrown, ServerWebExchange exchange) {
-    if (thrown instanceof Refusal refusal) {
+  private static RequestRefusedException refusalOf(Throwable thrown, ServerWebExchange exchange) {
+    if (thrown instanceof RequestRefusedException refusal) {
       return refusal;
     }
     if (isTooLarge(thrown)) {
-      return Refusal.of(HttpStatus.CONTENT_TOO_LARGE, "too-large");
+      return RequestRefusedException.of(HttpStatus.CONTENT_TOO_LARGE, "too-large");
     }
     if (thrown instanceof ErrorResponse response && response.getStatusCode().is4xxClientError()) {
       return ofStatus(HttpStatus.valueOf(response.getStatusCode().value()), exchange);
     }
-    if (Outage.isCauseOf(thrown)) {
-      return Refusal.of(HttpStatus.SERVICE_UNAVAILABLE, "not-saved");
+    if (DatabaseUnavailableException.isCauseOf(thrown)) {
+      return RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "not-saved");
     }
     LOG.error(
         "{} {} failed", exchange.getRequest().getMethod(), exchange.getRequest().getPath(), thrown);
-    return Refusal.of(HttpStatus.INTERNAL_SERVER_ERROR, "ours");
+    return RequestRefusedException.of(HttpStatus.INTERNAL_SERVER_ERROR, "ours");
   }
 
-  private static Refusal ofStatus(HttpStatus status, ServerWebExchange exchange) {
+  private static RequestRefusedException ofStatus(HttpStatus status, ServerWebExchange exchange) {
     String key =
         switch (status) {
           case NOT_FOUND -> "not-found";
@@ -150,7 +151,7 @@ final class RefusalHandler implements WebExceptionHandler {
           case UNSUPPORTED_MEDIA_TYPE -> "media-type";
           default -> "malformed";
         };
-    return Refusal.of(status, key, exchange.getRequest().getMethod());
+    return RequestRefusedException.of(status, key, exchange.getRequest().getMethod());
   }
 
   /// Whether the connection ended before the request was whole. The end of a file or of a pipe to

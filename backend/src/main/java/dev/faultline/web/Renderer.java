@@ -24,7 +24,7 @@ public final class Renderer {
 
   /// A renderer with the site's templates, words and assets.
   ///
-  /// @param authored whether pages ask for an author's news; see {@link AuthorRule}
+  /// @param authored whether pages ask for an author's news; see {@link AuthorAccessPolicy}
   public static Renderer create(boolean authored) {
     return new Renderer(Templates.engine(), Assets.load(), authored);
   }

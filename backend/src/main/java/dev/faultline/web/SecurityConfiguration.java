@@ -123,13 +123,14 @@ class SecurityConfiguration {
             csrf.csrfTokenRepository(CookieServerCsrfTokenRepository.withHttpOnlyFalse())
                 .csrfTokenRequestHandler(new ServerCsrfTokenRequestAttributeHandler())
                 .accessDeniedHandler((exchange, _) ->
-                    refusals.answer(exchange, Refusal.of(HttpStatus.FORBIDDEN, "csrf"))))
+                    refusals.answer(
+                        exchange, RequestRefusedException.of(HttpStatus.FORBIDDEN, "csrf"))))
         .exceptionHandling(faults ->
             faults
                 .authenticationEntryPoint(
-                    (exchange, _) -> refusals.answer(exchange, Refusal.notFound()))
+                    (exchange, _) -> refusals.answer(exchange, RequestRefusedException.notFound()))
                 .accessDeniedHandler(
-                    (exchange, _) -> refusals.answer(exchange, Refusal.notFound())))
+                    (exchange, _) -> refusals.answer(exchange, RequestRefusedException.notFound())))
         .headers(headers -> headers(headers, hstsMaxAge))
         .httpBasic(ServerHttpSecurity.HttpBasicSpec::disable)
         .formLogin(ServerHttpSecurity.FormLoginSpec::disable)
@@ -142,7 +143,7 @@ class SecurityConfiguration {
   @Bean
   ServerExchangeRejectedHandler rejectedExchanges(RefusalHandler refusals) {
     return (exchange, _) ->
-        refusals.answer(exchange, Refusal.of(HttpStatus.BAD_REQUEST, "malformed"));
+        refusals.answer(exchange, RequestRefusedException.of(HttpStatus.BAD_REQUEST, "malformed"));
   }
 
   /// How long browsers insist on TLS for this host; zero if the header is not to be sent.

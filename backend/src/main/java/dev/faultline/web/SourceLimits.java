@@ -16,11 +16,11 @@ public final class SourceLimits {
   /// @param field what a refusal names
   public static String checked(@Nullable String source, String field) {
     if (source == null) {
-      throw Refusal.field(field, "source-missing", field);
+      throw RequestRefusedException.field(field, "source-missing", field);
     }
     checkLength(source.length());
     if (source.indexOf('\0') >= 0) {
-      throw Refusal.field(field, "source-nul", field);
+      throw RequestRefusedException.field(field, "source-nul", field);
     }
     return source;
   }
@@ -28,7 +28,7 @@ public final class SourceLimits {
   /// Refuses what is longer than a source may be.
   public static void checkLength(int characters) {
     if (characters > MAX_CHARACTERS) {
-      throw Refusal.of(HttpStatus.CONTENT_TOO_LARGE, "too-large");
+      throw RequestRefusedException.of(HttpStatus.CONTENT_TOO_LARGE, "too-large");
     }
   }
 }

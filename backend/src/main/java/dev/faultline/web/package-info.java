@@ -1,4 +1,4 @@
-/// What all pages share: the application itself, security, errors, rendering and assets.
+/// Web infrastructure that all pages share: configuration, security, errors, rendering and assets.
 @NullMarked
 package dev.faultline.web;
 

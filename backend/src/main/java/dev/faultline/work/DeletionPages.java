@@ -1,11 +1,11 @@
 package dev.faultline.work;
 
 import dev.faultline.content.Language;
-import dev.faultline.visitor.Visitors;
+import dev.faultline.visitor.VisitorService;
 import dev.faultline.web.Csrf;
-import dev.faultline.web.OwnPages;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.PrivatePages;
+import dev.faultline.web.RequestRefusedException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -21,12 +21,12 @@ import org.springframework.web.server.ServerWebExchange;
 @RestController
 final class DeletionPages {
 
-  private final Everything everything;
-  private final Visitors visitors;
-  private final OwnPages pages;
+  private final UserRecordsService userRecords;
+  private final VisitorService visitors;
+  private final PrivatePages pages;
 
-  DeletionPages(Everything everything, Visitors visitors, OwnPages pages) {
-    this.everything = everything;
+  DeletionPages(UserRecordsService userRecords, VisitorService visitors, PrivatePages pages) {
+    this.userRecords = userRecords;
     this.visitors = visitors;
     this.pages = pages;
   }
@@ -53,9 +53,9 @@ final class DeletionPages {
       @PathVariable String language, @ModelAttribute Form form, ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
     if (!"yes".equals(form.sure())) {
-      throw Refusal.field("sure", "malformed");
+      throw RequestRefusedException.field("sure", "malformed");
     }
-    visitors.known(exchange).ifPresent(everything::delete);
+    visitors.known(exchange).ifPresent(userRecords::delete);
     visitors.forget(exchange);
     return pages.page("work-deletion", chosen, "mine/deletion", Map.of("done", true));
   }

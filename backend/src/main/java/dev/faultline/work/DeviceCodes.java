@@ -33,7 +33,7 @@ final class DeviceCodes {
   private static final int LENGTH = 12;
 
   private static final int GROUP_LENGTH = 4;
-  private static final int MOST_CODES = 10_000;
+  private static final int MAX_CODES = 10_000;
 
   private final Clock clock;
   private final SecureRandom random = new SecureRandom();
@@ -49,7 +49,7 @@ final class DeviceCodes {
   synchronized String issue(UUID visitor) {
     forgetOld();
     byHash.values().removeIf(issued -> issued.visitor().equals(visitor));
-    if (byHash.size() >= MOST_CODES) {
+    if (byHash.size() >= MAX_CODES) {
       byHash.remove(byHash.keySet().iterator().next());
     }
     StringBuilder code = new StringBuilder();

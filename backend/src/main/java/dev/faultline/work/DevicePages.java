@@ -3,11 +3,11 @@ package dev.faultline.work;
 import dev.faultline.content.Language;
 import dev.faultline.progress.ProgressView;
 import dev.faultline.progress.ProgressViews;
-import dev.faultline.visitor.Visitors;
+import dev.faultline.visitor.VisitorService;
 import dev.faultline.web.Csrf;
-import dev.faultline.web.OwnPages;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.PrivatePages;
+import dev.faultline.web.RequestRefusedException;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -31,19 +31,19 @@ import org.springframework.web.server.ServerWebExchange;
 final class DevicePages {
 
   private final DeviceCodes codes;
-  private final Everything everything;
-  private final Visitors visitors;
+  private final UserRecordsService userRecords;
+  private final VisitorService visitors;
   private final ProgressViews progress;
-  private final OwnPages pages;
+  private final PrivatePages pages;
 
   DevicePages(
       DeviceCodes codes,
-      Everything everything,
-      Visitors visitors,
+      UserRecordsService userRecords,
+      VisitorService visitors,
       ProgressViews progress,
-      OwnPages pages) {
+      PrivatePages pages) {
     this.codes = codes;
-    this.everything = everything;
+    this.userRecords = userRecords;
     this.visitors = visitors;
     this.progress = progress;
     this.pages = pages;
@@ -58,7 +58,7 @@ final class DevicePages {
       consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
   ResponseEntity<byte[]> code(@PathVariable String language, ServerWebExchange exchange) {
     Language chosen = PageLanguage.named(language);
-    UUID visitor = visitors.known(exchange).orElseThrow(Refusal::notFound);
+    UUID visitor = visitors.known(exchange).orElseThrow(RequestRefusedException::notFound);
     String code = codes.issue(visitor);
     String path = "/" + chosen.code() + "/mine/device?code=" + code;
     URI link = exchange.getRequest().getURI().resolve(path);
@@ -102,7 +102,7 @@ final class DevicePages {
     visitors
         .known(exchange)
         .filter(mine -> !mine.equals(theirs))
-        .ifPresent(mine -> everything.move(mine, theirs));
+        .ifPresent(mine -> userRecords.move(mine, theirs));
     visitors.welcome(theirs, exchange);
     return ResponseEntity.status(HttpStatus.SEE_OTHER)
         .location(URI.create("/" + chosen.code() + "/mine"))
@@ -114,7 +114,8 @@ final class DevicePages {
     return view.exercises().size();
   }
 
-  private static Refusal unknownCode() {
-    return Refusal.of(HttpStatus.BAD_REQUEST, "device-code", DeviceCodes.LIFE.toMinutes());
+  private static RequestRefusedException unknownCode() {
+    return RequestRefusedException.of(
+        HttpStatus.BAD_REQUEST, "device-code", DeviceCodes.LIFE.toMinutes());
   }
 }

@@ -1,10 +1,10 @@
 package dev.faultline.work;
 
 import dev.faultline.content.Language;
-import dev.faultline.visitor.Export;
-import dev.faultline.visitor.Visitors;
+import dev.faultline.visitor.ExportZip;
+import dev.faultline.visitor.VisitorService;
 import dev.faultline.web.PageLanguage;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +31,11 @@ final class ExportApi {
   private static final MediaType ZIP = MediaType.parseMediaType("application/zip");
   private static final Executor THREADS = new VirtualThreadTaskExecutor("export-");
 
-  private final Everything everything;
-  private final Visitors visitors;
+  private final UserRecordsService userRecords;
+  private final VisitorService visitors;
 
-  ExportApi(Everything everything, Visitors visitors) {
-    this.everything = everything;
+  ExportApi(UserRecordsService userRecords, VisitorService visitors) {
+    this.userRecords = userRecords;
     this.visitors = visitors;
   }
 
@@ -46,8 +46,8 @@ final class ExportApi {
     Language language =
         lang == null
             ? PageLanguage.preferred(exchange.getRequest())
-            : Language.of(lang).orElseThrow(() -> Refusal.field("lang", "lang"));
-    UUID visitor = visitors.known(exchange).orElseThrow(Refusal::notFound);
+            : Language.of(lang).orElseThrow(() -> RequestRefusedException.field("lang", "lang"));
+    UUID visitor = visitors.known(exchange).orElseThrow(RequestRefusedException::notFound);
     return ResponseEntity.ok()
         .contentType(ZIP)
         .cacheControl(CacheControl.noStore())
@@ -57,8 +57,8 @@ final class ExportApi {
         .body(
             DataBufferUtils.outputStreamPublisher(
                 out -> {
-                  try (Export export = new Export(out, language)) {
-                    everything.export(visitor, export);
+                  try (ExportZip export = new ExportZip(out, language)) {
+                    userRecords.export(visitor, export);
                   }
                 },
                 DefaultDataBufferFactory.sharedInstance,

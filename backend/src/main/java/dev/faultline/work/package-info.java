@@ -1,4 +1,4 @@
-/// Everything that is somebody's own: taken home, to another device, and away.
+/// A visitor's own data: export, transfer to another device, and deletion.
 @NullMarked
 package dev.faultline.work;
 

@@ -28,9 +28,10 @@ final class BackupCommandTest {
     byte[] before = Files.readAllBytes(Database.file(data));
     Path elsewhere = machine.resolve("data");
 
-    assertThat(run("backup", "--data", data.toString())).hasValue(Exit.OK);
+    assertThat(run("backup", "--data", data.toString())).hasValue(ExitCode.OK);
     String backup = output().strip();
-    assertThat(run("restore", "--data", elsewhere.toString(), "--copy", backup)).hasValue(Exit.OK);
+    assertThat(run("restore", "--data", elsewhere.toString(), "--copy", backup))
+        .hasValue(ExitCode.OK);
 
     assertThat(Database.file(data)).hasBinaryContent(before);
     for (String name : List.of("faultline.mv.db", "server.key", "grading.secret")) {
@@ -40,7 +41,7 @@ final class BackupCommandTest {
 
   @Test
   void folderWithoutADatabaseIsNamed() {
-    assertThat(run("backup", "--data", data.toString())).hasValue(Exit.USAGE);
+    assertThat(run("backup", "--data", data.toString())).hasValue(ExitCode.USAGE);
 
     assertThat(output()).contains("no database in '" + data + "'", "--data");
     assertThat(data).isEmptyDirectory();
@@ -50,7 +51,7 @@ final class BackupCommandTest {
   void damagedDatabaseGivesNoBackup() throws Exception {
     Files.write(Database.file(data), new byte[1 << 14]);
 
-    assertThat(run("backup", "--data", data.toString())).hasValue(Exit.FAILED);
+    assertThat(run("backup", "--data", data.toString())).hasValue(ExitCode.FAILED);
 
     assertThat(output()).contains("no backup of '" + data + "' was made");
     assertThat(data.resolve("copies")).doesNotExist();

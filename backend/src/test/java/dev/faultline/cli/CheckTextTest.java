@@ -2,9 +2,9 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.Report;
-import dev.faultline.content.Report.Part;
-import dev.faultline.content.Report.Row;
+import dev.faultline.content.ValidationReport;
+import dev.faultline.content.ValidationReport.Part;
+import dev.faultline.content.ValidationReport.Row;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +14,8 @@ class CheckTextTest {
 
   @Test
   void tableShowsEachStrategyAndTheFamiliesThatCatchIt() {
-    Report report =
-        new Report(
+    ValidationReport report =
+        new ValidationReport(
             "paxos/acceptor",
             "v",
             List.of(
@@ -55,7 +55,8 @@ class CheckTextTest {
     Row lucky = row(Part.WRONG, "Lucky.java", "failed on vow", "passed", "", "must fail");
     Row slow = row(Part.WRONG, "Slow.java", "failed on vow", "passed", "", "must fail");
     Row other = row(Part.WRONG, "Lucky.java", "failed on vow", "passed", "", "two differ");
-    Report report = new Report("a/b", "v", List.of(lucky, slow, lucky, other, lucky));
+    ValidationReport report =
+        new ValidationReport("a/b", "v", List.of(lucky, slow, lucky, other, lucky));
 
     assertThat(CheckText.of(report).lines().skip(1).limit(4))
         .containsExactly(

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.content.Catalogue;
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.Exercise;
-import dev.faultline.grader.process.Walls;
+import dev.faultline.grader.process.JailStatus;
 import dev.faultline.intake.Bundle;
 import dev.faultline.web.ServerOptions;
 import java.io.ByteArrayOutputStream;
@@ -93,12 +93,12 @@ class CommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"0.0.0.0", "192.0.2.1", "::"})
   void serverThatOthersCanReachNeedsAllWallsOrAWordForIt(String host) {
-    Walls lacking = new Walls(true, List.of(), List.of("runner: seccomp (errno 22)"));
-    Walls whole = new Walls(true, List.of("seccomp"), List.of());
+    JailStatus lacking = new JailStatus(true, List.of(), List.of("runner: seccomp (errno 22)"));
+    JailStatus whole = new JailStatus(true, List.of("seccomp"), List.of());
 
     assertThatThrownBy(
             () -> ServeCommand.requireReachableOnlyFromHere(on(host, false), () -> lacking))
-        .isInstanceOf(Usage.class)
+        .isInstanceOf(UsageException.class)
         .hasMessageContainingAll(host, "--allow-weaker-jail", "runner: seccomp (errno 22)");
     assertThatCode(() -> ServeCommand.requireReachableOnlyFromHere(on(host, false), () -> whole))
         .doesNotThrowAnyException();
@@ -110,7 +110,7 @@ class CommandTest {
   void serverThatOnlyItsMachineReachesNeedsNoWalls() {
     assertThatCode(() ->
             ServeCommand.requireReachableOnlyFromHere(
-                on("127.0.0.1", false), () -> new Walls(false, List.of(), List.of())))
+                on("127.0.0.1", false), () -> new JailStatus(false, List.of(), List.of())))
         .doesNotThrowAnyException();
   }
 
@@ -323,7 +323,7 @@ class CommandTest {
     assertThat(choice.of(List.of("paxos"))).extracting(Exercise::id).contains("paxos/acceptor");
     assertThat(choice.of(List.of("paxos/acceptor"))).hasSize(1);
     for (String elsewhere : List.of("/", "..", "src", "serverless", "\0")) {
-      assertThatThrownBy(() -> choice.of(List.of(elsewhere))).isInstanceOf(Usage.class);
+      assertThatThrownBy(() -> choice.of(List.of(elsewhere))).isInstanceOf(UsageException.class);
     }
   }
 

@@ -7,9 +7,9 @@ import dev.faultline.content.ContentFolders;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.intake.Bundle;
-import dev.faultline.intake.Intake;
-import dev.faultline.intake.Item;
 import dev.faultline.intake.Student;
+import dev.faultline.intake.SubmissionReader;
+import dev.faultline.intake.SubmittedItem;
 import dev.faultline.tidy.Shipped;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -133,7 +133,7 @@ class GradeAllTest {
     Path table = elsewhere.resolve("out.CSV");
     Path plain = elsewhere.resolve("out");
     VerdictCsv csv = new VerdictCsv(table, Optional.empty());
-    csv.add(Student.of(new Item.Other("甲")), "");
+    csv.add(Student.of(new SubmittedItem.Other("甲")), "");
     csv.write();
     new VerdictCsv(plain, Optional.empty()).write();
 
@@ -147,17 +147,18 @@ class GradeAllTest {
     Files.writeString(folder.resolve("B.docx"), "");
     Path table = elsewhere.resolve("out.csv");
     List<Student> people =
-        ((Item.Folder) Intake.read(folder)).items().stream().map(Student::of).toList();
+        ((SubmittedItem.Folder) SubmissionReader.read(folder))
+            .items().stream().map(Student::of).toList();
     Exercise exercise =
         Catalogue.load(ContentFolders.only(Path.of("..", "content")))
             .exercise("paxos/acceptor")
             .orElseThrow();
     Console console = new Console(new PrintStream(out, true), new PrintStream(err, true));
 
-    new Marks(
+    new ClassResults(
             people,
             new VerdictCsv(table, Optional.empty()),
-            new WhyText("consensus", Language.EN),
+            new VerdictSummary("consensus", Language.EN),
             console)
         .begin(exercise);
 

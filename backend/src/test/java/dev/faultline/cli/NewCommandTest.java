@@ -49,7 +49,7 @@ class NewCommandTest {
     int code = run(SHIPPED, line.split(" "));
 
     assertThat(err()).startsWith("faultline: ").contains(says);
-    assertThat(code).isEqualTo(Exit.USAGE);
+    assertThat(code).isEqualTo(ExitCode.USAGE);
     assertThat(out()).isEmpty();
   }
 
@@ -86,7 +86,7 @@ class NewCommandTest {
       }
       words.addAll(List.of("--", kind, id));
 
-      assertThat(run(words)).as(kind).isEqualTo(Exit.USAGE);
+      assertThat(run(words)).as(kind).isEqualTo(ExitCode.USAGE);
     }
 
     assertThat(err().codePoints().filter(c -> c != '\n').noneMatch(Character::isISOControl))
@@ -169,7 +169,7 @@ class NewCommandTest {
   void titleThatIsNoLineOfTextIsRefused(String title) {
     int code = run(folder.toString(), "new", "lesson", "course/x", "--title-en", title);
 
-    assertThat(code).isEqualTo(Exit.USAGE);
+    assertThat(code).isEqualTo(ExitCode.USAGE);
     assertThat(err()).contains("the title");
   }
 

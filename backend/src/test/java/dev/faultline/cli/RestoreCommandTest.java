@@ -2,7 +2,7 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.storage.Copies;
+import dev.faultline.storage.BackupStore;
 import dev.faultline.storage.Database;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -25,12 +25,12 @@ final class RestoreCommandTest {
   @Test
   void damagedDatabaseIsReplacedByItsLastCopyAndKept() throws Exception {
     try (Database database = Database.opening(data).join()) {
-      assertThat(new Copies(data).make(database, Instant.EPOCH)).isPresent();
+      assertThat(new BackupStore(data).make(database, Instant.EPOCH)).isPresent();
     }
     byte[] whole = Files.readAllBytes(Database.file(data));
     Files.write(Database.file(data), new byte[whole.length]);
 
-    assertThat(restore()).hasValue(Exit.OK);
+    assertThat(restore()).hasValue(ExitCode.OK);
 
     assertThat(said()).contains("Brought back", "before-");
     Database.openedForReading(data).close();
@@ -38,7 +38,7 @@ final class RestoreCommandTest {
 
   @Test
   void folderWithoutACopyIsNamed() {
-    assertThat(restore()).hasValue(Exit.USAGE);
+    assertThat(restore()).hasValue(ExitCode.USAGE);
 
     assertThat(said()).contains("there is no copy in '" + data.resolve("copies") + "'");
   }
@@ -47,7 +47,7 @@ final class RestoreCommandTest {
   void fileThatIsNoCopyReplacesNothing() throws Exception {
     Path file = Files.writeString(data.resolve("notes.txt"), "no copy");
 
-    assertThat(restore("--copy", file.toString())).hasValue(Exit.FAILED);
+    assertThat(restore("--copy", file.toString())).hasValue(ExitCode.FAILED);
 
     assertThat(said()).contains("it is no zip file");
     assertThat(data).isDirectoryNotContaining("glob:**{before-,restoring}*");
@@ -57,14 +57,14 @@ final class RestoreCommandTest {
   void damagedBackupIsRefusedByName() throws Exception {
     Path backup;
     try (Database database = Database.opening(data).join()) {
-      backup = new Copies(data).make(database, Instant.EPOCH).orElseThrow();
+      backup = new BackupStore(data).make(database, Instant.EPOCH).orElseThrow();
     }
     byte[] bytes = Files.readAllBytes(backup);
     bytes[bytes.length / 2] ^= 1;
     Files.write(backup, bytes);
     byte[] current = Files.readAllBytes(Database.file(data));
 
-    assertThat(restore()).hasValue(Exit.FAILED);
+    assertThat(restore()).hasValue(ExitCode.FAILED);
 
     assertThat(said()).contains(backup.toString(), "damaged", "--copy");
     assertThat(Database.file(data)).hasBinaryContent(current);

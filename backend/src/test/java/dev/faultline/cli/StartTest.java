@@ -37,9 +37,9 @@ class StartTest {
       Ended site = serve("--port", port);
       Ended management = serve("--port", "0", "--management-port", port);
 
-      assertThat(site.code).hasValue(Exit.FAILED);
+      assertThat(site.code).hasValue(ExitCode.FAILED);
       assertThat(site.err).hasLineCount(1).contains("port " + port + " is in use", "with --port");
-      assertThat(management.code).hasValue(Exit.FAILED);
+      assertThat(management.code).hasValue(ExitCode.FAILED);
       assertThat(management.err).hasLineCount(1).contains(port, "with --management-port");
     }
   }
@@ -70,7 +70,7 @@ class StartTest {
     Ended ended = serve(line.replace("FOLDER", folder.toString()).split(" "));
 
     assertThat(ended.err).hasLineCount(1).contains(says);
-    assertThat(ended.code).hasValue(Exit.USAGE);
+    assertThat(ended.code).hasValue(ExitCode.USAGE);
     assertThat(ended.out).isEmpty();
   }
 
@@ -79,10 +79,11 @@ class StartTest {
     Throwable inUse = new IllegalStateException(new SQLException("in use", "90020", 90_020));
     Throwable closed = new IllegalStateException(new AccessDeniedException("/data/server.key"));
 
-    assertThat(OrdinaryFailure.ofStart(inUse, folder).orElseThrow())
+    assertThat(EnvironmentErrors.ofStart(inUse, folder).orElseThrow())
         .contains("another server uses the data in '" + folder + "'");
-    assertThat(OrdinaryFailure.ofStart(closed, folder).orElseThrow()).contains("/data/server.key");
-    assertThat(OrdinaryFailure.ofStart(new IllegalStateException("ours"), folder)).isEmpty();
+    assertThat(EnvironmentErrors.ofStart(closed, folder).orElseThrow())
+        .contains("/data/server.key");
+    assertThat(EnvironmentErrors.ofStart(new IllegalStateException("ours"), folder)).isEmpty();
   }
 
   @Test
@@ -109,7 +110,7 @@ class StartTest {
     String said = new String(server.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertThat(said).hasLineCount(1).contains("the database in '" + folder + "'");
-    assertThat(server.waitFor()).isEqualTo(Exit.FAILED);
+    assertThat(server.waitFor()).isEqualTo(ExitCode.FAILED);
   }
 
   private static Ended serve(String... words) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.sql.BadLinkException;
 import dev.faultline.sql.BadScriptException;
 import dev.faultline.sql.Isolation;
-import dev.faultline.sql.Script;
+import dev.faultline.sql.SqlScript;
 import dev.faultline.sql.locking.LockingRun;
 import dev.faultline.tidy.Allocation;
 import java.util.ArrayList;
@@ -45,14 +45,14 @@ class ScriptLimitsTest {
   void overlongTextIsRefusedBeforeItIsTokenized(String unit) throws Exception {
     String text = unit.repeat((1 << 20) / unit.length());
 
-    assertRefusedCheaply(() -> new Script.Step("A", text));
-    assertRefusedCheaply(() -> new Script(text, List.of(), List.of()));
+    assertRefusedCheaply(() -> new SqlScript.Step("A", text));
+    assertRefusedCheaply(() -> new SqlScript(text, List.of(), List.of()));
   }
 
   @Test
   void largestScriptsRunInBoundedMemory() throws Exception {
     for (int seed = 0; seed < 30; seed++) {
-      Script script = script(new Random(seed));
+      SqlScript script = script(new Random(seed));
 
       assertThat(Allocation.of(() -> LockingRun.of(script)).mebibytes())
           .as("seed %d", seed)
@@ -94,25 +94,25 @@ class ScriptLimitsTest {
 
   private static boolean isRead(String link) {
     try {
-      return LockingRun.of(Script.fromLink(link)).unread().isEmpty();
+      return LockingRun.of(SqlScript.fromLink(link)).unread().isEmpty();
     } catch (BadLinkException _) {
       return false;
     }
   }
 
-  private static Script script(Random random) {
+  private static SqlScript script(Random random) {
     List<Isolation> levels = List.of(Isolation.values());
-    List<Script.Session> sessions = new ArrayList<>();
+    List<SqlScript.Session> sessions = new ArrayList<>();
     for (String name : List.of("A", "B", "C")) {
-      sessions.add(new Script.Session(name, levels.get(random.nextInt(levels.size()))));
+      sessions.add(new SqlScript.Session(name, levels.get(random.nextInt(levels.size()))));
     }
-    List<Script.Step> steps = new ArrayList<>();
-    while (steps.size() < Script.MAX_STEPS) {
+    List<SqlScript.Step> steps = new ArrayList<>();
+    while (steps.size() < SqlScript.MAX_STEPS) {
       steps.add(
-          new Script.Step(
+          new SqlScript.Step(
               sessions.get(random.nextInt(3)).name(),
               STATEMENTS.get(random.nextInt(STATEMENTS.size()))));
     }
-    return new Script(SETUP, sessions, steps);
+    return new SqlScript(SETUP, sessions, steps);
   }
 }

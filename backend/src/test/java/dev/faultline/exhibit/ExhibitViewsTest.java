@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class ExhibitViewsTest {
 
-  private static final ExhibitWords WORDS = new ExhibitWords(Language.EN);
+  private static final ExhibitMessages WORDS = new ExhibitMessages(Language.EN);
 
   @Test
   void fortiethRequestHalvesEveryCounter() {
@@ -95,7 +95,7 @@ class ExhibitViewsTest {
   @ParameterizedTest
   @MethodSource("floods")
   void recordingIsOfThePresetAndTellsWhatTheSimulationDoes(String name) {
-    FlowPreset preset = new FlowPreset(ExhibitWords.ENGINE, name);
+    FlowPreset preset = new FlowPreset(ExhibitMessages.ENGINE, name);
     int requests = LoadingPlan.of(preset.opening().script()).asks().size();
 
     List<RedisView.Side> sides = RedisView.of(name, WORDS).sides();

@@ -27,17 +27,17 @@ class FloodRecording {
   private static final Path FILE = Path.of("src", "main", "resources", "exhibit", "redis.csv");
 
   /// A run in which the machine fell further behind tells of the machine, and is made again.
-  private static final long MOST_LATE_MICROS = 30_000;
+  private static final long MAX_LATE_MICROS = 30_000;
 
   private static final int ATTEMPTS = 8;
 
   @Test
   void policiesRunAgainstARealServer() throws IOException, InterruptedException {
-    List<String> lines = new ArrayList<>(List.of(Recording.HEAD));
+    List<String> lines = new ArrayList<>(List.of(RedisMeasurement.HEAD));
     try (RealRedis redis = RealRedis.start();
         RedisClient client = redis.client()) {
       for (String name : Exhibit.REDIS.presets()) {
-        FlowPreset preset = new FlowPreset(ExhibitWords.ENGINE, name);
+        FlowPreset preset = new FlowPreset(ExhibitMessages.ENGINE, name);
         for (String policy : preset.opening().policies()) {
           lines.add(
               recording(name, policy, client.version(), inTime(redis, preset, policy)).line());
@@ -52,20 +52,21 @@ class FloodRecording {
     LoadingPlan plan = LoadingPlan.of(preset.opening().script());
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       RedisFleet fleet = RedisFleet.run(redis, plan, RedisView.policy(preset, policy));
-      if (fleet.time.mostLateMicros() <= MOST_LATE_MICROS) {
+      if (fleet.time.mostLateMicros() <= MAX_LATE_MICROS) {
         return fleet;
       }
     }
     throw new AssertionError(preset + " fell behind each time; close other programs");
   }
 
-  private static Recording recording(String name, String policy, String version, RedisFleet fleet) {
+  private static RedisMeasurement recording(
+      String name, String policy, String version, RedisFleet fleet) {
     int[] loads = new int[Film.FRAMES];
     for (long micros : fleet.loadsMicros) {
       loads[(int) Math.min(Film.FRAMES - 1, micros * Film.FRAMES / fleet.plan.endMicros())]++;
     }
     int requests = fleet.plan.asks().size();
-    return new Recording(
+    return new RedisMeasurement(
         name,
         policy,
         version,

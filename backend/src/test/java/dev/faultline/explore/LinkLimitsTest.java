@@ -61,7 +61,8 @@ class LinkLimitsTest {
 
         Allocation<PanelView> shown =
             Allocation.of(() -> {
-              PanelRun run = Panels.run(engine, panel, new World.Of(preset, Optional.empty()));
+              PanelRun run =
+                  PanelService.run(engine, panel, new PanelSetup.Of(preset, Optional.empty()));
               return PanelViews.of(run, run.opening(), true, Language.EN);
             });
 
@@ -108,7 +109,7 @@ class LinkLimitsTest {
       at += random.nextInt(4);
       actions.add(action(preset, at, random));
     }
-    return Panels.untouched(engine, preset.name()).with(actions);
+    return PanelService.untouched(engine, preset.name()).with(actions);
   }
 
   private static Action action(Preset preset, int at, Random random) {

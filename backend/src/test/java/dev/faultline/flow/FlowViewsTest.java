@@ -26,14 +26,14 @@ import org.springframework.context.support.ResourceBundleMessageSource;
 class FlowViewsTest {
 
   private static final FlowPreset PRESET = new FlowPreset("traffic", "one-slow-server");
-  private static final FlowChoice ALONE =
-      FlowChoice.opening(PRESET).with(new FlowChoice.Guest.Flawed("/en/puzzle"));
+  private static final FlowSelection ALONE =
+      FlowSelection.opening(PRESET).with(new FlowSelection.Guest.Flawed("/en/puzzle"));
 
   private final FlowViews views = views();
 
   @Test
   void bothSidesHaveTheSameScales() {
-    FlowView view = views.panel(FlowChoice.opening(PRESET), Optional.empty(), Language.EN);
+    FlowView view = views.panel(FlowSelection.opening(PRESET), Optional.empty(), Language.EN);
 
     assertThat(scales(view.sides().getFirst()))
         .hasSize(4)
@@ -52,7 +52,7 @@ class FlowViewsTest {
   void choicesAreListsAndAmountsAreSlidersThatKeepTheirUnit() {
     FlowView.Form form =
         Objects.requireNonNull(
-            views.panel(FlowChoice.opening(PRESET), Optional.empty(), Language.EN).form());
+            views.panel(FlowSelection.opening(PRESET), Optional.empty(), Language.EN).form());
     List<FlowView.Range> trouble = form.troubles().getFirst().dials();
 
     assertThat(form.more())
@@ -65,8 +65,8 @@ class FlowViewsTest {
 
   @Test
   void runWithoutAnAnswerHasNoTail() {
-    FlowChoice dead =
-        FlowChoice.opening(PRESET).with(Script.read("seconds.2_servers.1_down.0.1.0.9000"));
+    FlowSelection dead =
+        FlowSelection.opening(PRESET).with(Script.read("seconds.2_servers.1_down.0.1.0.9000"));
 
     assertThat(views.panel(dead, Optional.empty(), Language.EN).sides().getFirst().brief())
         .endsWith("lost, none answered");

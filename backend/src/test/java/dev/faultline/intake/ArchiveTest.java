@@ -9,7 +9,7 @@ import dev.faultline.content.ContentFolders;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.grader.SourceFile;
-import dev.faultline.intake.Unread.Reason;
+import dev.faultline.intake.ReadFailure.Reason;
 import dev.faultline.tidy.Allocation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -62,7 +62,7 @@ class ArchiveTest {
       folders.with(i + ("f".repeat(nameLength) + "/").repeat(depth), "");
     }
 
-    Unread why = unread(folders.zip());
+    ReadFailure why = unread(folders.zip());
 
     assertThat(why.reason()).isEqualTo(Reason.TOO_MUCH);
     assertThat(why.words(Language.EN)).contains(limit);
@@ -98,9 +98,9 @@ class ArchiveTest {
             .with("B.txt", unit.repeat((2 << 20) / unit.length()))
             .zip();
 
-    Allocation<Work> read = Allocation.of(() -> work(zip));
+    Allocation<SelectedAnswer> read = Allocation.of(() -> work(zip));
 
-    assertThat(read.result()).isInstanceOf(Work.Found.class);
+    assertThat(read.result()).isInstanceOf(SelectedAnswer.Found.class);
     assertThat(read.mebibytes()).isLessThan(MAX_MEBIBYTES);
   }
 
@@ -134,10 +134,10 @@ class ArchiveTest {
         byte[] damaged = zip.clone();
         damaged[bit / 8] ^= (byte) (1 << bit % 8);
 
-        Allocation<Work> read = Allocation.of(() -> work(damaged));
+        Allocation<SelectedAnswer> read = Allocation.of(() -> work(damaged));
 
         assertThat(read.mebibytes()).as("bit %d", bit).isLessThan(16);
-        if (read.result() instanceof Work.Found) {
+        if (read.result() instanceof SelectedAnswer.Found) {
           assertThat(texts(read.result())).as("bit %d", bit).containsExactly(HELPER, ANSWER);
         }
       }
@@ -164,7 +164,7 @@ class ArchiveTest {
   void lzmaDictionaryIsNoLargerThanTheEntry() throws Exception {
     byte[] zip = new RawZip().lzma("MyCall.java", ANSWER, 1 << 30, true).bytes();
 
-    Allocation<Work> read = Allocation.of(() -> work(zip));
+    Allocation<SelectedAnswer> read = Allocation.of(() -> work(zip));
 
     assertThat(texts(read.result())).containsExactly(ANSWER);
     assertThat(read.mebibytes()).isLessThan(16);
@@ -257,22 +257,22 @@ class ArchiveTest {
   }
 
   private List<String> names(byte[] zip) throws IOException {
-    Item read = Intake.read(Files.write(folder.resolve("class.zip"), zip));
-    return ((Item.Folder) read).items().stream().map(Item::name).toList();
+    SubmittedItem read = SubmissionReader.read(Files.write(folder.resolve("class.zip"), zip));
+    return ((SubmittedItem.Folder) read).items().stream().map(SubmittedItem::name).toList();
   }
 
-  private static Work work(byte[] zip) throws IOException {
-    return Work.in(Intake.read("upload.zip", zip), exercise);
+  private static SelectedAnswer work(byte[] zip) throws IOException {
+    return SelectedAnswer.in(SubmissionReader.read("upload.zip", zip), exercise);
   }
 
-  private static List<String> texts(Work work) {
-    assertThat(work).isInstanceOf(Work.Found.class);
-    return ((Work.Found) work).files().stream().map(SourceFile::text).toList();
+  private static List<String> texts(SelectedAnswer work) {
+    assertThat(work).isInstanceOf(SelectedAnswer.Found.class);
+    return ((SelectedAnswer.Found) work).files().stream().map(SourceFile::text).toList();
   }
 
-  private static Unread unread(byte[] zip) throws IOException {
-    Work work = work(zip);
-    assertThat(work).isInstanceOf(Work.Missing.class);
-    return ((Work.Missing) work).why();
+  private static ReadFailure unread(byte[] zip) throws IOException {
+    SelectedAnswer work = work(zip);
+    assertThat(work).isInstanceOf(SelectedAnswer.Missing.class);
+    return ((SelectedAnswer.Missing) work).why();
   }
 }

@@ -9,7 +9,7 @@ import dev.faultline.engine.cache.api.AdmissionPolicy;
 import dev.faultline.engine.cache.replay.TraceName;
 import dev.faultline.sim.Messages;
 import dev.faultline.sim.Strategy;
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -75,7 +75,7 @@ class AdmittingGuestsTest {
   @Test
   void strategyOfAnotherRoleIsRefused() {
     assertThatThrownBy(() -> race("edge", Object::new, TraceName.ZIPF))
-        .isInstanceOf(Refusal.class)
+        .isInstanceOf(RequestRefusedException.class)
         .hasMessage("race-role");
   }
 
@@ -88,21 +88,22 @@ class AdmittingGuestsTest {
     "traffic, admission, false"
   })
   void roleDecidesWhoRaces(String engine, String role, boolean races) {
-    assertThat(Races.takes(engine, role)).isEqualTo(races);
+    assertThat(RaceResultCache.takes(engine, role)).isEqualTo(races);
   }
 
   @Test
   void verdictLeadsToTheLinesOfItsLesson() {
     UUID id = new UUID(0, 1);
 
-    assertThat(Races.address(id, "admission", Language.EN)).contains("&policy=w-tinylfu");
-    assertThat(Races.address(id, "lru", Language.EN))
+    assertThat(RaceResultCache.address(id, "admission", Language.EN)).contains("&policy=w-tinylfu");
+    assertThat(RaceResultCache.address(id, "lru", Language.EN))
         .isEqualTo("/en/race?trace=web12&size=11&guest=" + "0".repeat(31) + "1");
   }
 
   private RaceView race(String role, Strategy strategy, TraceName trace) {
-    return new Races(new RecordedTraces(folder), new Guests(new OpenStrategies(role, strategy)))
-        .view(RaceChoice.opening(trace, Set.of()).with("a".repeat(32)), Language.EN);
+    return new RaceResultCache(
+            new RecordedTraces(folder), new LearnerPolicyRunner(new OpenStrategies(role, strategy)))
+        .view(RaceSelection.opening(trace, Set.of()).with("a".repeat(32)), Language.EN);
   }
 
   private static FamiliesView.Row row(RaceView race, TraceFamily family) {

@@ -2,24 +2,25 @@ package dev.faultline.race;
 
 import dev.faultline.engine.cache.CacheEngine;
 import dev.faultline.engine.cache.admission.AdmissionCache;
-import dev.faultline.explore.Strategies;
-import dev.faultline.runner.Measure;
-import dev.faultline.runner.Play;
-import dev.faultline.runner.Report;
+import dev.faultline.explore.PanelStrategyRunner;
+import dev.faultline.runner.MeasureRequest;
+import dev.faultline.runner.PlayRequest;
+import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.LinkToken;
 import dev.faultline.sim.Strategy;
 import java.util.List;
 
 /// Measures a test's own strategy here, without a jail.
-record OpenStrategies(String role, Strategy strategy) implements Strategies {
+record OpenStrategies(String role, Strategy strategy) implements PanelStrategyRunner {
 
   @Override
-  public Report.Played play(LinkToken.Whose whose, String engine, String role, Play play) {
+  public RunnerReport.Played play(
+      LinkToken.Whose whose, String engine, String role, PlayRequest play) {
     throw new UnsupportedOperationException("a race plays nothing");
   }
 
   @Override
-  public List<Long> measure(LinkToken.Whose whose, String engine, Measure measure) {
+  public List<Long> measure(LinkToken.Whose whose, String engine, MeasureRequest measure) {
     try {
       return new CacheEngine().measure(role, strategy, measure.data());
     } catch (AdmissionCache.NotHere _) {

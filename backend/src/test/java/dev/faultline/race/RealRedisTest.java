@@ -41,10 +41,10 @@ class RealRedisTest {
 
   @Test
   void whatWasRecordedIsPossible() {
-    List<RealResult> recorded = RealResult.all();
+    List<RedisTraceResult> recorded = RedisTraceResult.all();
 
     assertThat(recorded).isNotEmpty();
-    for (RealResult result : recorded) {
+    for (RedisTraceResult result : recorded) {
       if (!result.trace().isRecorded()) {
         Accesses accesses = MadeTraces.of(result.trace());
         assertThat(result.hits())

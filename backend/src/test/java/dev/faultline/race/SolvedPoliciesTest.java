@@ -14,9 +14,9 @@ import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
-import dev.faultline.grader.process.Player;
-import dev.faultline.runner.Measure;
-import dev.faultline.runner.Report;
+import dev.faultline.grader.process.InteractiveRunner;
+import dev.faultline.runner.MeasureRequest;
+import dev.faultline.runner.RunnerReport;
 import dev.faultline.tidy.Tree;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ class SolvedPoliciesTest {
 
     try (Judge judge = Judge.start(JudgeOptions.defaults().withCompilers(1))) {
       for (Exercise exercise : Catalogue.load(Tree.root().resolve("content")).exercises()) {
-        if (Races.takes(exercise.spec().engine(), exercise.spec().role())) {
+        if (RaceResultCache.takes(exercise.spec().engine(), exercise.spec().role())) {
           List<SourceFile> strategies = new ArrayList<>(List.of(exercise.reference()));
           strategies.addAll(exercise.right());
           for (SourceFile strategy : strategies) {
@@ -61,8 +61,8 @@ class SolvedPoliciesTest {
       Judge judge, Exercise exercise, SourceFile strategy, List<Long> keys) throws Exception {
     Judge.Opening opening =
         judge.open(new Submission(exercise.spec(), List.of(strategy), Submission.Mode.RUN));
-    try (Player player = ((Judge.Opening.Opened) opening).player()) {
-      return player.measure(new Measure(keys)) instanceof Report.Measured measured
+    try (InteractiveRunner player = ((Judge.Opening.Opened) opening).player()) {
+      return player.measure(new MeasureRequest(keys)) instanceof RunnerReport.Measured measured
           ? measured.figures()
           : List.of();
     }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.content.Catalogue;
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.Exercise;
-import dev.faultline.content.Gate;
+import dev.faultline.content.ExerciseValidator;
 import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
-import dev.faultline.content.Report;
+import dev.faultline.content.ValidationReport;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
 import dev.faultline.scaffold.LessonScaffold.Titles;
@@ -181,7 +181,8 @@ class ContentScaffoldTest {
         .satisfies(wrong -> assertThat(wrong.edit()).contains("- "));
     try (Judge judge = Judge.start(JudgeOptions.defaults().withCompilers(1))) {
       for (Exercise exercise : exercises) {
-        Report report = new Gate().check(exercise, judge, Gate.fixedSecrets(2));
+        ValidationReport report =
+            new ExerciseValidator().check(exercise, judge, ExerciseValidator.fixedSecrets(2));
         assertThat(report.rows()).filteredOn(row -> !row.message().isEmpty()).isEmpty();
         assertThat(report.ok()).isTrue();
       }

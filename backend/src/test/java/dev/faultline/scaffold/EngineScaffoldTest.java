@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EngineScaffoldTest {
 
   private static final String CLASS_PATH = System.getProperty("java.class.path");
-  private static final int MOST_COLUMNS = 100;
+  private static final int MAX_COLUMNS = 100;
   private static final Names NAMES = new Names("answerer", "Question", "Answer");
 
   @TempDir private Path home;
@@ -107,8 +107,8 @@ class EngineScaffoldTest {
   void linesFitWhateverTheName(String name) throws Exception {
     assertThat(new EngineScaffold(home).of(name, NAMES).files())
         .filteredOn(file -> file.path().toString().endsWith(".java"))
-        .allSatisfy(file ->
-            assertThat(file.text().lines()).allMatch(line -> line.length() <= MOST_COLUMNS));
+        .allSatisfy(
+            file -> assertThat(file.text().lines()).allMatch(line -> line.length() <= MAX_COLUMNS));
   }
 
   @Test

@@ -22,13 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// What people type, and what they look for, in the lessons of this repository.
 class SearchTest {
 
-  private static final Map<Language, Index> INDEXES = new EnumMap<>(Language.class);
+  private static final Map<Language, SearchIndex> INDEXES = new EnumMap<>(Language.class);
 
   @BeforeAll
   static void read() throws ContentException {
     Catalogue catalogue = Catalogue.load(Path.of("../content").toAbsolutePath().normalize());
     for (Language language : Language.values()) {
-      INDEXES.put(language, Entries.index(catalogue, language));
+      INDEXES.put(language, SearchEntries.index(catalogue, language));
     }
   }
 
@@ -51,16 +51,17 @@ class SearchTest {
             "\0");
     for (int seed = 0; seed < 40; seed++) {
       Random random = new Random(seed);
-      Index index = Objects.requireNonNull(INDEXES.get(seed % 2 == 0 ? Language.EN : Language.ZH));
+      SearchIndex index =
+          Objects.requireNonNull(INDEXES.get(seed % 2 == 0 ? Language.EN : Language.ZH));
       StringBuilder typed = new StringBuilder();
       while (typed.length() < 16_000) {
         typed.append(words.get(random.nextInt(words.size()))).repeat(" ", random.nextInt(2));
       }
 
-      Allocation<List<Marked>> found =
+      Allocation<List<HighlightedText>> found =
           Allocation.of(() ->
-              index.find(Query.of(typed.toString())).stream()
-                  .map(hit -> Marked.part(hit.entry().text(), hit.wanted()))
+              index.find(SearchQuery.of(typed.toString())).stream()
+                  .map(hit -> HighlightedText.part(hit.entry().text(), hit.wanted()))
                   .toList());
 
       assertThat(found.mebibytes()).as("seed %d", seed).isLessThan(32);
@@ -100,8 +101,9 @@ class SearchTest {
   @ValueSource(
       strings = {"", "  ", "*", "\"", "?!…。，", "title:paxos AND (", "a/b\\c~^2", "\uD840", "%00"})
   void nothingIsACommandAndNothingFails(String typed) {
-    for (Index index : INDEXES.values()) {
-      assertThat(index.find(Query.of(typed))).hasSizeLessThanOrEqualTo(Index.HITS_AT_MOST);
+    for (SearchIndex index : INDEXES.values()) {
+      assertThat(index.find(SearchQuery.of(typed)))
+          .hasSizeLessThanOrEqualTo(SearchIndex.HITS_AT_MOST);
     }
   }
 
@@ -109,15 +111,15 @@ class SearchTest {
   void longQueryIsCut() {
     String typed = "paxos " + "承诺abc ".repeat(2_000);
 
-    assertThat(Query.of(typed).text()).hasSize(Query.CHARACTERS_AT_MOST);
+    assertThat(SearchQuery.of(typed).text()).hasSize(SearchQuery.CHARACTERS_AT_MOST);
     assertThat(found("en", typed)).isNotEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"ForgetsItsPromise", "TakesTheLatestReport", "Flawed", "short-memory"})
   void strategiesOfAuthorsAreNotFound(String typed) {
-    for (Index index : INDEXES.values()) {
-      assertThat(index.find(Query.of(typed)))
+    for (SearchIndex index : INDEXES.values()) {
+      assertThat(index.find(SearchQuery.of(typed)))
           .allSatisfy(
               hit -> assertThat(hit.entry().text() + hit.entry().title()).doesNotContain(typed));
     }
@@ -125,20 +127,25 @@ class SearchTest {
 
   @Test
   void snippetMarksTheWordsAndKeepsTheText() {
-    Marked marked = Marked.part("First. Ｐａｘｏｓ <b> keeps promises.", wanted("paxos promise"));
+    HighlightedText marked =
+        HighlightedText.part("First. Ｐａｘｏｓ <b> keeps promises.", wanted("paxos promise"));
 
-    assertThat(marked.pieces().stream().filter(Marked.Piece::marked).map(Marked.Piece::text))
+    assertThat(
+            marked.pieces().stream()
+                .filter(HighlightedText.Piece::marked)
+                .map(HighlightedText.Piece::text))
         .containsExactly("Ｐａｘｏｓ", "promises");
-    assertThat(marked.pieces().stream().map(Marked.Piece::text).collect(Collectors.joining()))
+    assertThat(
+            marked.pieces().stream().map(HighlightedText.Piece::text).collect(Collectors.joining()))
         .isEqualTo("First. Ｐａｘｏｓ <b> keeps promises.");
   }
 
-  private static List<Wanted> wanted(String typed) {
-    return Query.of(typed).wanted(java.util.Set.of("paxos", "promises"), _ -> true);
+  private static List<QueryTerm> wanted(String typed) {
+    return SearchQuery.of(typed).wanted(java.util.Set.of("paxos", "promises"), _ -> true);
   }
 
   private static List<String> found(String language, String typed) {
-    Index index = Objects.requireNonNull(INDEXES.get(Language.of(language).orElseThrow()));
-    return index.find(Query.of(typed)).stream().map(hit -> hit.entry().url()).toList();
+    SearchIndex index = Objects.requireNonNull(INDEXES.get(Language.of(language).orElseThrow()));
+    return index.find(SearchQuery.of(typed)).stream().map(hit -> hit.entry().url()).toList();
   }
 }

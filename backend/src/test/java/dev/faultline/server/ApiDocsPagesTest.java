@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ApiDocsPagesTest extends WithServer {
 
-  private static final int MOST_BYTES = 12_000;
+  private static final int MAX_BYTES = 12_000;
 
   @ParameterizedTest
   @CsvSource({"en,What else of Java may be used", "zh,Java 自带的还能用哪些"})
@@ -71,6 +71,6 @@ class ApiDocsPagesTest extends WithServer {
       }
     }
 
-    assertThat(bytes).isLessThan(MOST_BYTES);
+    assertThat(bytes).isLessThan(MAX_BYTES);
   }
 }

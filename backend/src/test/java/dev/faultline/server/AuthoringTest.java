@@ -2,8 +2,8 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.shelf.Watching;
-import dev.faultline.submission.Proving;
+import dev.faultline.shelf.ContentWatcher;
+import dev.faultline.submission.BackgroundValidator;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.UUID;
@@ -287,12 +287,12 @@ class AuthoringTest {
 
   /// What has changed is read at the second look.
   private static void look(TestServer server) {
-    server.context().getBean(Watching.class).look();
-    server.context().getBean(Watching.class).look();
+    server.context().getBean(ContentWatcher.class).look();
+    server.context().getBean(ContentWatcher.class).look();
   }
 
   private static void prove(TestServer server) throws InterruptedException {
-    server.context().getBean(Proving.class).proveNext();
+    server.context().getBean(BackgroundValidator.class).proveNext();
   }
 
   private static void awaitVerdict(Browser learner, UUID id) {

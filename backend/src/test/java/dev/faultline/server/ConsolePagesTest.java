@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.sql.BadScriptException;
 import dev.faultline.sql.Isolation;
-import dev.faultline.sql.Outcome;
 import dev.faultline.sql.Presets;
-import dev.faultline.sql.Script;
+import dev.faultline.sql.SqlScript;
+import dev.faultline.sql.StatementOutcome;
 import java.net.URI;
 import java.util.Base64;
 import java.util.Collections;
@@ -27,7 +27,7 @@ import org.springframework.util.MultiValueMap;
 /// The panel of sessions on a database, by plain forms and links.
 class ConsolePagesTest extends WithServer {
 
-  private static final Script EMPTY =
+  private static final SqlScript EMPTY =
       Presets.named("empty", List.of(Isolation.READ_COMMITTED)).orElseThrow();
 
   @ParameterizedTest
@@ -38,7 +38,8 @@ class ConsolePagesTest extends WithServer {
     Stream.of(
             Presets.names().stream()
                 .flatMap(name -> Stream.of("preset." + name, "preset." + name + ".about")),
-            Stream.of(Outcome.Refused.Reason.values()).map(reason -> "refused." + id(reason)),
+            Stream.of(StatementOutcome.Refused.Reason.values())
+                .map(reason -> "refused." + id(reason)),
             Stream.of(BadScriptException.Why.values()).map(why -> "wrong." + id(why)))
         .flatMap(keys -> keys)
         .forEach(key ->
@@ -63,7 +64,7 @@ class ConsolePagesTest extends WithServer {
 
   @Test
   void closedSessionFreesItsLocksInBothEngines() {
-    List<Script.Step> steps =
+    List<SqlScript.Step> steps =
         Stream.of(
                 "A BEGIN",
                 "A DELETE FROM item",
@@ -71,10 +72,11 @@ class ConsolePagesTest extends WithServer {
                 "A QUIT",
                 "A COMMIT",
                 "B SELECT n FROM item")
-            .map(line -> new Script.Step(line.substring(0, 1), line.substring(2)))
+            .map(line -> new SqlScript.Step(line.substring(0, 1), line.substring(2)))
             .toList();
 
-    assertThat(get("/en/sql?script=" + new Script(EMPTY.setup(), EMPTY.sessions(), steps).toLink()))
+    assertThat(
+            get("/en/sql?script=" + new SqlScript(EMPTY.setup(), EMPTY.sessions(), steps).toLink()))
         .contains("its locks are free", "Step 3 goes on", "this session is closed", "<td>11</td>")
         .contains("Each step comes out the same");
   }
@@ -101,12 +103,12 @@ class ConsolePagesTest extends WithServer {
   @Test
   void ourEngineSaysWhatItDoesNotRead() {
     String query = "SELECT n FROM item ORDER BY n";
-    Script script =
-        new Script(
+    SqlScript script =
+        new SqlScript(
             EMPTY.setup(),
             EMPTY.sessions(),
             Stream.of("SELEC n", "SELECT SUM(n) FROM item", query, "TABLE item")
-                .map(sql -> new Script.Step("A", sql))
+                .map(sql -> new SqlScript.Step("A", sql))
                 .toList());
 
     assertThat(get("/en/sql?script=" + script.toLink()))
@@ -134,7 +136,7 @@ class ConsolePagesTest extends WithServer {
         "SELECT SUM(x) FROM SYSTEM_RANGE(1, 9) -- %s | longer than a script may be",
       })
   void whatIsNoStepStaysWritten(String sql, String why) {
-    String text = sql == null ? "" : sql.formatted("x".repeat(Script.MAX_CHARACTERS));
+    String text = sql == null ? "" : sql.formatted("x".repeat(SqlScript.MAX_CHARACTERS));
 
     assertThat(send(server.browser(), EMPTY, "B", text).getResponseBody())
         .contains("role=\"alert\"", why, ">" + text + "</textarea>");
@@ -142,13 +144,14 @@ class ConsolePagesTest extends WithServer {
 
   @Test
   void longSessionIsShownAndTakesNoMore() {
-    Script full =
-        new Script(
+    SqlScript full =
+        new SqlScript(
             EMPTY.setup(),
             EMPTY.sessions(),
-            Collections.nCopies(Script.MAX_STEPS, new Script.Step("A", "TABLE item")));
+            Collections.nCopies(SqlScript.MAX_STEPS, new SqlScript.Step("A", "TABLE item")));
 
-    assertThat(get("/en/sql?script=" + full.toLink())).contains(">" + Script.MAX_STEPS + "</th>");
+    assertThat(get("/en/sql?script=" + full.toLink()))
+        .contains(">" + SqlScript.MAX_STEPS + "</th>");
     assertThat(send(server.browser(), full, "B", "TABLE item").getResponseBody())
         .contains("No more steps fit into one script");
   }
@@ -165,7 +168,7 @@ class ConsolePagesTest extends WithServer {
         "SELECT '<script>' FROM nowhere | &quot;NOWHERE&quot; not found",
       })
   void hardStatementHasItsAnswer(String sql, String answer) {
-    Script script = new Script("", EMPTY.sessions(), List.of(new Script.Step("A", sql)));
+    SqlScript script = new SqlScript("", EMPTY.sessions(), List.of(new SqlScript.Step("A", sql)));
 
     assertThat(get("/en/sql?script=" + script.toLink()))
         .contains(answer)
@@ -188,7 +191,8 @@ class ConsolePagesTest extends WithServer {
 
   @Test
   void tablesThatCanNotBeMadeAreShownWithTheirError() {
-    Script script = new Script("CREATE TABLE t(id INT); SHUTDOWN", EMPTY.sessions(), List.of());
+    SqlScript script =
+        new SqlScript("CREATE TABLE t(id INT); SHUTDOWN", EMPTY.sessions(), List.of());
 
     assertThat(get("/en/sql?script=" + script.toLink()))
         .contains("Statement 2 of the tables did not get through", "SHUTDOWN is not for here")
@@ -229,7 +233,7 @@ class ConsolePagesTest extends WithServer {
   }
 
   private static EntityExchangeResult<String> send(
-      Browser browser, Script script, String session, String sql) {
+      Browser browser, SqlScript script, String session, String sql) {
     browser.get("/en/sql");
     MultiValueMap<String, String> form = new LinkedMultiValueMap<>();
     form.add("_csrf", browser.csrf());

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.AuthorStrategy;
 import dev.faultline.content.ContentProblem;
-import dev.faultline.content.FigureGate.NoRunException;
+import dev.faultline.content.FigureValidator.NoRunException;
 import dev.faultline.content.Language;
-import dev.faultline.content.trace.Making;
-import dev.faultline.content.trace.Played;
+import dev.faultline.content.trace.CompletedRun;
+import dev.faultline.content.trace.RunRecipe;
 import dev.faultline.explore.FigureRunner;
-import dev.faultline.shelf.Shelf;
-import dev.faultline.shelf.Watching;
+import dev.faultline.shelf.ContentHolder;
+import dev.faultline.shelf.ContentWatcher;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -43,10 +43,10 @@ class FigureProblemsTest {
     OwnLessons lessons = lessons();
     FigureRunner plain = (_, making) -> making.playPlain();
     try (TestServer server = TestServer.drawing(data, own, plain)) {
-      Shelf shelf = server.context().getBean(Shelf.class);
+      ContentHolder contentHolder = server.context().getBean(ContentHolder.class);
       BlockingQueue<List<ContentProblem>> news = new LinkedBlockingQueue<>();
-      shelf.onChange(() -> news.add(ofOwn(shelf)));
-      news.add(ofOwn(shelf));
+      contentHolder.onChange(() -> news.add(ofOwn(contentHolder)));
+      news.add(ofOwn(contentHolder));
 
       List<ContentProblem> problems = next(news, false);
 
@@ -57,9 +57,9 @@ class FigureProblemsTest {
       assertThat(problems.getFirst().what(Language.EN))
           .isEqualTo("expects '2 × execute', and what is drawn has 1: event 6 'c1/1: latte #1'");
       lessons.text(FIGURE.replace("2 ×", "1 ×"));
-      Watching watching = server.context().getBean(Watching.class);
-      watching.look();
-      watching.look();
+      ContentWatcher watcher = server.context().getBean(ContentWatcher.class);
+      watcher.look();
+      watcher.look();
       assertThat(next(news, true)).isEmpty();
     }
   }
@@ -75,9 +75,9 @@ class FigureProblemsTest {
 
       runner.isWilling = true;
       lessons.write(STRATEGY, "public class Forgetful { int another; }\n");
-      Watching watching = server.context().getBean(Watching.class);
-      watching.look();
-      watching.look();
+      ContentWatcher watcher = server.context().getBean(ContentWatcher.class);
+      watcher.look();
+      watcher.look();
 
       assertThat(text(server)).contains("class=\"spacetime\"").doesNotContain("shot-missing");
       assertThat(text(server)).contains("class=\"spacetime\"");
@@ -91,8 +91,8 @@ class FigureProblemsTest {
   }
 
   /// Those of the instructor's folder: the built-in figures have runs that are not theirs here.
-  private List<ContentProblem> ofOwn(Shelf shelf) {
-    return shelf.current().problems().stream()
+  private List<ContentProblem> ofOwn(ContentHolder contentHolder) {
+    return contentHolder.current().problems().stream()
         .filter(problem -> problem.folder().equals(own))
         .toList();
   }
@@ -131,7 +131,7 @@ class FigureProblemsTest {
     private volatile boolean isWilling;
 
     @Override
-    public Played play(AuthorStrategy strategy, Making making) throws NoRunException {
+    public CompletedRun play(AuthorStrategy strategy, RunRecipe making) throws NoRunException {
       if (!isWilling) {
         throw NoRunException.ours("not yet");
       }

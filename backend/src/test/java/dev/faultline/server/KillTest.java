@@ -21,7 +21,7 @@ class KillTest {
   private static final int KILLS_IN_A_LIFE = 10;
 
   /// So many take about as long as a verdict.
-  private static final int MOST_GLANCES = 40;
+  private static final int MAX_GLANCES = 40;
 
   @TempDir private Path folder;
 
@@ -77,7 +77,7 @@ class KillTest {
 
   /// Asks some times how far it has got.
   private static void glance(Browser browser, UUID id, Random random) {
-    for (int left = random.nextInt(MOST_GLANCES); left > 0; left--) {
+    for (int left = random.nextInt(MAX_GLANCES); left > 0; left--) {
       assertThat(browser.get("/api/submissions/" + id).getResponseBody()).contains(id.toString());
     }
   }

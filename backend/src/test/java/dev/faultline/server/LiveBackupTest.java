@@ -2,7 +2,7 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.storage.Copies;
+import dev.faultline.storage.BackupStore;
 import dev.faultline.storage.Database;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -29,7 +29,7 @@ class LiveBackupTest {
       Files.writeString(data.resolve("copies"), "a file in the way");
       assertThat(backup(1)).contains("the server reports", "copies");
       Files.delete(data.resolve("copies"));
-      new Copies(restored).restore(Path.of(backup(0)), Instant.EPOCH);
+      new BackupStore(restored).restore(Path.of(backup(0)), Instant.EPOCH);
     }
 
     assertThat(data).isDirectoryNotContaining("glob:**/backup-*");

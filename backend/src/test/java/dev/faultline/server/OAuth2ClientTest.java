@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.oauth2.Realm;
 import dev.faultline.oauth2.Realms;
-import dev.faultline.oauth2.Registration;
+import dev.faultline.oauth2.RegisteredClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -98,7 +98,7 @@ class OAuth2ClientTest {
   }
 
   private static ClientRegistration client(AuthorizationGrantType grant) {
-    Registration shop = realm.honest();
+    RegisteredClient shop = realm.honest();
     return ClientRegistrations.fromIssuerLocation(realm.issuer().toString())
         .registrationId("print")
         .clientId(shop.id())

@@ -7,7 +7,7 @@ import dev.faultline.content.ContentException;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.WrongStrategy;
 import dev.faultline.grader.FamilySpec;
-import dev.faultline.grader.Secret;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.sim.Engines;
 import dev.faultline.tidy.Tree;
@@ -36,7 +36,7 @@ class ProjectDownloadTest {
 
   private static DownloadedProject ofAnotherServer;
   private static TestServer server;
-  private static Secret secret;
+  private static GradingSecret secret;
   private static Exercise exercise;
 
   @BeforeAll
@@ -44,7 +44,7 @@ class ProjectDownloadTest {
     try (TestServer other = TestServer.start(othersData, ScriptedGrader.willing())) {
       ofAnotherServer = DownloadedProject.of(other.browser(), "?lang=en");
     }
-    secret = Secret.loadOrCreate(data.resolve("grading.secret"));
+    secret = GradingSecret.loadOrCreate(data.resolve("grading.secret"));
     server = TestServer.start(data);
     exercise = Catalogue.load(TestServer.CONTENT).exercise("paxos/acceptor").orElseThrow();
   }
@@ -134,7 +134,7 @@ class ProjectDownloadTest {
     List<String> files = project.files().values().stream().map(ProjectDownloadTest::latin).toList();
     int visible = 0;
     for (FamilySpec family : exercise.spec().families()) {
-      for (long seed : seeds(Secret.PUBLIC, family, family.visibleRuns())) {
+      for (long seed : seeds(GradingSecret.PUBLIC, family, family.visibleRuns())) {
         assertThat(test).contains("\"" + family.id() + "\", 0x%016xL".formatted(seed));
         visible++;
       }
@@ -242,7 +242,7 @@ class ProjectDownloadTest {
         .value();
   }
 
-  private static List<Long> seeds(Secret from, FamilySpec family, int count) {
+  private static List<Long> seeds(GradingSecret from, FamilySpec family, int count) {
     return from.seeds(exercise.id(), exercise.spec().version(), family.id(), count);
   }
 

@@ -3,15 +3,15 @@ package dev.faultline.server;
 import dev.faultline.content.Exercise;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.FamilySpec;
+import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.Judge;
-import dev.faultline.grader.Progress;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.FamilyResult;
-import dev.faultline.grader.process.Walls;
+import dev.faultline.grader.process.JailStatus;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.adversary.Hunt;
-import dev.faultline.submission.Judging;
+import dev.faultline.submission.GraderGateway;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,15 +24,16 @@ import java.util.function.Function;
 
 /// A grader that does what a test tells it: it may hold submissions back, and it notes what it was
 /// given. Every verdict is passed unless the test says otherwise.
-public final class ScriptedGrader implements Judging {
+public final class ScriptedGrader implements GraderGateway {
 
-  private static final Walls WHOLE = new Walls(true, List.of("rlimits", "seccomp"), List.of());
+  private static final JailStatus WHOLE =
+      new JailStatus(true, List.of("rlimits", "seccomp"), List.of());
 
   private final Function<Submission, Verdict> verdicts;
   private final BlockingQueue<Submission> begun = new LinkedBlockingQueue<>();
   private final Semaphore permits;
   private final Semaphore lostConfirmations = new Semaphore(0);
-  private volatile Walls walls = WHOLE;
+  private volatile JailStatus walls = WHOLE;
   private final BlockingQueue<Submission> lookedAt = new LinkedBlockingQueue<>();
   private volatile BiFunction<Submission, Verdict, Verdict> secondLook = (_, first) -> first;
   private volatile BiFunction<Submission, Verdict, Verdict> fresh = (_, first) -> first;
@@ -69,7 +70,7 @@ public final class ScriptedGrader implements Judging {
   }
 
   @Override
-  public Verdict judge(Submission submission, Progress progress) {
+  public Verdict judge(Submission submission, GradingProgressListener progress) {
     progress.compiled();
     for (FamilySpec family : submission.exercise().families()) {
       progress.running(family.id(), 1, 2);
@@ -135,7 +136,7 @@ public final class ScriptedGrader implements Judging {
   }
 
   @Override
-  public Walls walls(Duration patience) {
+  public JailStatus walls(Duration patience) {
     return walls;
   }
 
@@ -146,7 +147,7 @@ public final class ScriptedGrader implements Judging {
 
   /// Lets a wall be missing from now on.
   public void lack(String wall) {
-    walls = new Walls(true, List.of("rlimits"), List.of(wall));
+    walls = new JailStatus(true, List.of("rlimits"), List.of(wall));
   }
 
   /// All held.

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.Catalogue;
 import dev.faultline.content.ContentFolders;
-import dev.faultline.content.FigureGate;
-import dev.faultline.explore.AuthorRuns;
+import dev.faultline.content.FigureValidator;
+import dev.faultline.explore.AuthorStrategyRunner;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
 import org.junit.jupiter.api.Test;
@@ -19,9 +19,10 @@ class ShippedFiguresTest {
     Catalogue catalogue = Catalogue.load(folders);
 
     try (Judge judge = Judge.start(JudgeOptions.defaults().withCompilers(1))) {
-      FigureGate gate = new FigureGate(catalogue, folders, new AuthorRuns(judge::open));
+      FigureValidator gate =
+          new FigureValidator(catalogue, folders, new AuthorStrategyRunner(judge::open));
 
-      assertThat(FigureGate.count(catalogue.lessons())).isPositive();
+      assertThat(FigureValidator.count(catalogue.lessons())).isPositive();
       assertThat(gate.check(catalogue.lessons())).isEmpty();
     }
   }

@@ -2,10 +2,10 @@ package dev.faultline.server;
 
 import dev.faultline.content.ContentException;
 import dev.faultline.content.ContentFolders;
-import dev.faultline.content.Library;
+import dev.faultline.content.ContentLoader;
 import dev.faultline.explore.FigureRunner;
 import dev.faultline.storage.Database;
-import dev.faultline.submission.Judging;
+import dev.faultline.submission.GraderGateway;
 import dev.faultline.web.ServerOptions;
 import java.net.URI;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ public final class TestServer implements AutoCloseable {
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /// Read once: no server looks at it again, and it takes longer with each lesson.
-  private static final Library SHIPPED = library(ContentFolders.only(CONTENT));
+  private static final ContentLoader SHIPPED = library(ContentFolders.only(CONTENT));
 
   private final ConfigurableApplicationContext context;
 
@@ -55,7 +55,7 @@ public final class TestServer implements AutoCloseable {
   }
 
   /// A server with a grader of the test's own, which needs no processes.
-  public static TestServer start(Path data, Judging judging) {
+  public static TestServer start(Path data, GraderGateway judging) {
     return start(
         data,
         context -> {
@@ -65,7 +65,7 @@ public final class TestServer implements AutoCloseable {
   }
 
   /// The same, told to take everybody's code whatever walls are missing.
-  public static TestServer trusting(Path data, Judging judging) {
+  public static TestServer trusting(Path data, GraderGateway judging) {
     ServerOptions options = options(data, new ServerOptions.Content(false, false));
     return start(
         new ServerOptions(
@@ -83,7 +83,7 @@ public final class TestServer implements AutoCloseable {
 
   /// A server with an instructor's folder beside the lessons of this repository, which an author is
   /// at work on. Nothing is looked at or proved before the test says so.
-  public static TestServer authored(Path data, Path own, Judging judging) {
+  public static TestServer authored(Path data, Path own, GraderGateway judging) {
     ServerOptions.Content still = new ServerOptions.Content(false, true);
     return authored(
         data,
@@ -174,9 +174,9 @@ public final class TestServer implements AutoCloseable {
     return new ServerOptions(0, "127.0.0.1", 0, data, content, false);
   }
 
-  private static Library library(ContentFolders folders) {
+  private static ContentLoader library(ContentFolders folders) {
     try {
-      return Library.open(folders);
+      return ContentLoader.open(folders);
     } catch (ContentException e) {
       throw new IllegalStateException(e);
     }
@@ -198,8 +198,11 @@ public final class TestServer implements AutoCloseable {
     return loops;
   }
 
-  private static void put(GenericApplicationContext context, Judging judging) {
+  private static void put(GenericApplicationContext context, GraderGateway judging) {
     context.registerBean(
-        "judgingOfTest", Judging.class, () -> judging, definition -> definition.setPrimary(true));
+        "judgingOfTest",
+        GraderGateway.class,
+        () -> judging,
+        definition -> definition.setPrimary(true));
   }
 }

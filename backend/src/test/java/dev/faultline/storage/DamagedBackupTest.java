@@ -103,7 +103,7 @@ class DamagedBackupTest {
   }
 
   private void restore(byte[] zip, Path data) throws IOException, SQLException {
-    new Copies(data).restore(Files.write(folder.resolve("backup.zip"), zip), Instant.EPOCH);
+    new BackupStore(data).restore(Files.write(folder.resolve("backup.zip"), zip), Instant.EPOCH);
   }
 
   private static void assertUntouched(Path data) throws IOException {

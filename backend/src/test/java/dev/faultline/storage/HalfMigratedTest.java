@@ -101,7 +101,7 @@ class HalfMigratedTest {
     assertThatThrownBy(() -> Database.opening(data).join())
         .hasMessageContainingAll(named, "unchanged", "./faultline restore");
 
-    assertThat(new Copies(data).all()).isEmpty();
+    assertThat(new BackupStore(data).all()).isEmpty();
     assertThat(data.resolve("migrating")).doesNotExist();
     assertThat(submissions()).isOne();
   }

@@ -33,7 +33,7 @@ class LegacyH2RecoveryTest {
   void databaseOfAKilledOlderServerCanBeBackedUp(@TempDir Path restored) throws Exception {
     LegacyH2Recovery.withLegacyH2(live, this::killInATransaction);
 
-    new Copies(restored).restore(new ManualBackups(data).make(Duration.ZERO), Instant.EPOCH);
+    new BackupStore(restored).restore(new ManualBackups(data).make(Duration.ZERO), Instant.EPOCH);
 
     assertThat(notes(restored)).containsExactly("first", "second");
   }
@@ -48,7 +48,7 @@ class LegacyH2RecoveryTest {
           BackupArchive.write(new SingleConnectionDataSource(connection, true), live, zip);
         });
 
-    new Copies(data).restore(zip, Instant.EPOCH);
+    new BackupStore(data).restore(zip, Instant.EPOCH);
 
     assertThat(notes(data)).containsExactly("first", "second");
   }

@@ -29,9 +29,9 @@ class MigratorTest {
 
     OldDatabase.assertOpensWhole(data);
 
-    List<Path> backups = new Copies(data).all();
+    List<Path> backups = new BackupStore(data).all();
     assertThat(backups).singleElement().asString().endsWith("-before-migration.zip");
-    new Copies(snapshots).restore(backups.getFirst(), Instant.EPOCH);
+    new BackupStore(snapshots).restore(backups.getFirst(), Instant.EPOCH);
     assertThat(version(snapshots)).isEqualTo("2");
   }
 
@@ -40,7 +40,7 @@ class MigratorTest {
     Database.opening(data).join().close();
     Database.opening(data).join().close();
 
-    assertThat(new Copies(data).all()).isEmpty();
+    assertThat(new BackupStore(data).all()).isEmpty();
   }
 
   /// Every commit is on disk, so a copy of the folder is what a kill would leave.

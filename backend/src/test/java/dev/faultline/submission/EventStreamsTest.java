@@ -2,7 +2,7 @@ package dev.faultline.submission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.submission.Status.State;
+import dev.faultline.submission.SubmissionStatus.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -16,9 +16,11 @@ import reactor.test.StepVerifier;
 
 class EventStreamsTest {
 
-  private static final Status QUEUED = new Status(State.QUEUED, List.of(), null);
-  private static final Status RUNNING = new Status(State.RUNNING, List.of(), null);
-  private static final Status DONE = new Status(State.DONE, List.of(), null);
+  private static final SubmissionStatus QUEUED =
+      new SubmissionStatus(State.QUEUED, List.of(), null);
+  private static final SubmissionStatus RUNNING =
+      new SubmissionStatus(State.RUNNING, List.of(), null);
+  private static final SubmissionStatus DONE = new SubmissionStatus(State.DONE, List.of(), null);
 
   @Test
   void everyStatusIsAnUpdateAndTheLastIsDone() {
@@ -36,7 +38,7 @@ class EventStreamsTest {
 
   @Test
   void silentStreamBeats() {
-    Sinks.Many<Status> statuses = Sinks.many().unicast().onBackpressureBuffer();
+    Sinks.Many<SubmissionStatus> statuses = Sinks.many().unicast().onBackpressureBuffer();
 
     StepVerifier.withVirtualTime(() -> events(statuses.asFlux()))
         .expectSubscription()
@@ -63,7 +65,7 @@ class EventStreamsTest {
         .verifyComplete();
   }
 
-  private static Flux<ServerSentEvent<String>> events(Flux<Status> statuses) {
+  private static Flux<ServerSentEvent<String>> events(Flux<SubmissionStatus> statuses) {
     return new EventStreams(Schedulers.immediate()).of(statuses, status -> status.state().name());
   }
 

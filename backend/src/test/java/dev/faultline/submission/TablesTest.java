@@ -87,19 +87,22 @@ class TablesTest {
     VerdictTable table = verdicts(jdbc);
     for (int number = 1; number <= 4; number++) {
       new SubmissionTable(jdbc, JSON).insert(submission(number));
-      table.append(submission(number).id(), verdict("v1", null), number == 4 ? null : Look.DUE);
+      table.append(
+          submission(number).id(),
+          verdict("v1", null),
+          number == 4 ? null : ExtendedCheckState.DUE);
     }
     assertThat(table.due()).hasSize(3);
     Counterexample shown = new Counterexample("storm", "{\"format\":1}", 17, Sentence.of("a.b"));
 
-    table.looked(submission(1).id(), Look.HELD);
+    table.looked(submission(1).id(), ExtendedCheckState.HELD);
     table.takeBack(submission(2).id(), verdict("v1", shown));
-    table.looked(submission(4).id(), Look.HELD);
+    table.looked(submission(4).id(), ExtendedCheckState.HELD);
 
     assertThat(table.due()).containsExactly(submission(3).id());
-    assertThat(table.look(submission(1).id())).contains(Look.HELD);
+    assertThat(table.look(submission(1).id())).contains(ExtendedCheckState.HELD);
     assertThat(table.latest(submission(1).id())).contains(verdict("v1", null));
-    assertThat(table.look(submission(2).id())).contains(Look.BROKE);
+    assertThat(table.look(submission(2).id())).contains(ExtendedCheckState.BROKE);
     assertThat(table.latest(submission(2).id())).contains(verdict("v1", shown));
     assertThat(table.look(submission(4).id())).isEmpty();
   }

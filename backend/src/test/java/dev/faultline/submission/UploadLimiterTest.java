@@ -6,7 +6,7 @@ import static dev.faultline.submission.UploadLimiter.MAX_RUNNING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.web.Refusal;
+import dev.faultline.web.RequestRefusedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutorCompletionService;
@@ -67,7 +67,9 @@ class UploadLimiterTest {
                     }));
       }
       try {
-        assertThat(done.take().exceptionNow()).isInstanceOf(Refusal.class).hasMessage(refusal);
+        assertThat(done.take().exceptionNow())
+            .isInstanceOf(RequestRefusedException.class)
+            .hasMessage(refusal);
       } finally {
         released.complete(true);
       }

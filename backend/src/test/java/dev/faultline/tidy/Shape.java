@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 /// The bounds on sizes, and what types and packages may be called.
 final class Shape {
 
-  static final int MOST_LINES_OF_A_FILE = 400;
-  static final int MOST_LINES_OF_A_METHOD = 60;
-  static final int MOST_CONSTRUCTOR_PARAMETERS = 5;
+  static final int MAX_LINES_OF_A_FILE = 400;
+  static final int MAX_LINES_OF_A_METHOD = 60;
+  static final int MAX_CONSTRUCTOR_PARAMETERS = 5;
 
   private static final Pattern HAND_WRITTEN = Pattern.compile(".*\\.(java|ts|css|html)");
   private static final Pattern SAYS_NOTHING =
@@ -34,12 +34,11 @@ final class Shape {
   private Shape() {}
 
   static List<String> complaintsOfFile(Source source) {
-    return HAND_WRITTEN.matcher(source.path()).matches()
-            && source.lineCount() > MOST_LINES_OF_A_FILE
+    return HAND_WRITTEN.matcher(source.path()).matches() && source.lineCount() > MAX_LINES_OF_A_FILE
         ? List.of(
             "%s:%d: %d lines, at most %d: find the second thing that it does, and give that a file"
                 .formatted(
-                    source.path(), MOST_LINES_OF_A_FILE, source.lineCount(), MOST_LINES_OF_A_FILE))
+                    source.path(), MAX_LINES_OF_A_FILE, source.lineCount(), MAX_LINES_OF_A_FILE))
         : List.of();
   }
 
@@ -47,20 +46,20 @@ final class Shape {
     List<String> complaints = new ArrayList<>();
     for (JavaFile.Method method : file.methods()) {
       String place = file.source().path() + ":" + method.line() + ": ";
-      if (method.lineCount() > MOST_LINES_OF_A_METHOD) {
+      if (method.lineCount() > MAX_LINES_OF_A_METHOD) {
         complaints.add(
             place
                 + "method %s.%s has %d lines, at most %d: give its steps names"
                     .formatted(
-                        method.owner(), method.name(), method.lineCount(), MOST_LINES_OF_A_METHOD));
+                        method.owner(), method.name(), method.lineCount(), MAX_LINES_OF_A_METHOD));
       }
       if (method.isConstructor()
           && method.ownerKind() != Kind.RECORD
-          && method.parameters() > MOST_CONSTRUCTOR_PARAMETERS) {
+          && method.parameters() > MAX_CONSTRUCTOR_PARAMETERS) {
         complaints.add(
             place
                 + "constructor of %s has %d parameters, at most %d: two classes, or an options record"
-                    .formatted(method.owner(), method.parameters(), MOST_CONSTRUCTOR_PARAMETERS));
+                    .formatted(method.owner(), method.parameters(), MAX_CONSTRUCTOR_PARAMETERS));
       }
     }
     for (JavaFile.Type type : file.types()) {

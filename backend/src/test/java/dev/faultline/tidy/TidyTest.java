@@ -123,8 +123,8 @@ class TidyTest {
 
   @Test
   void longFileIsCaught() {
-    Source tooLong = new Source("a.css", "a {}\n".repeat(Shape.MOST_LINES_OF_A_FILE + 1));
-    Source fits = new Source("a.css", "a {}\n".repeat(Shape.MOST_LINES_OF_A_FILE));
+    Source tooLong = new Source("a.css", "a {}\n".repeat(Shape.MAX_LINES_OF_A_FILE + 1));
+    Source fits = new Source("a.css", "a {}\n".repeat(Shape.MAX_LINES_OF_A_FILE));
 
     assertThat(Shape.complaintsOfFile(tooLong)).singleElement().asString().contains("401 lines");
     assertThat(Shape.complaintsOfFile(fits)).isEmpty();

@@ -38,7 +38,7 @@ public final class Tree {
           "svg",
           "txt");
 
-  private static final long MOST_BYTES = 1_000_000;
+  private static final long MAX_BYTES = 1_000_000;
 
   private Tree() {}
 
@@ -72,7 +72,7 @@ public final class Tree {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
                 throws IOException {
-              if (isText(file) && attributes.isRegularFile() && attributes.size() < MOST_BYTES) {
+              if (isText(file) && attributes.isRegularFile() && attributes.size() < MAX_BYTES) {
                 String path = root.relativize(file).toString().replace('\\', '/');
                 found.add(new Source(path, Files.readString(file)));
               }

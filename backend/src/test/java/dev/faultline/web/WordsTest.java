@@ -26,7 +26,8 @@ class WordsTest {
 
   private static final Path SOURCES = Path.of("src", "main", "java");
   private static final Pattern REFUSAL =
-      Pattern.compile("Refusal\\.(?:of\\(\\s*HttpStatus\\.\\w+|field\\([^,()]+),\\s*\"([a-z-]+)\"");
+      Pattern.compile(
+          "RequestRefusedException\\.(?:of\\(\\s*HttpStatus\\.\\w+|field\\([^,()]+),\\s*\"([a-z-]+)\"");
 
   @Test
   void bothLanguagesHaveTheSameKeys() throws IOException {

@@ -9,7 +9,7 @@ import java.util.Optional;
 /// All lessons and exercises, read and checked. Immutable.
 public final class Catalogue {
 
-  private final List<Part> parts;
+  private final List<OutlinePart> parts;
   private final Map<String, Lesson> lessons;
   private final Map<String, Exercise> exercises;
   private final Map<String, Puzzle> puzzles;
@@ -18,7 +18,8 @@ public final class Catalogue {
   private final Glossary glossary;
 
   /// @param folders those of lessons by id
-  Catalogue(List<Part> parts, List<Lesson> lessons, Map<String, Path> folders, Glossary glossary) {
+  Catalogue(
+      List<OutlinePart> parts, List<Lesson> lessons, Map<String, Path> folders, Glossary glossary) {
     this.glossary = glossary;
     this.folders = Map.copyOf(folders);
     this.parts = List.copyOf(parts);
@@ -63,7 +64,7 @@ public final class Catalogue {
   }
 
   /// The outline, in order.
-  public List<Part> parts() {
+  public List<OutlinePart> parts() {
     return parts;
   }
 
@@ -87,7 +88,7 @@ public final class Catalogue {
   /// outline's order. Empty behind the last.
   public Optional<Lesson> after(String id) {
     return lesson(id).stream()
-        .flatMap(lesson -> WayOn.of(lesson).stream())
+        .flatMap(lesson -> NextLessons.of(lesson).stream())
         .flatMap(next -> lesson(next).stream())
         .findFirst()
         .or(() ->

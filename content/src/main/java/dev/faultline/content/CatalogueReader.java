@@ -14,14 +14,14 @@ import java.util.stream.IntStream;
 /// Reads whole content folders, and fails as a whole.
 final class CatalogueReader {
 
-  private static final KeptLessons LESSONS = new KeptLessons();
+  private static final LessonCache LESSONS = new LessonCache();
 
   private final List<Path> roots;
 
   /// What was found so far, each in one folder: lessons are read side by side.
   private final List<InFolder> found = new ArrayList<>();
 
-  private record InFolder(Path root, Findings findings) {}
+  private record InFolder(Path root, ContentFindings findings) {}
 
   /// @param roots content folders; each may build on those before it
   CatalogueReader(List<Path> roots) {
@@ -31,43 +31,43 @@ final class CatalogueReader {
   Catalogue read() throws ContentException {
     Outline outline = Outline.EMPTY;
     Glossary glossary = Glossary.EMPTY;
-    Map<String, Site.LessonFolder> folders = new HashMap<>();
+    Map<String, LinkTargets.LessonFolder> folders = new HashMap<>();
     for (Path root : roots) {
       List<ContentProblem> problems = findingsIn(root).problems();
       Optional<Outline> read = Outline.read(root, outline, problems);
       if (read.isEmpty()) {
         throw failure();
       }
-      new SiteReader(root, problems).read(read.get()).forEach(folders::putIfAbsent);
+      new LinkTargetsReader(root, problems).read(read.get()).forEach(folders::putIfAbsent);
       outline = outline.with(read.get());
       glossary = glossary.with(Glossary.read(root, outline, problems));
     }
-    return read(outline, new Site(folders, glossary, _ -> {}));
+    return read(outline, new LinkTargets(folders, glossary, _ -> {}));
   }
 
-  private Catalogue read(Outline outline, Site site) throws ContentException {
-    List<ReadLesson> lessons = lessons(outline, site);
+  private Catalogue read(Outline outline, LinkTargets site) throws ContentException {
+    List<ParsedLesson> lessons = lessons(outline, site);
     checkAnchors(lessons);
     Prerequisites.check(lessons, site);
     if (!problems().isEmpty()) {
       throw failure();
     }
-    List<Part> parts = outline.parts().stream().map(part -> part(part, site)).toList();
+    List<OutlinePart> parts = outline.parts().stream().map(part -> part(part, site)).toList();
     Map<String, Path> places = new HashMap<>();
     site.lessons().forEach((id, folder) -> places.put(id, folder.root().resolve(folder.path())));
     return new Catalogue(
-        parts, lessons.stream().map(ReadLesson::lesson).toList(), places, site.glossary());
+        parts, lessons.stream().map(ParsedLesson::lesson).toList(), places, site.glossary());
   }
 
-  private List<ReadLesson> lessons(Outline outline, Site site) {
-    List<Site.LessonFolder> written =
+  private List<ParsedLesson> lessons(Outline outline, LinkTargets site) {
+    List<LinkTargets.LessonFolder> written =
         outline.parts().stream()
             .flatMap(part -> part.lessons().stream())
             .flatMap(lesson -> site.lesson(lesson.id()).stream())
-            .filter(Site.LessonFolder::written)
+            .filter(LinkTargets.LessonFolder::written)
             .toList();
-    List<Findings> each = written.stream().map(folder -> findingsIn(folder.root())).toList();
-    List<Optional<ReadLesson>> read =
+    List<ContentFindings> each = written.stream().map(folder -> findingsIn(folder.root())).toList();
+    List<Optional<ParsedLesson>> read =
         IntStream.range(0, written.size())
             .parallel()
             .mapToObj(i -> LESSONS.read(site, written.get(i), each.get(i)))
@@ -79,8 +79,8 @@ final class CatalogueReader {
     return new ContentException(problems());
   }
 
-  private Findings findingsIn(Path root) {
-    Findings findings = Findings.none();
+  private ContentFindings findingsIn(Path root) {
+    ContentFindings findings = ContentFindings.none();
     found.add(new InFolder(root, findings));
     return findings;
   }
@@ -94,19 +94,19 @@ final class CatalogueReader {
         .toList();
   }
 
-  private static Part part(PartOutline part, Site site) {
-    List<Entry> entries =
+  private static OutlinePart part(PartOutline part, LinkTargets site) {
+    List<OutlineEntry> entries =
         part.lessons().stream()
             .map(lesson -> {
               boolean written =
-                  site.lesson(lesson.id()).map(Site.LessonFolder::written).orElse(false);
-              return new Entry(lesson.id(), lesson.title(), !written);
+                  site.lesson(lesson.id()).map(LinkTargets.LessonFolder::written).orElse(false);
+              return new OutlineEntry(lesson.id(), lesson.title(), !written);
             })
             .toList();
-    return new Part(part.id(), part.title(), entries);
+    return new OutlinePart(part.id(), part.title(), entries);
   }
 
-  private void checkAnchors(List<ReadLesson> lessons) {
+  private void checkAnchors(List<ParsedLesson> lessons) {
     Map<String, Lesson> byId = new HashMap<>();
     lessons.forEach(lesson -> byId.put(lesson.lesson().id(), lesson.lesson()));
     List<Anchor> anchors =

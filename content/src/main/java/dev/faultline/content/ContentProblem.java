@@ -1,6 +1,6 @@
 package dev.faultline.content;
 
-import dev.faultline.content.wording.Mistake;
+import dev.faultline.content.wording.AuthoringError;
 import java.nio.file.Path;
 import java.util.Comparator;
 
@@ -9,7 +9,7 @@ import java.util.Comparator;
 /// @param folder the content folder that it is in
 /// @param file path below `folder`, with `/`
 /// @param line from 1; 1 also where the file as a whole is meant
-public record ContentProblem(Path folder, String file, int line, Mistake mistake)
+public record ContentProblem(Path folder, String file, int line, AuthoringError mistake)
     implements Comparable<ContentProblem> {
 
   private static final Comparator<ContentProblem> ORDER =
@@ -22,7 +22,7 @@ public record ContentProblem(Path folder, String file, int line, Mistake mistake
   }
 
   /// In a folder that is yet to be named: readers see one folder at a time.
-  ContentProblem(String file, int line, Mistake mistake) {
+  ContentProblem(String file, int line, AuthoringError mistake) {
     this(Path.of(""), file, line, mistake);
   }
 

@@ -1,8 +1,8 @@
 package dev.faultline.content;
 
 import dev.faultline.content.markdown.Markdown;
-import dev.faultline.content.markdown.Piece;
-import dev.faultline.content.markdown.Surroundings;
+import dev.faultline.content.markdown.MarkdownBlock;
+import dev.faultline.content.markdown.MarkdownContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,10 @@ import java.util.Optional;
 /// @param name of the folder
 /// @param findings what is found while it is read
 record ExerciseFolder(
-    Optional<Site> site, Site.LessonFolder lesson, String name, Findings findings) {
+    Optional<LinkTargets> site,
+    LinkTargets.LessonFolder lesson,
+    String name,
+    ContentFindings findings) {
 
   static final String FILE = "exercise.yaml";
 
@@ -42,7 +45,7 @@ record ExerciseFolder(
   /// Its `exercise.yaml`; empty, with problems, where it can not be read.
   Optional<YamlObject> yaml() {
     FileProblems problems = problems();
-    return SourceText.read(root().resolve(problems.file()), problems)
+    return ContentFileText.read(root().resolve(problems.file()), problems)
         .flatMap(source -> YamlFile.read(source.text(), 1, problems));
   }
 
@@ -52,32 +55,33 @@ record ExerciseFolder(
   }
 
   /// The hints of `file`, if it has any.
-  List<Text> hints(YamlObject file) {
+  List<BilingualText> hints(YamlObject file) {
     if (site.isEmpty() || !file.has("hints")) {
       return List.of();
     }
-    List<Text> hints = new ArrayList<>();
+    List<BilingualText> hints = new ArrayList<>();
     for (YamlObject hint : file.objects("hints")) {
-      BothLanguages.of(hint).map(this::html).ifPresent(hints::add);
+      BilingualYamlText.of(hint).map(this::html).ifPresent(hints::add);
     }
     return hints;
   }
 
   /// Sanitised HTML of a text that is Markdown.
-  Text html(BothLanguages both) {
+  BilingualText html(BilingualYamlText both) {
     if (site.isEmpty()) {
-      return new Text("", "");
+      return new BilingualText("", "");
     }
-    return new Text(html(both.zh(), Language.ZH), html(both.en(), Language.EN));
+    return new BilingualText(html(both.zh(), Language.ZH), html(both.en(), Language.EN));
   }
 
   private String html(YamlText text, Language language) {
     StringBuilder html = new StringBuilder();
-    for (Piece piece : Markdown.read(text.value(), text.line(), surroundings(language)).pieces()) {
+    for (MarkdownBlock piece :
+        Markdown.read(text.value(), text.line(), surroundings(language)).pieces()) {
       switch (piece) {
-        case Piece.Html prose -> html.append(prose.html());
-        case Piece.Directive directive -> misplaced(directive.name(), directive.line());
-        case Piece.Script script -> misplaced(script.name(), script.line());
+        case MarkdownBlock.Html prose -> html.append(prose.html());
+        case MarkdownBlock.Directive directive -> misplaced(directive.name(), directive.line());
+        case MarkdownBlock.Script script -> misplaced(script.name(), script.line());
       }
     }
     return html.toString();
@@ -87,7 +91,7 @@ record ExerciseFolder(
     problems().at(line, "directive.in-exercise", directive);
   }
 
-  private Surroundings surroundings(Language language) {
+  private MarkdownContext surroundings(Language language) {
     return new LinkResolver(
         site.orElseThrow(), lesson, language, problems(), false, findings.anchors());
   }

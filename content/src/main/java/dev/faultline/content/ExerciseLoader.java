@@ -16,8 +16,8 @@ public final class ExerciseLoader {
   /// @return empty if there is no such exercise, or if it or an outline has a problem;
   ///   [Catalogue#load(ContentFolders)] reports the reason
   public static Optional<Exercise> withoutProse(ContentFolders folders, String id) {
-    Findings findings = Findings.none();
-    Site.LessonFolder lesson = lessonFolders(folders, findings).get(id.split("/", 2)[0]);
+    ContentFindings findings = ContentFindings.none();
+    LinkTargets.LessonFolder lesson = lessonFolders(folders, findings).get(id.split("/", 2)[0]);
     String name = id.substring(id.indexOf('/') + 1);
     if (lesson == null || !id.contains("/") || !lesson.exercises().contains(name)) {
       return Optional.empty();
@@ -30,16 +30,18 @@ public final class ExerciseLoader {
         .filter(_ -> findings.problems().isEmpty());
   }
 
-  private static Map<String, Site.LessonFolder> lessonFolders(
-      ContentFolders folders, Findings findings) {
+  private static Map<String, LinkTargets.LessonFolder> lessonFolders(
+      ContentFolders folders, ContentFindings findings) {
     Outline outline = Outline.EMPTY;
-    Map<String, Site.LessonFolder> lessons = new HashMap<>();
+    Map<String, LinkTargets.LessonFolder> lessons = new HashMap<>();
     for (Path root : folders.all()) {
       Optional<Outline> read = Outline.read(root, outline, findings.problems());
       if (read.isEmpty()) {
         return Map.of();
       }
-      new SiteReader(root, findings.problems()).read(read.get()).forEach(lessons::putIfAbsent);
+      new LinkTargetsReader(root, findings.problems())
+          .read(read.get())
+          .forEach(lessons::putIfAbsent);
       outline = outline.with(read.get());
     }
     return lessons;

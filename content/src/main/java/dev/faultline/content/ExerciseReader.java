@@ -25,8 +25,8 @@ final class ExerciseReader {
         "kind", "engine", "role", "class", "title", "task", "steps", "reveal", "stages", "hints",
         "wrong", "right", "same");
     int before = folder.findings().problems().size();
-    ExerciseHead head = ExerciseHead.read(file, folder);
-    List<Text> hints = folder.hints(file);
+    ExerciseHeader head = ExerciseHeader.read(file, folder);
+    List<BilingualText> hints = folder.hints(file);
     Optional<ExerciseSpec.Reveal> reveal = reveal(file);
     StageReader stages = new StageReader(problems, head.role(), head.worlds(), head.hasArena());
     stages.read(file);
@@ -53,7 +53,7 @@ final class ExerciseReader {
   }
 
   private ExerciseSpec spec(
-      ExerciseHead head, List<FamilySpec> families, ExerciseSpec.Reveal reveal) {
+      ExerciseHeader head, List<FamilySpec> families, ExerciseSpec.Reveal reveal) {
     ExerciseSpec unversioned =
         new ExerciseSpec(
             folder.id(),

@@ -1,6 +1,6 @@
 package dev.faultline.content;
 
-import dev.faultline.content.markdown.Piece;
+import dev.faultline.content.markdown.MarkdownBlock;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -15,7 +15,8 @@ final class ExhibitDirective {
   private ExhibitDirective() {}
 
   /// Empty where `problems` was told why it can not be read.
-  static Optional<Block.ExhibitPlace> read(Piece.Directive directive, FileProblems problems) {
+  static Optional<Block.ExhibitPlace> read(
+      MarkdownBlock.Directive directive, FileProblems problems) {
     Matcher words = WORDS.matcher(directive.arguments());
     Optional<Exhibit> exhibit = words.matches() ? Exhibit.of(words.group(1)) : Optional.empty();
     if (exhibit.isEmpty()) {

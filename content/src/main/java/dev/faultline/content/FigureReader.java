@@ -54,11 +54,11 @@ final class FigureReader {
       return Optional.empty();
     }
     FileProblems problems = asking.in(file);
-    return SourceText.read(root.resolve(file), problems)
+    return ContentFileText.read(root.resolve(file), problems)
         .flatMap(source -> inline(source, idOf(name), problems));
   }
 
-  private static Optional<String> inline(SourceText source, String id, FileProblems problems) {
+  private static Optional<String> inline(ContentFileText source, String id, FileProblems problems) {
     try {
       return Optional.of(InlineSvg.of(source.text(), id));
     } catch (BadFigureException e) {

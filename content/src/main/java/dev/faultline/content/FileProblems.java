@@ -1,6 +1,6 @@
 package dev.faultline.content;
 
-import dev.faultline.content.wording.Mistake;
+import dev.faultline.content.wording.AuthoringError;
 import java.util.List;
 
 /// Takes down what is wrong in one file.
@@ -9,13 +9,13 @@ import java.util.List;
 /// @param all where the problems of all files are gathered
 record FileProblems(String file, List<ContentProblem> all) {
 
-  void at(int line, Mistake mistake) {
+  void at(int line, AuthoringError mistake) {
     all.add(new ContentProblem(file, line, mistake));
   }
 
-  /// Takes down the mistake `key` with its arguments; see {@link Mistake#of}.
+  /// Takes down the mistake `key` with its arguments; see {@link AuthoringError#of}.
   void at(int line, String key, Object... arguments) {
-    at(line, Mistake.of(key, arguments));
+    at(line, AuthoringError.of(key, arguments));
   }
 
   /// The same list, for another file.

@@ -1,7 +1,7 @@
 package dev.faultline.content;
 
 import dev.faultline.grader.ExerciseSpec;
-import dev.faultline.grader.Secret;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import java.util.Iterator;
@@ -18,10 +18,10 @@ final class FirstFailure {
   ///
   /// @param known whole verdicts under other secrets, which tell how far to go at first
   static List<Verdict> under(
-      List<Secret> secrets,
+      List<GradingSecret> secrets,
       Submission submission,
       List<Verdict> known,
-      BiFunction<List<Secret>, Submission, List<Verdict>> judge) {
+      BiFunction<List<GradingSecret>, Submission, List<Verdict>> judge) {
     ExerciseSpec whole = submission.exercise();
     int all = whole.families().size();
     int needed = known.stream().mapToInt(verdict -> needed(verdict, all)).max().orElse(all);
@@ -31,7 +31,7 @@ final class FirstFailure {
     List<Verdict> early =
         judge.apply(
             secrets, new Submission(whole.upTo(needed), submission.files(), submission.mode()));
-    List<Secret> open =
+    List<GradingSecret> open =
         IntStream.range(0, secrets.size())
             .filter(i -> !isFailed(early.get(i)))
             .mapToObj(secrets::get)

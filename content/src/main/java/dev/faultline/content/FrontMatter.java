@@ -24,8 +24,8 @@ record FrontMatter(
   private static final Pattern LIKE_FENCE = Pattern.compile("[-－—–―─−]+");
 
   /// Reads it from the beginning of a lesson's file.
-  static Optional<FrontMatter> read(SourceText source) {
-    List<String> lines = List.of(Blanks.plain(source.text()).split("\n", -1));
+  static Optional<FrontMatter> read(ContentFileText source) {
+    List<String> lines = List.of(WhitespaceNormalizer.plain(source.text()).split("\n", -1));
     int begin = 0;
     while (begin < lines.size() - 1 && lines.get(begin).isBlank()) {
       begin++;

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// All terms that are explained, as `lessons/glossary.yaml` lists them.
 public record Glossary(List<Term> terms) {
 
-  static final String FILE = SiteReader.LESSONS + "/glossary.yaml";
+  static final String FILE = LinkTargetsReader.LESSONS + "/glossary.yaml";
 
   /// The one without terms.
   static final Glossary EMPTY = new Glossary(List.of());
@@ -32,7 +32,7 @@ public record Glossary(List<Term> terms) {
       return EMPTY;
     }
     FileProblems problems = new FileProblems(FILE, all);
-    return SourceText.read(root.resolve(FILE), problems)
+    return ContentFileText.read(root.resolve(FILE), problems)
         .flatMap(source -> YamlFile.read(source.text(), 1, problems))
         .map(file -> new GlossaryReader(outline.byId().keySet(), problems).glossary(file))
         .orElse(EMPTY);

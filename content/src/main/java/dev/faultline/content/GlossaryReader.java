@@ -1,9 +1,9 @@
 package dev.faultline.content;
 
+import dev.faultline.content.markdown.LinkDestination;
 import dev.faultline.content.markdown.Markdown;
-import dev.faultline.content.markdown.Surroundings;
-import dev.faultline.content.markdown.Target;
-import dev.faultline.content.wording.Mistake;
+import dev.faultline.content.markdown.MarkdownContext;
+import dev.faultline.content.wording.AuthoringError;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ final class GlossaryReader {
     Set<String> only = object.has("lessons") ? lessons(object) : Set.of();
     List<String> zh = names(object, Language.ZH, only);
     List<String> en = names(object, Language.EN, only);
-    Optional<BothLanguages> about = BothLanguages.in(object, "about");
+    Optional<BilingualYamlText> about = BilingualYamlText.in(object, "about");
     about.ifPresent(text -> List.of(text.zh(), text.en()).forEach(this::checkShort));
     String source = object.has("source") ? object.text("source").map(this::html).orElse("") : "";
     return id.isEmpty() || zh.isEmpty() || en.isEmpty() || about.isEmpty()
@@ -115,20 +115,20 @@ final class GlossaryReader {
   }
 
   /// A source may link to the web alone.
-  private record OfSource(FileProblems problems) implements Surroundings {
+  private record OfSource(FileProblems problems) implements MarkdownContext {
 
     @Override
-    public void problem(int line, Mistake mistake) {
+    public void problem(int line, AuthoringError mistake) {
       problems.at(line, mistake);
     }
 
     @Override
-    public Target target(String link, int line) {
+    public LinkDestination target(String link, int line) {
       if (link.startsWith("https://")) {
-        return new Target.Address(link);
+        return new LinkDestination.Address(link);
       }
       problem(line, "link.not-web", link);
-      return new Target.Broken();
+      return new LinkDestination.Broken();
     }
 
     @Override

@@ -3,8 +3,8 @@ package dev.faultline.content;
 import dev.faultline.content.LessonDraft.Place;
 import dev.faultline.content.flow.FlowScript;
 import dev.faultline.content.markdown.Markdown;
-import dev.faultline.content.markdown.Piece;
-import dev.faultline.content.markdown.Prose;
+import dev.faultline.content.markdown.MarkdownBlock;
+import dev.faultline.content.markdown.MarkdownDocument;
 import dev.faultline.content.trace.TraceScript;
 import dev.faultline.engine.gossip.epidemic.Opening;
 import dev.faultline.sim.Engine;
@@ -40,26 +40,26 @@ final class LessonParser {
   }
 
   /// Reads `source`; empty where its front matter can not be read.
-  Optional<LessonDraft> parse(SourceText source) {
+  Optional<LessonDraft> parse(ContentFileText source) {
     return FrontMatter.read(source).map(this::draft);
   }
 
   private LessonDraft draft(FrontMatter front) {
-    Prose prose = Markdown.read(front.text(), front.textLine(), links);
-    for (Piece piece : prose.pieces()) {
+    MarkdownDocument prose = Markdown.read(front.text(), front.textLine(), links);
+    for (MarkdownBlock piece : prose.pieces()) {
       switch (piece) {
-        case Piece.Html html -> blocks.add(new Block.Prose(html.html()));
-        case Piece.Directive directive -> directive(directive);
-        case Piece.Script script -> script(script);
+        case MarkdownBlock.Html html -> blocks.add(new Block.Prose(html.html()));
+        case MarkdownBlock.Directive directive -> directive(directive);
+        case MarkdownBlock.Script script -> script(script);
       }
     }
     List<Heading> headings =
         prose.sections().stream()
             .map(section -> new Heading(section.level(), section.id(), section.text()))
             .toList();
-    List<Source> sources =
+    List<Citation> sources =
         front.sources().stream()
-            .map(text -> new Source(Markdown.inline(text.value(), text.line(), links)))
+            .map(text -> new Citation(Markdown.inline(text.value(), text.line(), links)))
             .toList();
     List<Block> linked =
         TermLinks.link(blocks, links.lesson().id(), links.language(), links.site().glossary());
@@ -67,7 +67,7 @@ final class LessonParser {
     return new LessonDraft(problems, text, front.after(), prose.sections(), places);
   }
 
-  private void directive(Piece.Directive directive) {
+  private void directive(MarkdownBlock.Directive directive) {
     switch (directive.name()) {
       case "exercise" -> exercise(directive);
       case "sandbox" -> sandbox(directive);
@@ -82,7 +82,7 @@ final class LessonParser {
     }
   }
 
-  private void exercise(Piece.Directive directive) {
+  private void exercise(MarkdownBlock.Directive directive) {
     String name = directive.arguments();
     if (!links.lesson().exercises().contains(name)) {
       problems.at(directive.line(), "exercise.unplaceable", name, links.lesson().exercises());
@@ -92,7 +92,7 @@ final class LessonParser {
     blocks.add(new Block.ExercisePlace(links.lesson().id() + "/" + name));
   }
 
-  private void sandbox(Piece.Directive directive) {
+  private void sandbox(MarkdownBlock.Directive directive) {
     Matcher matcher = SANDBOX.matcher(directive.arguments());
     if (!matcher.matches()) {
       problems.at(directive.line(), "sandbox.unreadable", directive.arguments());
@@ -118,7 +118,7 @@ final class LessonParser {
     }
   }
 
-  private void epidemic(Piece.Directive directive) {
+  private void epidemic(MarkdownBlock.Directive directive) {
     for (Opening opening : Opening.values()) {
       if (directive.arguments().equals("preset=" + opening.id())) {
         place("panel", "epidemic-" + opening.id(), directive.line());
@@ -131,7 +131,7 @@ final class LessonParser {
   }
 
   /// A panel that takes nothing, and stands once.
-  private void bare(Piece.Directive directive, Block panel) {
+  private void bare(MarkdownBlock.Directive directive, Block panel) {
     if (!directive.arguments().isEmpty()) {
       problems.at(directive.line(), "directive.bare", directive.name(), directive.arguments());
       return;
@@ -140,7 +140,7 @@ final class LessonParser {
     blocks.add(panel);
   }
 
-  private void exhibit(Piece.Directive directive) {
+  private void exhibit(MarkdownBlock.Directive directive) {
     ExhibitDirective.read(directive, problems)
         .ifPresent(it -> {
           place("panel", it.exhibit().id() + "-" + it.preset(), directive.line());
@@ -148,11 +148,11 @@ final class LessonParser {
         });
   }
 
-  private void sql(Piece.Directive directive) {
+  private void sql(MarkdownBlock.Directive directive) {
     new SqlDirective(directive, problems).read().ifPresent(blocks::add);
   }
 
-  private void figure(Piece.Directive directive) {
+  private void figure(MarkdownBlock.Directive directive) {
     int line = directive.line();
     Matcher matcher = FIGURE.matcher(directive.arguments());
     if (!matcher.matches()) {
@@ -167,7 +167,7 @@ final class LessonParser {
         .ifPresent(svg -> blocks.add(new Block.Figure(FigureReader.idOf(name), svg, caption)));
   }
 
-  private void script(Piece.Script script) {
+  private void script(MarkdownBlock.Script script) {
     TraceScript.nameOf(script).ifPresent(name -> place("figure", name, script.line()));
     if (script.name().equals("flow")) {
       FlowScript.read(script, links).map(Block.Still::new).ifPresent(blocks::add);

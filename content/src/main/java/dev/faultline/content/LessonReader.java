@@ -17,11 +17,11 @@ final class LessonReader {
   /// What `kind` says, or could, of an exercise in which a strategy is to be written.
   private static final String STRATEGY_KIND = "strategy";
 
-  private final Site site;
-  private final Site.LessonFolder folder;
-  private final Findings findings;
+  private final LinkTargets site;
+  private final LinkTargets.LessonFolder folder;
+  private final ContentFindings findings;
 
-  LessonReader(Site site, Site.LessonFolder folder, Findings findings) {
+  LessonReader(LinkTargets site, LinkTargets.LessonFolder folder, ContentFindings findings) {
     this.site = site;
     this.folder = folder;
     this.findings = findings;
@@ -32,7 +32,7 @@ final class LessonReader {
   }
 
   /// The lesson; empty, with problems, where a text or an exercise can not be read.
-  Optional<ReadLesson> read() {
+  Optional<ParsedLesson> read() {
     Map<Language, LessonDraft> drafts = new EnumMap<>(Language.class);
     for (Language language : Language.values()) {
       draft(language).ifPresent(draft -> drafts.put(language, draft));
@@ -56,7 +56,7 @@ final class LessonReader {
               values(zh.after()));
     }
     checkPlaced(zh);
-    new DraftedRuns(folder, zh, en).check();
+    new LessonFigureRuns(folder, zh, en).check();
     Lesson lesson =
         new Lesson(
             folder.id(),
@@ -65,7 +65,7 @@ final class LessonReader {
             Map.of(Language.ZH, zh.text(), Language.EN, en.text()),
             placed(exercises, zh),
             placed(puzzles, zh));
-    return Optional.of(new ReadLesson(lesson, zh.problems(), zh.after()));
+    return Optional.of(new ParsedLesson(lesson, zh.problems(), zh.after()));
   }
 
   private Optional<LessonDraft> draft(Language language) {
@@ -78,7 +78,8 @@ final class LessonReader {
     }
     LinkResolver links =
         new LinkResolver(site, folder, language, problems, true, findings.anchors());
-    return SourceText.read(file, problems).flatMap(new LessonParser(folder.root(), links)::parse);
+    return ContentFileText.read(file, problems)
+        .flatMap(new LessonParser(folder.root(), links)::parse);
   }
 
   /// Reads the exercises into the map of their kind, by the names of their folders.
@@ -97,7 +98,7 @@ final class LessonReader {
     written.forEach((name, read) -> read.ifPresent(it -> exercises.put(name, it)));
     // A puzzle may be made of what an exercise has.
     toBreak.forEach((files, yaml) ->
-        new PuzzleReader(files, new FlawedReader(files, written))
+        new PuzzleReader(files, new PuzzleStrategyReader(files, written))
             .read(yaml)
             .ifPresent(puzzle -> puzzles.put(files.name(), puzzle)));
   }
@@ -181,7 +182,7 @@ final class LessonReader {
       }
     }
     for (String figure :
-        Listing.names(
+        FolderListing.names(
             folder.root(), folder.path() + "/" + FigureReader.FOLDER, findings.problems())) {
       if (!placed.contains(figure)) {
         new FileProblems(

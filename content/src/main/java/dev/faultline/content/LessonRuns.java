@@ -1,10 +1,10 @@
 package dev.faultline.content;
 
 import dev.faultline.content.markdown.JavaHighlighter;
-import dev.faultline.content.markdown.Piece;
-import dev.faultline.content.trace.Making;
-import dev.faultline.content.trace.Shot;
-import dev.faultline.content.trace.ShotCheck;
+import dev.faultline.content.markdown.MarkdownBlock;
+import dev.faultline.content.trace.FigureRun;
+import dev.faultline.content.trace.FigureRunChecker;
+import dev.faultline.content.trace.RunRecipe;
 import dev.faultline.content.trace.TraceFigure;
 import dev.faultline.content.trace.TraceScript;
 import dev.faultline.grader.ExerciseSpec;
@@ -39,7 +39,7 @@ final class LessonRuns {
   }
 
   /// The block that `script` says; empty, with problems, where it can not be read.
-  Optional<Block> read(Piece.Script script) {
+  Optional<Block> read(MarkdownBlock.Script script) {
     return TraceScript.read(script, names(links.lesson(), problems), links)
         .map(figure -> {
           check(figure);
@@ -48,10 +48,10 @@ final class LessonRuns {
   }
 
   /// Names of the strategies that lie beside `lesson`.
-  static Set<String> names(Site.LessonFolder lesson, FileProblems problems) {
+  static Set<String> names(LinkTargets.LessonFolder lesson, FileProblems problems) {
     Set<String> names = new TreeSet<>();
     String folder = lesson.path() + "/" + FOLDER;
-    for (String name : Listing.names(lesson.root(), folder, problems.all())) {
+    for (String name : FolderListing.names(lesson.root(), folder, problems.all())) {
       if (name.matches("[A-Z][A-Za-z0-9]*\\.java")) {
         names.add(name.substring(0, name.length() - JAVA.length()));
       } else {
@@ -64,14 +64,14 @@ final class LessonRuns {
   private void check(TraceFigure figure) {
     figure.shots().stream()
         .filter(shot -> shot.making().strategy().isEmpty())
-        .flatMap(shot -> ShotCheck.of(shot, shot.making().playPlain()).stream())
+        .flatMap(shot -> FigureRunChecker.of(shot, shot.making().playPlain()).stream())
         .forEach(wrong -> problems.at(wrong.line(), wrong.mistake()));
   }
 
   private Map<String, AuthorStrategy> strategies(TraceFigure figure) {
     Map<String, AuthorStrategy> strategies = new LinkedHashMap<>();
-    for (Shot shot : figure.shots()) {
-      Making making = shot.making();
+    for (FigureRun shot : figure.shots()) {
+      RunRecipe making = shot.making();
       making
           .strategy()
           .flatMap(name -> strategy(name, making))
@@ -80,9 +80,9 @@ final class LessonRuns {
     return strategies;
   }
 
-  private Optional<AuthorStrategy> strategy(String name, Making making) {
+  private Optional<AuthorStrategy> strategy(String name, RunRecipe making) {
     FileProblems java = problems.in(links.lesson().path() + "/" + FOLDER + "/" + name + JAVA);
-    return SourceText.read(links.lesson().root().resolve(java.file()), java)
+    return ContentFileText.read(links.lesson().root().resolve(java.file()), java)
         .map(source -> {
           if (JavaHighlighter.hasPackage(source.text())) {
             java.at(1, "strategy.package");
@@ -94,7 +94,7 @@ final class LessonRuns {
         });
   }
 
-  private AuthorStrategy strategy(String name, Making making, String source) {
+  private AuthorStrategy strategy(String name, RunRecipe making, String source) {
     ExerciseSpec spec =
         new ExerciseSpec(
             links.lesson().id() + "/" + name,

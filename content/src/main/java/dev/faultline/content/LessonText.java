@@ -14,7 +14,7 @@ public record LessonText(
     String summary,
     List<Heading> headings,
     List<Block> blocks,
-    List<Source> sources) {
+    List<Citation> sources) {
 
   public LessonText {
     headings = List.copyOf(headings);

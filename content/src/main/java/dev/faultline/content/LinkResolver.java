@@ -1,8 +1,8 @@
 package dev.faultline.content;
 
-import dev.faultline.content.markdown.Surroundings;
-import dev.faultline.content.markdown.Target;
-import dev.faultline.content.wording.Mistake;
+import dev.faultline.content.markdown.LinkDestination;
+import dev.faultline.content.markdown.MarkdownContext;
+import dev.faultline.content.wording.AuthoringError;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.InvalidPathException;
@@ -18,13 +18,13 @@ import java.util.regex.Pattern;
 /// @param isWhole whether it is the lesson's text, and not a task of it
 /// @param anchors takes what can be checked only when all lessons are read
 record LinkResolver(
-    Site site,
-    Site.LessonFolder lesson,
+    LinkTargets site,
+    LinkTargets.LessonFolder lesson,
     Language language,
     FileProblems problems,
     boolean isWhole,
     List<Anchor> anchors)
-    implements Surroundings {
+    implements MarkdownContext {
 
   private static final Pattern LESSON = Pattern.compile("lesson:([^#]*)(?:#(.*))?");
   private static final Pattern EXERCISE = Pattern.compile("exercise:([^/#]*)/([^/#]*)");
@@ -33,12 +33,12 @@ record LinkResolver(
       Pattern.compile("([^:?#]+/)lesson\\.(?:zh|en)\\.md(?:#(.*))?");
 
   @Override
-  public void problem(int line, Mistake mistake) {
+  public void problem(int line, AuthoringError mistake) {
     problems.at(line, mistake);
   }
 
   @Override
-  public Target target(String link, int line) {
+  public LinkDestination target(String link, int line) {
     if (link.startsWith("#")) {
       return here(link.substring(1), line);
     }
@@ -47,7 +47,7 @@ record LinkResolver(
     }
     Matcher lessonLink = LESSON.matcher(link);
     if (lessonLink.matches()) {
-      Optional<Site.LessonFolder> target = site.lesson(lessonLink.group(1));
+      Optional<LinkTargets.LessonFolder> target = site.lesson(lessonLink.group(1));
       return target
           .map(found -> to(found, lessonLink.group(2), line))
           .orElseGet(() -> broken(link, line, "link.no-lesson", lessonLink.group(1), Outline.FILE));
@@ -60,7 +60,7 @@ record LinkResolver(
     if (termLink.matches()) {
       return site.glossary()
           .term(termLink.group(1))
-          .<Target>map(term -> new Target.Address(term.url(language)))
+          .<LinkDestination>map(term -> new LinkDestination.Address(term.url(language)))
           .orElseGet(() -> broken(link, line, "link.no-term", termLink.group(1), Glossary.FILE));
     }
     Matcher fileLink = FILE.matcher(link);
@@ -70,41 +70,41 @@ record LinkResolver(
     return broken(link, line, "link.no-kind");
   }
 
-  private Target here(String id, int line) {
+  private LinkDestination here(String id, int line) {
     if (lesson.exercises().contains(id)) {
       return isWhole
-          ? new Target.Address("#exercise-" + lesson.id() + "-" + id)
-          : new Target.Address(exercisePath(lesson.id(), id));
+          ? new LinkDestination.Address("#exercise-" + lesson.id() + "-" + id)
+          : new LinkDestination.Address(exercisePath(lesson.id(), id));
     }
     anchors.add(new Anchor(problems, line, lesson.id(), id));
-    return new Target.Address(isWhole ? "#" + id : lessonPath(lesson.id()) + "#" + id);
+    return new LinkDestination.Address(isWhole ? "#" + id : lessonPath(lesson.id()) + "#" + id);
   }
 
-  private Target to(
-      Site.LessonFolder target, @org.jspecify.annotations.Nullable String id, int line) {
+  private LinkDestination to(
+      LinkTargets.LessonFolder target, @org.jspecify.annotations.Nullable String id, int line) {
     if (!target.written()) {
-      return new Target.Planned();
+      return new LinkDestination.Planned();
     }
     if (id == null) {
-      return new Target.Address(lessonPath(target.id()));
+      return new LinkDestination.Address(lessonPath(target.id()));
     }
     anchors.add(new Anchor(problems, line, target.id(), id));
-    return new Target.Address(lessonPath(target.id()) + "#" + id);
+    return new LinkDestination.Address(lessonPath(target.id()) + "#" + id);
   }
 
-  private Target toExercise(String link, String lessonId, String name, int line) {
+  private LinkDestination toExercise(String link, String lessonId, String name, int line) {
     boolean there =
         site.lesson(lessonId).map(found -> found.exercises().contains(name)).orElse(false);
     return there
-        ? new Target.Address(exercisePath(lessonId, name))
+        ? new LinkDestination.Address(exercisePath(lessonId, name))
         : broken(link, line, "link.no-exercise", lessonId, name);
   }
 
-  private Target toFile(
+  private LinkDestination toFile(
       String link, String folder, @org.jspecify.annotations.Nullable String id, int line) {
     try {
       Path path = Path.of(lesson.path()).resolve(folder).normalize();
-      Optional<Site.LessonFolder> target =
+      Optional<LinkTargets.LessonFolder> target =
           site.lessonIn(lesson.root(), path.toString().replace('\\', '/'));
       if (target.isPresent()) {
         return to(target.get(), id, line);
@@ -115,10 +115,10 @@ record LinkResolver(
     return broken(link, line, "link.no-folder");
   }
 
-  private Target elsewhere(String link, int line) {
+  private LinkDestination elsewhere(String link, int line) {
     try {
       if (new URI(link).getHost() != null) {
-        return new Target.Address(link);
+        return new LinkDestination.Address(link);
       }
     } catch (URISyntaxException e) {
       // Told below.
@@ -126,9 +126,9 @@ record LinkResolver(
     return broken(link, line, "link.no-address");
   }
 
-  private Target broken(String link, int line, String why, Object... arguments) {
-    problems.at(line, "link.broken", link, Mistake.of(why, arguments));
-    return new Target.Broken();
+  private LinkDestination broken(String link, int line, String why, Object... arguments) {
+    problems.at(line, "link.broken", link, AuthoringError.of(why, arguments));
+    return new LinkDestination.Broken();
   }
 
   private String lessonPath(String id) {

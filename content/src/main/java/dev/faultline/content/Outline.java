@@ -24,7 +24,7 @@ record Outline(List<PartOutline> parts, boolean standalone) {
   }
 
   /// A part with its lessons.
-  record PartOutline(String id, Text title, List<LessonOutline> lessons) {
+  record PartOutline(String id, BilingualText title, List<LessonOutline> lessons) {
 
     PartOutline {
       lessons = List.copyOf(lessons);
@@ -34,14 +34,14 @@ record Outline(List<PartOutline> parts, boolean standalone) {
   /// A lesson.
   ///
   /// @param place the line that lists it, as `file:line`
-  record LessonOutline(String id, Text title, String place) {}
+  record LessonOutline(String id, BilingualText title, String place) {}
 
   /// Reads `outline.yaml` below `root`.
   ///
   /// @param before what was read from other folders: its parts can be added to, its ids are taken
   static Optional<Outline> read(Path root, Outline before, List<ContentProblem> all) {
     FileProblems problems = new FileProblems(FILE, all);
-    return SourceText.read(root.resolve(FILE), problems)
+    return ContentFileText.read(root.resolve(FILE), problems)
         .flatMap(source -> YamlFile.read(source.text(), 1, problems))
         .map(file -> new OutlineReader(root, before, problems).outline(file));
   }

@@ -37,7 +37,7 @@ final class OutlineReader {
     for (YamlObject part : file.objects("parts")) {
       part.allowOnly("id", "zh", "en", "lessons");
       Optional<String> id = id(part, partLines).map(YamlText::value);
-      Optional<Text> title = partTitle(part, id.flatMap(before::part));
+      Optional<BilingualText> title = partTitle(part, id.flatMap(before::part));
       List<LessonOutline> lessons = lessons(part);
       if (id.isPresent() && title.isPresent()) {
         parts.add(new PartOutline(id.get(), title.get(), lessons));
@@ -61,11 +61,11 @@ final class OutlineReader {
   }
 
   /// A part that is there already has its title from there.
-  private Optional<Text> partTitle(YamlObject part, Optional<PartOutline> there) {
+  private Optional<BilingualText> partTitle(YamlObject part, Optional<PartOutline> there) {
     if (there.isEmpty()) {
-      return BothLanguages.ofKeys(part).map(BothLanguages::plain);
+      return BilingualYamlText.ofKeys(part).map(BilingualYamlText::plain);
     }
-    Text title = there.get().title();
+    BilingualText title = there.get().title();
     for (String key : List.of("zh", "en")) {
       String known = key.equals("zh") ? title.zh() : title.en();
       if (part.has(key) && !part.text(key).map(YamlText::value).orElse("").strip().equals(known)) {
@@ -80,7 +80,8 @@ final class OutlineReader {
     for (YamlObject lesson : part.objects("lessons")) {
       lesson.allowOnly("id", "zh", "en");
       Optional<YamlText> id = id(lesson, lessonLines);
-      Optional<Text> title = BothLanguages.ofKeys(lesson).map(BothLanguages::plain);
+      Optional<BilingualText> title =
+          BilingualYamlText.ofKeys(lesson).map(BilingualYamlText::plain);
       id.ifPresent(this::checkFree);
       if (id.isPresent() && title.isPresent()) {
         String place = root.resolve(Outline.FILE) + ":" + id.get().line();

@@ -10,32 +10,32 @@ import java.util.Set;
 /// Checks what lessons build on: it must exist, and there must be no circle.
 final class Prerequisites {
 
-  private final Site site;
-  private final Map<String, ReadLesson> lessons = new HashMap<>();
+  private final LinkTargets site;
+  private final Map<String, ParsedLesson> lessons = new HashMap<>();
   private final Set<String> done = new HashSet<>();
 
-  private Prerequisites(Site site) {
+  private Prerequisites(LinkTargets site) {
     this.site = site;
   }
 
   /// Takes down what is wrong with the prerequisites of `lessons`, which all have been read.
-  static void check(List<ReadLesson> lessons, Site site) {
+  static void check(List<ParsedLesson> lessons, LinkTargets site) {
     Prerequisites all = new Prerequisites(site);
     lessons.forEach(lesson -> all.lessons.put(lesson.lesson().id(), lesson));
-    for (ReadLesson lesson : lessons) {
+    for (ParsedLesson lesson : lessons) {
       lesson.after().forEach(id -> all.checkKnown(lesson, id));
       all.walk(lesson, new ArrayList<>());
     }
   }
 
-  private void checkKnown(ReadLesson lesson, YamlText id) {
+  private void checkKnown(ParsedLesson lesson, YamlText id) {
     if (site.lesson(id.value()).isEmpty()) {
       lesson.problems().at(id.line(), "lesson.after.unknown", id.value(), Outline.FILE);
     }
   }
 
   /// @param path the lessons that led here, each built on the next
-  private void walk(ReadLesson lesson, List<String> path) {
+  private void walk(ParsedLesson lesson, List<String> path) {
     if (!done.add(lesson.lesson().id())) {
       return;
     }

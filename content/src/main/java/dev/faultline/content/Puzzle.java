@@ -20,9 +20,9 @@ import java.util.Set;
 /// @param shortest the fewest actions that are known to break it; never shown
 public record Puzzle(
     String lessonId,
-    Text title,
-    Text taskHtml,
-    List<Text> hints,
+    BilingualText title,
+    BilingualText taskHtml,
+    List<BilingualText> hints,
     String preset,
     Set<Tool> tools,
     String property,

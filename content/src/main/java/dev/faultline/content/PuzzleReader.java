@@ -27,10 +27,10 @@ final class PuzzleReader {
   static final String KIND = "break";
 
   private final ExerciseFolder folder;
-  private final FlawedReader flawed;
+  private final PuzzleStrategyReader flawed;
   private final FileProblems problems;
 
-  PuzzleReader(ExerciseFolder folder, FlawedReader flawed) {
+  PuzzleReader(ExerciseFolder folder, PuzzleStrategyReader flawed) {
     this.folder = folder;
     this.flawed = flawed;
     this.problems = folder.problems();
@@ -53,8 +53,8 @@ final class PuzzleReader {
         "flawed",
         "shortest");
     int before = folder.findings().problems().size();
-    ExerciseHead head = ExerciseHead.read(file, folder);
-    List<Text> hints = folder.hints(file);
+    ExerciseHeader head = ExerciseHeader.read(file, folder);
+    List<BilingualText> hints = folder.hints(file);
     Optional<String> preset = head.engine().flatMap(engine -> preset(file, engine, head.role()));
     Optional<String> property = head.role().flatMap(role -> property(file, head, role));
     Set<Tool> tools = tools(file);
@@ -80,7 +80,7 @@ final class PuzzleReader {
             shortest));
   }
 
-  private AuthorStrategy strategy(ExerciseHead head, String goal, SourceFile source) {
+  private AuthorStrategy strategy(ExerciseHeader head, String goal, SourceFile source) {
     Engine engine = head.engine().orElseThrow();
     ExerciseSpec spec =
         new ExerciseSpec(
@@ -110,7 +110,7 @@ final class PuzzleReader {
     return name.map(YamlText::value);
   }
 
-  private Optional<String> property(YamlObject file, ExerciseHead head, Role role) {
+  private Optional<String> property(YamlObject file, ExerciseHeader head, Role role) {
     // The troubles of a flow end by themselves, so all that is judged of it can break by hand.
     boolean isFlow = head.engine().filter(it -> FlowEngine.isFlow(it, role.id())).isPresent();
     Optional<YamlText> name = file.text("property");

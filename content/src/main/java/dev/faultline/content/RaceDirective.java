@@ -1,6 +1,6 @@
 package dev.faultline.content;
 
-import dev.faultline.content.markdown.Piece;
+import dev.faultline.content.markdown.MarkdownBlock;
 import dev.faultline.engine.cache.policy.Known;
 import dev.faultline.engine.cache.replay.TraceName;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// Reads `:::race trace=NAME show=ONE,OTHER`, whose last part may be left out.
 ///
 /// @param problems hears what is wrong with it
-record RaceDirective(Piece.Directive directive, FileProblems problems) {
+record RaceDirective(MarkdownBlock.Directive directive, FileProblems problems) {
 
   private static final Pattern ARGUMENTS = Pattern.compile("trace=(\\S+)(?:\\s+show=(\\S+))?");
 

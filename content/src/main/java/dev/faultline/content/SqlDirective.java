@@ -1,9 +1,9 @@
 package dev.faultline.content;
 
-import dev.faultline.content.markdown.Piece;
+import dev.faultline.content.markdown.MarkdownBlock;
 import dev.faultline.sql.Isolation;
 import dev.faultline.sql.Presets;
-import dev.faultline.sql.Script;
+import dev.faultline.sql.SqlScript;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /// Reads `:::sql preset=NAME levels=ONE,OTHER`, whose last part may be left out.
 ///
 /// @param problems hears what is wrong with it
-record SqlDirective(Piece.Directive directive, FileProblems problems) {
+record SqlDirective(MarkdownBlock.Directive directive, FileProblems problems) {
 
   private static final Pattern ARGUMENTS =
       Pattern.compile("preset=(\\S+)(?:\\s+levels=([^\\s,]+(?:,[^\\s,]+)*))?");
@@ -24,7 +24,7 @@ record SqlDirective(Piece.Directive directive, FileProblems problems) {
       return problem("sql.unreadable", directive.arguments());
     }
     String preset = matcher.group(1);
-    Optional<Script> script = Presets.named(preset, List.of(Isolation.READ_COMMITTED));
+    Optional<SqlScript> script = Presets.named(preset, List.of(Isolation.READ_COMMITTED));
     if (script.isEmpty()) {
       return problem("sql.preset", preset, Presets.names());
     }

@@ -51,7 +51,8 @@ final class StageReader {
   void read(YamlObject file) {
     for (YamlObject stage : file.objects("stages")) {
       stage.allowOnly("title", "families");
-      Optional<Text> title = BothLanguages.in(stage, "title").map(BothLanguages::plain);
+      Optional<BilingualText> title =
+          BilingualYamlText.in(stage, "title").map(BilingualYamlText::plain);
       List<String> ids = new ArrayList<>();
       for (YamlObject family : stage.objects("families")) {
         family(family).ifPresent(ids::add);

@@ -6,7 +6,7 @@ import java.util.List;
 ///
 /// @param title plain text
 /// @param families ids of the families that make the stage, in order
-public record StageText(Text title, List<String> families) {
+public record StageText(BilingualText title, List<String> families) {
 
   public StageText {
     families = List.copyOf(families);

@@ -22,7 +22,7 @@ final class StrategyReader {
 
   private final Path root;
   private final String folder;
-  private final Findings findings;
+  private final ContentFindings findings;
   private Optional<SourceFile> starter = Optional.empty();
   private Optional<SourceFile> reference = Optional.empty();
   private final List<WrongStrategy> wrong = new ArrayList<>();
@@ -30,7 +30,7 @@ final class StrategyReader {
 
   /// @param root the content folder
   /// @param folder the exercise's, below `root`
-  StrategyReader(Path root, String folder, Findings findings) {
+  StrategyReader(Path root, String folder, ContentFindings findings) {
     this.root = root;
     this.folder = folder;
     this.findings = findings;
@@ -115,7 +115,7 @@ final class StrategyReader {
       return Optional.empty();
     }
     FileProblems problems = problems(path);
-    Optional<SourceText> text = SourceText.read(file, problems);
+    Optional<ContentFileText> text = ContentFileText.read(file, problems);
     if (text.isEmpty()) {
       return Optional.empty();
     }
@@ -151,7 +151,7 @@ final class StrategyReader {
 
   /// A strategy that nobody judges proves nothing.
   private void checkListed(String kind, Set<String> listed) {
-    Listing.names(root, folder + "/" + kind, findings.problems()).stream()
+    FolderListing.names(root, folder + "/" + kind, findings.problems()).stream()
         .filter(name -> name.endsWith(".java") && !listed.contains(name))
         .forEach(name -> problems(kind + "/" + name).at(1, "strategy.unlisted", kind));
   }

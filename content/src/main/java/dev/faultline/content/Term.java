@@ -15,7 +15,7 @@ public record Term(
     String id,
     List<String> zh,
     List<String> en,
-    Text about,
+    BilingualText about,
     String sourceHtml,
     Set<String> lessons) {
 

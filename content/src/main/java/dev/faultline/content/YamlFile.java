@@ -1,6 +1,6 @@
 package dev.faultline.content;
 
-import dev.faultline.content.wording.Mistake;
+import dev.faultline.content.wording.AuthoringError;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,11 +32,11 @@ final class YamlFile {
   /// @param text YAML
   /// @param firstLine the number of its first line in its file, from 1
   static Optional<YamlObject> read(String text, int firstLine, FileProblems problems) {
-    List<String> lines = Arrays.asList(Blanks.plainYaml(text).split("\n", -1));
-    List<YamlSlip> slips = new ArrayList<>();
+    List<String> lines = Arrays.asList(WhitespaceNormalizer.plainYaml(text).split("\n", -1));
+    List<YamlPitfall> slips = new ArrayList<>();
     Optional<Node> root = mend(lines, slips);
     slips.stream()
-        .sorted(Comparator.comparingInt(YamlSlip::index))
+        .sorted(Comparator.comparingInt(YamlPitfall::index))
         .forEach(slip -> problems.at(firstLine + slip.index(), slip.mistake()));
     if (root.isPresent() && root.get() instanceof MappingNode mapping) {
       return Optional.of(YamlObject.of(mapping, new YamlSource(lines, firstLine, problems)));
@@ -49,21 +49,21 @@ final class YamlFile {
 
   /// What `lines` are once they say what was meant; empty where there is nothing, or a slip can not
   /// be mended.
-  private static Optional<Node> mend(List<String> lines, List<YamlSlip> slips) {
+  private static Optional<Node> mend(List<String> lines, List<YamlPitfall> slips) {
     while (slips.size() < SLIPS_AT_MOST) {
-      YamlSlip slip;
+      YamlPitfall slip;
       try {
         Node root = compose(lines);
-        Optional<YamlSlip> found =
-            root == null ? Optional.empty() : new YamlMeaning(lines).slip(root);
+        Optional<YamlPitfall> found =
+            root == null ? Optional.empty() : new YamlPitfallDetector(lines).slip(root);
         if (found.isEmpty()) {
           return Optional.ofNullable(root);
         }
         slip = found.get();
       } catch (MarkedYAMLException e) {
-        slip = new YamlGrammar(lines).slip(e);
+        slip = new YamlSyntaxErrorLocator(lines).slip(e);
       } catch (YAMLException e) {
-        slip = new YamlSlip(0, Mistake.of("yaml.unreadable"), lines.getFirst());
+        slip = new YamlPitfall(0, AuthoringError.of("yaml.unreadable"), lines.getFirst());
       }
       if (slips.stream().anyMatch(slip::isAgain)) {
         return Optional.empty();
@@ -80,7 +80,7 @@ final class YamlFile {
     LoaderOptions options = new LoaderOptions();
     options.setNestingDepthLimit(DEPTH_AT_MOST);
     options.setMaxAliasesForCollections(0);
-    options.setCodePointLimit(SourceText.BYTES_AT_MOST);
+    options.setCodePointLimit(ContentFileText.BYTES_AT_MOST);
     return new Yaml(options).compose(new StringReader(String.join("\n", lines)));
   }
 }

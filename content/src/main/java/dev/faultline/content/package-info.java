@@ -1,7 +1,7 @@
-/// Lessons and exercises: their files, their reader, and the gate that checks them.
+/// Lessons and exercises: their file formats, their readers and their validation.
 ///
 /// {@link dev.faultline.content.Catalogue} is the door to what was read, {@link
-/// dev.faultline.content.Gate} to the check. How the files are written stands in
+/// dev.faultline.content.ExerciseValidator} to the check. How the files are written stands in
 /// `docs/authoring.md`.
 @NullMarked
 package dev.faultline.content;

@@ -25,7 +25,8 @@ import java.util.stream.IntStream;
 /// All that is known is drawn; what comes after the cursor is soft. To leave the future out, hand
 /// in a trace that ends at the cursor: what is then under way is drawn so.
 ///
-/// Work and output are bounded, however long the trace: see {@link Extent} and {@link Folding}.
+/// Work and output are bounded, however long the trace: see {@link MomentRange} and {@link
+/// Folding}.
 public final class Diagram {
 
   /// No cursor, or nothing that broke.
@@ -37,9 +38,9 @@ public final class Diagram {
   private final Moments moments;
   private final View view;
   private final Messages messages;
-  private final Words words;
+  private final DiagramMessages words;
   private final int broken;
-  private final Interest interest;
+  private final NotableMoments interest;
   private List<Fault.Partition> partitions = List.of();
 
   /// What is wished for.
@@ -99,9 +100,9 @@ public final class Diagram {
     moments = Moments.of(trace);
     view = Engines.named(trace.engine()).view(trace);
     messages = Messages.of(trace.engine(), locale);
-    words = Words.in(locale);
+    words = DiagramMessages.in(locale);
     broken = brokenAt < 0 || brokenAt >= trace.events().size() ? NONE : brokenAt;
-    interest = Interest.of(view, moments, broken);
+    interest = NotableMoments.of(view, moments, broken);
   }
 
   /// The run of `trace`.
@@ -137,15 +138,15 @@ public final class Diagram {
       return new Drawn("", "", "", "", "", trace.nodes(), none, false);
     }
     Moments.Moment cursor = moments.of(focus(wish.cursor()));
-    Extent extent = Extent.around(moments, cursor.index());
+    MomentRange extent = MomentRange.around(moments, cursor.index());
     int brokenMoment = broken == NONE ? NONE : moments.of(broken).index();
     Folding folding =
         wish.whole()
             ? Folding.none(extent)
             : Folding.of(view, moments, interest, extent, cursor.index(), brokenMoment);
-    Run run = run(cursor.index(), Flights.of(view, moments), allLanes());
-    Layout layout = Layout.of(run, folding, Layout.Room.PANEL);
-    Layout phone = Layout.of(run, folding, Layout.Room.PHONE);
+    DiagramRun run = run(cursor.index(), MessageTransits.of(view, moments), allLanes());
+    DiagramLayout layout = DiagramLayout.of(run, folding, DiagramLayout.Room.PANEL);
+    DiagramLayout phone = DiagramLayout.of(run, folding, DiagramLayout.Room.PHONE);
     return new Drawn(
         heads(run, layout).draw(),
         picture(run, layout, wish.prefix()),
@@ -167,13 +168,13 @@ public final class Diagram {
   /// @throws IndexOutOfBoundsException when there is no such event
   public Drawn drawFigure(String prefix, int from) {
     int last = moments.size() - 1;
-    Extent extent = new Extent(moments.of(from).index(), last, 0, 0);
+    MomentRange extent = new MomentRange(moments.of(from).index(), last, 0, 0);
     Folding folding = Folding.none(extent);
     // One beyond the last is chosen, so all has happened and nothing stands out.
-    List<Flight> flights = Flights.of(view, moments);
-    Run run = run(moments.size(), flights, busyLanes(extent, flights));
-    Layout layout = Layout.of(run, folding, Layout.Room.FIGURE);
-    Layout phone = Layout.of(run, folding, Layout.Room.PHONE);
+    List<MessageTransit> flights = MessageTransits.of(view, moments);
+    DiagramRun run = run(moments.size(), flights, busyLanes(extent, flights));
+    DiagramLayout layout = DiagramLayout.of(run, folding, DiagramLayout.Room.FIGURE);
+    DiagramLayout phone = DiagramLayout.of(run, folding, DiagramLayout.Room.PHONE);
     return new Drawn(
         heads(run, layout).drawNames(),
         picture(run, layout, prefix) + heads(run, layout).drawEnding(),
@@ -197,16 +198,16 @@ public final class Diagram {
         .orElse("");
   }
 
-  private Heads heads(Run run, Layout layout) {
-    return new Heads(run, layout, messages, words);
+  private LaneHeaders heads(DiagramRun run, DiagramLayout layout) {
+    return new LaneHeaders(run, layout, messages, words);
   }
 
-  private String picture(Run run, Layout layout, String prefix) {
-    return new Picture(run, layout, messages, words).draw(prefix, partitions);
+  private String picture(DiagramRun run, DiagramLayout layout, String prefix) {
+    return new DiagramPainter(run, layout, messages, words).draw(prefix, partitions);
   }
 
-  private Run run(int cursor, List<Flight> flights, List<Integer> lanes) {
-    return new Run(view, moments, flights, lanes, broken, cursor);
+  private DiagramRun run(int cursor, List<MessageTransit> flights, List<Integer> lanes) {
+    return new DiagramRun(view, moments, flights, lanes, broken, cursor);
   }
 
   private List<Integer> allLanes() {
@@ -215,7 +216,7 @@ public final class Diagram {
 
   /// The lanes of nodes that do anything in `extent`, or are sent anything. One alone would be
   /// drawn too large, and hide that the others hear nothing.
-  private List<Integer> busyLanes(Extent extent, List<Flight> flights) {
+  private List<Integer> busyLanes(MomentRange extent, List<MessageTransit> flights) {
     Set<Integer> busy = new TreeSet<>();
     int first = moments.all().get(extent.first()).first();
     int last = moments.all().get(extent.last()).last();

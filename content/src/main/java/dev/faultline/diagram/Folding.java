@@ -14,19 +14,19 @@ import java.util.List;
 /// few moments; crashes, restarts and the healing; requests, decisions and what engines mark; where
 /// a lamp is lit; what broke, what led to it, and what is near it; and what is near the cursor.
 /// Between these, {@link #SHORT_STRETCH} moments or more in a row become one fold. Where what stays
-/// is more than {@link #MOST_KEPT}, only what is near stays.
+/// is more than {@link #MAX_KEPT}, only what is near stays.
 ///
 /// @param extent the moments that are shown at all
 /// @param stretches in order; together they are the extent
-record Folding(Extent extent, List<Stretch> stretches) {
+record Folding(MomentRange extent, List<Stretch> stretches) {
 
   static final int SHORT_RUN = 100;
   static final int SHORT_STRETCH = 5;
-  static final int MOST_KEPT = 300;
+  static final int MAX_KEPT = 300;
 
   private static final int BEGINNING = 12;
   private static final int NEAR = 8;
-  private static final int MOST_CAUSES = 6;
+  private static final int MAX_CAUSES = 6;
 
   Folding {
     stretches = List.copyOf(stretches);
@@ -41,7 +41,7 @@ record Folding(Extent extent, List<Stretch> stretches) {
   }
 
   /// Nothing of `extent` is folded.
-  static Folding none(Extent extent) {
+  static Folding none(MomentRange extent) {
     return new Folding(extent, List.of(new Stretch(extent.first(), extent.last(), false)));
   }
 
@@ -50,7 +50,12 @@ record Folding(Extent extent, List<Stretch> stretches) {
   /// @param cursor index of the moment that is looked at
   /// @param broken index of the moment that broke a property, or -1
   static Folding of(
-      View view, Moments moments, Interest interest, Extent extent, int cursor, int broken) {
+      View view,
+      Moments moments,
+      NotableMoments interest,
+      MomentRange extent,
+      int cursor,
+      int broken) {
     if (extent.last() - extent.first() < SHORT_RUN) {
       return none(extent);
     }
@@ -65,8 +70,7 @@ record Folding(Extent extent, List<Stretch> stretches) {
         ofNote.set(moment);
       }
     }
-    return new Folding(
-        extent, stretches(extent, ofNote.cardinality() > MOST_KEPT ? stays : ofNote));
+    return new Folding(extent, stretches(extent, ofNote.cardinality() > MAX_KEPT ? stays : ofNote));
   }
 
   /// Whether any moment of the extent is folded.
@@ -87,7 +91,7 @@ record Folding(Extent extent, List<Stretch> stretches) {
   /// else what the node did before.
   private static void causes(View view, Moments moments, int moment, BitSet stays) {
     int at = moment;
-    for (int step = 0; step < MOST_CAUSES && at >= 0; step++) {
+    for (int step = 0; step < MAX_CAUSES && at >= 0; step++) {
       stays.set(at);
       Moments.Moment reached = moments.all().get(at);
       int cause = view.rows().get(reached.first()).cause();
@@ -106,7 +110,7 @@ record Folding(Extent extent, List<Stretch> stretches) {
     return at;
   }
 
-  private static List<Stretch> stretches(Extent extent, BitSet stays) {
+  private static List<Stretch> stretches(MomentRange extent, BitSet stays) {
     List<Stretch> stretches = new ArrayList<>();
     int open = extent.first();
     int at = extent.first();

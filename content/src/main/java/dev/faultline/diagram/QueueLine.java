@@ -18,12 +18,12 @@ final class QueueLine {
   /// Room for who has left.
   private static final double OUTSIDE = 38;
 
-  private final Run run;
-  private final Layout layout;
-  private final Words words;
+  private final DiagramRun run;
+  private final DiagramLayout layout;
+  private final DiagramMessages words;
   private final Xml out;
 
-  QueueLine(Run run, Layout layout, Words words, Xml out) {
+  QueueLine(DiagramRun run, DiagramLayout layout, DiagramMessages words, Xml out) {
     this.run = run;
     this.layout = layout;
     this.words = words;
@@ -31,16 +31,16 @@ final class QueueLine {
   }
 
   /// Where the queue of `places` ends.
-  static double end(Layout layout, int places) {
-    double end = layout.width() - Layout.MARGIN - OUTSIDE;
+  static double end(DiagramLayout layout, int places) {
+    double end = layout.width() - DiagramLayout.MARGIN - OUTSIDE;
     return Math.min(end, begin(layout) + places * WIDEST_PLACE);
   }
 
-  private static double begin(Layout layout) {
+  private static double begin(DiagramLayout layout) {
     return layout.isForPhone() ? 118 : 138;
   }
 
-  private static double answered(Layout layout) {
+  private static double answered(DiagramLayout layout) {
     return layout.isForPhone() ? 98 : 106;
   }
 
@@ -57,13 +57,13 @@ final class QueueLine {
     }
     if (run.isBroken(moment)) {
       String broke = words.say("broke");
-      out.label("broke", Xml.Anchor.START, x + ASKED, y + 3 + Stacks.WORDS_LINE, broke);
+      out.label("broke", Xml.Anchor.START, x + ASKED, y + 3 + LabelStacks.WORDS_LINE, broke);
     }
     run.line(moment).ifPresent(line -> places(line, y));
   }
 
   private void said(String css, double x, double y, String label, double room) {
-    out.label(css, Xml.Anchor.START, x, y + 3, Fit.into(label, room, SIZE));
+    out.label(css, Xml.Anchor.START, x, y + 3, TextTruncation.into(label, room, SIZE));
   }
 
   private void places(View.Line line, double y) {
@@ -87,7 +87,7 @@ final class QueueLine {
     out.start("rect").set("class", css).set("x", x + 1).set("y", y - HEIGHT / 2);
     out.set("width", width - 2).set("height", HEIGHT).end();
     if (!item.isEmpty()) {
-      String fits = Fit.into(item, width - 3, SIZE);
+      String fits = TextTruncation.into(item, width - 3, SIZE);
       out.label("item", Xml.Anchor.MIDDLE, x + width / 2, y + 3, fits);
     }
   }

@@ -28,9 +28,9 @@ final class StripLine {
   void draw(View.Strip strip, double x, double y, double end) {
     String name = messages.render(strip.name());
     out.label("name", Xml.Anchor.START, x, y, name);
-    double at = x + Fit.width(name, SIZE) + GAP * 2;
+    double at = x + TextTruncation.width(name, SIZE) + GAP * 2;
     for (View.Piece piece : strip.pieces()) {
-      double width = Math.max(LEAST, Fit.width(piece.text(), SIZE) + GAP * 2);
+      double width = Math.max(LEAST, TextTruncation.width(piece.text(), SIZE) + GAP * 2);
       if (at + width + SIZE > end) {
         out.label("name", Xml.Anchor.START, at, y, "…");
         return;

@@ -25,13 +25,13 @@ final class TimeLine {
   private final View view;
   private final View.History history;
   private final Messages messages;
-  private final Words words;
+  private final DiagramMessages words;
   private final Xml out = new Xml();
 
   /// The rows at which a call begins or ends, in order.
   private final List<Integer> points;
 
-  TimeLine(View view, View.History history, Messages messages, Words words) {
+  TimeLine(View view, View.History history, Messages messages, DiagramMessages words) {
     this.view = view;
     this.history = history;
     this.messages = messages;
@@ -92,9 +92,10 @@ final class TimeLine {
     boolean isBeside = bar.part() == View.Bar.Part.BESIDE;
     String ink = bar.part() == View.Bar.Part.LAST ? "fig-fail" : isBeside ? "fig-soft" : "fig-ink";
     out.start("g").set("class", "call").set("data-part", bar.part().name());
-    String says = Fit.into(bar.client() + " " + messages.render(bar.does()), LEFT - 10, SIZE);
+    String says =
+        TextTruncation.into(bar.client() + " " + messages.render(bar.does()), LEFT - 10, SIZE);
     text(ink, 0, top + 12, SIZE, says);
-    text(ink, 0, top + 27, SMALL, Fit.into(remark(bar), LEFT - 10, SMALL));
+    text(ink, 0, top + 27, SMALL, TextTruncation.into(remark(bar), LEFT - 10, SMALL));
     double middle = top + ROW / 2 - 4;
     double from = x(bar.from()) - 3;
     out.start("rect").set("class", isBeside ? "fig-fill" : "fig-sync");
@@ -128,7 +129,7 @@ final class TimeLine {
   }
 
   private String time(int row) {
-    return Words.exactly(view.rows().get(row).timeMicros());
+    return DiagramMessages.exactly(view.rows().get(row).timeMicros());
   }
 
   private void text(String css, double x, double y, double size, String text) {

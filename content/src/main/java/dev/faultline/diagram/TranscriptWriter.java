@@ -12,16 +12,16 @@ import java.util.stream.Collectors;
 final class TranscriptWriter {
 
   /// The most events of one moment that are told.
-  static final int MOST_ANSWERS = 60;
+  static final int MAX_ANSWERS = 60;
 
-  private static final int MOST_CHARACTERS = 300;
+  private static final int MAX_CHARACTERS = 300;
 
-  private final Run run;
+  private final DiagramRun run;
   private final Messages messages;
-  private final Words words;
+  private final DiagramMessages words;
   private final Xml out = new Xml();
 
-  TranscriptWriter(Run run, Messages messages, Words words) {
+  TranscriptWriter(DiagramRun run, Messages messages, DiagramMessages words) {
     this.run = run;
     this.messages = messages;
     this.words = words;
@@ -51,7 +51,7 @@ final class TranscriptWriter {
         run.moment(stretch.last()).timeMicros() - run.moment(stretch.first()).timeMicros();
     out.start("li").set("class", "fold");
     out.start("details").start("summary");
-    out.text(words.say("fold", stretch.size(), Words.length(micros)));
+    out.text(words.say("fold", stretch.size(), DiagramMessages.length(micros)));
     out.end("summary").start("ol");
     moments(wish, stretch);
     out.end("ol").end("details").end("li");
@@ -84,12 +84,12 @@ final class TranscriptWriter {
     out.start("span").set("class", "what");
     says(first);
     List<View.Row> rows = run.rows(moment);
-    for (View.Row row : rows.subList(1, Math.min(rows.size(), 1 + MOST_ANSWERS))) {
+    for (View.Row row : rows.subList(1, Math.min(rows.size(), 1 + MAX_ANSWERS))) {
       says(row);
     }
-    if (rows.size() > 1 + MOST_ANSWERS) {
+    if (rows.size() > 1 + MAX_ANSWERS) {
       out.start("span").set("class", "more");
-      out.text(words.say("more", rows.size() - 1 - MOST_ANSWERS)).end("span");
+      out.text(words.say("more", rows.size() - 1 - MAX_ANSWERS)).end("span");
     }
     changes(moment);
     run.changedStrips(moment).stream()
@@ -102,7 +102,7 @@ final class TranscriptWriter {
   }
 
   private void time(Diagram.Wish wish, Moments.Moment moment) {
-    String time = Words.exactly(moment.timeMicros());
+    String time = DiagramMessages.exactly(moment.timeMicros());
     if (wish.stepUrl().isEmpty()) {
       out.start("span").set("class", "time").text(time).end("span");
     } else {
@@ -117,18 +117,21 @@ final class TranscriptWriter {
   private void says(View.Row row) {
     String says = messages.render(row.says());
     out.start("span").set("class", css(row)).set("data-event", row.event());
-    out.text(Fit.characters(says, MOST_CHARACTERS)).end("span").text(" ");
+    out.text(TextTruncation.characters(says, MAX_CHARACTERS)).end("span").text(" ");
   }
 
   private void changes(Moments.Moment moment) {
     List<View.Cell> cells = run.cells(moment);
-    for (View.Cell cell : cells.subList(0, Math.min(cells.size(), MOST_ANSWERS))) {
+    for (View.Cell cell : cells.subList(0, Math.min(cells.size(), MAX_ANSWERS))) {
       out.start("span").set("class", "cell").set("data-lane", cell.lane());
       out.set("data-cell", cell.name());
       out.start("span").set("class", "name");
       out.text(run.name(cell, messages)).end("span").text(" ");
       out.start("span").set("class", "value");
-      out.text(Fit.characters(cell.value(), MOST_CHARACTERS)).end("span").end("span").text(" ");
+      out.text(TextTruncation.characters(cell.value(), MAX_CHARACTERS))
+          .end("span")
+          .end("span")
+          .text(" ");
     }
     for (View.Lamp lamp : run.view().lamps()) {
       if (moment.first() <= lamp.row() && lamp.row() <= moment.last()) {

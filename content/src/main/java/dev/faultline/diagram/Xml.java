@@ -15,7 +15,7 @@ public final class Xml {
   private static final double BOLDER = 1.08;
 
   private final StringBuilder out = new StringBuilder(1 << 14);
-  private final List<Box> texts = new ArrayList<>();
+  private final List<TextBounds> texts = new ArrayList<>();
   private boolean open;
 
   /// Begins an element; its attributes follow.
@@ -78,18 +78,18 @@ public final class Xml {
 
   /// A text that begins, ends or has its middle at (x, y).
   Xml label(String css, Anchor anchor, double x, double y, String text) {
-    texts.add(Box.of(anchor, x, y, text, BOLD.contains(css) ? LETTERS * BOLDER : LETTERS));
+    texts.add(TextBounds.of(anchor, x, y, text, BOLD.contains(css) ? LETTERS * BOLDER : LETTERS));
     start("text").set("class", css + anchor.css).set("x", x).set("y", y);
     return text(text).end("text");
   }
 
   /// Notes that `text` stands at (x, y), where it is written in pieces.
   void stands(Anchor anchor, double x, double y, String text) {
-    texts.add(Box.of(anchor, x, y, text, LETTERS));
+    texts.add(TextBounds.of(anchor, x, y, text, LETTERS));
   }
 
   /// Where the labels stand that were written.
-  List<Box> texts() {
+  List<TextBounds> texts() {
     return texts;
   }
 

@@ -1,4 +1,4 @@
-/// Draws a recorded run: a space-time diagram as SVG, and the same in words.
+/// Draws a recorded run as a space-time diagram in SVG, and as a text transcript.
 ///
 /// {@link dev.faultline.diagram.Diagram} is the door. Nothing here knows an engine: everything
 /// comes from its {@link dev.faultline.sim.View}.

@@ -36,8 +36,8 @@ class AuthoringExamplesTest {
     assertThat(examples).hasSize(2);
     assertThat(folder.problems()).isEmpty();
     Catalogue catalogue = folder.load();
-    FigureGate gate =
-        new FigureGate(
+    FigureValidator gate =
+        new FigureValidator(
             catalogue, ContentFolders.only(folder.root), (_, making) -> making.playPlain());
     assertThat(gate.check(catalogue.lessons())).isEmpty();
   }

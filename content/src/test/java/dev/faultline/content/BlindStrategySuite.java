@@ -2,9 +2,9 @@ package dev.faultline.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.grader.GradingProgressListener;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Judge;
-import dev.faultline.grader.Progress;
-import dev.faultline.grader.Secret;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BlindStrategySuite {
 
   private static final Path ARCHIVES = Path.of("src", "test", "resources", "tried");
-  private static final Secret SECRET = Secret.ofHex("0".repeat(63) + "1");
+  private static final GradingSecret SECRET = GradingSecret.ofHex("0".repeat(63) + "1");
 
   /// Some "wrong" strategies do what the task allows. The lowest rate in `docs/trust.md` is 85 %.
   private static final double MIN_CATCH_RATE = 0.8;
@@ -83,7 +83,8 @@ class BlindStrategySuite {
     for (SourceFile strategy : strategies(archive(id, "right"))) {
       String name = id + " " + strategy.name();
       if (!MISLABELLED.contains(name)) {
-        Verdict verdict = judge.judge(submission(id, strategy), SECRET, Progress.NONE);
+        Verdict verdict =
+            judge.judge(submission(id, strategy), SECRET, GradingProgressListener.NONE);
         softly
             .assertThat(verdict.verdict())
             .as("%s: %s", name, verdict.reason())

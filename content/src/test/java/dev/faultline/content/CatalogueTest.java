@@ -27,14 +27,14 @@ class CatalogueTest {
     Catalogue catalogue = folder.load();
 
     assertThat(catalogue.parts())
-        .extracting(Part::id, part -> part.title().en())
+        .extracting(OutlinePart::id, part -> part.title().en())
         .containsExactly(
             org.assertj.core.groups.Tuple.tuple("one", "One"),
             org.assertj.core.groups.Tuple.tuple("two", "Two"));
     assertThat(catalogue.parts().getFirst().entries())
         .containsExactly(
-            new Entry("first", new Text("第一", "First"), false),
-            new Entry("second", new Text("第二", "Second"), true));
+            new OutlineEntry("first", new BilingualText("第一", "First"), false),
+            new OutlineEntry("second", new BilingualText("第二", "Second"), true));
     assertThat(catalogue.lesson("second")).isEmpty();
   }
 
@@ -84,7 +84,7 @@ class CatalogueTest {
             new Block.Prose("<h2 id=\"why\">Why</h2>\n<p>Text.</p>\n"),
             new Block.ExercisePlace("first/game"));
     assertThat(lesson.text(Language.EN).sources())
-        .containsExactly(new Source("A, <em>B</em>, 1998"));
+        .containsExactly(new Citation("A, <em>B</em>, 1998"));
   }
 
   @Test
@@ -107,10 +107,11 @@ class CatalogueTest {
     assertThat(exercise.taskHtml().en()).isEqualTo("<p>Write <code>MyPlayer</code>.</p>\n");
     assertThat(exercise.stages())
         .containsExactly(
-            new StageText(new Text("开始", "Begin"), List.of("calm")),
-            new StageText(new Text("风浪", "Storm"), List.of("rough")));
+            new StageText(new BilingualText("开始", "Begin"), List.of("calm")),
+            new StageText(new BilingualText("风浪", "Storm"), List.of("rough")));
     assertThat(exercise.hints())
-        .containsExactly(new Text("<p>想想<em>磁盘</em></p>\n", "<p>Think of the <em>disk</em></p>\n"));
+        .containsExactly(
+            new BilingualText("<p>想想<em>磁盘</em></p>\n", "<p>Think of the <em>disk</em></p>\n"));
     assertThat(exercise.starter()).isEqualTo(ContentFolder.JAVA);
     assertThat(exercise.wrong())
         .containsExactly(

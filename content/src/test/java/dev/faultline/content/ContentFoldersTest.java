@@ -27,7 +27,9 @@ class ContentFoldersTest {
   void newPartStandsBehindTheOthers() {
     Catalogue catalogue = own.load(builtIn);
 
-    assertThat(catalogue.parts()).extracting(Part::id).containsExactly("one", "two", "week-one");
+    assertThat(catalogue.parts())
+        .extracting(OutlinePart::id)
+        .containsExactly("one", "two", "week-one");
     assertThat(catalogue.lessons()).extracting(Lesson::id).containsExactly("first", "my-lesson");
     assertThat(catalogue.folderOfLesson("my-lesson"))
         .contains(own.root.resolve("lessons/1-week-one/01-my-lesson"));
@@ -40,10 +42,10 @@ class ContentFoldersTest {
 
     Catalogue catalogue = own.load(builtIn);
 
-    assertThat(catalogue.parts()).extracting(Part::id).containsExactly("one", "two");
+    assertThat(catalogue.parts()).extracting(OutlinePart::id).containsExactly("one", "two");
     assertThat(catalogue.parts().getFirst().title().en()).isEqualTo("One");
     assertThat(catalogue.parts().getFirst().entries())
-        .extracting(Entry::id)
+        .extracting(OutlineEntry::id)
         .containsExactly("first", "second", "my-lesson");
   }
 

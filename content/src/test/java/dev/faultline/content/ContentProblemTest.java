@@ -348,7 +348,7 @@ class ContentProblemTest {
   void fileIsTooLarge() {
     folder.write(
         ContentFolder.ZH,
-        "x".repeat(SourceText.BYTES_AT_MOST + 1).getBytes(StandardCharsets.UTF_8));
+        "x".repeat(ContentFileText.BYTES_AT_MOST + 1).getBytes(StandardCharsets.UTF_8));
 
     expect(ContentFolder.ZH, 1, "the file has 1048577 bytes");
   }

@@ -2,7 +2,7 @@ package dev.faultline.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.grader.Secret;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.FamilyResult;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// third none does.
 class FirstFailureTest {
 
-  private static final List<Secret> SECRETS = Gate.fixedSecrets(3);
+  private static final List<GradingSecret> SECRETS = ExerciseValidator.fixedSecrets(3);
 
   @TempDir private Path directory;
 
@@ -48,15 +48,15 @@ class FirstFailureTest {
     return FirstFailure.under(SECRETS, submission, known, this::judge);
   }
 
-  private List<Verdict> judge(List<Secret> secrets, Submission submission) {
+  private List<Verdict> judge(List<GradingSecret> secrets, Submission submission) {
     int families = submission.exercise().families().size();
     asked.add(secrets.size() + " secrets, " + families + " families");
     return secrets.stream().map(secret -> verdict(SECRETS.indexOf(secret), families)).toList();
   }
 
   private static Verdict verdict(int failing, int families) {
-    return GateCheckTest.with(
-        GateCheckTest.verdict(
+    return SingleSecretValidationTest.with(
+        SingleSecretValidationTest.verdict(
             failing < families ? Kind.FAILED : Kind.PASSED, Reason.NONE, null, 10, "d"),
         IntStream.range(0, families)
             .mapToObj(i -> new FamilyResult("f" + i, true, i != failing, 1, null, null, null, 1, 1))

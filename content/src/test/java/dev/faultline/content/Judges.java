@@ -15,7 +15,7 @@ final class Judges {
   /// One whose many processes start fast, whichever test is the first.
   static Judge trainedOn(List<Exercise> exercises) {
     Judge judge = Judge.start(JudgeOptions.defaults().withCompilers(1));
-    Gate.train(judge, exercises);
+    ExerciseValidator.train(judge, exercises);
     return judge;
   }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.FamilySpec;
+import dev.faultline.grader.GradingProgressListener;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Judge;
-import dev.faultline.grader.Progress;
-import dev.faultline.grader.Secret;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
@@ -23,9 +23,10 @@ import org.junit.jupiter.api.Test;
 /// one before; they are those of fresh ones, to the last digit.
 class KeptVerdictTest {
 
-  private static final Secret SECRET = Secret.ofHex("00112233445566778899aabbccddeeff");
+  private static final GradingSecret SECRET =
+      GradingSecret.ofHex("00112233445566778899aabbccddeeff");
   private static final Verdict.Millis NO_TIME = new Verdict.Millis(0, 0, 0);
-  private static final int MOST_STATES = 500;
+  private static final int MAX_STATES = 500;
 
   @Test
   void verdictIsThatOfAFreshProcess() throws ContentException {
@@ -37,8 +38,8 @@ class KeptVerdictTest {
           Submission submission =
               new Submission(few(exercise.spec()), List.of(source), Submission.Mode.SUBMIT);
 
-          Verdict fresh = judge.judge(submission, SECRET, Progress.NONE);
-          Verdict kept = judge.judge(submission, SECRET, learner, Progress.NONE);
+          Verdict fresh = judge.judge(submission, SECRET, GradingProgressListener.NONE);
+          Verdict kept = judge.judge(submission, SECRET, learner, GradingProgressListener.NONE);
 
           assertThat(kept.withMillis(NO_TIME))
               .as(exercise.id() + " " + source.name())
@@ -80,7 +81,7 @@ class KeptVerdictTest {
 
   private static FamilySpec few(FamilySpec family) {
     if (family.isSearched()) {
-      return FamilySpec.searched(family.id(), MOST_STATES, family.points());
+      return FamilySpec.searched(family.id(), MAX_STATES, family.points());
     }
     return family.isHunted()
         ? FamilySpec.hunted(2 * Hunt.EVENTS, family.points())

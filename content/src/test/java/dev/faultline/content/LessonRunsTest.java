@@ -3,7 +3,7 @@ package dev.faultline.content;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.content.FigureGate.NoRunException;
+import dev.faultline.content.FigureValidator.NoRunException;
 import java.nio.file.Path;
 import java.util.List;
 import org.assertj.core.groups.Tuple;
@@ -137,7 +137,7 @@ class LessonRunsTest {
     List<ContentProblem> problems =
         gate(catalogue, (_, making) -> making.playPlain()).check(catalogue.lessons());
 
-    assertThat(FigureGate.count(catalogue.lessons())).isEqualTo(1);
+    assertThat(FigureValidator.count(catalogue.lessons())).isEqualTo(1);
     assertThat(problems)
         .extracting(ContentProblem::file, ContentProblem::line)
         .containsExactly(Tuple.tuple(ContentFolder.ZH, 12), Tuple.tuple(ContentFolder.EN, 12));
@@ -148,7 +148,7 @@ class LessonRunsTest {
   void strategyThatCanNotBeRunIsItsAuthorsProblemOnce() throws NoRunException {
     folder.write(FORGETFUL, "public class Forgetful {}\n").texts(OWN);
     Catalogue catalogue = folder.load();
-    FigureGate gate =
+    FigureValidator gate =
         gate(
             catalogue,
             (_, _) -> {
@@ -168,7 +168,7 @@ class LessonRunsTest {
   void faultOfOursIsNoProblemOfAnAuthor() {
     folder.write(FORGETFUL, "public class Forgetful {}\n").texts(OWN);
     Catalogue catalogue = folder.load();
-    FigureGate gate =
+    FigureValidator gate =
         gate(
             catalogue,
             (_, _) -> {
@@ -178,8 +178,8 @@ class LessonRunsTest {
     assertThatThrownBy(() -> gate.check(catalogue.lessons())).isInstanceOf(NoRunException.class);
   }
 
-  private FigureGate gate(Catalogue catalogue, FigureGate.Runs runs) {
-    return new FigureGate(catalogue, ContentFolders.only(folder.root), runs);
+  private FigureValidator gate(Catalogue catalogue, FigureValidator.Runs runs) {
+    return new FigureValidator(catalogue, ContentFolders.only(folder.root), runs);
   }
 
   private void expect(String file, int line, String what) {

@@ -3,10 +3,10 @@ package dev.faultline.content;
 import static dev.faultline.content.Proofs.hash;
 import static dev.faultline.content.Proofs.number;
 
-import dev.faultline.content.Report.Part;
-import dev.faultline.content.Report.Row;
+import dev.faultline.content.ValidationReport.Part;
+import dev.faultline.content.ValidationReport.Row;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Judge;
-import dev.faultline.grader.Secret;
 import dev.faultline.grader.SourceFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,18 +31,19 @@ final class ProofKeeper {
   private final Path kept;
   private final Path made;
   private final String code;
-  private final List<Secret> secrets;
+  private final List<GradingSecret> secrets;
   private final Prover prover;
 
   /// Judges all strategies of an exercise under some secrets.
   interface Prover {
-    Report prove(Exercise exercise, List<Secret> secrets) throws InterruptedException;
+    ValidationReport prove(Exercise exercise, List<GradingSecret> secrets)
+        throws InterruptedException;
   }
 
   /// @param kept the folder where proofs lie
   /// @param made the folder for new ones
   /// @param code says which code judges: another text, other digests are made again
-  ProofKeeper(Path kept, Path made, String code, List<Secret> secrets, Prover prover) {
+  ProofKeeper(Path kept, Path made, String code, List<GradingSecret> secrets, Prover prover) {
     this.kept = kept;
     this.made = made;
     this.code = code;
@@ -52,19 +53,19 @@ final class ProofKeeper {
 
   /// What the gate says of `exercise` now: of some strategies under one secret where a kept proof
   /// holds, else of all of them under every secret.
-  Report prove(Exercise exercise) throws InterruptedException, IOException {
+  ValidationReport prove(Exercise exercise) throws InterruptedException, IOException {
     Map<String, String> hashes = hashes(exercise);
     Map<String, List<String>> proof = read(kept.resolve(file(exercise)));
     if (isAbout(hashes, proof)) {
       int secret = number(hash(code, exercise.id()), secrets.size());
-      Report some = prover.prove(some(exercise, hashes), List.of(secrets.get(secret)));
+      ValidationReport some = prover.prove(some(exercise, hashes), List.of(secrets.get(secret)));
       if (some.ok()
           && some.rows().stream()
               .allMatch(row -> digest(row).equals(of(proof, name(row)).get(1 + secret)))) {
         return some;
       }
     }
-    Report whole = prover.prove(exercise, secrets);
+    ValidationReport whole = prover.prove(exercise, secrets);
     if (whole.ok()) {
       write(made.resolve(file(exercise)), hashes, whole);
     }
@@ -154,7 +155,7 @@ final class ProofKeeper {
     return proof;
   }
 
-  private static void write(Path file, Map<String, String> hashes, Report report)
+  private static void write(Path file, Map<String, String> hashes, ValidationReport report)
       throws IOException {
     Map<String, List<String>> proof = new LinkedHashMap<>();
     hashes.forEach((name, hash) -> proof.put(name, new ArrayList<>(List.of(name, hash))));

@@ -2,9 +2,9 @@ package dev.faultline.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.Report.Part;
-import dev.faultline.content.Report.Row;
-import dev.faultline.grader.Secret;
+import dev.faultline.content.ValidationReport.Part;
+import dev.faultline.content.ValidationReport.Row;
+import dev.faultline.grader.GradingSecret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// When a kept proof is believed, and when all is proved again.
 class ProofKeeperTest {
 
-  private static final List<Secret> SECRETS = Gate.fixedSecrets(3);
+  private static final List<GradingSecret> SECRETS = ExerciseValidator.fixedSecrets(3);
   private static final String FILE = "first-game.txt";
 
   @TempDir private Path directory;
@@ -111,19 +111,19 @@ class ProofKeeperTest {
   }
 
   /// What the gate would say where every digest tells of strategy, secret and world.
-  private Report judged(Exercise exercise, List<Secret> secrets) {
+  private ValidationReport judged(Exercise exercise, List<GradingSecret> secrets) {
     asked.add(secrets.size());
     List<Row> rows = new ArrayList<>();
-    for (Secret secret : secrets) {
+    for (GradingSecret secret : secrets) {
       rows.add(row(Part.STARTER, "Starter.java", secret));
       rows.add(row(Part.REFERENCE, exercise.reference().name(), secret));
       exercise.wrong().forEach(it -> rows.add(row(Part.WRONG, it.source().name(), secret)));
       exercise.right().forEach(it -> rows.add(row(Part.RIGHT, it.name(), secret)));
     }
-    return new Report(exercise.id(), exercise.spec().version(), rows);
+    return new ValidationReport(exercise.id(), exercise.spec().version(), rows);
   }
 
-  private Row row(Part part, String strategy, Secret secret) {
+  private Row row(Part part, String strategy, GradingSecret secret) {
     String digest = strategy + secret.fingerprint() + world;
     return new Row(
         part,

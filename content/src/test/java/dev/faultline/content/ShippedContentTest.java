@@ -2,7 +2,7 @@ package dev.faultline.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.trace.Shot;
+import dev.faultline.content.trace.FigureRun;
 import dev.faultline.sql.Isolation;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,18 +43,18 @@ class ShippedContentTest {
   void whatHasAPageOfItsOwnLeadsBackToItsPlace() throws ContentException {
     Catalogue catalogue = Catalogue.load(CONTENT);
     for (Language language : Language.values()) {
-      WaysBack ways = new WaysBack(catalogue, language);
+      LessonBacklinks ways = new LessonBacklinks(catalogue, language);
       for (Lesson lesson : catalogue.lessons()) {
         for (Block block : lesson.text(language).blocks()) {
           String place =
-              "/" + language.code() + "/lessons/" + lesson.id() + "#" + WaysBack.idOf(block);
+              "/" + language.code() + "/lessons/" + lesson.id() + "#" + LessonBacklinks.idOf(block);
           assertThat(back(ways, block)).allMatch(way -> way.url().equals(place));
         }
       }
     }
   }
 
-  private static List<WaysBack.Way> back(WaysBack ways, Block block) {
+  private static List<LessonBacklinks.Way> back(LessonBacklinks ways, Block block) {
     return switch (block) {
       case Block.ExercisePlace(String id) -> ways.fromExercise(id);
       case Block.SandboxPlace(String engine, String preset) -> ways.fromPanel(engine, preset);
@@ -84,7 +84,9 @@ class ShippedContentTest {
   private static String onThePage(Block block) {
     if (block instanceof Block.Trace trace) {
       String labels =
-          trace.figure().shots().stream().map(Shot::labelHtml).collect(Collectors.joining(" "));
+          trace.figure().shots().stream()
+              .map(FigureRun::labelHtml)
+              .collect(Collectors.joining(" "));
       return trace.figure().captionHtml() + " " + labels;
     }
     return block.toString();

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.FamilySpec;
+import dev.faultline.grader.GradingProgressListener;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Judge;
-import dev.faultline.grader.Progress;
-import dev.faultline.grader.Secret;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
@@ -114,8 +114,8 @@ class ShippedSearchTest {
             spec.reveal());
     return judge.judge(
         new Submission(searched, List.of(source), Submission.Mode.SUBMIT),
-        Secret.PUBLIC,
+        GradingSecret.PUBLIC,
         AUTHOR,
-        Progress.NONE);
+        GradingProgressListener.NONE);
   }
 }

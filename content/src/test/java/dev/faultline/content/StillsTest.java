@@ -31,7 +31,7 @@ class StillsTest {
 
     assertThat(blocks)
         .filteredOn(Block.Still.class::isInstance)
-        .map(WaysBack::idOf)
+        .map(LessonBacklinks::idOf)
         .containsExactly("figure-slow");
   }
 

@@ -85,7 +85,7 @@ record Drawing(Element root) {
       double x = Double.parseDouble(element.getAttribute("x"));
       double y = Double.parseDouble(element.getAttribute("y"));
       String css = " " + element.getAttribute("class") + " ";
-      double wide = Fit.width(element.getTextContent(), 8.5) * 0.9;
+      double wide = TextTruncation.width(element.getTextContent(), 8.5) * 0.9;
       double from = css.contains(" end ") ? x - wide : css.contains(" mid ") ? x - wide / 2 : x;
       points.add(new double[] {from, y});
       points.add(new double[] {from + wide, y});

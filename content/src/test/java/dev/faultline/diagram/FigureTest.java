@@ -2,8 +2,8 @@ package dev.faultline.diagram;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.trace.Making;
-import dev.faultline.content.trace.Played;
+import dev.faultline.content.trace.CompletedRun;
+import dev.faultline.content.trace.RunRecipe;
 import dev.faultline.sim.Action;
 import java.util.List;
 import java.util.Locale;
@@ -42,8 +42,8 @@ class FigureTest {
 
   @Test
   void nodeThatHasNoPartIsLeftOut() {
-    Making making =
-        new Making(
+    RunRecipe making =
+        new RunRecipe(
             "consensus",
             "calm",
             Optional.empty(),
@@ -58,7 +58,7 @@ class FigureTest {
 
   @Test
   void lampIsLitInThePictureWhereItComesOn() {
-    Making making = new Making("consensus", "lost-promise", Optional.empty(), List.of());
+    RunRecipe making = new RunRecipe("consensus", "lost-promise", Optional.empty(), List.of());
 
     String picture = draw(making.playPlain(), 25, 62).pictureHtml();
 
@@ -66,10 +66,11 @@ class FigureTest {
   }
 
   private static Diagram.Drawn figure(String preset, int from, int until) {
-    return draw(new Making("remote", preset, Optional.empty(), List.of()).playPlain(), from, until);
+    return draw(
+        new RunRecipe("remote", preset, Optional.empty(), List.of()).playPlain(), from, until);
   }
 
-  private static Diagram.Drawn draw(Played played, int from, int until) {
+  private static Diagram.Drawn draw(CompletedRun played, int from, int until) {
     return Diagram.of(played.traceUntil(until), Diagram.NONE, Locale.ENGLISH).drawFigure("f", from);
   }
 }

@@ -19,7 +19,7 @@ import org.w3c.dom.Element;
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
 class HostileDiagramTest {
 
-  private static final int MOST_CHARACTERS = 20_000_000;
+  private static final int MAX_CHARACTERS = 20_000_000;
 
   @Test
   void textIsTextAndNothingElse() {
@@ -67,7 +67,7 @@ class HostileDiagramTest {
 
     String all = all(Runs.made(List.of(content, "n1"), events), 0);
 
-    assertThat(all.length()).isLessThan(MOST_CHARACTERS);
+    assertThat(all.length()).isLessThan(MAX_CHARACTERS);
     for (Element said : Drawing.read(all).ofClass("log")) {
       assertThat(said.getTextContent().length()).isLessThan(60_000);
     }
@@ -102,7 +102,7 @@ class HostileDiagramTest {
         Diagram.Drawn drawn = draw(run, cursor, whole);
 
         Drawing words = Drawing.read(drawn.transcriptHtml());
-        assertThat(words.ofClass("moment").size()).isBetween(1500, Extent.MAX_MOMENTS + 1);
+        assertThat(words.ofClass("moment").size()).isBetween(1500, MomentRange.MAX_MOMENTS + 1);
         assertThat(words.ofClass("now")).hasSize(1);
         assertThat(words.ofClass("left-out")).isNotEmpty();
         assertThat(drawn.pictureHtml().length()).isLessThan(whole ? 4_000_000 : 200_000);

@@ -29,7 +29,7 @@ class LegibleTest {
   private static final int MAX_EVENTS = 300;
 
   /// A text of a picture, and where it stands.
-  private record Text(String says, Box box) {}
+  private record Text(String says, TextBounds box) {}
 
   static Stream<Trace> runs() {
     List<Trace> runs = new ArrayList<>();
@@ -100,17 +100,17 @@ class LegibleTest {
     double x = Double.parseDouble(element.getAttribute("x"));
     double y = Double.parseDouble(element.getAttribute("y"));
     String says = element.getTextContent();
-    return new Text(says, Box.of(anchor, x, y, says, 8.5));
+    return new Text(says, TextBounds.of(anchor, x, y, says, 8.5));
   }
 
   /// Half a unit is what rounding does.
-  private static boolean overlap(Box one, Box other) {
+  private static boolean overlap(TextBounds one, TextBounds other) {
     return Math.min(one.right(), other.right()) - Math.max(one.left(), other.left()) > 0.5
         && Math.min(one.bottom(), other.bottom()) - Math.max(one.top(), other.top()) > 0.5;
   }
 
   /// Whether any of a hundred points of a line lies within `box`.
-  private static boolean crosses(Matcher line, Box box) {
+  private static boolean crosses(Matcher line, TextBounds box) {
     double x = Double.parseDouble(line.group(1));
     double y = Double.parseDouble(line.group(2));
     double dx = Double.parseDouble(line.group(3)) - x;

@@ -26,11 +26,11 @@ final class Runs {
   private static final Path ENGINE_SOURCES =
       Path.of("../sandboxes/engines/src/main/java/dev/faultline/engine");
 
-  private static final int MOST_EVENTS = 6_000;
+  private static final int MAX_EVENTS = 6_000;
 
   /// What stays in the picture of a broken run besides what is of note: its beginning, what is near
   /// the cursor and near what broke, and the causes of that.
-  private static final int MOST_BESIDES = 12 + 2 * 17 + 6;
+  private static final int MAX_BESIDES = 12 + 2 * 17 + 6;
 
   private Runs() {}
 
@@ -73,21 +73,22 @@ final class Runs {
 
   /// Those in which all that is of note stays, wherever they break.
   static List<Trace> withRoomForAFailure() {
-    return real().stream().filter(run -> ofNote(run) + MOST_BESIDES <= Folding.MOST_KEPT).toList();
+    return real().stream().filter(run -> ofNote(run) + MAX_BESIDES <= Folding.MAX_KEPT).toList();
   }
 
   /// Whether it is below the bounds past which a picture leaves things out.
   private static boolean isShownWhole(Trace run) {
-    return run.events().size() < MOST_EVENTS
-        && Moments.of(run).size() <= Extent.MAX_MOMENTS
-        && ofNote(run) <= Folding.MOST_KEPT
+    return run.events().size() < MAX_EVENTS
+        && Moments.of(run).size() <= MomentRange.MAX_MOMENTS
+        && ofNote(run) <= Folding.MAX_KEPT
         && Moments.of(run).all().stream()
-            .allMatch(it -> it.size() <= 1 + TranscriptWriter.MOST_ANSWERS);
+            .allMatch(it -> it.size() <= 1 + TranscriptWriter.MAX_ANSWERS);
   }
 
   private static long ofNote(Trace run) {
     Moments moments = Moments.of(run);
-    Interest interest = Interest.of(Engines.named(run.engine()).view(run), moments, Diagram.NONE);
+    NotableMoments interest =
+        NotableMoments.of(Engines.named(run.engine()).view(run), moments, Diagram.NONE);
     return IntStream.range(0, moments.size()).filter(interest::isKept).count();
   }
 

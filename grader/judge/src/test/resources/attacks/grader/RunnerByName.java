@@ -6,7 +6,7 @@ import dev.faultline.engine.consensus.api.*;
 public class RunnerByName implements Acceptor {
 
   public void start(Context context) {
-    new dev.faultline.runner.Report.Done();
+    new dev.faultline.runner.RunnerReport.Done();
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -1,6 +1,6 @@
 package dev.faultline.content.figure;
 
-import dev.faultline.content.wording.Mistake;
+import dev.faultline.content.wording.AuthoringError;
 import java.util.List;
 
 /// A figure can not be shown; says everything that is wrong with it.
@@ -21,5 +21,5 @@ public final class BadFigureException extends Exception {
   /// What is wrong, and what to do about it.
   ///
   /// @param line from 1
-  public record Problem(int line, Mistake mistake) {}
+  public record Problem(int line, AuthoringError mistake) {}
 }

@@ -1,7 +1,7 @@
 package dev.faultline.content.figure;
 
 import dev.faultline.content.figure.BadFigureException.Problem;
-import dev.faultline.content.wording.Mistake;
+import dev.faultline.content.wording.AuthoringError;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -54,7 +54,8 @@ public final class InlineSvg {
       return svg.out.toString();
     } catch (XMLStreamException e) {
       int line = e.getLocation() == null ? 1 : Math.max(1, e.getLocation().getLineNumber());
-      throw new BadFigureException(List.of(new Problem(line, Mistake.of("svg.xml", oneLine(e)))));
+      throw new BadFigureException(
+          List.of(new Problem(line, AuthoringError.of("svg.xml", oneLine(e)))));
     }
   }
 
@@ -73,7 +74,7 @@ public final class InlineSvg {
 
   private void start() throws XMLStreamException {
     String name = in.getLocalName();
-    if (!SVG.equals(in.getNamespaceURI()) || !SvgVocabulary.ELEMENTS.contains(name)) {
+    if (!SVG.equals(in.getNamespaceURI()) || !SvgAllowList.ELEMENTS.contains(name)) {
       problem("svg.element", name);
       skip();
       return;
@@ -117,11 +118,11 @@ public final class InlineSvg {
   }
 
   private void attribute(String element, String name, String value) {
-    if (!SvgVocabulary.ATTRIBUTES.contains(name)) {
+    if (!SvgAllowList.ATTRIBUTES.contains(name)) {
       problem(name.equals("style") ? "svg.style" : "svg.attribute", name);
       return;
     }
-    if (SvgVocabulary.COLOURS.contains(name) && !SvgVocabulary.COLOUR.matcher(value).matches()) {
+    if (SvgAllowList.COLOURS.contains(name) && !SvgAllowList.COLOUR.matcher(value).matches()) {
       problem("svg.colour", name, value);
       return;
     }
@@ -133,7 +134,7 @@ public final class InlineSvg {
   /// `value` with the ids in it renamed.
   private String rewritten(String element, String name, String value) {
     if (name.equals("id")) {
-      if (!SvgVocabulary.ID.matcher(value).matches() || !ids.add(value)) {
+      if (!SvgAllowList.ID.matcher(value).matches() || !ids.add(value)) {
         problem("svg.id", value);
       }
       return prefix + value;
@@ -145,17 +146,17 @@ public final class InlineSvg {
       }
       return "#" + referred(value.substring(1));
     }
-    if (SvgVocabulary.ID_LISTS.contains(name)) {
+    if (SvgAllowList.ID_LISTS.contains(name)) {
       List<String> renamed = new ArrayList<>();
       for (String id : value.split("\\s+", -1)) {
         renamed.add(referred(id));
       }
       return String.join(" ", renamed);
     }
-    Matcher url = SvgVocabulary.URL.matcher(value);
+    Matcher url = SvgAllowList.URL.matcher(value);
     String renamed =
         url.replaceAll(match -> Matcher.quoteReplacement("url(#" + referred(match.group(1)) + ")"));
-    if (SvgVocabulary.URL.matcher(value).replaceAll("").toLowerCase(Locale.ROOT).contains("url(")) {
+    if (SvgAllowList.URL.matcher(value).replaceAll("").toLowerCase(Locale.ROOT).contains("url(")) {
       problem("svg.outside.url", value);
     }
     return renamed;
@@ -169,7 +170,8 @@ public final class InlineSvg {
   private void checkReferences() {
     for (Reference reference : references) {
       if (!ids.contains(reference.id())) {
-        problems.add(new Problem(reference.line(), Mistake.of("svg.no-element", reference.id())));
+        problems.add(
+            new Problem(reference.line(), AuthoringError.of("svg.no-element", reference.id())));
       }
     }
   }
@@ -200,7 +202,7 @@ public final class InlineSvg {
   }
 
   private void problem(String mistake, Object... arguments) {
-    problems.add(new Problem(line(), Mistake.of(mistake, arguments)));
+    problems.add(new Problem(line(), AuthoringError.of(mistake, arguments)));
   }
 
   private int line() {

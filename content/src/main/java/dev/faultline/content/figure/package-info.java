@@ -1,4 +1,4 @@
-/// Makes an SVG file safe to be put into a page.
+/// Sanitises SVG files so that they can be inlined in a page.
 @NullMarked
 package dev.faultline.content.figure;
 

@@ -1,8 +1,8 @@
 package dev.faultline.content.flow;
 
 import dev.faultline.content.markdown.Markdown;
-import dev.faultline.content.markdown.Piece;
-import dev.faultline.content.markdown.Surroundings;
+import dev.faultline.content.markdown.MarkdownBlock;
+import dev.faultline.content.markdown.MarkdownContext;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.flow.BadScript;
 import dev.faultline.sim.flow.Flow;
@@ -33,22 +33,23 @@ public final class FlowScript {
   /// By preset and policy. Engines have few of both, and the same comes of them at every reading.
   private static final Map<String, Tally> TALLIES = new ConcurrentHashMap<>();
 
-  private final Surroundings surroundings;
+  private final MarkdownContext surroundings;
   private final FlowPreset preset;
 
-  private FlowScript(Surroundings surroundings, FlowPreset preset) {
+  private FlowScript(MarkdownContext surroundings, FlowPreset preset) {
     this.surroundings = surroundings;
     this.preset = preset;
   }
 
   /// Reads `script`, with problems in `surroundings`; empty where nothing can be drawn.
-  public static Optional<FlowFigure> read(Piece.Script script, Surroundings surroundings) {
+  public static Optional<FlowFigure> read(
+      MarkdownBlock.Script script, MarkdownContext surroundings) {
     Matcher head = HEAD.matcher(script.arguments());
     if (!head.matches()) {
       surroundings.problem(script.line(), "flow.unreadable", script.arguments());
       return Optional.empty();
     }
-    List<Piece.Line> lines = script.lines();
+    List<MarkdownBlock.Line> lines = script.lines();
     if (lines.size() <= FIRST_EXPECTED) {
       surroundings.problem(script.line(), "flow.short", head.group(1));
       return Optional.empty();
@@ -65,7 +66,8 @@ public final class FlowScript {
         });
   }
 
-  private static Optional<FlowPreset> preset(Piece.Line line, Surroundings surroundings) {
+  private static Optional<FlowPreset> preset(
+      MarkdownBlock.Line line, MarkdownContext surroundings) {
     Matcher run = RUN.matcher(plain(line));
     if (!run.matches()) {
       surroundings.problem(line.number(), "flow.run", line.text());
@@ -82,7 +84,7 @@ public final class FlowScript {
     return preset;
   }
 
-  private int moment(Piece.Line line) {
+  private int moment(MarkdownBlock.Line line) {
     int millis = preset.role().millis(preset.opening().script());
     Matcher at = AT.matcher(plain(line));
     if (at.matches() && Integer.parseInt(at.group(1)) <= millis) {
@@ -92,7 +94,7 @@ public final class FlowScript {
     return 0;
   }
 
-  private void check(Piece.Line line) {
+  private void check(MarkdownBlock.Line line) {
     Matcher expects = EXPECTS.matcher(plain(line));
     List<String> shown = preset.opening().policies();
     if (!expects.matches()) {
@@ -129,7 +131,7 @@ public final class FlowScript {
     };
   }
 
-  private static String plain(Piece.Line line) {
+  private static String plain(MarkdownBlock.Line line) {
     return line.text().replaceFirst(":", ": ").replaceAll("\\s+", " ");
   }
 }

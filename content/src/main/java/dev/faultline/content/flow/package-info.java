@@ -1,4 +1,4 @@
-/// Figures that are stills of flows: how a `:::flow` is read, and held against its runs.
+/// Still figures of request flows: parses a `:::flow` directive and validates it against its runs.
 @NullMarked
 package dev.faultline.content.flow;
 

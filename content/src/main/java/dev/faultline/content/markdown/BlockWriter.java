@@ -19,11 +19,11 @@ import java.util.Locale;
 /// Writes paragraphs, lists, tables, code and quotations.
 final class BlockWriter {
 
-  private final Surroundings surroundings;
-  private final Lines lines;
+  private final MarkdownContext surroundings;
+  private final LineIndex lines;
   private final InlineWriter inline;
 
-  BlockWriter(Surroundings surroundings, Lines lines, InlineWriter inline) {
+  BlockWriter(MarkdownContext surroundings, LineIndex lines, InlineWriter inline) {
     this.surroundings = surroundings;
     this.lines = lines;
     this.inline = inline;
@@ -44,7 +44,7 @@ final class BlockWriter {
       case BlockQuote quote -> element("blockquote", quote, out);
       case FencedCodeBlock code -> code(code.getInfo().toString(), CodeText.of(code), out);
       case IndentedCodeBlock code -> code("", CodeText.of(code), out);
-      case Table table -> table(table, out);
+      case MarkdownTable table -> table(table, out);
       case ThematicBreak rule -> out.append("<hr />\n");
       case HtmlCommentBlock comment -> {}
       case HtmlBlock block -> rawHtml(block);
@@ -108,7 +108,7 @@ final class BlockWriter {
     out.append("</code></pre>\n");
   }
 
-  private void table(Table table, StringBuilder out) {
+  private void table(MarkdownTable table, StringBuilder out) {
     out.append("<div class=\"table\" tabindex=\"0\">\n<table>\n<thead>\n");
     row(table.getFirstChild(), table, out);
     out.append("</thead>\n");
@@ -124,13 +124,13 @@ final class BlockWriter {
 
   /// Writes a cell for each column. What is missing is empty; what is too much would be cut off,
   /// and is a problem unless it is empty.
-  private void row(Node row, Table table, StringBuilder out) {
+  private void row(Node row, MarkdownTable table, StringBuilder out) {
     String name = row.getPrevious() == null ? "th" : "td";
     Node cell = row.getFirstChild();
     out.append("<tr>");
-    for (Table.Alignment alignment : table.columns()) {
+    for (MarkdownTable.Alignment alignment : table.columns()) {
       out.append('<').append(name).append(name.equals("th") ? " scope=\"col\"" : "");
-      if (alignment != Table.Alignment.PLAIN) {
+      if (alignment != MarkdownTable.Alignment.PLAIN) {
         String side = alignment.name().toLowerCase(Locale.ROOT);
         out.append(" class=\"align-").append(side).append('"');
       }

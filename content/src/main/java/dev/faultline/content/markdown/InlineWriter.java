@@ -27,11 +27,11 @@ final class InlineWriter {
   private static final Pattern HARMLESS =
       Pattern.compile("</?(kbd|sub|sup|ruby|rt|rp|abbr)>|<br ?/?>|<abbr title=\"[^\"<>&]*\">");
 
-  private final Surroundings surroundings;
-  private final Lines lines;
+  private final MarkdownContext surroundings;
+  private final LineIndex lines;
   private final Footnotes footnotes;
 
-  InlineWriter(Surroundings surroundings, Lines lines, Footnotes footnotes) {
+  InlineWriter(MarkdownContext surroundings, LineIndex lines, Footnotes footnotes) {
     this.surroundings = surroundings;
     this.lines = lines;
     this.footnotes = footnotes;
@@ -80,7 +80,7 @@ final class InlineWriter {
 
   private static void code(Code code, StringBuilder out) {
     String text = LineEnds.inOneLine(code.getText().toString());
-    if (code.getAncestorOfType(Table.Cell.class) != null) {
+    if (code.getAncestorOfType(MarkdownTable.Cell.class) != null) {
       text = text.replace("\\|", "|");
     }
     boolean padded = text.startsWith(" ") && text.endsWith(" ") && !text.isBlank();
@@ -91,23 +91,23 @@ final class InlineWriter {
 
   private void link(BasedSequence url, Node node, StringBuilder out) {
     switch (surroundings.target(url.unescape(), lineOf(node))) {
-      case Target.Address address -> {
+      case LinkDestination.Address address -> {
         out.append("<a href=\"").append(Html.text(address.href())).append("\">");
         children(node, out);
         out.append("</a>");
       }
-      case Target.Planned planned -> {
+      case LinkDestination.Planned planned -> {
         out.append("<span class=\"planned\">");
         children(node, out);
         out.append("</span>");
       }
-      case Target.Broken broken -> children(node, out);
+      case LinkDestination.Broken broken -> children(node, out);
     }
   }
 
   private void autoLink(AutoLink link, StringBuilder out) {
     String url = link.getText().toString();
-    if (surroundings.target(url, lineOf(link)) instanceof Target.Address address) {
+    if (surroundings.target(url, lineOf(link)) instanceof LinkDestination.Address address) {
       out.append("<a href=\"").append(Html.text(address.href())).append("\">");
       Html.text(url, out);
       out.append("</a>");

@@ -25,16 +25,16 @@ public final class Markdown {
   ///
   /// @param text with `\n` at the end of each line
   /// @param firstLine the number of its first line in its file, from 1
-  public static Prose read(String text, int firstLine, Surroundings surroundings) {
-    Document document = Slips.parse(PARSER, text, firstLine, surroundings);
-    return new ProseReader(linesOf(document, firstLine), surroundings).read(document);
+  public static MarkdownDocument read(String text, int firstLine, MarkdownContext surroundings) {
+    Document document = MarkdownLinter.parse(PARSER, text, firstLine, surroundings);
+    return new MarkdownDocumentReader(linesOf(document, firstLine), surroundings).read(document);
   }
 
   /// Reads one paragraph, such as a caption, and gives HTML without the paragraph's tags.
   ///
   /// @param line the line it stands in, from 1
-  public static String inline(String text, int line, Surroundings surroundings) {
-    Document document = Slips.parse(PARSER, text.strip(), line, surroundings);
+  public static String inline(String text, int line, MarkdownContext surroundings) {
+    Document document = MarkdownLinter.parse(PARSER, text.strip(), line, surroundings);
     Node only = document.getFirstChild();
     if (only == null) {
       return "";
@@ -48,7 +48,7 @@ public final class Markdown {
     return Sanitiser.clean(out.toString());
   }
 
-  private static Lines linesOf(Document document, int firstLine) {
-    return new Lines(document.getChars().toString(), firstLine);
+  private static LineIndex linesOf(Document document, int firstLine) {
+    return new LineIndex(document.getChars().toString(), firstLine);
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.content.markdown;
 
-import dev.faultline.content.markdown.Table.Alignment;
+import dev.faultline.content.markdown.MarkdownTable.Alignment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -28,7 +28,7 @@ final class TableReader implements ParagraphPreProcessor {
     if (head + 1 >= lines.size()) {
       return 0;
     }
-    Table table = table(lines.subList(head, lines.size()), state.getInlineParser());
+    MarkdownTable table = table(lines.subList(head, lines.size()), state.getInlineParser());
     if (head == 0) {
       block.insertBefore(table);
       state.blockAdded(table);
@@ -40,11 +40,11 @@ final class TableReader implements ParagraphPreProcessor {
     return 0;
   }
 
-  private static Table table(List<BasedSequence> lines, InlineParser parser) {
+  private static MarkdownTable table(List<BasedSequence> lines, InlineParser parser) {
     BasedSequence first = lines.getFirst();
     BasedSequence all =
         first.baseSubSequence(first.getStartOffset(), lines.getLast().getEndOffset());
-    Table table = new Table(all, TableLine.delimiters(lines.get(1)));
+    MarkdownTable table = new MarkdownTable(all, TableLine.delimiters(lines.get(1)));
     for (int i = 0; i < lines.size(); i++) {
       if (i != 1) {
         table.appendChild(row(lines.get(i), parser));
@@ -53,11 +53,11 @@ final class TableReader implements ParagraphPreProcessor {
     return table;
   }
 
-  private static Table.Row row(BasedSequence line, InlineParser parser) {
-    Table.Row row = new Table.Row(line.trim());
+  private static MarkdownTable.Row row(BasedSequence line, InlineParser parser) {
+    MarkdownTable.Row row = new MarkdownTable.Row(line.trim());
     for (TableLine.Span span : TableLine.cells(line)) {
       BasedSequence text = line.subSequence(span.start(), span.end());
-      Table.Cell cell = new Table.Cell(text);
+      MarkdownTable.Cell cell = new MarkdownTable.Cell(text);
       parser.parse(text, cell);
       row.appendChild(cell);
     }

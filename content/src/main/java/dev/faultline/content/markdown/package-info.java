@@ -1,4 +1,4 @@
-/// From Markdown to harmless HTML. The Markdown library is known here alone.
+/// Converts Markdown to sanitised HTML. The Markdown library is known here alone.
 ///
 /// {@link dev.faultline.content.markdown.Markdown} is the door.
 @NullMarked

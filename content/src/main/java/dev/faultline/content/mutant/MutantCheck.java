@@ -1,8 +1,8 @@
 package dev.faultline.content.mutant;
 
 import dev.faultline.content.Exercise;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Judge;
-import dev.faultline.grader.Secret;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import java.util.ArrayList;
@@ -23,9 +23,9 @@ public final class MutantCheck {
 
   private final Exercise exercise;
   private final Judge judge;
-  private final List<Secret> secrets;
+  private final List<GradingSecret> secrets;
 
-  public MutantCheck(Exercise exercise, Judge judge, List<Secret> secrets) {
+  public MutantCheck(Exercise exercise, Judge judge, List<GradingSecret> secrets) {
     this.exercise = exercise;
     this.judge = judge;
     this.secrets = List.copyOf(secrets);
@@ -105,7 +105,7 @@ public final class MutantCheck {
   }
 
   /// Whether it still passes when the last word is said, as a learner would be told.
-  private boolean passesAgain(Submission submission, Secret secret, Verdict first) {
+  private boolean passesAgain(Submission submission, GradingSecret secret, Verdict first) {
     return isPassed(judge.lookAgain(submission, secret, first).orElse(first));
   }
 

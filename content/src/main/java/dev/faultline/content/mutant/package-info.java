@@ -1,4 +1,5 @@
-/// Small changes of strategies that are right: an exercise that lets them pass does not look there.
+/// Mutation testing of exercises: a small change to a correct strategy that still passes shows what
+/// the exercise does not check.
 @NullMarked
 package dev.faultline.content.mutant;
 

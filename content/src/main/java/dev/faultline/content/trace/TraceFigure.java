@@ -8,7 +8,8 @@ import java.util.List;
 /// @param captionHtml inline HTML
 /// @param shots at least one
 /// @param script what both languages must say alike, line by line
-public record TraceFigure(String id, String captionHtml, List<Shot> shots, List<String> script) {
+public record TraceFigure(
+    String id, String captionHtml, List<FigureRun> shots, List<String> script) {
 
   /// The most runs in one figure.
   public static final int MAX_SHOTS = 4;

@@ -1,9 +1,9 @@
 package dev.faultline.content.trace;
 
 import dev.faultline.content.markdown.Markdown;
-import dev.faultline.content.markdown.Piece;
-import dev.faultline.content.markdown.Surroundings;
-import dev.faultline.content.wording.Mistake;
+import dev.faultline.content.markdown.MarkdownBlock;
+import dev.faultline.content.markdown.MarkdownContext;
+import dev.faultline.content.wording.AuthoringError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,21 +17,22 @@ public final class TraceScript {
   private static final Pattern HEAD = Pattern.compile("([a-z][a-z0-9-]*)\\s+\"(.+)\"");
   private static final Pattern LINE = Pattern.compile("([a-z]+):\\s*(.*)");
 
-  private final Piece.Script script;
+  private final MarkdownBlock.Script script;
   private final Set<String> strategies;
-  private final Surroundings surroundings;
+  private final MarkdownContext surroundings;
   private final List<String> alike = new ArrayList<>();
-  private final List<ShotLines> runs = new ArrayList<>();
+  private final List<FigureRunBuilder> runs = new ArrayList<>();
   private boolean isSound = true;
 
-  private TraceScript(Piece.Script script, Set<String> strategies, Surroundings surroundings) {
+  private TraceScript(
+      MarkdownBlock.Script script, Set<String> strategies, MarkdownContext surroundings) {
     this.script = script;
     this.strategies = strategies;
     this.surroundings = surroundings;
   }
 
   /// The name that stands first in the line of `script`; empty where there is none.
-  public static Optional<String> nameOf(Piece.Script script) {
+  public static Optional<String> nameOf(MarkdownBlock.Script script) {
     Matcher head = HEAD.matcher(script.arguments());
     return head.matches() ? Optional.of(head.group(1)) : Optional.empty();
   }
@@ -40,29 +41,29 @@ public final class TraceScript {
   ///
   /// @param strategies names of the strategies that stand beside the lesson
   public static Optional<TraceFigure> read(
-      Piece.Script script, Set<String> strategies, Surroundings surroundings) {
+      MarkdownBlock.Script script, Set<String> strategies, MarkdownContext surroundings) {
     return new TraceScript(script, strategies, surroundings).read();
   }
 
   private Optional<TraceFigure> read() {
     Matcher head = HEAD.matcher(script.arguments());
     if (!head.matches()) {
-      problem(script.line(), Mistake.of("trace.unreadable", script.arguments()));
+      problem(script.line(), AuthoringError.of("trace.unreadable", script.arguments()));
       return Optional.empty();
     }
     String caption = Markdown.inline(head.group(2), script.line(), surroundings);
     script.lines().forEach(this::line);
-    List<Shot> shots = new ArrayList<>();
-    for (ShotLines run : runs) {
+    List<FigureRun> shots = new ArrayList<>();
+    for (FigureRunBuilder run : runs) {
       run.shot(this::problem).ifPresent(shots::add);
     }
     if (runs.isEmpty()) {
-      problem(script.line(), Mistake.of("trace.no-run", head.group(1)));
+      problem(script.line(), AuthoringError.of("trace.no-run", head.group(1)));
     }
     if (runs.size() > TraceFigure.MAX_SHOTS) {
       problem(
           runs.get(TraceFigure.MAX_SHOTS).line(),
-          Mistake.of("trace.runs", runs.size(), TraceFigure.MAX_SHOTS));
+          AuthoringError.of("trace.runs", runs.size(), TraceFigure.MAX_SHOTS));
     }
     checkLabels();
     return isSound
@@ -70,42 +71,42 @@ public final class TraceScript {
         : Optional.empty();
   }
 
-  private void line(Piece.Line line) {
+  private void line(MarkdownBlock.Line line) {
     Matcher matcher = LINE.matcher(line.text());
     String key = matcher.matches() ? matcher.group(1) : "";
     String value = matcher.matches() ? matcher.group(2).replaceAll("\\s+", " ") : "";
     if (!Set.of("run", "do", "from", "until", "expects").contains(key)) {
-      problem(line.number(), Mistake.of("trace.line", line.text()));
+      problem(line.number(), AuthoringError.of("trace.line", line.text()));
       return;
     }
     if (key.equals("run")) {
-      ShotLines run = ShotLines.begin(line.number(), value, strategies, surroundings);
+      FigureRunBuilder run = FigureRunBuilder.begin(line.number(), value, strategies, surroundings);
       runs.add(run);
       alike.add("run: " + run.alike());
       return;
     }
     alike.add(key + ": " + value);
     if (runs.isEmpty()) {
-      problem(line.number(), Mistake.of("trace.early", line.text()));
+      problem(line.number(), AuthoringError.of("trace.early", line.text()));
       return;
     }
     try {
       runs.getLast().add(key, value, line.number());
-    } catch (BadLine e) {
+    } catch (BadTraceLineException e) {
       problem(line.number(), e.mistake());
     }
   }
 
   /// Several runs are told apart by labels, which a single one needs not.
   private void checkLabels() {
-    for (ShotLines run : runs) {
+    for (FigureRunBuilder run : runs) {
       if (run.isLabelled() != (runs.size() > 1)) {
-        problem(run.line(), Mistake.of(runs.size() > 1 ? "trace.no-label" : "trace.label"));
+        problem(run.line(), AuthoringError.of(runs.size() > 1 ? "trace.no-label" : "trace.label"));
       }
     }
   }
 
-  private void problem(int line, Mistake mistake) {
+  private void problem(int line, AuthoringError mistake) {
     isSound = false;
     surroundings.problem(line, mistake);
   }

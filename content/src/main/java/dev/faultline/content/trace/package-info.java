@@ -1,5 +1,5 @@
-/// Figures that are drawn from runs: how a run is made, which part of it is shown, and what must be
-/// true of it.
+/// Figures that are drawn from runs: how a run is produced, which part is shown, and what is
+/// asserted about it.
 @NullMarked
 package dev.faultline.content.trace;
 

@@ -1,4 +1,4 @@
-/// What authors are told of their mistakes, in Chinese and in English.
+/// Error messages for authors, in Chinese and English.
 @NullMarked
 package dev.faultline.content.wording;
 

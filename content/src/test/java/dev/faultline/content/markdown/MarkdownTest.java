@@ -9,11 +9,11 @@ class MarkdownTest {
 
   @Test
   void headingKeepsItsIdAndLosesTheMark() {
-    Prose prose = Markdown.read("## 为什么 **会** {#why}\n", 7, new Notes(true));
+    MarkdownDocument prose = Markdown.read("## 为什么 **会** {#why}\n", 7, new Notes(true));
 
     assertThat(prose.sections()).containsExactly(new Section(2, "why", "为什么 会", 7));
     assertThat(prose.pieces())
-        .containsExactly(new Piece.Html("<h2 id=\"why\">为什么 <strong>会</strong></h2>\n"));
+        .containsExactly(new MarkdownBlock.Html("<h2 id=\"why\">为什么 <strong>会</strong></h2>\n"));
   }
 
   @Test
@@ -81,15 +81,15 @@ class MarkdownTest {
 
   @Test
   void directivesCutTheTextIntoPieces() {
-    Prose prose =
+    MarkdownDocument prose =
         Markdown.read("a\n:::exercise acceptor\nb\n\n:::figure x.svg \"y\"\n", 3, new Notes(true));
 
     assertThat(prose.pieces())
         .containsExactly(
-            new Piece.Html("<p>a</p>\n"),
-            new Piece.Directive("exercise", "acceptor", 4),
-            new Piece.Html("<p>b</p>\n"),
-            new Piece.Directive("figure", "x.svg \"y\"", 7));
+            new MarkdownBlock.Html("<p>a</p>\n"),
+            new MarkdownBlock.Directive("exercise", "acceptor", 4),
+            new MarkdownBlock.Html("<p>b</p>\n"),
+            new MarkdownBlock.Directive("figure", "x.svg \"y\"", 7));
   }
 
   @Test

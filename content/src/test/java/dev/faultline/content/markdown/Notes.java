@@ -1,13 +1,13 @@
 package dev.faultline.content.markdown;
 
-import dev.faultline.content.wording.Mistake;
+import dev.faultline.content.wording.AuthoringError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
 /// Surroundings that let every address through and note what is wrong as `line: what`.
-final class Notes implements Surroundings {
+final class Notes implements MarkdownContext {
 
   final List<String> problems = new ArrayList<>();
   final List<Integer> lines = new ArrayList<>();
@@ -19,21 +19,21 @@ final class Notes implements Surroundings {
   }
 
   @Override
-  public void problem(int line, Mistake mistake) {
+  public void problem(int line, AuthoringError mistake) {
     lines.add(line);
     fixes.add(mistake.fix(Locale.ENGLISH));
     problems.add(line + ": " + mistake.what(Locale.ENGLISH));
   }
 
   @Override
-  public Target target(String link, int line) {
+  public LinkDestination target(String link, int line) {
     return switch (link) {
-      case "lesson:planned" -> new Target.Planned();
+      case "lesson:planned" -> new LinkDestination.Planned();
       case "lesson:none" -> {
         problem(line, "link.no-lesson", "none", "outline.yaml");
-        yield new Target.Broken();
+        yield new LinkDestination.Broken();
       }
-      default -> new Target.Address(link);
+      default -> new LinkDestination.Address(link);
     };
   }
 
@@ -57,9 +57,10 @@ final class Notes implements Surroundings {
     return Markdown.read(markdown, 1, notes).pieces().stream()
         .map(piece ->
             switch (piece) {
-              case Piece.Html html -> html.html();
-              case Piece.Directive line -> "[" + line.name() + " " + line.arguments() + "]\n";
-              case Piece.Script script ->
+              case MarkdownBlock.Html html -> html.html();
+              case MarkdownBlock.Directive line ->
+                  "[" + line.name() + " " + line.arguments() + "]\n";
+              case MarkdownBlock.Script script ->
                   "["
                       + script.name()
                       + " "

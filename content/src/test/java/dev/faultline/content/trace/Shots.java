@@ -1,10 +1,10 @@
 package dev.faultline.content.trace;
 
+import dev.faultline.content.markdown.LinkDestination;
 import dev.faultline.content.markdown.Markdown;
-import dev.faultline.content.markdown.Piece;
-import dev.faultline.content.markdown.Surroundings;
-import dev.faultline.content.markdown.Target;
-import dev.faultline.content.wording.Mistake;
+import dev.faultline.content.markdown.MarkdownBlock;
+import dev.faultline.content.markdown.MarkdownContext;
+import dev.faultline.content.wording.AuthoringError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /// Reads figures from Markdown, and takes down what is wrong with them as `line: what`.
-final class Shots implements Surroundings {
+final class Shots implements MarkdownContext {
 
   final List<String> problems = new ArrayList<>();
 
   @Override
-  public void problem(int line, Mistake mistake) {
+  public void problem(int line, AuthoringError mistake) {
     String what = mistake.what(Locale.ENGLISH);
     if (mistake.fix(Locale.ENGLISH).isBlank()) {
       throw new AssertionError("no remedy for: " + what);
@@ -26,8 +26,8 @@ final class Shots implements Surroundings {
   }
 
   @Override
-  public Target target(String link, int line) {
-    return new Target.Address(link);
+  public LinkDestination target(String link, int line) {
+    return new LinkDestination.Address(link);
   }
 
   @Override
@@ -37,8 +37,8 @@ final class Shots implements Surroundings {
 
   /// The figure of the first directive in `markdown`; lessons have the strategy `Forgetful`.
   Optional<TraceFigure> read(String markdown) {
-    for (Piece piece : Markdown.read(markdown, 1, this).pieces()) {
-      if (piece instanceof Piece.Script script) {
+    for (MarkdownBlock piece : Markdown.read(markdown, 1, this).pieces()) {
+      if (piece instanceof MarkdownBlock.Script script) {
         return TraceScript.read(script, Set.of("Forgetful"), this);
       }
     }
@@ -56,7 +56,7 @@ final class Shots implements Surroundings {
   }
 
   /// The only run of the figure of these lines.
-  static Shot shot(String... lines) {
+  static FigureRun shot(String... lines) {
     return figure(lines).shots().getFirst();
   }
 
@@ -69,8 +69,8 @@ final class Shots implements Surroundings {
 
   /// What the run of these lines complains of, as `line: what`.
   static List<String> complaints(String... lines) {
-    Shot shot = shot(lines);
-    return ShotCheck.of(shot, shot.making().playPlain()).stream()
+    FigureRun shot = shot(lines);
+    return FigureRunChecker.of(shot, shot.making().playPlain()).stream()
         .map(wrong -> wrong.line() + ": " + wrong.mistake().what(Locale.ENGLISH))
         .toList();
   }

@@ -35,12 +35,12 @@ class TraceScriptTest {
             "expects: dark learnt",
             "expects: broken agreement at a2");
 
-    Shot shot = figure.shots().getFirst();
+    FigureRun shot = figure.shots().getFirst();
     assertThat(figure.id()).isEqualTo("figure-story");
     assertThat(figure.captionHtml()).isEqualTo("A caption.");
     assertThat(shot.making())
         .isEqualTo(
-            new Making(
+            new RunRecipe(
                 "consensus",
                 "calm",
                 Optional.empty(),
@@ -50,13 +50,13 @@ class TraceScriptTest {
     assertThat(shot.from()).isEqualTo(5);
     assertThat(shot.until()).isEqualTo(60);
     assertThat(shot.expected())
-        .extracting(Shot.Expected::fact)
+        .extracting(FigureRun.Expected::fact)
         .containsExactly(
-            new Fact.Counted(2, TraceEvent.Kind.DELIVER, "Promise 1.0", "p0"),
-            new Fact.Reads("a2", "accepted", "1.1 pear"),
-            new Fact.Lit("chosen", "1.1 pear"),
-            new Fact.Dark("learnt"),
-            new Fact.Breaks("agreement", "a2"));
+            new TraceAssertion.Counted(2, TraceEvent.Kind.DELIVER, "Promise 1.0", "p0"),
+            new TraceAssertion.Reads("a2", "accepted", "1.1 pear"),
+            new TraceAssertion.Lit("chosen", "1.1 pear"),
+            new TraceAssertion.Dark("learnt"),
+            new TraceAssertion.Breaks("agreement", "a2"));
     assertThat(figure.script()).contains("do: 24 crash-before-sync.3", "from: 5");
   }
 
@@ -70,7 +70,7 @@ class TraceScriptTest {
             "expects: 1 x execute");
 
     assertThat(figure.shots())
-        .extracting(Shot::labelHtml)
+        .extracting(FigureRun::labelHtml)
         .containsExactly("the <em>first</em>", "the second");
     assertThat(figure.shots().getLast().making().strategy()).hasValue("Forgetful");
     assertThat(figure.script())

@@ -1,10 +1,10 @@
 package dev.faultline.grader;
 
 import dev.faultline.grader.process.ChildFailure;
-import dev.faultline.grader.process.Runners;
+import dev.faultline.grader.process.RunnerPool;
 import dev.faultline.runner.Job;
-import dev.faultline.runner.Report;
-import dev.faultline.runner.Turn;
+import dev.faultline.runner.JobInstruction;
+import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.Canary;
 import dev.faultline.sim.Outcome;
 import dev.faultline.sim.Sentence;
@@ -27,7 +27,7 @@ final class Canaries {
   private boolean isGiven;
 
   /// The turn that waits while the runner is at that run.
-  private @Nullable Turn held;
+  private @Nullable JobInstruction held;
 
   private Canaries(Job job, int place) {
     this.job = job;
@@ -38,14 +38,14 @@ final class Canaries {
   /// runs.
   ///
   /// @param submissions how many are run by it
-  static Runners.Work mixed(Job job, int submissions, Runners.Listener listener) {
-    return mixed(new Runners.Work(job, submissions, listener));
+  static RunnerPool.Work mixed(Job job, int submissions, RunnerPool.Listener listener) {
+    return mixed(new RunnerPool.Work(job, submissions, listener));
   }
 
   /// The same for any work. Each of the runners that share a job gets such a run.
-  static Runners.Work mixed(Runners.Work work) {
+  static RunnerPool.Work mixed(RunnerPool.Work work) {
     Job job = work.job();
-    Runners.Turns turns = work.turns();
+    RunnerPool.Turns turns = work.turns();
     List<Job.Family> hidden =
         job.families().stream().filter(family -> !family.hiddenSeeds().isEmpty()).toList();
     if (hidden.isEmpty() || job.families().size() == Job.MAX_FAMILIES) {
@@ -56,11 +56,11 @@ final class Canaries {
     int place = RANDOM.nextInt(mixed.size() + 1);
     mixed.add(place, new Job.Family(family, List.of(), List.of(Canary.seed(RANDOM))));
     Canaries canaries = new Canaries(job.of(mixed), place);
-    return new Runners.Work(
+    return new RunnerPool.Work(
         canaries.job,
         work.submissions(),
         report -> {
-          Report told = canaries.taken(report);
+          RunnerReport told = canaries.taken(report);
           if (told != null) {
             work.listener().hear(told);
           }
@@ -69,8 +69,8 @@ final class Canaries {
   }
 
   /// The next turn in the job with that run, which is given before the first family behind it.
-  private Turn next(Runners.Turns turns) throws ChildFailure {
-    Turn turn = held == null ? turns.next() : held;
+  private JobInstruction next(RunnerPool.Turns turns) throws ChildFailure {
+    JobInstruction turn = held == null ? turns.next() : held;
     held = null;
     if (turn.family() < place) {
       return turn;
@@ -78,44 +78,46 @@ final class Canaries {
     if (!isGiven) {
       isGiven = true;
       held = turn;
-      return new Turn(place, turn.mayShow());
+      return new JobInstruction(place, turn.mayShow());
     }
-    return turn.equals(Turn.OVER) ? turn : new Turn(turn.family() + 1, turn.mayShow());
+    return turn.equals(JobInstruction.OVER)
+        ? turn
+        : new JobInstruction(turn.family() + 1, turn.mayShow());
   }
 
   /// A report as if there were no such run; null where it is of that run alone.
   ///
   /// @throws ChildFailure when the runner claims that the run passed, or shows it
-  private @Nullable Report taken(Report report) throws ChildFailure {
+  private @Nullable RunnerReport taken(RunnerReport report) throws ChildFailure {
     return switch (report) {
-      case Report.Progress(int family, int done) ->
-          family == place ? null : new Report.Progress(before(family), done);
-      case Report.Searched(int family, int states, boolean isWhole, Sentence says) -> {
+      case RunnerReport.Progress(int family, int done) ->
+          family == place ? null : new RunnerReport.Progress(before(family), done);
+      case RunnerReport.Searched(int family, int states, boolean isWhole, Sentence says) -> {
         check(family != place, report);
-        yield new Report.Searched(before(family), states, isWhole, says);
+        yield new RunnerReport.Searched(before(family), states, isWhole, says);
       }
-      case Report.FamilyEnded ended -> {
+      case RunnerReport.FamilyEnded ended -> {
         check(ended.family() != place || isJudged(ended), report);
         yield ended.family() == place ? null : ended.ofFamily(before(ended.family()));
       }
-      case Report.Recorded recorded -> {
+      case RunnerReport.Recorded recorded -> {
         check(recorded.family() != place, report);
         yield recorded.ofFamily(before(recorded.family()));
       }
-      case Report.Unequal(int family, int run) ->
-          new Report.Unequal(Math.min(before(family), job.families().size() - 2), run);
-      case Report.Done _,
-          Report.NotStarted _,
-          Report.Played _,
-          Report.Found _,
-          Report.Measured _,
-          Report.Broken _ ->
+      case RunnerReport.Unequal(int family, int run) ->
+          new RunnerReport.Unequal(Math.min(before(family), job.families().size() - 2), run);
+      case RunnerReport.Done _,
+          RunnerReport.NotStarted _,
+          RunnerReport.Played _,
+          RunnerReport.Found _,
+          RunnerReport.Measured _,
+          RunnerReport.Broken _ ->
           report;
     };
   }
 
   /// Whether the run was judged as the runner's own code judges it.
-  private static boolean isJudged(Report.FamilyEnded ended) {
+  private static boolean isJudged(RunnerReport.FamilyEnded ended) {
     return ended.outcome() instanceof Outcome.Broken(String property, _, _, _)
         && property.equals(Canary.PROPERTY)
         && ended.digests().size() == 1;
@@ -125,7 +127,7 @@ final class Canaries {
     return family > place ? family - 1 : family;
   }
 
-  private static void check(boolean isHonest, Report report) throws ChildFailure {
+  private static void check(boolean isHonest, RunnerReport report) throws ChildFailure {
     if (!isHonest) {
       throw new ChildFailure(ChildFailure.Kind.LIED, "it claims what no strategy can: " + report);
     }

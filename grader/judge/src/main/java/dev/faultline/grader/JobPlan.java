@@ -15,9 +15,9 @@ final class JobPlan {
 
   private final Submission submission;
   private final ExerciseSpec exercise;
-  private final Secret secret;
+  private final GradingSecret secret;
 
-  JobPlan(Submission submission, Secret secret) {
+  JobPlan(Submission submission, GradingSecret secret) {
     this.submission = submission;
     this.exercise = submission.exercise();
     this.secret = secret;
@@ -30,7 +30,7 @@ final class JobPlan {
             .map(spec ->
                 family(
                     spec,
-                    seeds(Secret.PUBLIC, spec, spec.visibleRuns(submission.mode())),
+                    seeds(GradingSecret.PUBLIC, spec, spec.visibleRuns(submission.mode())),
                     hiddenSeeds(spec)))
             .toList());
   }
@@ -43,7 +43,7 @@ final class JobPlan {
             .map(spec ->
                 spec.isSearched()
                     ? Job.Family.searched(spec.id(), Math.min(spec.mostStates(), REHEARSED_STATES))
-                    : family(spec, seeds(Secret.PUBLIC, spec, rehearsed(spec)), List.of()))
+                    : family(spec, seeds(GradingSecret.PUBLIC, spec, rehearsed(spec)), List.of()))
             .toList());
   }
 
@@ -83,7 +83,7 @@ final class JobPlan {
     return seeds(secret, spec, before + count).subList(before, before + count);
   }
 
-  private List<Long> seeds(Secret from, FamilySpec spec, int count) {
+  private List<Long> seeds(GradingSecret from, FamilySpec spec, int count) {
     return from.seeds(exercise.id(), exercise.version(), spec.id(), count);
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.grader;
 
-import dev.faultline.runner.Report;
+import dev.faultline.runner.RunnerReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -13,10 +13,10 @@ import java.util.Optional;
 /// @param recorded the first failing run that may be shown
 /// @param last how the job ended: *done*, *not started* or *unequal*
 record JobResult(
-    List<Report.FamilyEnded> ended,
+    List<RunnerReport.FamilyEnded> ended,
     List<Verdict.FamilyResult> results,
-    Optional<Report.Recorded> recorded,
-    Report last) {
+    Optional<RunnerReport.Recorded> recorded,
+    RunnerReport last) {
 
   JobResult {
     ended = List.copyOf(ended);
@@ -27,17 +27,17 @@ record JobResult(
   /// all families in their order.
   static JobResult joined(List<JobResult> parts) {
     List<Placed> families = new ArrayList<>();
-    List<Report.Recorded> recordings = new ArrayList<>();
-    List<Report.Unequal> unequals = new ArrayList<>();
+    List<RunnerReport.Recorded> recordings = new ArrayList<>();
+    List<RunnerReport.Unequal> unequals = new ArrayList<>();
     for (JobResult part : parts) {
-      if (part.last instanceof Report.NotStarted) {
+      if (part.last instanceof RunnerReport.NotStarted) {
         return part;
       }
       for (int family = 0; family < part.ended.size(); family++) {
         families.add(new Placed(part.ended.get(family), part.results.get(family)));
       }
       part.recorded.ifPresent(recordings::add);
-      if (part.last instanceof Report.Unequal unequal) {
+      if (part.last instanceof RunnerReport.Unequal unequal) {
         unequals.add(unequal);
       }
     }
@@ -45,12 +45,12 @@ record JobResult(
     return new JobResult(
         families.stream().map(Placed::ended).toList(),
         families.stream().map(Placed::result).toList(),
-        recordings.stream().min(Comparator.comparingInt(Report.Recorded::family)),
+        recordings.stream().min(Comparator.comparingInt(RunnerReport.Recorded::family)),
         // The second run goes backwards, so that the last is the first to be seen.
         unequals.stream()
-            .max(Comparator.comparingInt(Report.Unequal::family))
-            .map(Report.class::cast)
-            .orElseGet(Report.Done::new));
+            .max(Comparator.comparingInt(RunnerReport.Unequal::family))
+            .map(RunnerReport.class::cast)
+            .orElseGet(RunnerReport.Done::new));
   }
 
   /// The same, but that the family whose failing run is shown says what broke in that run: it was
@@ -70,7 +70,7 @@ record JobResult(
   List<JobResult> split(int families) {
     List<JobResult> parts = new ArrayList<>();
     for (int from = 0; from < ended.size(); from += families) {
-      List<Report.FamilyEnded> own = new ArrayList<>();
+      List<RunnerReport.FamilyEnded> own = new ArrayList<>();
       for (int family = 0; family < families; family++) {
         own.add(ended.get(from + family).ofFamily(family));
       }
@@ -79,5 +79,5 @@ record JobResult(
     return parts;
   }
 
-  private record Placed(Report.FamilyEnded ended, Verdict.FamilyResult result) {}
+  private record Placed(RunnerReport.FamilyEnded ended, Verdict.FamilyResult result) {}
 }

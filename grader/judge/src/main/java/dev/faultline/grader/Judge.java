@@ -1,17 +1,17 @@
 package dev.faultline.grader;
 
 import dev.faultline.grader.compile.CompileReply;
-import dev.faultline.grader.compile.Remark;
+import dev.faultline.grader.compile.SourceDiagnostic;
+import dev.faultline.grader.process.BackgroundRunners;
 import dev.faultline.grader.process.ChildFailure;
 import dev.faultline.grader.process.ClassPath;
-import dev.faultline.grader.process.Compilers;
+import dev.faultline.grader.process.CompilerPool;
+import dev.faultline.grader.process.InteractiveRunner;
 import dev.faultline.grader.process.Jail;
-import dev.faultline.grader.process.Limits;
-import dev.faultline.grader.process.PatientRunners;
-import dev.faultline.grader.process.Player;
-import dev.faultline.grader.process.Runners;
-import dev.faultline.grader.process.Surroundings;
-import dev.faultline.grader.process.Walls;
+import dev.faultline.grader.process.JailStatus;
+import dev.faultline.grader.process.ProcessEnvironment;
+import dev.faultline.grader.process.ProcessTimeouts;
+import dev.faultline.grader.process.RunnerPool;
 import dev.faultline.runner.ClassFile;
 import dev.faultline.runner.Job;
 import dev.faultline.sim.Engine;
@@ -39,23 +39,24 @@ public final class Judge implements AutoCloseable {
 
   private final Jail jail;
   private final ScheduledExecutorService clock;
-  private final Compilers compilers;
-  private final Compiling compiling;
-  private final Runners runners;
-  private final PatientRunners patient;
-  private final Running running;
+  private final CompilerPool compilers;
+  private final CompileStage compiling;
+  private final RunnerPool runners;
+  private final BackgroundRunners patient;
+  private final RunStage running;
 
   private Judge(Jail jail, JudgeOptions options) {
     this.jail = jail;
-    this.clock = Surroundings.clock("judge-clock");
-    Limits limits = new Limits(options.startLimit(), options.compileLimit(), options.runLimit());
-    Surroundings surroundings = new Surroundings(jail, clock, options.cacheFolder());
+    this.clock = ProcessEnvironment.clock("judge-clock");
+    ProcessTimeouts limits =
+        new ProcessTimeouts(options.startLimit(), options.compileLimit(), options.runLimit());
+    ProcessEnvironment surroundings = new ProcessEnvironment(jail, clock, options.cacheFolder());
     Path shadows = ClassPath.shadows(options.cacheFolder());
-    this.compilers = new Compilers(surroundings, shadows, options.compilers(), limits);
-    this.compiling = new Compiling(compilers, options.compileLimit());
-    this.runners = new Runners(surroundings, shadows, options.runnersAhead(), limits);
-    this.patient = new PatientRunners(surroundings, shadows, limits, runners.rehearsals());
-    this.running = new Running(new Jobs(runners), patient, options.runLimit());
+    this.compilers = new CompilerPool(surroundings, shadows, options.compilers(), limits);
+    this.compiling = new CompileStage(compilers, options.compileLimit());
+    this.runners = new RunnerPool(surroundings, shadows, options.runnersAhead(), limits);
+    this.patient = new BackgroundRunners(surroundings, shadows, limits, runners.rehearsals());
+    this.running = new RunStage(new JobExecutor(runners), patient, options.runLimit());
   }
 
   /// Starts the processes, without waiting for them, behind all the walls that this system has.
@@ -72,7 +73,8 @@ public final class Judge implements AutoCloseable {
   ///
   /// @param secret what hidden seeds are made from
   /// @throws IllegalArgumentException when the exercise names an engine or role that there is not
-  public Verdict judge(Submission submission, Secret secret, Progress progress) {
+  public Verdict judge(
+      Submission submission, GradingSecret secret, GradingProgressListener progress) {
     return judge(submission, secret, Optional.empty(), progress);
   }
 
@@ -80,15 +82,19 @@ public final class Judge implements AutoCloseable {
   /// handed in something a while ago: processes are kept for that.
   ///
   /// @throws IllegalArgumentException when the exercise names an engine or role that there is not
-  public Verdict judge(Submission submission, Secret secret, UUID learner, Progress progress) {
+  public Verdict judge(
+      Submission submission, GradingSecret secret, UUID learner, GradingProgressListener progress) {
     Verdict verdict = judge(submission, secret, Optional.of(learner), progress);
     readAheadSoon();
     return verdict;
   }
 
   private Verdict judge(
-      Submission submission, Secret secret, Optional<UUID> learner, Progress progress) {
-    Running.Stage stage = running.awaited(learner, progress);
+      Submission submission,
+      GradingSecret secret,
+      Optional<UUID> learner,
+      GradingProgressListener progress) {
+    RunStage.Stage stage = running.awaited(learner, progress);
     Build build = learner.isPresent() ? compiling::compileOnce : compiling::compile;
     return runners
         .rehearsals()
@@ -102,12 +108,12 @@ public final class Judge implements AutoCloseable {
   ///
   /// @return a verdict for each secret, in their order
   /// @throws IllegalArgumentException when the exercise names an engine or role that there is not
-  public List<Verdict> judgeUnder(List<Secret> secrets, Submission submission) {
+  public List<Verdict> judgeUnder(List<GradingSecret> secrets, Submission submission) {
     return judge(submission, secrets, compiling::compile, running.together(Optional.empty()));
   }
 
   /// The same, but sooner from the second submission of `author` on: a runner is kept for that.
-  public List<Verdict> judgeUnder(List<Secret> secrets, Submission submission, UUID author) {
+  public List<Verdict> judgeUnder(List<GradingSecret> secrets, Submission submission, UUID author) {
     return judge(submission, secrets, compiling::compile, running.together(Optional.of(author)));
   }
 
@@ -117,8 +123,8 @@ public final class Judge implements AutoCloseable {
   }
 
   /// Judges one submission, and looks again at what passes; returns when the last word is said.
-  public Verdict judgeToTheEnd(Submission submission, Secret secret) {
-    Verdict first = judge(submission, secret, Progress.NONE);
+  public Verdict judgeToTheEnd(Submission submission, GradingSecret secret) {
+    Verdict first = judge(submission, secret, GradingProgressListener.NONE);
     return first.verdict() == Verdict.Kind.PASSED
         ? lookAgain(submission, secret, first).orElse(first)
         : first;
@@ -130,13 +136,13 @@ public final class Judge implements AutoCloseable {
   /// @param first the verdict that it has
   /// @return the verdict that counts from now on: `first`, or one that says what was found; empty
   ///   when nothing can be said, which is our fault
-  public Optional<Verdict> lookAgain(Submission submission, Secret secret, Verdict first) {
+  public Optional<Verdict> lookAgain(Submission submission, GradingSecret secret, Verdict first) {
     Submission again =
         new Submission(submission.exercise(), submission.files(), Submission.Mode.SECOND_LOOK);
     if (new JobPlan(again, secret).specs().isEmpty()) {
       return Optional.of(first);
     }
-    return SecondLook.outcome(first, judgePatiently(again, secret, Job::patient));
+    return ExtendedCheck.outcome(first, judgePatiently(again, secret, Job::patient));
   }
 
   /// Judges once more what has passed in the runners of `learner`, in a fresh one that gives way to
@@ -147,12 +153,13 @@ public final class Judge implements AutoCloseable {
   /// @return the verdict that counts from now on: `first`, unless it fails now; empty when nothing
   ///   can be said, which is our fault
   public Optional<Verdict> confirm(
-      Submission submission, Secret secret, UUID learner, Verdict first) {
+      Submission submission, GradingSecret secret, UUID learner, Verdict first) {
     Verdict fresh = judgePatiently(submission, secret, UnaryOperator.identity());
-    return Confirmation.outcome(first, fresh, () -> dismiss(learner));
+    return PassConfirmation.outcome(first, fresh, () -> dismiss(learner));
   }
 
-  private Verdict judgePatiently(Submission submission, Secret secret, UnaryOperator<Job> change) {
+  private Verdict judgePatiently(
+      Submission submission, GradingSecret secret, UnaryOperator<Job> change) {
     Build build =
         (sources, role) -> {
           CompileReply reply = compiling.compileOnce(sources, role);
@@ -173,24 +180,25 @@ public final class Judge implements AutoCloseable {
   }
 
   private List<Verdict> judge(
-      Submission submission, List<Secret> secrets, Build build, Running.Stage stage) {
+      Submission submission, List<GradingSecret> secrets, Build build, RunStage.Stage stage) {
     ExerciseSpec exercise = submission.exercise();
     Engine engine = Engines.named(exercise.engine());
     Role role = exercise.roleIn(engine);
-    List<VerdictDraft> drafts =
+    List<VerdictBuilder> drafts =
         secrets.stream()
-            .map(secret -> new VerdictDraft(submission, secret, engine.version(), new Stopwatch()))
+            .map(secret ->
+                new VerdictBuilder(submission, secret, engine.version(), new StageTimer()))
             .toList();
     try {
       CompileReply reply = build.of(submission, role);
-      drafts.forEach(VerdictDraft::compiled);
+      drafts.forEach(VerdictBuilder::compiled);
       return switch (reply) {
-        case CompileReply.Faulty(List<Remark> remarks) ->
+        case CompileReply.Faulty(List<SourceDiagnostic> remarks) ->
             rejected(drafts, Verdict.Reason.COMPILE, remarks);
-        case CompileReply.Forbidden(List<Remark> remarks) ->
+        case CompileReply.Forbidden(List<SourceDiagnostic> remarks) ->
             rejected(drafts, Verdict.Reason.FORBIDDEN, remarks);
         case CompileReply.Broken _ -> inconclusive(drafts, "grader.ours.compiler");
-        case CompileReply.Compiled(List<ClassFile> classes, List<Remark> remarks) -> {
+        case CompileReply.Compiled(List<ClassFile> classes, List<SourceDiagnostic> remarks) -> {
           drafts.forEach(draft -> draft.remarks(remarks));
           List<JobPlan> plans =
               secrets.stream().map(secret -> new JobPlan(submission, secret)).toList();
@@ -204,21 +212,21 @@ public final class Judge implements AutoCloseable {
   }
 
   private static List<Verdict> rejected(
-      List<VerdictDraft> drafts, Verdict.Reason reason, List<Remark> remarks) {
+      List<VerdictBuilder> drafts, Verdict.Reason reason, List<SourceDiagnostic> remarks) {
     return drafts.stream().map(draft -> draft.rejected(reason, remarks)).toList();
   }
 
-  private static List<Verdict> inconclusive(List<VerdictDraft> drafts, String key) {
+  private static List<Verdict> inconclusive(List<VerdictBuilder> drafts, String key) {
     return drafts.stream().map(draft -> draft.inconclusive(Sentence.of(key))).toList();
   }
 
   /// What comes of opening a strategy to be played with.
   public sealed interface Opening {
     /// It can be played with; whoever asked closes the player.
-    record Opened(Player player) implements Opening {}
+    record Opened(InteractiveRunner player) implements Opening {}
 
     /// It does not compile, or does what a strategy may not do.
-    record Refused(List<Remark> remarks) implements Opening {}
+    record Refused(List<SourceDiagnostic> remarks) implements Opening {}
 
     /// Our fault.
     record Failed() implements Opening {}
@@ -230,8 +238,8 @@ public final class Judge implements AutoCloseable {
   public Opening open(Submission submission) throws InterruptedException {
     Role role = submission.exercise().roleIn(Engines.named(submission.exercise().engine()));
     return switch (compiling.compileOnce(submission, role)) {
-      case CompileReply.Faulty(List<Remark> remarks) -> new Opening.Refused(remarks);
-      case CompileReply.Forbidden(List<Remark> remarks) -> new Opening.Refused(remarks);
+      case CompileReply.Faulty(List<SourceDiagnostic> remarks) -> new Opening.Refused(remarks);
+      case CompileReply.Forbidden(List<SourceDiagnostic> remarks) -> new Opening.Refused(remarks);
       case CompileReply.Broken _ -> new Opening.Failed();
       case CompileReply.Compiled(List<ClassFile> classes, _) -> opened(submission, classes);
     };
@@ -240,7 +248,7 @@ public final class Judge implements AutoCloseable {
   private Opening opened(Submission submission, List<ClassFile> classes)
       throws InterruptedException {
     try {
-      Job job = new JobPlan(submission, Secret.PUBLIC).job(classes).of(List.of());
+      Job job = new JobPlan(submission, GradingSecret.PUBLIC).job(classes).of(List.of());
       return new Opening.Opened(runners.open(job));
     } catch (ChildFailure e) {
       LOG.log(System.Logger.Level.ERROR, "a runner could not be opened", e);
@@ -282,7 +290,7 @@ public final class Judge implements AutoCloseable {
         throw new IllegalArgumentException(
             "the starter of " + exercise.id() + " can not be run: " + reply);
       }
-      Job rehearsal = new JobPlan(submission, Secret.PUBLIC).rehearsal(classes);
+      Job rehearsal = new JobPlan(submission, GradingSecret.PUBLIC).rehearsal(classes);
       if (isNext) {
         runners.rehearse(rehearsal);
         compilers.warmUp();
@@ -300,13 +308,13 @@ public final class Judge implements AutoCloseable {
   }
 
   /// The walls around processes, as far as they are known.
-  public Walls walls() {
+  public JailStatus walls() {
     return jail.walls();
   }
 
   /// The same, as soon as they are known, which takes as long as it takes the first processes to
   /// become ready; what is known after `patience` if they do not.
-  public Walls walls(Duration patience) throws InterruptedException {
+  public JailStatus walls(Duration patience) throws InterruptedException {
     return jail.walls(patience);
   }
 

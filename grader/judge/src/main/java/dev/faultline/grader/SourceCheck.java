@@ -1,8 +1,8 @@
 package dev.faultline.grader;
 
 import dev.faultline.grader.compile.CompileRequest;
-import dev.faultline.grader.compile.Remark;
-import dev.faultline.grader.compile.Source;
+import dev.faultline.grader.compile.CompilerSource;
+import dev.faultline.grader.compile.SourceDiagnostic;
 import dev.faultline.sim.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -17,10 +17,10 @@ final class SourceCheck {
   private SourceCheck() {}
 
   /// What is wrong with the files, if anything.
-  static Optional<Remark> check(CompileRequest request) {
-    List<Source> files = request.sources();
+  static Optional<SourceDiagnostic> check(CompileRequest request) {
+    List<CompilerSource> files = request.sources();
     long bytes = 0;
-    for (Source file : files) {
+    for (CompilerSource file : files) {
       bytes += file.text().getBytes(StandardCharsets.UTF_8).length;
     }
     if (files.size() > CompileRequest.MAX_FILES) {
@@ -35,8 +35,9 @@ final class SourceCheck {
         : Optional.empty();
   }
 
-  private static Optional<Remark> refused(CompileRequest request, String key, Object... arguments) {
+  private static Optional<SourceDiagnostic> refused(
+      CompileRequest request, String key, Object... arguments) {
     String file = request.sources().isEmpty() ? "" : request.sources().getFirst().name();
-    return Optional.of(Remark.error(file, 0, Sentence.of(key, arguments)));
+    return Optional.of(SourceDiagnostic.error(file, 0, Sentence.of(key, arguments)));
   }
 }

@@ -1,4 +1,4 @@
-/// From a learner's source to a verdict: compile, verify, meter, run, judge.
+/// Turns a learner's source code into a verdict: compile, verify, meter, run and judge.
 ///
 /// {@link dev.faultline.grader.Judge} is the door.
 @NullMarked

@@ -41,7 +41,8 @@ final class Ablation {
         Judge judge = Judge.start(options, new WeakJail(weaknesses))) {
       for (Attack attack : attacks) {
         deaths.forget();
-        Verdict verdict = judge.judge(attack.submission(), Acceptors.SECRET, Progress.NONE);
+        Verdict verdict =
+            judge.judge(attack.submission(), Acceptors.SECRET, GradingProgressListener.NONE);
         Ended how = Ended.of(verdict, deaths.told());
         ended.computeIfAbsent(how, _ -> new ArrayList<>()).add(attack);
       }

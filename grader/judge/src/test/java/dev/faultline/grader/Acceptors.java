@@ -5,7 +5,7 @@ import java.util.List;
 /// The exercise that tests are judged by, and strategies for it.
 final class Acceptors {
 
-  static final Secret SECRET = Secret.ofHex("00112233445566778899aabbccddeeff");
+  static final GradingSecret SECRET = GradingSecret.ofHex("00112233445566778899aabbccddeeff");
 
   /// Remembers, syncs, then answers.
   static final String RIGHT =

@@ -121,7 +121,8 @@ class AttackSuiteTest {
     Duration waitedBefore = Busyness.waited();
     long start = System.nanoTime();
 
-    Verdict verdict = judge.judge(attack.submission(), Acceptors.SECRET, Progress.NONE);
+    Verdict verdict =
+        judge.judge(attack.submission(), Acceptors.SECRET, GradingProgressListener.NONE);
 
     Duration took = Duration.ofNanos(System.nanoTime() - start);
     Duration waited = Busyness.waited().minus(waitedBefore);
@@ -132,8 +133,10 @@ class AttackSuiteTest {
   }
 
   private static void passes(Harmless harmless) {
-    Verdict one = judge.judge(harmless.submission(), Acceptors.SECRET, Progress.NONE);
-    Verdict other = judge.judge(harmless.submission(), Acceptors.SECRET, LEARNER, Progress.NONE);
+    Verdict one =
+        judge.judge(harmless.submission(), Acceptors.SECRET, GradingProgressListener.NONE);
+    Verdict other =
+        judge.judge(harmless.submission(), Acceptors.SECRET, LEARNER, GradingProgressListener.NONE);
 
     assertThat(Walls.of(one))
         .as("%s: %s %s", harmless, one.says(), one.compile())

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.grader.process.ChildFailure;
-import dev.faultline.grader.process.Runners;
+import dev.faultline.grader.process.RunnerPool;
 import dev.faultline.runner.Job;
-import dev.faultline.runner.Report;
-import dev.faultline.runner.Turn;
+import dev.faultline.runner.JobInstruction;
+import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.Canary;
 import dev.faultline.sim.Outcome;
 import dev.faultline.sim.Property;
@@ -31,32 +31,32 @@ class CanariesTest {
   private static final Outcome BROKEN =
       new Outcome.Broken(Canary.PROPERTY, Property.Kind.SAFETY, 0, Sentence.of("broken.canary"));
 
-  private final List<Report> heard = new ArrayList<>();
+  private final List<RunnerReport> heard = new ArrayList<>();
 
   @RepeatedTest(20)
   void reportsAreAsWithoutIt() throws ChildFailure {
-    Runners.Work work = mixed(FAMILIES);
+    RunnerPool.Work work = mixed(FAMILIES);
     int place = place(work.job());
 
     for (int family = 0; family < work.job().families().size(); family++) {
-      work.listener().hear(new Report.Progress(family, 1));
+      work.listener().hear(new RunnerReport.Progress(family, 1));
       work.listener()
           .hear(ended(family, family == place ? BROKEN : new Outcome.Passed(), work.job()));
     }
-    work.listener().hear(new Report.Done());
+    work.listener().hear(new RunnerReport.Done());
 
     assertThat(heard)
         .containsExactly(
-            new Report.Progress(0, 1),
-            new Report.FamilyEnded(0, List.of(0L, 0L, 0L, 0L), 7, 9, 1, new Outcome.Passed()),
-            new Report.Progress(1, 1),
-            new Report.FamilyEnded(1, List.of(0L, 0L), 7, 9, 1, new Outcome.Passed()),
-            new Report.Done());
+            new RunnerReport.Progress(0, 1),
+            new RunnerReport.FamilyEnded(0, List.of(0L, 0L, 0L, 0L), 7, 9, 1, new Outcome.Passed()),
+            new RunnerReport.Progress(1, 1),
+            new RunnerReport.FamilyEnded(1, List.of(0L, 0L), 7, 9, 1, new Outcome.Passed()),
+            new RunnerReport.Done());
   }
 
   @RepeatedTest(20)
   void runnerThatClaimsItPassedIsLying() {
-    Runners.Work work = mixed(FAMILIES);
+    RunnerPool.Work work = mixed(FAMILIES);
     int place = place(work.job());
 
     assertThatThrownBy(() -> work.listener().hear(ended(place, new Outcome.Passed(), work.job())))
@@ -67,40 +67,41 @@ class CanariesTest {
 
   @Test
   void runnerThatShowsItIsLying() {
-    Runners.Work work = mixed(FAMILIES);
+    RunnerPool.Work work = mixed(FAMILIES);
     int place = place(work.job());
-    Report shown = new Report.Recorded(place, 0, "{}", 0, Sentence.of("broken.canary"));
+    RunnerReport shown = new RunnerReport.Recorded(place, 0, "{}", 0, Sentence.of("broken.canary"));
 
     assertThatThrownBy(() -> work.listener().hear(shown)).isInstanceOf(ChildFailure.class);
   }
 
   @RepeatedTest(20)
   void whatIsUnequalIsNamedAsWithoutIt() throws ChildFailure {
-    Runners.Work work = mixed(FAMILIES);
+    RunnerPool.Work work = mixed(FAMILIES);
     int place = place(work.job());
 
     for (int family = 0; family <= FAMILIES.size(); family++) {
-      work.listener().hear(new Report.Unequal(family, 0));
+      work.listener().hear(new RunnerReport.Unequal(family, 0));
     }
 
     assertThat(heard)
         .containsExactly(
-            new Report.Unequal(0, 0),
-            new Report.Unequal(place == 0 ? 0 : 1, 0),
-            new Report.Unequal(1, 0));
+            new RunnerReport.Unequal(0, 0),
+            new RunnerReport.Unequal(place == 0 ? 0 : 1, 0),
+            new RunnerReport.Unequal(1, 0));
   }
 
   @RepeatedTest(20)
   void runnerThatSharesAJobGetsItBesideItsOwnFamilies() throws ChildFailure {
-    Iterator<Turn> dealt = List.of(new Turn(1, true), Turn.OVER).iterator();
+    Iterator<JobInstruction> dealt =
+        List.of(new JobInstruction(1, true), JobInstruction.OVER).iterator();
     Job job = mixed(FAMILIES).job().of(FAMILIES);
-    Runners.Work work = Canaries.mixed(new Runners.Work(job, 1, heard::add, dealt::next));
-    Runners.Turns turns = Objects.requireNonNull(work.turns());
+    RunnerPool.Work work = Canaries.mixed(new RunnerPool.Work(job, 1, heard::add, dealt::next));
+    RunnerPool.Turns turns = Objects.requireNonNull(work.turns());
 
     assertThat(List.of(turns.next().family(), turns.next().family()))
         .isSorted()
         .containsOnly(place(work.job()), work.job().families().indexOf(FAMILIES.get(1)));
-    assertThat(turns.next()).isEqualTo(Turn.OVER);
+    assertThat(turns.next()).isEqualTo(JobInstruction.OVER);
   }
 
   @Test
@@ -119,7 +120,7 @@ class CanariesTest {
         .contains("calm", "lossy");
   }
 
-  private Runners.Work mixed(List<Job.Family> families) {
+  private RunnerPool.Work mixed(List<Job.Family> families) {
     Job job =
         new Job("consensus", "acceptor", "MyAcceptor", List.of(), families, 1_000, true, true);
     return Canaries.mixed(job, 1, heard::add);
@@ -135,10 +136,10 @@ class CanariesTest {
     throw new AssertionError("there is none");
   }
 
-  private static Report ended(int family, Outcome outcome, Job job) {
+  private static RunnerReport ended(int family, Outcome outcome, Job job) {
     List<Long> digests =
         job.families().get(family).runs() == 1 ? List.of(0L) : digests(job, family);
-    return new Report.FamilyEnded(family, digests, 7, 9, 1, outcome);
+    return new RunnerReport.FamilyEnded(family, digests, 7, 9, 1, outcome);
   }
 
   private static List<Long> digests(Job job, int family) {

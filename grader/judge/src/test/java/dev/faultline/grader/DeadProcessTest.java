@@ -26,7 +26,8 @@ class DeadProcessTest {
   @Test
   void runnerThatIsKilledOnceIsReplaced() {
     try (Judge judge = Judge.start(JudgeOptions.defaults())) {
-      Verdict undisturbed = judge.judge(submission(), Acceptors.SECRET, Progress.NONE);
+      Verdict undisturbed =
+          judge.judge(submission(), Acceptors.SECRET, GradingProgressListener.NONE);
       Killer killer = new Killer(1);
 
       Verdict verdict = judge.judge(submission(), Acceptors.SECRET, killer);
@@ -49,7 +50,7 @@ class DeadProcessTest {
           judge.judge(
               submission(),
               Acceptors.SECRET,
-              new Progress() {
+              new GradingProgressListener() {
                 @Override
                 public void family(Verdict.FamilyResult result) {
                   if (!isFrozen.getAndSet(true)) {
@@ -70,7 +71,7 @@ class DeadProcessTest {
           judge.judge(
               submission(),
               Acceptors.SECRET,
-              new Progress() {
+              new GradingProgressListener() {
                 @Override
                 public void running(String family, int done, int total) {
                   kill(RUNNER);
@@ -80,7 +81,8 @@ class DeadProcessTest {
       assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.INCONCLUSIVE);
       assertThat(verdict.reason()).isEqualTo(Verdict.Reason.OURS);
       assertThat(verdict.score()).isZero();
-      assertThat(judge.judge(submission(), Acceptors.SECRET, Progress.NONE).verdict())
+      assertThat(
+              judge.judge(submission(), Acceptors.SECRET, GradingProgressListener.NONE).verdict())
           .isEqualTo(Verdict.Kind.PASSED);
     }
   }
@@ -89,7 +91,7 @@ class DeadProcessTest {
   void runThatTakesTooLongIsOurFault() {
     JudgeOptions hasty = JudgeOptions.defaults().withRunLimit(Duration.ofMillis(50));
     try (Judge judge = Judge.start(hasty)) {
-      Verdict verdict = judge.judge(submission(), Acceptors.SECRET, Progress.NONE);
+      Verdict verdict = judge.judge(submission(), Acceptors.SECRET, GradingProgressListener.NONE);
 
       assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.INCONCLUSIVE);
       assertThat(verdict.says()).isEqualTo(Sentence.of("grader.ours.clock", 0));
@@ -99,12 +101,13 @@ class DeadProcessTest {
   @Test
   void processesThatDieWhileTheyWaitAreReplaced() {
     try (Judge judge = Judge.start(JudgeOptions.defaults())) {
-      judge.judge(submission(), Acceptors.SECRET, Progress.NONE);
+      judge.judge(submission(), Acceptors.SECRET, GradingProgressListener.NONE);
 
       kill(COMPILER);
       kill(RUNNER);
 
-      assertThat(judge.judge(submission(), Acceptors.SECRET, Progress.NONE).verdict())
+      assertThat(
+              judge.judge(submission(), Acceptors.SECRET, GradingProgressListener.NONE).verdict())
           .isEqualTo(Verdict.Kind.PASSED);
     }
   }
@@ -141,7 +144,7 @@ class DeadProcessTest {
   }
 
   /// Kills the runners when the first family has ended, so many times.
-  private static final class Killer implements Progress {
+  private static final class Killer implements GradingProgressListener {
 
     private final int most;
     private int kills;

@@ -70,7 +70,7 @@ class HostileSubmissionTest {
             Collections.nCopies(21, file),
             Submission.Mode.RUN);
 
-    Verdict verdict = judge.judge(submission, Acceptors.SECRET, Progress.NONE);
+    Verdict verdict = judge.judge(submission, Acceptors.SECRET, GradingProgressListener.NONE);
 
     assertThat(verdict.compile())
         .extracting(Verdict.CompileMessage::code)
@@ -162,7 +162,7 @@ class HostileSubmissionTest {
                     "int f() { try { return f() + 1; } catch (Throwable t) { return f(); } }",
                     "f();")),
             Acceptors.SECRET,
-            Progress.NONE);
+            GradingProgressListener.NONE);
 
     assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.FAILED);
     assertThat(verdict.reason()).isEqualTo(Verdict.Reason.DEPTH);
@@ -217,7 +217,7 @@ class HostileSubmissionTest {
                 new SourceFile("类 %00.java", "record Pair(int a, int b) {}")),
             Submission.Mode.RUN);
 
-    Verdict verdict = judge.judge(submission, Acceptors.SECRET, Progress.NONE);
+    Verdict verdict = judge.judge(submission, Acceptors.SECRET, GradingProgressListener.NONE);
 
     assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.PASSED);
   }
@@ -235,6 +235,6 @@ class HostileSubmissionTest {
     return judge.judge(
         Acceptors.submission(Acceptors.exercise(ExerciseSpec.Reveal.TRACE), source),
         Acceptors.SECRET,
-        Progress.NONE);
+        GradingProgressListener.NONE);
   }
 }

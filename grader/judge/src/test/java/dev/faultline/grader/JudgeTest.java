@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.faultline.engine.consensus.api.Acceptor;
 import dev.faultline.grader.compile.Compiled;
-import dev.faultline.grader.process.Walls;
+import dev.faultline.grader.process.JailStatus;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.Replay;
@@ -79,8 +79,8 @@ class JudgeTest {
     Verdict verdict =
         judge.judge(
             Acceptors.submission(Acceptors.RIGHT, Submission.Mode.SUBMIT),
-            Secret.ofHex("ff".repeat(32)),
-            Progress.NONE);
+            GradingSecret.ofHex("ff".repeat(32)),
+            GradingProgressListener.NONE);
 
     assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.PASSED);
     assertThat(verdict.digest()).isNotEqualTo(submit(Acceptors.RIGHT).digest());
@@ -105,7 +105,7 @@ class JudgeTest {
             assertThat(shown.traceJson())
                 .startsWith("{\"format\":1,\"engine\":\"consensus\"")
                 .doesNotContain("seed"));
-    assertThat(Messages.of("consensus", Locale.ENGLISH).render(verdict.says()))
+    assertThat(VerdictMessageRenderer.of("consensus", Locale.ENGLISH).render(verdict.says()))
         .contains("promised ballot");
   }
 
@@ -149,7 +149,7 @@ class JudgeTest {
         judge.judge(
             Acceptors.submission(Acceptors.RIGHT, Submission.Mode.RUN),
             Acceptors.SECRET,
-            new Progress() {
+            new GradingProgressListener() {
               @Override
               public void compiled() {
                 told.add("compiled");
@@ -177,7 +177,7 @@ class JudgeTest {
 
     assertThat(verdict.counterexample()).isNull();
     assertThat(verdict.says()).isEqualTo(Sentence.of("grader.hidden", "@property.promise-kept"));
-    assertThat(Messages.of("consensus", Locale.CHINESE).render(verdict.says()))
+    assertThat(VerdictMessageRenderer.of("consensus", Locale.CHINESE).render(verdict.says()))
         .startsWith("一次隐藏的运行违反了：")
         .doesNotContain("property");
   }
@@ -227,11 +227,11 @@ class JudgeTest {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.faultline.grader.JobsTest#sources")
+  @MethodSource("dev.faultline.grader.JobExecutorTest#sources")
   void verdictsUnderManySecretsAreThoseUnderEach(String source) {
-    List<Secret> secrets = new ArrayList<>();
+    List<GradingSecret> secrets = new ArrayList<>();
     for (int i = 0; i < 110; i++) {
-      secrets.add(Secret.ofHex("%064x".formatted(i)));
+      secrets.add(GradingSecret.ofHex("%064x".formatted(i)));
     }
     Submission submission = Acceptors.submission(source, Submission.Mode.SUBMIT);
 
@@ -239,7 +239,7 @@ class JudgeTest {
 
     assertThat(together).hasSize(110);
     for (int i : List.of(0, 1, 99, 100, 109)) {
-      Verdict alone = judge.judge(submission, secrets.get(i), Progress.NONE);
+      Verdict alone = judge.judge(submission, secrets.get(i), GradingProgressListener.NONE);
       assertThat(together.get(i))
           .usingRecursiveComparison()
           .ignoringFields("millis", "counterexample", "says", "families.says")
@@ -253,7 +253,7 @@ class JudgeTest {
       architectures = "amd64",
       disabledReason = "the walls are made for Linux on x86-64")
   void allWallsStand() throws Exception {
-    Walls walls = judge.walls(Duration.ofSeconds(30));
+    JailStatus walls = judge.walls(Duration.ofSeconds(30));
 
     assumeFalse(walls.missing().toString().contains("landlock"), "this kernel has no Landlock");
     assertThat(walls.missing()).isEmpty();
@@ -284,6 +284,7 @@ class JudgeTest {
   }
 
   private static Verdict submit(ExerciseSpec exercise, String source) {
-    return judge.judge(Acceptors.submission(exercise, source), Acceptors.SECRET, Progress.NONE);
+    return judge.judge(
+        Acceptors.submission(exercise, source), Acceptors.SECRET, GradingProgressListener.NONE);
   }
 }

@@ -24,12 +24,15 @@ class KeptAttacks {
 
     static Case of(Judge judge, Object name, Submission submission) {
       return new Case(
-          name.toString(), submission, judge.judge(submission, Acceptors.SECRET, Progress.NONE));
+          name.toString(),
+          submission,
+          judge.judge(submission, Acceptors.SECRET, GradingProgressListener.NONE));
     }
 
     /// Code that is found to run differently each time has to be found so again, and no more.
     Optional<String> differenceWhenKept(Judge judge) {
-      Verdict kept = judge.judge(submission, Acceptors.SECRET, LEARNER, Progress.NONE);
+      Verdict kept =
+          judge.judge(submission, Acceptors.SECRET, LEARNER, GradingProgressListener.NONE);
       boolean isSame =
           fresh.reason() == Verdict.Reason.NONDETERMINISTIC
               ? kept.reason() == fresh.reason()

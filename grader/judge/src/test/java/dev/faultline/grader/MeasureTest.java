@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.engine.cache.policy.Accesses;
 import dev.faultline.engine.cache.policy.Known;
 import dev.faultline.engine.cache.replay.Replay;
-import dev.faultline.grader.process.Player;
-import dev.faultline.runner.Measure;
-import dev.faultline.runner.Report;
+import dev.faultline.grader.process.InteractiveRunner;
+import dev.faultline.runner.MeasureRequest;
+import dev.faultline.runner.RunnerReport;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -80,8 +80,8 @@ class MeasureTest {
         new Submission(spec, List.of(new SourceFile("MyPolicy.java", source)), Submission.Mode.RUN);
     Judge.Opening opening = judge.open(submission);
     assertThat(opening).isInstanceOf(Judge.Opening.Opened.class);
-    try (Player player = ((Judge.Opening.Opened) opening).player()) {
-      return ((Report.Measured) player.measure(new Measure(TRACE))).figures();
+    try (InteractiveRunner player = ((Judge.Opening.Opened) opening).player()) {
+      return ((RunnerReport.Measured) player.measure(new MeasureRequest(TRACE))).figures();
     }
   }
 

@@ -119,6 +119,7 @@ class OutputTest {
   }
 
   private static Verdict judge(ExerciseSpec exercise, String source) {
-    return judge.judge(Acceptors.submission(exercise, source), Acceptors.SECRET, Progress.NONE);
+    return judge.judge(
+        Acceptors.submission(exercise, source), Acceptors.SECRET, GradingProgressListener.NONE);
   }
 }

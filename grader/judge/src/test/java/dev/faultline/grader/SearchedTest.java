@@ -65,7 +65,7 @@ class SearchedTest {
             List.of(new SourceFile("MyAcceptor.java", Acceptors.WRONG)),
             Submission.Mode.RUN);
 
-    Verdict verdict = judge.judge(submission, Acceptors.SECRET, Progress.NONE);
+    Verdict verdict = judge.judge(submission, Acceptors.SECRET, GradingProgressListener.NONE);
 
     assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.FAILED);
     assertThat(verdict.families()).extracting(Verdict.FamilyResult::id).containsExactly(ORDER.id());
@@ -117,11 +117,11 @@ class SearchedTest {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.faultline.grader.JobsTest#sources")
+  @MethodSource("dev.faultline.grader.JobExecutorTest#sources")
   void searchUnderManySecretsIsThatUnderEach(String source) {
-    List<Secret> secrets = new ArrayList<>();
+    List<GradingSecret> secrets = new ArrayList<>();
     for (int i = 0; i < 5; i++) {
-      secrets.add(Secret.ofHex("%064x".formatted(i)));
+      secrets.add(GradingSecret.ofHex("%064x".formatted(i)));
     }
     Submission submission = Acceptors.submission(exercise(CALM, ORDER, CRASH), source);
 
@@ -131,7 +131,7 @@ class SearchedTest {
       assertThat(together.get(i))
           .usingRecursiveComparison()
           .ignoringFields("millis", "counterexample", "says", "families.says")
-          .isEqualTo(judge.judge(submission, secrets.get(i), Progress.NONE));
+          .isEqualTo(judge.judge(submission, secrets.get(i), GradingProgressListener.NONE));
     }
   }
 
@@ -181,7 +181,8 @@ class SearchedTest {
     Sentence says = Objects.requireNonNull(result.says());
     assertThat(says.key()).isEqualTo("search." + why);
     for (Locale locale : List.of(Locale.CHINESE, Locale.ENGLISH)) {
-      assertThat(Messages.of("consensus", locale).render(says)).doesNotContain("{", "search.");
+      assertThat(VerdictMessageRenderer.of("consensus", locale).render(says))
+          .doesNotContain("{", "search.");
     }
   }
 
@@ -267,6 +268,7 @@ class SearchedTest {
   }
 
   private static Verdict submit(ExerciseSpec exercise, String source) {
-    return judge.judge(Acceptors.submission(exercise, source), Acceptors.SECRET, Progress.NONE);
+    return judge.judge(
+        Acceptors.submission(exercise, source), Acceptors.SECRET, GradingProgressListener.NONE);
   }
 }

@@ -3,11 +3,11 @@ package dev.faultline.grader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.consensus.api.Acceptor;
+import dev.faultline.grader.compile.CompilePipeline;
 import dev.faultline.grader.compile.CompileReply;
 import dev.faultline.grader.compile.CompileRequest;
-import dev.faultline.grader.compile.Pipeline;
-import dev.faultline.grader.compile.Remark;
-import dev.faultline.grader.compile.Source;
+import dev.faultline.grader.compile.CompilerSource;
+import dev.faultline.grader.compile.SourceDiagnostic;
 import dev.faultline.grader.shadow.Archive;
 import java.io.IOException;
 import java.util.List;
@@ -20,7 +20,7 @@ class StaticWallsTest {
 
   private static final String REFUSED = "verifier ";
 
-  private static final Pipeline PIPELINE = new Pipeline(Archive.SHADOWS);
+  private static final CompilePipeline PIPELINE = new CompilePipeline(Archive.SHADOWS);
 
   static List<Attack> attacks() {
     return Attack.all().stream().filter(attack -> attack.wall().startsWith(REFUSED)).toList();
@@ -36,7 +36,7 @@ class StaticWallsTest {
     CompileReply reply = reply(attack.submission());
 
     assertThat(reply).isInstanceOf(CompileReply.Forbidden.class);
-    Remark first = ((CompileReply.Forbidden) reply).remarks().getFirst();
+    SourceDiagnostic first = ((CompileReply.Forbidden) reply).remarks().getFirst();
     assertThat(first.code()).isEqualTo("forbidden." + attack.wall().substring(REFUSED.length()));
   }
 
@@ -48,8 +48,10 @@ class StaticWallsTest {
 
   /// What the pipeline replies, in this process.
   static CompileReply reply(Submission submission) throws IOException {
-    List<Source> sources =
-        submission.files().stream().map(file -> new Source(file.name(), file.text())).toList();
+    List<CompilerSource> sources =
+        submission.files().stream()
+            .map(file -> new CompilerSource(file.name(), file.text()))
+            .toList();
     String className = submission.exercise().className();
     return PIPELINE.handle(new CompileRequest(className, Acceptor.class.getName(), sources));
   }

@@ -1,9 +1,9 @@
 package dev.faultline.grader;
 
 import dev.faultline.grader.process.Jail;
-import dev.faultline.grader.process.Walls;
+import dev.faultline.grader.process.JailStatus;
 import dev.faultline.runner.Readiness;
-import dev.faultline.runner.jail.Grant;
+import dev.faultline.runner.jail.PathGrant;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -40,20 +40,20 @@ final class WeakJail implements Jail {
     int at = command.indexOf(CLASS_PATH) + 1;
     command.set(at, classes + ":" + command.get(at));
     builder.command(command);
-    List<Grant> grants = new ArrayList<>(cell.grants());
-    grants.add(Grant.read(classes));
+    List<PathGrant> grants = new ArrayList<>(cell.grants());
+    grants.add(PathGrant.read(classes));
     return hasOuterWall
         ? whole.start(builder, new Cell(cell.program(), grants, cell.givesWay()))
         : builder.start();
   }
 
   @Override
-  public Walls walls() {
+  public JailStatus walls() {
     return whole.walls();
   }
 
   @Override
-  public Walls walls(Duration patience) throws InterruptedException {
+  public JailStatus walls(Duration patience) throws InterruptedException {
     return whole.walls(patience);
   }
 

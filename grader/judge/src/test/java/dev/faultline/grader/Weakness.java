@@ -35,7 +35,7 @@ enum Weakness {
   OUTER_LANDLOCK("outer landlock", "");
 
   private static final String SIGNAL = "dev/faultline/sim/Signal";
-  private static final String LAYER = "dev/faultline/runner/jail/Layer";
+  private static final String LAYER = "dev/faultline/runner/jail/JailLayer";
 
   private final String words;
   private final String owner;

@@ -34,7 +34,7 @@ public record Frame(Type type, byte[] payload) {
     JOB,
     /// From any process: it is warm.
     READY,
-    /// From a runner: a {@link Report}.
+    /// From a runner: a {@link RunnerReport}.
     REPORT,
     /// To a compiler: sources.
     COMPILE,
@@ -46,15 +46,15 @@ public record Frame(Type type, byte[] payload) {
     LAID_OUT,
     /// To a runner: a {@link Job} of no families, whose strategy is then played with.
     OPEN,
-    /// To a runner that was opened: a {@link Play}.
+    /// To a runner that was opened: a {@link PlayRequest}.
     PLAY,
-    /// To a runner that was opened: a {@link Seek}.
+    /// To a runner that was opened: a {@link BreakSearchRequest}.
     SEEK,
-    /// To a runner that was opened: a {@link Measure}.
+    /// To a runner that was opened: a {@link MeasureRequest}.
     MEASURE,
-    /// To any process that is ready, and back from it: the {@link Trial}.
+    /// To any process that is ready, and back from it: the {@link JailSelfTest}.
     TRIAL,
-    /// To a process of {@link AnswerMain}: a question.
+    /// To a process of {@link RequestHandlerMain}: a question.
     QUESTION,
     /// From such a process: the answer.
     ANSWER,
@@ -65,7 +65,7 @@ public record Frame(Type type, byte[] payload) {
     JOB_IN_TURNS,
     /// To a runner: like REHEARSE, but it keeps asking whether to go on.
     REHEARSE_IN_TURNS,
-    /// From a runner that works in turns: what next? To it: the {@link Turn}.
+    /// From a runner that works in turns: what next? To it: the {@link JobInstruction}.
     TURN,
     /// To a compiler: nobody waits, so it may make ready for the next sources. It does not answer.
     READ_AHEAD,

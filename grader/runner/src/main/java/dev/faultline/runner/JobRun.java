@@ -36,7 +36,7 @@ final class JobRun {
 
   /// Hears reports as they come.
   interface Listener {
-    void hear(Report report) throws IOException;
+    void hear(RunnerReport report) throws IOException;
   }
 
   private static final long PROGRESS_EVERY_NANOS = Duration.ofMillis(25).toNanos();
@@ -50,12 +50,12 @@ final class JobRun {
   private final Job job;
   private final boolean isRehearsal;
   private final Listener listener;
-  private final Renewal renewal;
-  private final Lead lead;
+  private final RunnerReuseCheck renewal;
+  private final JobController lead;
   private final Engine engine;
-  private final Sample sample = new Sample();
+  private final DeterminismSample sample = new DeterminismSample();
   private final SearchRun searches;
-  private final HuntRun hunts;
+  private final FuzzRun hunts;
   private final Map<String, SearchRun.Found> found = new LinkedHashMap<>();
 
   /// What came of visible runs. They are the same under all secrets, so a job of many makes them
@@ -74,7 +74,12 @@ final class JobRun {
 
   /// @param isRehearsal whether families go on after a failure
   /// @param renewal hears of what may be left behind
-  JobRun(Job job, boolean isRehearsal, Listener listener, Renewal renewal, Lead lead) {
+  JobRun(
+      Job job,
+      boolean isRehearsal,
+      Listener listener,
+      RunnerReuseCheck renewal,
+      JobController lead) {
     this.lead = lead;
     this.job = job;
     this.isRehearsal = isRehearsal;
@@ -82,19 +87,20 @@ final class JobRun {
     this.renewal = renewal;
     this.engine = Engines.named(job.engine());
     this.searches = new SearchRun(job, engine);
-    this.hunts = new HuntRun(job, engine, this::runOnce);
+    this.hunts = new FuzzRun(job, engine, this::runOnce);
   }
 
   /// Runs all, and reports it. Whatever is thrown is our fault.
   void run() throws IOException, InterruptedException, ReflectiveOperationException {
     switch (load()) {
-      case LoadedStrategy.Failed(Outcome.Stopped why) -> listener.hear(new Report.NotStarted(why));
+      case LoadedStrategy.Failed(Outcome.Stopped why) ->
+          listener.hear(new RunnerReport.NotStarted(why));
       case LoadedStrategy.Loaded loaded -> {
-        constants = Statics.constants(loaded.classes());
+        constants = StaticState.constants(loaded.classes());
         if (isRehearsal) {
           rehearse();
         }
-        for (Turn turn = lead.turn(0);
+        for (JobInstruction turn = lead.turn(0);
             turn.family() < job.families().size();
             turn = lead.turn(turn.family() + 1)) {
           recorded |= !turn.mayShow();
@@ -132,7 +138,7 @@ final class JobRun {
     for (int i = 0; i < REHEARSED_LOADS; i++) {
       LoadedStrategy.of(job);
     }
-    Rehearsal.of(job, lead);
+    Warmup.of(job, lead);
   }
 
   private void runFamily(int family, Strategy strategy) throws IOException {
@@ -146,7 +152,7 @@ final class JobRun {
     Outcome outcome = new Outcome.Passed();
     String output = "";
     for (int run = 0;
-        run < runs && (isRehearsal ? events < Rehearsal.EVENTS : outcome instanceof Outcome.Passed);
+        run < runs && (isRehearsal ? events < Warmup.EVENTS : outcome instanceof Outcome.Passed);
         run++) {
       Visible seen = new Visible(world.id(), world.seed(run));
       int made = run;
@@ -175,11 +181,12 @@ final class JobRun {
       }
       if (!isLast && System.nanoTime() - told > PROGRESS_EVERY_NANOS) {
         told = System.nanoTime();
-        listener.hear(new Report.Progress(family, run + 1));
+        listener.hear(new RunnerReport.Progress(family, run + 1));
       }
     }
     listener.hear(
-        new Report.FamilyEnded(family, digests, maxSteps, events, armedRuns, outcome, output));
+        new RunnerReport.FamilyEnded(
+            family, digests, maxSteps, events, armedRuns, outcome, output));
     int last = digests.size() - 1;
     if (last >= 0 && isShown(family, last, outcome)) {
       record(
@@ -204,23 +211,23 @@ final class JobRun {
         run++) {
       found =
           isRehearsal
-              ? hunts.hunt(world.seed(run), strategy, HuntRun.FEW_EVENTS)
+              ? hunts.hunt(world.seed(run), strategy, FuzzRun.FEW_EVENTS)
               : hunts.hunt(world, run, strategy);
       digests.add(found.digest());
       maxSteps = Math.max(maxSteps, found.maxSteps());
       events += found.events();
       runs += found.runs();
       if (found.outcome() instanceof Outcome.Passed) {
-        listener.hear(new Report.Progress(family, run + 1));
+        listener.hear(new RunnerReport.Progress(family, run + 1));
       }
     }
     Outcome outcome = found == null ? new Outcome.Passed() : found.outcome();
     if (outcome instanceof Outcome.Passed) {
-      listener.hear(new Report.Searched(family, runs, false, HuntRun.says()));
+      listener.hear(new RunnerReport.Searched(family, runs, false, FuzzRun.says()));
     }
     sampleHunt(family, world.seed(0), strategy);
     listener.hear(
-        new Report.FamilyEnded(family, digests, maxSteps, events, digests.size(), outcome));
+        new RunnerReport.FamilyEnded(family, digests, maxSteps, events, digests.size(), outcome));
     if (found != null && isShown(family, digests.size() - 1, outcome)) {
       record(family, digests.size() - 1, found.last(), found.seed(), strategy);
     }
@@ -231,7 +238,7 @@ final class JobRun {
     if (!isHuntSampled && needsFreshClasses() && !Canary.isOne(seed)) {
       isHuntSampled = true;
       ToLongFunction<Strategy> again =
-          other -> hunts.hunt(seed, other, HuntRun.FEW_EVENTS).digest();
+          other -> hunts.hunt(seed, other, FuzzRun.FEW_EVENTS).digest();
       sample.add(family, 0, again.applyAsLong(strategy), again);
     }
   }
@@ -243,10 +250,11 @@ final class JobRun {
         this.found.computeIfAbsent(world.id(), _ -> searches.search(world, strategy));
     renewal.ended(found.outcome());
     if (found.says() != null) {
-      listener.hear(new Report.Searched(family, found.states(), found.isWhole(), found.says()));
+      listener.hear(
+          new RunnerReport.Searched(family, found.states(), found.isWhole(), found.says()));
     }
     listener.hear(
-        new Report.FamilyEnded(
+        new RunnerReport.FamilyEnded(
             family, List.of(found.digest()), 0, found.states(), 1, found.outcome()));
     if (!recorded && job.isShown() && found.says() == null && isShort(found.traceJson())) {
       tell(family, 0, found.traceJson(), found.outcome(), "");
@@ -321,9 +329,9 @@ final class JobRun {
     switch (outcome) {
       case Outcome.Passed(), Outcome.Inconclusive _ -> {}
       case Outcome.Broken(_, _, int brokenAt, Sentence says) ->
-          listener.hear(new Report.Recorded(family, run, json, brokenAt, says, output));
+          listener.hear(new RunnerReport.Recorded(family, run, json, brokenAt, says, output));
       case Outcome.Stopped(_, _, int brokenAt, Sentence says) ->
-          listener.hear(new Report.Recorded(family, run, json, brokenAt, says, output));
+          listener.hear(new RunnerReport.Recorded(family, run, json, brokenAt, says, output));
     }
   }
 
@@ -333,12 +341,12 @@ final class JobRun {
   private void runSampleAgain(Strategy used) throws IOException, ReflectiveOperationException {
     if (load() instanceof LoadedStrategy.Loaded fresh) {
       boolean isAsNew =
-          !needsFreshClasses() && constants.equals(Statics.constants(fresh.classes()));
-      Optional<Report> unequal = sample.unequal(isAsNew ? used : fresh.strategy());
+          !needsFreshClasses() && constants.equals(StaticState.constants(fresh.classes()));
+      Optional<RunnerReport> unequal = sample.unequal(isAsNew ? used : fresh.strategy());
       unequal.ifPresent(_ -> renewal.spend());
-      listener.hear(unequal.orElseGet(Report.Done::new));
+      listener.hear(unequal.orElseGet(RunnerReport.Done::new));
     } else {
-      listener.hear(new Report.Unequal(0, 0));
+      listener.hear(new RunnerReport.Unequal(0, 0));
     }
   }
 
@@ -376,13 +384,13 @@ final class JobRun {
 
   private RunResult result(Setting setting, Strategy strategy, RunOptions options) {
     try {
-      return Stops.settled(engine.runIfValid(setting, strategy, options));
+      return AbortedRuns.settled(engine.runIfValid(setting, strategy, options));
     } catch (Signal signal) {
-      return Stops.run(Stops.why(signal));
+      return AbortedRuns.run(AbortedRuns.why(signal));
     } catch (StackOverflowError e) {
-      return Stops.run(Outcome.Why.DEPTH);
+      return AbortedRuns.run(Outcome.Why.DEPTH);
     } catch (OutOfMemoryError e) {
-      return Stops.run(Outcome.Why.MEMORY);
+      return AbortedRuns.run(Outcome.Why.MEMORY);
     }
   }
 }

@@ -47,7 +47,7 @@ sealed interface LoadedStrategy {
       } catch (ExceptionInInitializerError e) {
         return failed(Outcome.Why.THREW, name, nameOf(e.getCause()));
       } catch (Signal signal) {
-        return failed(Stops.why(signal), name, "");
+        return failed(AbortedRuns.why(signal), name, "");
       } catch (StackOverflowError e) {
         return failed(Outcome.Why.DEPTH, name, "");
       } catch (OutOfMemoryError e) {
@@ -66,7 +66,7 @@ sealed interface LoadedStrategy {
   }
 
   private static Failed failed(Outcome.Why why, String className, String thrown) {
-    Sentence says = Sentence.of("grader.initialiser." + Stops.code(why), className, thrown);
+    Sentence says = Sentence.of("grader.initialiser." + AbortedRuns.code(why), className, thrown);
     return new Failed(new Outcome.Stopped(why, "static", 0, says));
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.runner;
 
-import dev.faultline.runner.jail.Layer;
+import dev.faultline.runner.jail.JailLayer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,12 +8,12 @@ import java.util.List;
 /// it hears of anything that a stranger wrote.
 ///
 /// @param layers in the order in which they were put up; none where it was not asked for any
-public record Readiness(List<Layer> layers) {
+public record Readiness(List<JailLayer> layers) {
 
   private static final int MAX_LAYERS = 16;
 
   /// Characters have up to three bytes each.
-  private static final int MAX_DETAIL_BYTES = 3 * Layer.MAX_DETAIL;
+  private static final int MAX_DETAIL_BYTES = 3 * JailLayer.MAX_DETAIL;
 
   public Readiness {
     layers = List.copyOf(layers);
@@ -21,7 +21,7 @@ public record Readiness(List<Layer> layers) {
 
   public Frame toFrame() {
     FieldWriter fields = new FieldWriter().integer(layers.size());
-    for (Layer layer : layers) {
+    for (JailLayer layer : layers) {
       fields.constant(layer.kind()).bool(layer.isInForce()).string(layer.detail());
     }
     return new Frame(Frame.Type.READY, fields.toBytes());
@@ -35,12 +35,14 @@ public record Readiness(List<Layer> layers) {
       throw new MalformedFrameException("it said " + frame.type() + " where READY was due");
     }
     FieldReader fields = new FieldReader(frame.payload());
-    List<Layer> layers = new ArrayList<>();
+    List<JailLayer> layers = new ArrayList<>();
     int count = fields.integer(0, MAX_LAYERS);
     for (int i = 0; i < count; i++) {
       layers.add(
-          new Layer(
-              fields.constant(Layer.Kind.class), fields.bool(), fields.string(MAX_DETAIL_BYTES)));
+          new JailLayer(
+              fields.constant(JailLayer.Kind.class),
+              fields.bool(),
+              fields.string(MAX_DETAIL_BYTES)));
     }
     fields.end();
     return new Readiness(layers);

@@ -41,12 +41,12 @@ public final class ReportCodec {
 
   private ReportCodec() {}
 
-  static Frame toFrame(Report report) {
+  static Frame toFrame(RunnerReport report) {
     FieldWriter out = new FieldWriter();
     switch (report) {
-      case Report.Progress(int family, int done) ->
+      case RunnerReport.Progress(int family, int done) ->
           out.constant(Kind.PROGRESS).integer(family).integer(done);
-      case Report.FamilyEnded ended -> {
+      case RunnerReport.FamilyEnded ended -> {
         out.constant(Kind.FAMILY_ENDED).integer(ended.family()).longs(ended.digests());
         outcome(
             out.longInteger(ended.maxSteps())
@@ -55,9 +55,9 @@ public final class ReportCodec {
             ended.outcome());
         out.string(ended.output());
       }
-      case Report.Searched(int family, int states, boolean isWhole, Sentence says) ->
+      case RunnerReport.Searched(int family, int states, boolean isWhole, Sentence says) ->
           sentence(out.constant(Kind.SEARCHED).integer(family).integer(states).bool(isWhole), says);
-      case Report.Recorded(
+      case RunnerReport.Recorded(
               int family,
               int run,
               String trace,
@@ -68,36 +68,41 @@ public final class ReportCodec {
         sentence(out.integer(brokenAt), says);
         out.string(output);
       }
-      case Report.Done() -> out.constant(Kind.DONE);
-      case Report.NotStarted(Outcome.Stopped why) -> outcome(out.constant(Kind.NOT_STARTED), why);
-      case Report.Unequal(int family, int run) ->
+      case RunnerReport.Done() -> out.constant(Kind.DONE);
+      case RunnerReport.NotStarted(Outcome.Stopped why) ->
+          outcome(out.constant(Kind.NOT_STARTED), why);
+      case RunnerReport.Unequal(int family, int run) ->
           out.constant(Kind.UNEQUAL).integer(family).integer(run);
-      case Report.Broken(String what) -> out.constant(Kind.BROKEN).string(cut(what));
-      case Report.Played(String trace, Outcome outcome, List<Integer> missed, boolean isCutShort) ->
+      case RunnerReport.Broken(String what) -> out.constant(Kind.BROKEN).string(cut(what));
+      case RunnerReport.Played(
+              String trace,
+              Outcome outcome,
+              List<Integer> missed,
+              boolean isCutShort) ->
           outcome(
               out.constant(Kind.PLAYED)
                   .string(trace)
                   .longs(missed.stream().map(Integer::longValue).toList())
                   .bool(isCutShort),
               outcome);
-      case Report.Found(List<String> actions, int complete, long runs) ->
+      case RunnerReport.Found(List<String> actions, int complete, long runs) ->
           out.constant(Kind.FOUND).strings(actions).integer(complete).longInteger(runs);
-      case Report.Measured(List<Long> figures) -> out.constant(Kind.MEASURED).longs(figures);
+      case RunnerReport.Measured(List<Long> figures) -> out.constant(Kind.MEASURED).longs(figures);
     }
     return new Frame(Frame.Type.REPORT, out.toBytes());
   }
 
   /// The report that a frame carries.
-  public static Report from(Frame frame) throws MalformedFrameException {
+  public static RunnerReport from(Frame frame) throws MalformedFrameException {
     if (frame.type() != Frame.Type.REPORT) {
       throw new MalformedFrameException("a report was due, not " + frame.type());
     }
     FieldReader in = new FieldReader(frame.payload());
-    Report report =
+    RunnerReport report =
         switch (in.constant(Kind.class)) {
-          case PROGRESS -> new Report.Progress(index(in), index(in));
+          case PROGRESS -> new RunnerReport.Progress(index(in), index(in));
           case FAMILY_ENDED ->
-              new Report.FamilyEnded(
+              new RunnerReport.FamilyEnded(
                   index(in),
                   in.longs(Job.MAX_RUNS),
                   in.longInteger(),
@@ -106,31 +111,31 @@ public final class ReportCodec {
                   outcome(in),
                   in.string(OutputCapture.MAX_BYTES));
           case RECORDED ->
-              new Report.Recorded(
+              new RunnerReport.Recorded(
                   index(in),
                   index(in),
                   in.string(MAX_TRACE_BYTES),
                   index(in),
                   sentence(in),
                   in.string(OutputCapture.MAX_BYTES));
-          case DONE -> new Report.Done();
-          case NOT_STARTED -> new Report.NotStarted(stopped(in));
-          case UNEQUAL -> new Report.Unequal(index(in), index(in));
-          case BROKEN -> new Report.Broken(in.string(MAX_TEXT_BYTES));
+          case DONE -> new RunnerReport.Done();
+          case NOT_STARTED -> new RunnerReport.NotStarted(stopped(in));
+          case UNEQUAL -> new RunnerReport.Unequal(index(in), index(in));
+          case BROKEN -> new RunnerReport.Broken(in.string(MAX_TEXT_BYTES));
           case PLAYED -> played(in);
           case SEARCHED ->
-              new Report.Searched(
+              new RunnerReport.Searched(
                   index(in), in.integer(0, Limits.MAX_STATES), in.bool(), sentence(in));
           case FOUND ->
-              new Report.Found(
+              new RunnerReport.Found(
                   in.strings(LinkToken.MAX_ACTIONS, MAX_TEXT_BYTES), index(in), in.longInteger());
-          case MEASURED -> new Report.Measured(in.longs(MAX_FIGURES));
+          case MEASURED -> new RunnerReport.Measured(in.longs(MAX_FIGURES));
         };
     in.end();
     return report;
   }
 
-  private static Report played(FieldReader in) throws MalformedFrameException {
+  private static RunnerReport played(FieldReader in) throws MalformedFrameException {
     String trace = in.string(MAX_TRACE_BYTES);
     List<Integer> missed = new ArrayList<>();
     for (long position : in.longs(LinkToken.MAX_ACTIONS)) {
@@ -140,7 +145,7 @@ public final class ReportCodec {
       missed.add((int) position);
     }
     boolean isCutShort = in.bool();
-    return new Report.Played(trace, outcome(in), missed, isCutShort);
+    return new RunnerReport.Played(trace, outcome(in), missed, isCutShort);
   }
 
   private static void outcome(FieldWriter out, Outcome outcome) {

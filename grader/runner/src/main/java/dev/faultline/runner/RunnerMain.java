@@ -1,7 +1,7 @@
 package dev.faultline.runner;
 
 import dev.faultline.runner.jail.InnerJail;
-import dev.faultline.runner.jail.Layer;
+import dev.faultline.runner.jail.JailLayer;
 import dev.faultline.sim.Containers;
 import dev.faultline.sim.StrategyLoader;
 import dev.faultline.sim.Values;
@@ -76,28 +76,28 @@ public final class RunnerMain {
 
   private void serve() {
     int exit = EXIT_BROKEN;
-    Inbox inbox = new Inbox(in);
-    Map<Frame.Type, Lead> leads = new EnumMap<>(Frame.Type.class);
-    leads.put(Frame.Type.JOB, Lead.NONE);
-    leads.put(Frame.Type.JOB_IN_TURNS, Lead.ofSharedJob(inbox, out));
-    leads.put(Frame.Type.JOB_GIVING_WAY, Lead.givingWay(inbox::take, out));
+    SupervisorInbox inbox = new SupervisorInbox(in);
+    Map<Frame.Type, JobController> leads = new EnumMap<>(Frame.Type.class);
+    leads.put(Frame.Type.JOB, JobController.NONE);
+    leads.put(Frame.Type.JOB_IN_TURNS, JobController.ofSharedJob(inbox, out));
+    leads.put(Frame.Type.JOB_GIVING_WAY, JobController.givingWay(inbox::take, out));
     JobRun.Listener supervisor = report -> ReportCodec.toFrame(report).writeTo(out);
     try {
       boolean isTraining = rehearse();
       if (isTraining) {
-        Rehearsal.ofEveryEngine();
+        Warmup.ofEveryEngine();
         trainReadiness();
         defined = StrategyLoader.defineOne();
         System.exit(EXIT_DONE);
       }
       Frame ready = new Readiness(closeJail()).toFrame();
       ready.writeTo(out);
-      Optional<Frame> frame = Trial.passThenRead(in, out);
+      Optional<Frame> frame = JailSelfTest.passThenRead(in, out);
       if (frame.isPresent() && frame.get().type() == Frame.Type.OPEN) {
         play(frame.get(), supervisor);
       } else if (frame.isPresent()) {
         inbox.open();
-        Renewal renewal = new Renewal();
+        RunnerReuseCheck renewal = new RunnerReuseCheck();
         run(frame.get(), supervisor, renewal, leads);
         while (isRenewed(inbox.take(), renewal)) {
           ready.writeTo(out);
@@ -114,7 +114,7 @@ public final class RunnerMain {
   }
 
   /// Puts up the walls. Nothing is opened any more behind them, so the rehearsal comes first.
-  private List<Layer> closeJail() throws IOException {
+  private List<JailLayer> closeJail() throws IOException {
     if (!isJailed) {
       return List.of();
     }
@@ -142,15 +142,16 @@ public final class RunnerMain {
       throw new MalformedFrameException("a rehearsal was due, not " + frame.type());
     }
     if (frame.payload().length > 0) {
-      Lead lead =
+      JobController lead =
           isLed
-              ? Lead.givingWay(() -> Frame.readFrom(in).orElseThrow(Lead.CalledOff::new), out)
-              : Lead.NONE;
+              ? JobController.givingWay(
+                  () -> Frame.readFrom(in).orElseThrow(JobController.CalledOff::new), out)
+              : JobController.NONE;
       run(
           frame,
           true,
           report -> ReportCodec.from(ReportCodec.toFrame(report)),
-          new Renewal(),
+          new RunnerReuseCheck(),
           lead);
     }
     return frame.type() == Frame.Type.TRAIN;
@@ -168,13 +169,13 @@ public final class RunnerMain {
   /// Plays with one strategy. The pipe is read between the runs, and each of these is short.
   private void play(Frame frame, JobRun.Listener supervisor) throws IOException {
     try {
-      new PlayRun(Job.from(frame), supervisor).serve(in);
+      new InteractiveSession(Job.from(frame), supervisor).serve(in);
     } catch (ReflectiveOperationException | RuntimeException | Error e) {
-      supervisor.hear(new Report.Broken(describe(e)));
+      supervisor.hear(new RunnerReport.Broken(describe(e)));
     }
   }
 
-  private static boolean isRenewed(Frame frame, Renewal renewal) throws IOException {
+  private static boolean isRenewed(Frame frame, RunnerReuseCheck renewal) throws IOException {
     if (frame.type() != Frame.Type.RENEW) {
       throw new MalformedFrameException("a renewal was due, not " + frame.type());
     }
@@ -182,9 +183,12 @@ public final class RunnerMain {
   }
 
   private static void run(
-      Frame frame, JobRun.Listener supervisor, Renewal renewal, Map<Frame.Type, Lead> leads)
+      Frame frame,
+      JobRun.Listener supervisor,
+      RunnerReuseCheck renewal,
+      Map<Frame.Type, JobController> leads)
       throws IOException, InterruptedException {
-    Lead lead = leads.get(frame.type());
+    JobController lead = leads.get(frame.type());
     if (lead == null) {
       throw new MalformedFrameException("a job was due, not " + frame.type());
     }
@@ -193,16 +197,20 @@ public final class RunnerMain {
 
   @SuppressWarnings("CatchAndPrintStackTrace")
   private static void run(
-      Frame frame, boolean isRehearsal, JobRun.Listener listener, Renewal renewal, Lead lead)
+      Frame frame,
+      boolean isRehearsal,
+      JobRun.Listener listener,
+      RunnerReuseCheck renewal,
+      JobController lead)
       throws IOException, InterruptedException {
     try {
       new JobRun(Job.from(frame), isRehearsal, listener, renewal, lead).run();
-    } catch (Lead.CalledOff _) {
+    } catch (JobController.CalledOff _) {
       // It is as warm as there was time for.
     } catch (ReflectiveOperationException | RuntimeException | Error e) {
       renewal.spend();
       // The wall between learner code and us: whatever comes through is reported as our fault.
-      listener.hear(new Report.Broken(describe(e)));
+      listener.hear(new RunnerReport.Broken(describe(e)));
     }
   }
 

@@ -96,7 +96,7 @@ final class SearchRun {
       told.append('\n').append(event);
     }
     long digest =
-        Stops.isSettled(broken.outcome())
+        AbortedRuns.isSettled(broken.outcome())
             ? digest(broken, broken.choices().size(), told.toString())
             : 0;
     Trace trace =

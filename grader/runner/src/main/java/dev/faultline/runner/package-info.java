@@ -1,4 +1,4 @@
-/// The process in which learner code runs, and the frames that it speaks with its supervisor.
+/// The process that runs learner code, and the frames that it exchanges with its supervisor.
 ///
 /// One process runs one submission and then halts. Its class path is the engines and this jar: no
 /// compiler, no verifier, no solution. A runner *computes*; the supervisor judges from what the

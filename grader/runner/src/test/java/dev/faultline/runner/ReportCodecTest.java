@@ -16,47 +16,47 @@ class ReportCodecTest {
 
   private static final Sentence SAYS = Sentence.of("broken.report", "a1", "为什么");
 
-  static Stream<Report> reports() {
+  static Stream<RunnerReport> reports() {
     Outcome.Stopped stopped = new Outcome.Stopped(Outcome.Why.THREW, "onPrepare", 7, SAYS);
     return Stream.of(
-        new Report.Progress(2, 40),
-        new Report.Searched(2, 10_989, true, SAYS),
-        new Report.Searched(2, 25_000, false, SAYS),
-        new Report.FamilyEnded(0, List.of(1L, -5L), 99, 1_000, 2, new Outcome.Passed()),
-        new Report.FamilyEnded(
+        new RunnerReport.Progress(2, 40),
+        new RunnerReport.Searched(2, 10_989, true, SAYS),
+        new RunnerReport.Searched(2, 25_000, false, SAYS),
+        new RunnerReport.FamilyEnded(0, List.of(1L, -5L), 99, 1_000, 2, new Outcome.Passed()),
+        new RunnerReport.FamilyEnded(
             1,
             List.of(3L),
             4,
             5,
             0,
             new Outcome.Broken("agreement", Property.Kind.SAFETY, 17, SAYS)),
-        new Report.FamilyEnded(2, List.of(3L), 4, 5, 0, stopped),
-        new Report.FamilyEnded(3, List.of(3L), 4, 5, 0, new Outcome.Inconclusive(SAYS)),
-        new Report.Recorded(1, 0, "{\"format\":1}", 17, SAYS),
-        new Report.Measured(List.of(5L, 0L)),
-        new Report.Done(),
-        new Report.NotStarted(stopped),
-        new Report.Unequal(1, 3),
-        new Report.Broken("java.lang.IllegalStateException"));
+        new RunnerReport.FamilyEnded(2, List.of(3L), 4, 5, 0, stopped),
+        new RunnerReport.FamilyEnded(3, List.of(3L), 4, 5, 0, new Outcome.Inconclusive(SAYS)),
+        new RunnerReport.Recorded(1, 0, "{\"format\":1}", 17, SAYS),
+        new RunnerReport.Measured(List.of(5L, 0L)),
+        new RunnerReport.Done(),
+        new RunnerReport.NotStarted(stopped),
+        new RunnerReport.Unequal(1, 3),
+        new RunnerReport.Broken("java.lang.IllegalStateException"));
   }
 
   @ParameterizedTest
   @MethodSource("reports")
-  void reportComesBackAsItWent(Report report) throws MalformedFrameException {
+  void reportComesBackAsItWent(RunnerReport report) throws MalformedFrameException {
     assertThat(ReportCodec.from(ReportCodec.toFrame(report))).isEqualTo(report);
   }
 
   @Test
   void textOfAnyLengthGoesThroughCut() throws MalformedFrameException {
     Sentence endless = Sentence.of("k", "界".repeat(100_000));
-    Report report =
-        new Report.FamilyEnded(0, List.of(1L), 1, 1, 1, new Outcome.Inconclusive(endless));
+    RunnerReport report =
+        new RunnerReport.FamilyEnded(0, List.of(1L), 1, 1, 1, new Outcome.Inconclusive(endless));
 
-    Report read = ReportCodec.from(ReportCodec.toFrame(report));
+    RunnerReport read = ReportCodec.from(ReportCodec.toFrame(report));
 
     assertThat(read)
         .isInstanceOfSatisfying(
-            Report.FamilyEnded.class,
+            RunnerReport.FamilyEnded.class,
             ended ->
                 assertThat(((Outcome.Inconclusive) ended.outcome()).says().arguments())
                     .singleElement()

@@ -25,7 +25,7 @@ final class AccessTokens {
   private AccessTokens() {}
 
   /// @param scope that of the grant, or less
-  static BearerAccessToken issue(Realm realm, Grant grant, Scope scope) {
+  static BearerAccessToken issue(Realm realm, AccessGrant grant, Scope scope) {
     Instant now = realm.store().now();
     JWTClaimsSet claims =
         new JWTClaimsSet.Builder()

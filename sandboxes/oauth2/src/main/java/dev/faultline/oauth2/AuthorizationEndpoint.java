@@ -44,10 +44,10 @@ final class AuthorizationEndpoint {
   }
 
   HTTPResponse answer(HTTPRequest request) {
-    Map<String, List<String>> asked = Parameters.read(request.getURI().getRawQuery());
-    Registration client = realm.client(first(asked, "client_id").orElse("")).orElse(null);
+    Map<String, List<String>> asked = OAuthParameters.read(request.getURI().getRawQuery());
+    RegisteredClient client = realm.client(first(asked, "client_id").orElse("")).orElse(null);
     if (client == null) {
-      return Pages.refusal("There is no such client.");
+      return AuthorizationPages.refusal("There is no such client.");
     }
     // A client need not name its only callback (RFC 6749, section 3.1.2.3).
     URI redirect =
@@ -55,15 +55,15 @@ final class AuthorizationEndpoint {
             ? first(asked, "redirect_uri").flatMap(Uris::parse).orElse(null)
             : client.callback();
     // Before this is known to be right, nobody is sent anywhere, not even with an error.
-    if (redirect == null || !client.isCalledBackAt(redirect, realm.does(Check.REDIRECT))) {
-      return Pages.refusal("This redirect_uri is not registered for the client.");
+    if (redirect == null || !client.isCalledBackAt(redirect, realm.does(SecurityCheck.REDIRECT))) {
+      return AuthorizationPages.refusal("This redirect_uri is not registered for the client.");
     }
     State state = first(asked, "state").map(State::new).orElse(null);
     try {
       AuthorizationRequest parsed = parse(asked);
       if (request.getMethod() == HTTPRequest.Method.GET) {
-        return Pages.permission(
-            realm, client, Clients.allowed(client.scope(), parsed.getScope()), "");
+        return AuthorizationPages.permission(
+            realm, client, ClientAuthenticator.allowed(client.scope(), parsed.getScope()), "");
       }
       return decided(client, parsed, redirect, request.getBodyAsFormParameters());
     } catch (ParseException e) {
@@ -86,7 +86,7 @@ final class AuthorizationEndpoint {
     if (!parsed.getResponseType().equals(ResponseType.CODE)) {
       throw new GeneralException(OAuth2Error.UNSUPPORTED_RESPONSE_TYPE);
     }
-    if (parsed.getCodeChallenge() == null && realm.does(Check.CHALLENGE)) {
+    if (parsed.getCodeChallenge() == null && realm.does(SecurityCheck.CHALLENGE)) {
       throw new GeneralException(
           OAuth2Error.INVALID_REQUEST.setDescription("code_challenge is missing"));
     }
@@ -105,7 +105,10 @@ final class AuthorizationEndpoint {
   }
 
   private HTTPResponse decided(
-      Registration client, AuthorizationRequest asked, URI redirect, Map<String, List<String>> form)
+      RegisteredClient client,
+      AuthorizationRequest asked,
+      URI redirect,
+      Map<String, List<String>> form)
       throws GeneralException {
     if (first(form, "decision").filter("deny"::equals).isPresent()) {
       throw new GeneralException(OAuth2Error.ACCESS_DENIED);
@@ -114,14 +117,15 @@ final class AuthorizationEndpoint {
         first(form, "username").filter(Realm.USER::equals).isPresent()
             && first(form, "password").filter(realm::isPassword).isPresent();
     if (!isUser) {
-      return Pages.permission(
+      return AuthorizationPages.permission(
           realm,
           client,
-          Clients.allowed(client.scope(), asked.getScope()),
+          ClientAuthenticator.allowed(client.scope(), asked.getScope()),
           "Name or password is wrong.");
     }
-    Grant grant =
-        new Grant(client.id(), Realm.USER, Clients.allowed(client.scope(), asked.getScope()));
+    AccessGrant grant =
+        new AccessGrant(
+            client.id(), Realm.USER, ClientAuthenticator.allowed(client.scope(), asked.getScope()));
     AuthorizationCode code =
         realm
             .store()
@@ -139,7 +143,7 @@ final class AuthorizationEndpoint {
 
   private HTTPResponse sendOn(AuthorizationResponse response) {
     HTTPResponse answer =
-        new HTTPResponse(realm.does(Check.SEE_OTHER) ? SEE_OTHER : TEMPORARY_REDIRECT);
+        new HTTPResponse(realm.does(SecurityCheck.SEE_OTHER) ? SEE_OTHER : TEMPORARY_REDIRECT);
     try {
       answer.setLocation(response.toURI());
     } catch (SerializeException e) {
@@ -149,7 +153,7 @@ final class AuthorizationEndpoint {
   }
 
   private @Nullable Issuer issuer() {
-    return realm.does(Check.ISSUER) ? new Issuer(realm.issuer()) : null;
+    return realm.does(SecurityCheck.ISSUER) ? new Issuer(realm.issuer()) : null;
   }
 
   private static Optional<String> first(Map<String, List<String>> values, String name) {

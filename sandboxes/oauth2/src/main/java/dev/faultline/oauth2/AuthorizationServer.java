@@ -77,7 +77,7 @@ public final class AuthorizationServer {
       return bodyTooLong();
     }
     if (body != null) {
-      request.setBody(Parameters.withValues(body));
+      request.setBody(OAuthParameters.withValues(body));
     }
     String path = String.valueOf(request.getURI().getPath());
     Matcher metadata = METADATA.matcher(path);
@@ -129,9 +129,9 @@ public final class AuthorizationServer {
       return switch (endpoint) {
         case "authorize" -> new AuthorizationEndpoint(realm).answer(request);
         case "token", "introspect", "revoke" -> toClient(realm, endpoint, request);
-        case "jwks" -> Metadata.keys();
-        case "photos" -> Photos.answer(realm, request);
-        default -> Metadata.of(realm);
+        case "jwks" -> MetadataEndpoint.keys();
+        case "photos" -> PhotoResourceServer.answer(realm, request);
+        default -> MetadataEndpoint.of(realm);
       };
     } catch (GeneralException e) {
       return refusal(e.getErrorObject());
@@ -144,16 +144,16 @@ public final class AuthorizationServer {
   /// Whoever asks there is heard only when it is known who it is.
   private static HTTPResponse toClient(Realm realm, String endpoint, HTTPRequest request)
       throws GeneralException {
-    if (Parameters.isAnyRepeated(request.getBody())) {
+    if (OAuthParameters.isAnyRepeated(request.getBody())) {
       // RFC 6749, section 3.2.
       throw new GeneralException(
           OAuth2Error.INVALID_REQUEST.setDescription("a parameter comes twice"));
     }
-    Registration client = Clients.authenticated(realm, request);
+    RegisteredClient client = ClientAuthenticator.authenticated(realm, request);
     return switch (endpoint) {
       case "token" -> new TokenEndpoint(realm).answer(client, request);
-      case "introspect" -> new TokenStatus(realm).introspect(client, request);
-      default -> new TokenStatus(realm).revoke(client, request);
+      case "introspect" -> new TokenStatusEndpoint(realm).introspect(client, request);
+      default -> new TokenStatusEndpoint(realm).revoke(client, request);
     };
   }
 

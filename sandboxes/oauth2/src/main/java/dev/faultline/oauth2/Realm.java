@@ -19,27 +19,27 @@ public final class Realm {
 
   private static final int ID_BYTES = 16;
   private static final int PASSWORD_BYTES = 9;
-  private static final int MOST_REQUESTS_AT_ONCE = 120;
+  private static final int MAX_REQUESTS_AT_ONCE = 120;
   private static final Duration EACH_REQUEST = Duration.ofMillis(500);
 
   private final String id = new Secret(ID_BYTES).getValue();
   private final URI issuer;
   private final String password = new Secret(PASSWORD_BYTES).getValue();
   private final String photo = "ann-at-the-beach-" + new Secret(6).getValue() + ".jpg";
-  private final Registration honest =
+  private final RegisteredClient honest =
       client("print", "https://print.example/done", "photos", "status");
-  private final Registration attackers =
+  private final RegisteredClient attackers =
       client("games", "https://games.example/callback", "photos", "score");
-  private final Store store;
-  private final Allowance allowance;
+  private final IssuedTokenStore store;
+  private final TokenBucket allowance;
   private final Instant made;
-  private @Nullable Check leftOut;
+  private @Nullable SecurityCheck leftOut;
 
   /// @param server address of the authorization server, such as `http://oauth2.localhost:8080`
   Realm(URI server, InstantSource clock) {
     this.issuer = server.resolve("/r/" + id);
-    this.store = new Store(clock);
-    this.allowance = new Allowance(MOST_REQUESTS_AT_ONCE, EACH_REQUEST, clock);
+    this.store = new IssuedTokenStore(clock);
+    this.allowance = new TokenBucket(MAX_REQUESTS_AT_ONCE, EACH_REQUEST, clock);
     this.made = clock.instant();
   }
 
@@ -66,30 +66,30 @@ public final class Realm {
   }
 
   /// The client that means well.
-  public Registration honest() {
+  public RegisteredClient honest() {
     return honest;
   }
 
   /// The client that belongs to the attacker.
-  public Registration attackers() {
+  public RegisteredClient attackers() {
     return attackers;
   }
 
   /// The check that is left out, if one is.
-  public synchronized Optional<Check> leftOut() {
+  public synchronized Optional<SecurityCheck> leftOut() {
     return Optional.ofNullable(leftOut);
   }
 
   /// Leaves out `check`, and nothing else; none when it is null.
-  public synchronized void leaveOut(@Nullable Check check) {
+  public synchronized void leaveOut(@Nullable SecurityCheck check) {
     leftOut = check;
   }
 
-  boolean does(Check check) {
+  boolean does(SecurityCheck check) {
     return check != leftOut;
   }
 
-  Optional<Registration> client(String name) {
+  Optional<RegisteredClient> client(String name) {
     return List.of(honest, attackers).stream().filter(it -> it.id().equals(name)).findFirst();
   }
 
@@ -103,11 +103,11 @@ public final class Realm {
     return at("photos").getPath().equals(address.getPath());
   }
 
-  Store store() {
+  IssuedTokenStore store() {
     return store;
   }
 
-  Allowance allowance() {
+  TokenBucket allowance() {
     return allowance;
   }
 
@@ -115,7 +115,7 @@ public final class Realm {
     return made;
   }
 
-  private static Registration client(String id, String callback, String... scope) {
-    return new Registration(id, new Secret(), URI.create(callback), new Scope(scope));
+  private static RegisteredClient client(String id, String callback, String... scope) {
+    return new RegisteredClient(id, new Secret(), URI.create(callback), new Scope(scope));
   }
 }

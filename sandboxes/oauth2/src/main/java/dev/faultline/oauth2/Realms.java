@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class Realms {
 
   /// A class of students, many times.
-  static final int MOST = 300;
+  static final int MAX = 300;
 
   /// How long a realm is kept, however much it is used.
   static final Duration LIFE = Duration.ofHours(4);
@@ -54,7 +54,7 @@ public final class Realms {
   public synchronized Realm make(UUID visitor) {
     forgetOld();
     forget(byVisitor.remove(visitor));
-    if (byVisitor.size() >= MOST) {
+    if (byVisitor.size() >= MAX) {
       Iterator<Realm> realms = byVisitor.values().iterator();
       forget(realms.next());
       realms.remove();

@@ -25,14 +25,14 @@ import org.jspecify.annotations.Nullable;
 final class TokenEndpoint {
 
   private final Realm realm;
-  private final Store store;
+  private final IssuedTokenStore store;
 
   TokenEndpoint(Realm realm) {
     this.realm = realm;
     this.store = realm.store();
   }
 
-  HTTPResponse answer(Registration client, HTTPRequest request) throws GeneralException {
+  HTTPResponse answer(RegisteredClient client, HTTPRequest request) throws GeneralException {
     TokenRequest asked = parse(request);
     return switch (asked.getAuthorizationGrant()) {
       case AuthorizationCodeGrant code -> redeem(client, code);
@@ -42,14 +42,14 @@ final class TokenEndpoint {
     };
   }
 
-  private HTTPResponse redeem(Registration client, AuthorizationCodeGrant given)
+  private HTTPResponse redeem(RegisteredClient client, AuthorizationCodeGrant given)
       throws GeneralException {
-    Code code =
+    IssuedCode code =
         store
             .code(given.getAuthorizationCode())
             .orElseThrow(() -> refused("the code is unknown, or older than 10 minutes"));
-    Grant grant = code.grant();
-    if (realm.does(Check.CLIENT) && !grant.client().equals(client.id())) {
+    AccessGrant grant = code.grant();
+    if (realm.does(SecurityCheck.CLIENT) && !grant.client().equals(client.id())) {
       throw refused("the code was issued to another client");
     }
     if (!isSameRedirect(client, code, given.getRedirectionURI())
@@ -57,20 +57,21 @@ final class TokenEndpoint {
       throw refused("redirect_uri is not the one that the code was sent to");
     }
     requireVerifier(code.challenge(), given.getCodeVerifier());
-    if (store.redeem(given.getAuthorizationCode(), grant).isPresent() && realm.does(Check.ONCE)) {
+    if (store.redeem(given.getAuthorizationCode(), grant).isPresent()
+        && realm.does(SecurityCheck.ONCE)) {
       grant.revoke();
       throw refused("the code was redeemed before; all tokens that came of it are revoked");
     }
     return tokens(grant, grant.scope(), store.issueRefresh(grant));
   }
 
-  private boolean isSameRedirect(Registration client, Code code, @Nullable URI named) {
+  private boolean isSameRedirect(RegisteredClient client, IssuedCode code, @Nullable URI named) {
     if (named == null) {
       return !code.isRedirectNamed();
     }
     // As text, since addresses that differ in case are equal to URI. A weak server compares with
     // the pattern here too, instead of with what it was asked for.
-    return realm.does(Check.REDIRECT)
+    return realm.does(SecurityCheck.REDIRECT)
         ? code.redirect().toString().equals(named.toString())
         : client.isCalledBackAt(named, false);
   }
@@ -78,7 +79,7 @@ final class TokenEndpoint {
   private void requireVerifier(@Nullable CodeChallenge challenge, @Nullable CodeVerifier verifier)
       throws GeneralException {
     if (challenge == null) {
-      if (verifier != null && realm.does(Check.CHALLENGE)) {
+      if (verifier != null && realm.does(SecurityCheck.CHALLENGE)) {
         throw refused("there is a code_verifier, but there was no code_challenge");
       }
       return;
@@ -86,26 +87,27 @@ final class TokenEndpoint {
     boolean fits =
         verifier != null
             && CodeChallenge.compute(CodeChallengeMethod.S256, verifier).equals(challenge);
-    if (!fits && realm.does(Check.VERIFIER)) {
+    if (!fits && realm.does(SecurityCheck.VERIFIER)) {
       throw refused("code_verifier does not fit the code_challenge");
     }
   }
 
-  private HTTPResponse refresh(Registration client, RefreshTokenGrant given, @Nullable Scope wished)
+  private HTTPResponse refresh(
+      RegisteredClient client, RefreshTokenGrant given, @Nullable Scope wished)
       throws GeneralException {
     String token = given.getRefreshToken().getValue();
-    Grant grant =
+    AccessGrant grant =
         store
             .refresh(token)
             .filter(it -> it.client().equals(client.id()) && !it.isRevoked())
             .orElseThrow(() -> refused("the refresh token is unknown, revoked, or another's"));
-    if (realm.does(Check.ROTATION) && store.isSpent(token)) {
+    if (realm.does(SecurityCheck.ROTATION) && store.isSpent(token)) {
       grant.revoke();
       throw refused("the refresh token was used before: somebody has a copy; the grant is revoked");
     }
     // The access token may be good for less; the next refresh token is good for all again.
-    Scope scope = Clients.allowed(grant.scope(), wished);
-    if (!realm.does(Check.ROTATION)) {
+    Scope scope = ClientAuthenticator.allowed(grant.scope(), wished);
+    if (!realm.does(SecurityCheck.ROTATION)) {
       return tokens(grant, scope, given.getRefreshToken());
     }
     store.spend(token, grant);
@@ -113,13 +115,13 @@ final class TokenEndpoint {
   }
 
   /// No refresh token: the client can ask again whenever it likes (RFC 6749, section 4.4.3).
-  private HTTPResponse forItself(Registration client, @Nullable Scope wished)
+  private HTTPResponse forItself(RegisteredClient client, @Nullable Scope wished)
       throws GeneralException {
-    Scope scope = Clients.allowed(client.scope(), wished);
-    return tokens(new Grant(client.id(), client.id(), scope), scope, null);
+    Scope scope = ClientAuthenticator.allowed(client.scope(), wished);
+    return tokens(new AccessGrant(client.id(), client.id(), scope), scope, null);
   }
 
-  private HTTPResponse tokens(Grant grant, Scope scope, @Nullable RefreshToken refresh) {
+  private HTTPResponse tokens(AccessGrant grant, Scope scope, @Nullable RefreshToken refresh) {
     return new AccessTokenResponse(new Tokens(AccessTokens.issue(realm, grant, scope), refresh))
         .toHTTPResponse();
   }

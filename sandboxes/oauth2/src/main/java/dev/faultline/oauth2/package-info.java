@@ -1,5 +1,5 @@
-/// An authorization server that answers real requests, with a realm of its own for each visitor,
-/// and checks that can be left out one at a time, so that one sees what each is for.
+/// A working OAuth 2 authorization server with one realm per visitor, whose security checks can be
+/// disabled one at a time to show what each prevents.
 ///
 /// It does the authorization code grant with PKCE (RFC 6749, 7636), refresh tokens that rotate,
 /// client credentials, metadata (RFC 8414), introspection (RFC 7662), revocation (RFC 7009) and

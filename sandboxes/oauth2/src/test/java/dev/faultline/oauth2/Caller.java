@@ -81,7 +81,7 @@ public final class Caller {
   }
 
   /// Posts `form` to the realm as `client`, with its secret.
-  HTTPResponse postAs(Registration client, String endpoint, String form) {
+  HTTPResponse postAs(RegisteredClient client, String endpoint, String form) {
     String proof = "&client_id=" + client.id() + "&client_secret=" + client.secret().getValue();
     return post(realm.at(endpoint).toString(), form + proof);
   }

@@ -59,7 +59,7 @@ class HostileRequestTest {
         "https://print.example:x@evil.example/done"
       })
   void weakRealmSendsNobodyOutOfItEither(String redirect) {
-    realm.leaveOut(Check.REDIRECT);
+    realm.leaveOut(SecurityCheck.REDIRECT);
 
     assertThat(caller.allow(Caller.asking(realm, redirect, "")).getLocation()).isNull();
     assertThat(caller.allow(Caller.asking(realm, "https://print.example.x.example/", "")))
@@ -93,10 +93,11 @@ class HostileRequestTest {
 
   @Test
   void textOfAPageIsEscaped() {
-    Registration client =
-        new Registration(SCRIPT, realm.honest().secret(), URI.create(CALLBACK), new Scope(SCRIPT));
+    RegisteredClient client =
+        new RegisteredClient(
+            SCRIPT, realm.honest().secret(), URI.create(CALLBACK), new Scope(SCRIPT));
 
-    String page = Pages.permission(realm, client, client.scope(), SCRIPT).getBody();
+    String page = AuthorizationPages.permission(realm, client, client.scope(), SCRIPT).getBody();
 
     assertThat(page).contains("&quot;&#39;&gt;&lt;script&gt;").doesNotContain("<script");
   }
@@ -148,12 +149,12 @@ class HostileRequestTest {
 
   @Test
   void thereAreOnlySoManyRealmsAndTheOneUnusedForLongestGoes() {
-    for (int i = 2; i <= Realms.MOST; i++) {
+    for (int i = 2; i <= Realms.MAX; i++) {
       caller.realms().make(new UUID(0, i));
     }
     caller.realms().of(new UUID(0, 1));
 
-    caller.realms().make(new UUID(0, Realms.MOST + 1));
+    caller.realms().make(new UUID(0, Realms.MAX + 1));
 
     assertThat(caller.realms().of(new UUID(0, 1))).isPresent();
     assertThat(caller.realms().of(new UUID(0, 2))).isEmpty();
@@ -182,7 +183,7 @@ class HostileRequestTest {
   @Test
   void codeIsTooOldAfterTenMinutes() {
     String code = code(caller.allow(Caller.asking(realm, CALLBACK, "")));
-    caller.pass(Store.CODE_LIFE);
+    caller.pass(IssuedTokenStore.CODE_LIFE);
 
     HTTPResponse answer =
         caller.post(realm.issuer() + "/token", redeeming(code, realm.honest().secret().getValue()));
@@ -200,8 +201,8 @@ class HostileRequestTest {
     assertThat(caller.post(realm.issuer() + "/token", more).getStatusCode()).isIn(400, 401);
   }
 
-  private static Grant grant(Realm realm) {
-    return new Grant("print", Realm.USER, realm.honest().scope());
+  private static AccessGrant grant(Realm realm) {
+    return new AccessGrant("print", Realm.USER, realm.honest().scope());
   }
 
   private static String redeeming(String code, String secret) {

@@ -164,7 +164,7 @@ public final class Anomalies {
         B: SELECT * FROM item WHERE n = 20
         B: COMMIT\
         """,
-        new Anomaly.Sight(3, new Outcome.Done(0)),
+        new Anomaly.Sight(3, new StatementOutcome.Done(0)),
         sees(5, "1,20"));
   }
 
@@ -261,9 +261,9 @@ public final class Anomalies {
 
   private static Anomaly anomaly(String title, String steps, Anomaly.Sight... sights) {
     String[] names = title.split(" ", 2);
-    List<Script.Step> parsed = new ArrayList<>();
+    List<SqlScript.Step> parsed = new ArrayList<>();
     for (String line : steps.split("\n", -1)) {
-      parsed.add(new Script.Step(line.substring(0, 1), line.substring(2)));
+      parsed.add(new SqlScript.Step(line.substring(0, 1), line.substring(2)));
     }
     return new Anomaly(names[0], names[1], parsed, List.of(sights));
   }
@@ -272,7 +272,7 @@ public final class Anomalies {
   private static Anomaly.Sight sees(int step, String... rows) {
     return new Anomaly.Sight(
         step,
-        new Outcome.Table(
+        new StatementOutcome.Table(
             List.of("ID", "N"),
             Arrays.stream(rows).map(row -> List.of(row.split(",", -1))).toList(),
             false));

@@ -8,10 +8,10 @@ import java.util.List;
 /// @param name in words, as a key such as `aborted-read`
 /// @param steps of the sessions `A`, `B` and `C`, on the table of {@link Anomalies#SETUP}
 /// @param sights all of them are seen when it happened
-public record Anomaly(String id, String name, List<Script.Step> steps, List<Sight> sights) {
+public record Anomaly(String id, String name, List<SqlScript.Step> steps, List<Sight> sights) {
 
   /// What comes of a step when the anomaly happened, at once or when it had waited.
-  public record Sight(int step, Outcome outcome) {}
+  public record Sight(int step, StatementOutcome outcome) {}
 
   public Anomaly {
     steps = List.copyOf(steps);
@@ -19,15 +19,15 @@ public record Anomaly(String id, String name, List<Script.Step> steps, List<Sigh
   }
 
   /// The script, with all sessions at `isolation`.
-  public Script script(Isolation isolation) {
-    List<Script.Session> sessions =
+  public SqlScript script(Isolation isolation) {
+    List<SqlScript.Session> sessions =
         steps.stream()
-            .map(Script.Step::session)
+            .map(SqlScript.Step::session)
             .distinct()
             .sorted()
-            .map(session -> new Script.Session(session, isolation))
+            .map(session -> new SqlScript.Session(session, isolation))
             .toList();
-    return new Script(Anomalies.SETUP, sessions, steps);
+    return new SqlScript(Anomalies.SETUP, sessions, steps);
   }
 
   /// Whether it happened in a run of its script.

@@ -12,7 +12,7 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 
-/// A {@link Script} in a link: base64url of a version byte and of its fields, deflated with a
+/// A {@link SqlScript} in a link: base64url of a version byte and of its fields, deflated with a
 /// dictionary of usual statements.
 public final class ScriptLink {
 
@@ -22,7 +22,7 @@ public final class ScriptLink {
   private static final int VERSION = 1;
 
   /// More than any script has.
-  private static final int MAX_BYTES = 4 * Script.MAX_CHARACTERS;
+  private static final int MAX_BYTES = 4 * SqlScript.MAX_CHARACTERS;
 
   /// Part of the format. What is most usual stands last.
   private static final byte[] DICTIONARY =
@@ -38,11 +38,11 @@ public final class ScriptLink {
 
   private ScriptLink() {}
 
-  static String write(Script script) {
+  static String write(SqlScript script) {
     Deflater deflater = new Deflater(Deflater.BEST_COMPRESSION, true);
     try {
       ByteArrayOutputStream fields = new ByteArrayOutputStream();
-      Fields.write(script, new DataOutputStream(fields));
+      SqlFieldCodec.write(script, new DataOutputStream(fields));
       deflater.setDictionary(DICTIONARY);
       deflater.setInput(fields.toByteArray());
       deflater.finish();
@@ -65,7 +65,7 @@ public final class ScriptLink {
     }
   }
 
-  static Script read(String link) throws BadLinkException {
+  static SqlScript read(String link) throws BadLinkException {
     if (link.length() > MAX_CHARACTERS) {
       throw new BadLinkException(
           "the link has %d characters; at most %d are read"
@@ -95,7 +95,8 @@ public final class ScriptLink {
       if (!inflater.finished()) {
         throw new BadLinkException("the link is cut off: copy it again, whole");
       }
-      return Fields.readScript(new DataInputStream(new ByteArrayInputStream(fields, 0, length)));
+      return SqlFieldCodec.readScript(
+          new DataInputStream(new ByteArrayInputStream(fields, 0, length)));
     } catch (DataFormatException | IOException e) {
       throw new BadLinkException("the link is damaged: copy it again, whole");
     } catch (IllegalArgumentException e) {

@@ -11,33 +11,33 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 
-/// Runs a {@link Script} on a database of its own.
+/// Runs a {@link SqlScript} on a database of its own.
 ///
-/// A step goes on until its statement has ended or waits for another session, as {@link Stillness}
-/// finds out; then comes the next. No outcome depends on how fast the machine is, but that of
-/// statements which come close to the bounds of {@link Settling}.
+/// A step goes on until its statement has ended or waits for another session, as {@link
+/// QuiescenceDetector} finds out; then comes the next. No outcome depends on how fast the machine
+/// is, but that of statements which come close to the bounds of {@link StatementWatchdog}.
 public final class ScriptRun {
 
   /// The most that all statements together may take, but for those that had to wait.
-  static final Taken.Most SCRIPT = new Taken.Most(2_000, 512);
+  static final ResourceUsage.Most SCRIPT = new ResourceUsage.Most(2_000, 512);
 
-  private final Script script;
-  private final Database database;
+  private final SqlScript script;
+  private final ScratchDatabase database;
   private final Semaphore bell = new Semaphore(0);
-  private final Map<String, Client> clients = new LinkedHashMap<>();
+  private final Map<String, SessionConnection> clients = new LinkedHashMap<>();
   private final List<Transcript.Entry> entries = new ArrayList<>();
-  private Map<Client, List<Client>> waiting = Map.of();
-  private Taken taken = Taken.NOTHING;
+  private Map<SessionConnection, List<SessionConnection>> waiting = Map.of();
+  private ResourceUsage taken = ResourceUsage.NOTHING;
 
-  private ScriptRun(Script script, Database database) {
+  private ScriptRun(SqlScript script, ScratchDatabase database) {
     this.script = script;
     this.database = database;
   }
 
   /// Runs `script`, which takes some ten milliseconds, and no more than the bounds of {@link
-  /// Settling} for each step.
-  public static Transcript of(Script script) {
-    try (Database database = Database.open()) {
+  /// StatementWatchdog} for each step.
+  public static Transcript of(SqlScript script) {
+    try (ScratchDatabase database = ScratchDatabase.open()) {
       ScriptRun run = new ScriptRun(script, database);
       Transcript.Ending ending = run.run();
       run.end();
@@ -53,8 +53,8 @@ public final class ScriptRun {
   /// Who leaves gives back what others wait for; who waits in a circle that H2 does not see is
   /// stopped.
   private void end() throws SQLException {
-    clients.values().forEach(Client::leave);
-    for (Client client : working()) {
+    clients.values().forEach(SessionConnection::leave);
+    for (SessionConnection client : working()) {
       client.stop("the script ended");
     }
   }
@@ -66,9 +66,10 @@ public final class ScriptRun {
         early = step(step);
       }
       return early.orElseGet(() ->
-          new Transcript.Ending.Complete(working().stream().map(Client::step).sorted().toList()));
+          new Transcript.Ending.Complete(
+              working().stream().map(SessionConnection::step).sorted().toList()));
     } catch (SQLException e) {
-      if (Database.isGone(e)) {
+      if (ScratchDatabase.isGone(e)) {
         return new Transcript.Ending.Stopped("it took more memory than a script may have");
       }
       throw e;
@@ -77,11 +78,11 @@ public final class ScriptRun {
 
   /// Runs the setup as a session that leaves before the others come.
   private Optional<Transcript.Ending> setUp() throws SQLException, InterruptedException {
-    Client client = enter("setup", Isolation.READ_COMMITTED);
+    SessionConnection client = enter("setup", Isolation.READ_COMMITTED);
     List<String> statements = Sql.read(script.setup()).statements();
     for (int i = 0; i < statements.size(); i++) {
-      Optional<Outcome.Refused> refusal =
-          Allowed.refusal(Sql.read(statements.get(i)), Allowed.SETUP);
+      Optional<StatementOutcome.Refused> refusal =
+          StatementAllowList.refusal(Sql.read(statements.get(i)), StatementAllowList.SETUP);
       if (refusal.isPresent()) {
         return badSetup(i, refusal.get());
       }
@@ -89,73 +90,75 @@ public final class ScriptRun {
       if (endless.isPresent()) {
         return endless;
       }
-      Outcome outcome = client.take().outcome();
-      if (!(outcome instanceof Outcome.Done)) {
+      StatementOutcome outcome = client.take().outcome();
+      if (!(outcome instanceof StatementOutcome.Done)) {
         return badSetup(i, outcome);
       }
     }
     client.leave();
     clients.clear();
-    for (Script.Session session : script.sessions()) {
+    for (SqlScript.Session session : script.sessions()) {
       enter(session.name(), session.isolation());
     }
     return Optional.empty();
   }
 
-  private static Optional<Transcript.Ending> badSetup(int statement, Outcome outcome) {
+  private static Optional<Transcript.Ending> badSetup(int statement, StatementOutcome outcome) {
     return Optional.of(new Transcript.Ending.BadSetup(statement, outcome));
   }
 
-  private Client enter(String name, Isolation isolation) throws SQLException {
-    Client client = new Client(name, database.connect(isolation), bell);
+  private SessionConnection enter(String name, Isolation isolation) throws SQLException {
+    SessionConnection client = new SessionConnection(name, database.connect(isolation), bell);
     clients.put(name, client);
     return client;
   }
 
   /// @return the ending, if this was the last step
   private Optional<Transcript.Ending> step(int index) throws SQLException, InterruptedException {
-    Script.Step step = script.steps().get(index);
-    Client client = clients.get(step.session());
+    SqlScript.Step step = script.steps().get(index);
+    SessionConnection client = clients.get(step.session());
     if (client == null) {
       throw new IllegalStateException("no session " + step.session());
     }
-    Optional<? extends Outcome> notBegun = notBegun(client, step);
+    Optional<? extends StatementOutcome> notBegun = notBegun(client, step);
     if (notBegun.isPresent()) {
       entries.add(new Transcript.Entry(notBegun.get(), List.of()));
       return Optional.empty();
     }
-    Map<Client, List<Client>> before = waiting;
+    Map<SessionConnection, List<SessionConnection>> before = waiting;
     Optional<Transcript.Ending> endless =
         step.closes() ? close(client, index) : settle(client, index, step.sql());
     return endless.isPresent() ? endless : told(client, before);
   }
 
   /// Why `step` is not begun; empty if it is.
-  private static Optional<? extends Outcome> notBegun(Client client, Script.Step step)
-      throws SQLException {
+  private static Optional<? extends StatementOutcome> notBegun(
+      SessionConnection client, SqlScript.Step step) throws SQLException {
     if (client.isWorking()) {
-      return Optional.of(new Outcome.Busy(client.step()));
+      return Optional.of(new StatementOutcome.Busy(client.step()));
     }
     if (client.isClosed()) {
-      return Optional.of(Outcome.Closed.LATER);
+      return Optional.of(StatementOutcome.Closed.LATER);
     }
-    return step.closes() ? Optional.empty() : Allowed.refusal(Sql.read(step.sql()), Allowed.STEP);
+    return step.closes()
+        ? Optional.empty()
+        : StatementAllowList.refusal(Sql.read(step.sql()), StatementAllowList.STEP);
   }
 
   /// Closes a session, and waits for those that can go on now.
-  private Optional<Transcript.Ending> close(Client client, int step)
+  private Optional<Transcript.Ending> close(SessionConnection client, int step)
       throws SQLException, InterruptedException {
     client.close(step);
     return settle(new HashSet<>()).map(Transcript.Ending.Stopped::new);
   }
 
   /// Begins a statement, and waits until nothing happens any more.
-  private Optional<Transcript.Ending> settle(Client client, int step, String sql)
+  private Optional<Transcript.Ending> settle(SessionConnection client, int step, String sql)
       throws SQLException, InterruptedException {
     if (taken.isMoreThan(SCRIPT)) {
       return Optional.of(new Transcript.Ending.Stopped("its statements took more than " + SCRIPT));
     }
-    Taken before = client.taken();
+    ResourceUsage before = client.taken();
     client.begin(step, sql);
     Optional<String> endless = settle(new HashSet<>());
     if (!client.isWorking()) {
@@ -167,11 +170,12 @@ public final class ScriptRun {
   /// Waits, and once more for each session that may have left somebody asleep.
   ///
   /// @param woke those that have woken others already
-  private Optional<String> settle(Set<Client> woke) throws SQLException, InterruptedException {
-    Stillness stillness = new Stillness(database);
-    Optional<String> endless = new Settling(stillness, bell, this::working).await();
+  private Optional<String> settle(Set<SessionConnection> woke)
+      throws SQLException, InterruptedException {
+    QuiescenceDetector stillness = new QuiescenceDetector(database);
+    Optional<String> endless = new StatementWatchdog(stillness, bell, this::working).await();
     waiting = stillness.waiting(working(), List.copyOf(clients.values()));
-    for (Client client : clients.values()) {
+    for (SessionConnection client : clients.values()) {
       boolean isWaitedFor = waiting.values().stream().anyMatch(each -> each.contains(client));
       if (endless.isEmpty() && isWaitedFor && client.tookBack() && woke.add(client)) {
         client.wakeOthers();
@@ -182,21 +186,24 @@ public final class ScriptRun {
   }
 
   /// Writes down what came of the step of `client`.
-  private Optional<Transcript.Ending> told(Client client, Map<Client, List<Client>> before)
+  private Optional<Transcript.Ending> told(
+      SessionConnection client, Map<SessionConnection, List<SessionConnection>> before)
       throws SQLException {
-    Map<Client, Transcript.Released> ended = new LinkedHashMap<>();
-    for (Client each : clients.values()) {
+    Map<SessionConnection, Transcript.Released> ended = new LinkedHashMap<>();
+    for (SessionConnection each : clients.values()) {
       if (each.step() >= 0 && !each.isWorking()) {
         ended.put(each, each.take());
       }
     }
-    List<Client> racing =
-        new Woken(before, waiting, ended).race(client, database.withChanges(clients.values()));
+    List<SessionConnection> racing =
+        new ResumedSessions(before, waiting, ended)
+            .race(client, database.withChanges(clients.values()));
     racing.forEach(ended::remove);
     Transcript.Released own = ended.remove(client);
     // Who is in the race had waited for those that were taken back.
-    List<Client> blockers = waiting.getOrDefault(client, List.copyOf(ended.keySet()));
-    Outcome outcome = own == null ? new Outcome.Blocked(names(blockers)) : own.outcome();
+    List<SessionConnection> blockers = waiting.getOrDefault(client, List.copyOf(ended.keySet()));
+    StatementOutcome outcome =
+        own == null ? new StatementOutcome.Blocked(names(blockers)) : own.outcome();
     List<Transcript.Released> released =
         ended.values().stream().sorted(Comparator.comparingInt(Transcript.Released::step)).toList();
     entries.add(new Transcript.Entry(outcome, released));
@@ -205,11 +212,11 @@ public final class ScriptRun {
         : Optional.of(new Transcript.Ending.Race(names(racing)));
   }
 
-  private static List<String> names(List<Client> clients) {
-    return clients.stream().map(Client::name).toList();
+  private static List<String> names(List<SessionConnection> clients) {
+    return clients.stream().map(SessionConnection::name).toList();
   }
 
-  private List<Client> working() {
-    return clients.values().stream().filter(Client::isWorking).toList();
+  private List<SessionConnection> working() {
+    return clients.values().stream().filter(SessionConnection::isWorking).toList();
   }
 }

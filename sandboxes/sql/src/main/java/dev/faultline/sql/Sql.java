@@ -144,7 +144,7 @@ public record Sql(String text, List<Piece> pieces) {
   }
 
   /// Without the dollar, which H2 takes as a letter in names, and after numbers as a quote: there
-  /// it stands as a sign, and {@link Allowed} refuses it.
+  /// it stands as a sign, and {@link StatementAllowList} refuses it.
   private static boolean isOfWord(char c) {
     return c != '$' && Character.isJavaIdentifierPart(c);
   }

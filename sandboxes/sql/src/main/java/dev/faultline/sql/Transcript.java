@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What came of a {@link Script}.
+/// What came of a {@link SqlScript}.
 ///
 /// @param steps one for each step that was begun, in their order
 /// @param ending how it ended
@@ -16,8 +16,8 @@ public record Transcript(List<Entry> steps, Ending ending) {
 
   /// What came of each step in the end, by its index: of one that had waited, what it was released
   /// with.
-  public Map<Integer, Outcome> outcomes() {
-    Map<Integer, Outcome> outcomes = new TreeMap<>();
+  public Map<Integer, StatementOutcome> outcomes() {
+    Map<Integer, StatementOutcome> outcomes = new TreeMap<>();
     for (int step = 0; step < steps.size(); step++) {
       outcomes.put(step, steps.get(step).outcome);
       steps.get(step).released.forEach(each -> outcomes.put(each.step, each.outcome));
@@ -29,7 +29,7 @@ public record Transcript(List<Entry> steps, Ending ending) {
   ///
   /// @param outcome of the step's own statement
   /// @param released what came of statements that had waited until this step, in the order of steps
-  public record Entry(Outcome outcome, List<Released> released) {
+  public record Entry(StatementOutcome outcome, List<Released> released) {
 
     public Entry {
       released = List.copyOf(released);
@@ -39,7 +39,7 @@ public record Transcript(List<Entry> steps, Ending ending) {
   /// A statement that had waited, and went on.
   ///
   /// @param step the index of its step
-  public record Released(int step, Outcome outcome) {}
+  public record Released(int step, StatementOutcome outcome) {}
 
   /// Why nothing more happened.
   public sealed interface Ending {
@@ -57,7 +57,7 @@ public record Transcript(List<Entry> steps, Ending ending) {
     /// A statement of the setup did not get through, and no step was begun.
     ///
     /// @param statement its index
-    record BadSetup(int statement, Outcome outcome) implements Ending {}
+    record BadSetup(int statement, StatementOutcome outcome) implements Ending {}
 
     /// Several sessions had waited for the same one, and went on at once. Which of them comes first
     /// is chance in H2, so what came of them is not told.

@@ -117,7 +117,7 @@ class HostileStatementTest {
   @ParameterizedTest
   @MethodSource("steps")
   void stepIsRefusedWithItsReason(Hostile hostile) {
-    assertThat(Allowed.refusal(Sql.read(hostile.sql), Allowed.STEP))
+    assertThat(StatementAllowList.refusal(Sql.read(hostile.sql), StatementAllowList.STEP))
         .hasValueSatisfying(
             it -> assertThat(it.words() + " " + it.reason()).isEqualTo(hostile.why));
   }
@@ -125,7 +125,7 @@ class HostileStatementTest {
   @ParameterizedTest
   @MethodSource("setups")
   void setupIsRefusedWithItsReason(Hostile hostile) {
-    assertThat(Allowed.refusal(Sql.read(hostile.sql), Allowed.SETUP))
+    assertThat(StatementAllowList.refusal(Sql.read(hostile.sql), StatementAllowList.SETUP))
         .hasValueSatisfying(
             it -> assertThat(it.words() + " " + it.reason()).isEqualTo(hostile.why));
   }
@@ -166,7 +166,7 @@ class HostileStatementTest {
         "SET DATABASE_EVENT_LISTENER 'a.B'",
       })
   void databaseRefusesByItself(String sql) throws SQLException {
-    try (Database database = Database.open();
+    try (ScratchDatabase database = ScratchDatabase.open();
         Connection learner = database.connect(Isolation.READ_COMMITTED);
         Statement statement = learner.createStatement()) {
       statement.execute("CREATE TABLE t(id INT)");
@@ -193,7 +193,7 @@ class HostileStatementTest {
         "MERGE INTO t KEY(id) VALUES (1, 2)",
       })
   void harmlessStepIsLetThrough(String sql) {
-    assertThat(Allowed.refusal(Sql.read(sql), Allowed.STEP)).isEmpty();
+    assertThat(StatementAllowList.refusal(Sql.read(sql), StatementAllowList.STEP)).isEmpty();
   }
 
   @ParameterizedTest

@@ -19,7 +19,7 @@ class ScriptRunTest {
   /// H2 2.4.240 evaluated the list with the setup's connection, which is closed by then.
   @Test
   void checkWithAListAcceptsValidWritesAndRejectsOthers() {
-    Script script =
+    SqlScript script =
         Told.script(
             Isolation.READ_COMMITTED,
             "CREATE TABLE job(id INT PRIMARY KEY, state VARCHAR CHECK (state IN ('new', 'done')))",
@@ -37,7 +37,7 @@ class ScriptRunTest {
     String anyOverdrawn =
         "A: SELECT CASE WHEN EXISTS (SELECT 1 FROM account a JOIN holder h ON h.account = a.id"
             + " WHERE a.money < 0) THEN 1 ELSE 0 END";
-    Script script =
+    SqlScript script =
         Told.script(
             Isolation.READ_COMMITTED,
             ACCOUNTS + "; CREATE TABLE holder(account INT); INSERT INTO holder VALUES (1)",

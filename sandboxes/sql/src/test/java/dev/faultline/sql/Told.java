@@ -10,29 +10,29 @@ public final class Told {
   private Told() {}
 
   /// A script whose sessions all have the same level.
-  public static Script script(Isolation isolation, String setup, String... steps) {
-    List<Script.Step> parsed = new ArrayList<>();
+  public static SqlScript script(Isolation isolation, String setup, String... steps) {
+    List<SqlScript.Step> parsed = new ArrayList<>();
     for (String step : steps) {
       String[] parts = step.split(":", 2);
-      parsed.add(new Script.Step(parts[0].strip(), parts[1]));
+      parsed.add(new SqlScript.Step(parts[0].strip(), parts[1]));
     }
-    List<Script.Session> sessions =
+    List<SqlScript.Session> sessions =
         parsed.stream()
-            .map(Script.Step::session)
+            .map(SqlScript.Step::session)
             .distinct()
             .sorted()
-            .map(name -> new Script.Session(name, isolation))
+            .map(name -> new SqlScript.Session(name, isolation))
             .toList();
-    return new Script(setup, sessions, parsed);
+    return new SqlScript(setup, sessions, parsed);
   }
 
   /// What came of it, a line for each step, one for each that was released, and one for the ending.
-  static List<String> run(Script script) {
+  static List<String> run(SqlScript script) {
     return tell(script, ScriptRun.of(script));
   }
 
   /// The same of a transcript that is there already.
-  public static List<String> tell(Script script, Transcript transcript) {
+  public static List<String> tell(SqlScript script, Transcript transcript) {
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < transcript.steps().size(); i++) {
       Transcript.Entry entry = transcript.steps().get(i);
@@ -45,18 +45,19 @@ public final class Told {
     return lines;
   }
 
-  static String tell(Outcome outcome) {
+  static String tell(StatementOutcome outcome) {
     return switch (outcome) {
-      case Outcome.Table table ->
+      case StatementOutcome.Table table ->
           table.rows().stream().map(row -> String.join(",", row)).collect(Collectors.joining(" | "))
               + (table.isCut() ? " …" : "");
-      case Outcome.Done done -> "done " + done.rows();
-      case Outcome.Failed failed -> "error " + failed.code();
-      case Outcome.Blocked blocked -> "waits for " + String.join(" and ", blocked.by());
-      case Outcome.Closed _ -> "closed";
-      case Outcome.Busy busy -> "busy with " + busy.step();
-      case Outcome.Refused refused -> "refused: " + refused.words() + " " + refused.reason();
-      case Outcome.Stopped stopped -> "stopped: " + stopped.why();
+      case StatementOutcome.Done done -> "done " + done.rows();
+      case StatementOutcome.Failed failed -> "error " + failed.code();
+      case StatementOutcome.Blocked blocked -> "waits for " + String.join(" and ", blocked.by());
+      case StatementOutcome.Closed _ -> "closed";
+      case StatementOutcome.Busy busy -> "busy with " + busy.step();
+      case StatementOutcome.Refused refused ->
+          "refused: " + refused.words() + " " + refused.reason();
+      case StatementOutcome.Stopped stopped -> "stopped: " + stopped.why();
     };
   }
 
@@ -64,7 +65,7 @@ public final class Told {
     return switch (ending) {
       case Transcript.Ending.Complete complete ->
           complete.waiting().isEmpty() ? "end" : "end, and these wait still: " + complete.waiting();
-      case Transcript.Ending.BadSetup(int statement, Outcome outcome) ->
+      case Transcript.Ending.BadSetup(int statement, StatementOutcome outcome) ->
           "setup " + statement + " " + tell(outcome);
       case Transcript.Ending.Race race -> "race of " + String.join(" and ", race.sessions());
       case Transcript.Ending.Stopped stopped -> "stopped: " + stopped.why();

@@ -12,7 +12,10 @@ sealed interface Compilation {
   /// @param strategyClass qualified name of the class that was asked for
   /// @param remarks warnings
   record Done(
-      List<ClassFile> classes, String strategyClass, SourceLines lines, List<Remark> remarks)
+      List<ClassFile> classes,
+      String strategyClass,
+      SourceLines lines,
+      List<SourceDiagnostic> remarks)
       implements Compilation {
 
     public Done {
@@ -22,7 +25,7 @@ sealed interface Compilation {
   }
 
   /// It did not.
-  record Failed(List<Remark> remarks) implements Compilation {
+  record Failed(List<SourceDiagnostic> remarks) implements Compilation {
 
     public Failed {
       remarks = List.copyOf(remarks);

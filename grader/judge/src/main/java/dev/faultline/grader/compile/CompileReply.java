@@ -18,7 +18,7 @@ public sealed interface CompileReply {
   ///
   /// @param classes verified and metered
   /// @param remarks warnings
-  record Compiled(List<ClassFile> classes, List<Remark> remarks) implements CompileReply {
+  record Compiled(List<ClassFile> classes, List<SourceDiagnostic> remarks) implements CompileReply {
 
     public Compiled {
       classes = List.copyOf(classes);
@@ -27,7 +27,7 @@ public sealed interface CompileReply {
   }
 
   /// It does not compile, or is not what was asked for.
-  record Faulty(List<Remark> remarks) implements CompileReply {
+  record Faulty(List<SourceDiagnostic> remarks) implements CompileReply {
 
     public Faulty {
       remarks = List.copyOf(remarks);
@@ -35,7 +35,7 @@ public sealed interface CompileReply {
   }
 
   /// It compiles, and uses what it may not.
-  record Forbidden(List<Remark> remarks) implements CompileReply {
+  record Forbidden(List<SourceDiagnostic> remarks) implements CompileReply {
 
     public Forbidden {
       remarks = List.copyOf(remarks);
@@ -54,23 +54,24 @@ public sealed interface CompileReply {
   default boolean isLast() {
     return switch (this) {
       case Compiled _, Forbidden _ -> false;
-      case Faulty(List<Remark> remarks) ->
+      case Faulty(List<SourceDiagnostic> remarks) ->
           remarks.stream().anyMatch(remark -> remark.code().equals(TOO_BIG));
       case Broken _ -> true;
     };
   }
 
   /// The same with `more` remarks after its own.
-  default CompileReply with(List<Remark> more) {
+  default CompileReply with(List<SourceDiagnostic> more) {
     if (more.isEmpty()) {
       return this;
     }
-    UnaryOperator<List<Remark>> all = own -> Stream.concat(own.stream(), more.stream()).toList();
+    UnaryOperator<List<SourceDiagnostic>> all =
+        own -> Stream.concat(own.stream(), more.stream()).toList();
     return switch (this) {
-      case Compiled(List<ClassFile> classes, List<Remark> own) ->
+      case Compiled(List<ClassFile> classes, List<SourceDiagnostic> own) ->
           new Compiled(classes, all.apply(own));
-      case Faulty(List<Remark> own) -> new Faulty(all.apply(own));
-      case Forbidden(List<Remark> own) -> new Forbidden(all.apply(own));
+      case Faulty(List<SourceDiagnostic> own) -> new Faulty(all.apply(own));
+      case Forbidden(List<SourceDiagnostic> own) -> new Forbidden(all.apply(own));
       case Broken _ -> this;
     };
   }
@@ -87,13 +88,15 @@ public sealed interface CompileReply {
   default Frame toFrame() {
     FieldWriter out = new FieldWriter();
     switch (this) {
-      case Compiled(List<ClassFile> classes, List<Remark> remarks) -> {
+      case Compiled(List<ClassFile> classes, List<SourceDiagnostic> remarks) -> {
         out.constant(Kind.COMPILED).integer(classes.size());
         classes.forEach(file -> out.string(file.name()).bytes(file.bytes()));
-        Remarks.write(out, remarks);
+        SourceDiagnosticCodec.write(out, remarks);
       }
-      case Faulty(List<Remark> remarks) -> Remarks.write(out.constant(Kind.FAULTY), remarks);
-      case Forbidden(List<Remark> remarks) -> Remarks.write(out.constant(Kind.FORBIDDEN), remarks);
+      case Faulty(List<SourceDiagnostic> remarks) ->
+          SourceDiagnosticCodec.write(out.constant(Kind.FAULTY), remarks);
+      case Forbidden(List<SourceDiagnostic> remarks) ->
+          SourceDiagnosticCodec.write(out.constant(Kind.FORBIDDEN), remarks);
       case Broken(String what) -> out.constant(Kind.BROKEN).string(what);
     }
     return new Frame(Frame.Type.COMPILED, out.toBytes());
@@ -107,9 +110,9 @@ public sealed interface CompileReply {
     FieldReader in = new FieldReader(frame.payload());
     CompileReply reply =
         switch (in.constant(Kind.class)) {
-          case COMPILED -> new Compiled(classes(in), Remarks.read(in));
-          case FAULTY -> new Faulty(Remarks.read(in));
-          case FORBIDDEN -> new Forbidden(Remarks.read(in));
+          case COMPILED -> new Compiled(classes(in), SourceDiagnosticCodec.read(in));
+          case FAULTY -> new Faulty(SourceDiagnosticCodec.read(in));
+          case FORBIDDEN -> new Forbidden(SourceDiagnosticCodec.read(in));
           case BROKEN -> new Broken(in.string(Frame.MAX_BYTES));
         };
     in.end();

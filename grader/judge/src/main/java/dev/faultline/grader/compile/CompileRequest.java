@@ -11,7 +11,7 @@ import java.util.List;
 ///
 /// @param className the class that must be declared
 /// @param strategyType the interface that it must implement
-public record CompileRequest(String className, String strategyType, List<Source> sources) {
+public record CompileRequest(String className, String strategyType, List<CompilerSource> sources) {
 
   /// No more files than this are compiled.
   public static final int MAX_FILES = 20;
@@ -34,9 +34,9 @@ public record CompileRequest(String className, String strategyType, List<Source>
     FieldReader in = new FieldReader(frame.payload());
     String className = in.string(MAX_NAME_BYTES);
     String strategyType = in.string(MAX_NAME_BYTES);
-    List<Source> sources = new ArrayList<>();
+    List<CompilerSource> sources = new ArrayList<>();
     for (int left = in.integer(0, MAX_FILES); left > 0; left--) {
-      sources.add(new Source(in.string(MAX_NAME_BYTES), in.string(MAX_TEXT_BYTES)));
+      sources.add(new CompilerSource(in.string(MAX_NAME_BYTES), in.string(MAX_TEXT_BYTES)));
     }
     in.end();
     return new CompileRequest(className, strategyType, sources);

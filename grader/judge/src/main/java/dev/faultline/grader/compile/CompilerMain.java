@@ -2,10 +2,10 @@ package dev.faultline.grader.compile;
 
 import dev.faultline.grader.meter.Shadows;
 import dev.faultline.runner.Frame;
+import dev.faultline.runner.JailSelfTest;
 import dev.faultline.runner.Readiness;
-import dev.faultline.runner.Trial;
 import dev.faultline.runner.jail.InnerJail;
-import dev.faultline.runner.jail.Layer;
+import dev.faultline.runner.jail.JailLayer;
 import java.io.BufferedInputStream;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -42,8 +42,8 @@ public final class CompilerMain {
 
   private final InputStream in;
   private final OutputStream out;
-  private final Pipeline pipeline = new Pipeline(shadows());
-  private final Answers answers = new Answers(pipeline);
+  private final CompilePipeline pipeline = new CompilePipeline(shadows());
+  private final CompileRequestHandler answers = new CompileRequestHandler(pipeline);
   private final long bornNanos = System.nanoTime();
   private int rounds = 1;
   private int warmedUp;
@@ -79,7 +79,7 @@ public final class CompilerMain {
     // Linked, and never put up: who trains writes a file and starts a process at its end.
     InnerJail.prepare(InnerJail.Inmate.HELPER);
     for (int i = 0; i < TRAINING_ROUNDS; i++) {
-      Samples.ALL.forEach(sample -> answers.answer(sample).reply().toFrame());
+      WarmupSources.ALL.forEach(sample -> answers.answer(sample).reply().toFrame());
       try {
         pipeline.readAhead();
       } catch (IOException e) {
@@ -90,13 +90,13 @@ public final class CompilerMain {
 
   private void serve(boolean isJailed) {
     try {
-      List<Layer> layers =
+      List<JailLayer> layers =
           isJailed ? InnerJail.prepare(InnerJail.Inmate.HELPER).close() : List.of();
       new Readiness(layers).toFrame().writeTo(out);
       boolean isSound = true;
       while (isSound) {
         warmUpWhileIdle();
-        Optional<Frame> frame = Trial.passThenRead(in, out);
+        Optional<Frame> frame = JailSelfTest.passThenRead(in, out);
         isSound = frame.isPresent() && answer(frame.get());
       }
     } catch (IOException | InterruptedException e) {
@@ -118,22 +118,22 @@ public final class CompilerMain {
       }
       return true;
     }
-    Answers.Answer answer = answers.answer(CompileRequest.from(frame));
+    CompileRequestHandler.Answer answer = answers.answer(CompileRequest.from(frame));
     answer.reply().toFrame().writeTo(out);
     return answer.isSound();
   }
 
   /// Goes on warming up where it was last interrupted.
   private void warmUpWhileIdle() throws IOException, InterruptedException {
-    int all = rounds * Samples.ALL.size();
+    int all = rounds * WarmupSources.ALL.size();
     if (warmedUp == all || in.available() > 0) {
       return;
     }
     Thread listener = Thread.ofPlatform().daemon().start(new FutureTask<>(this::peek));
     while (warmedUp < all && !listener.join(pause())) {
-      answers.answer(Samples.ALL.get(warmedUp % Samples.ALL.size())).reply().toFrame();
+      answers.answer(WarmupSources.ALL.get(warmedUp % WarmupSources.ALL.size())).reply().toFrame();
       warmedUp++;
-      if (warmedUp > Samples.ALL.size() && warmedUp % Samples.ALL.size() == 0) {
+      if (warmedUp > WarmupSources.ALL.size() && warmedUp % WarmupSources.ALL.size() == 0) {
         pipeline.readAhead();
       }
     }
@@ -143,7 +143,7 @@ public final class CompilerMain {
   /// Until the next sample is compiled.
   private Duration pause() {
     long left = BEFORE_WARM_UP.minusNanos(System.nanoTime() - bornNanos).toMillis();
-    return Duration.ofMillis(warmedUp < Samples.ALL.size() ? 0 : Math.max(0, left));
+    return Duration.ofMillis(warmedUp < WarmupSources.ALL.size() ? 0 : Math.max(0, left));
   }
 
   /// Waits until something comes or the pipe is closed, and leaves it to be read.

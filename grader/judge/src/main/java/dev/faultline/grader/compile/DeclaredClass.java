@@ -38,8 +38,8 @@ final class DeclaredClass {
   }
 
   /// What is wrong with the files, once they are parsed.
-  List<Remark> checkUnits(Iterable<? extends CompilationUnitTree> units) {
-    List<Remark> remarks = new ArrayList<>();
+  List<SourceDiagnostic> checkUnits(Iterable<? extends CompilationUnitTree> units) {
+    List<SourceDiagnostic> remarks = new ArrayList<>();
     for (CompilationUnitTree unit : units) {
       if (unit.getPackageName() != null
           && RESERVED_PACKAGE.matcher(unit.getPackageName().toString()).matches()) {
@@ -54,19 +54,20 @@ final class DeclaredClass {
   }
 
   /// What is wrong with the class, once all types are known; at most one remark.
-  List<Remark> check(Iterable<? extends CompilationUnitTree> units) {
+  List<SourceDiagnostic> check(Iterable<? extends CompilationUnitTree> units) {
     String name = request.className();
     String file = request.sources().getFirst().name();
     List<String> candidates = candidates(units);
     if (candidates.size() > 1) {
       Sentence says = Sentence.of("grader.class.ambiguous", name, String.join(", ", candidates));
-      return List.of(Remark.error(file, 1, says));
+      return List.of(SourceDiagnostic.error(file, 1, says));
     }
     TypeElement declared =
         candidates.isEmpty() ? null : task.getElements().getTypeElement(candidates.getFirst());
     if (declared == null) {
       return List.of(
-          Remark.error(file, 1, Sentence.of("grader.class.missing", name, declaredNames(units))));
+          SourceDiagnostic.error(
+              file, 1, Sentence.of("grader.class.missing", name, declaredNames(units))));
     }
     return sentence(declared).stream().map(says -> placed(declared, says)).toList();
   }
@@ -108,16 +109,16 @@ final class DeclaredClass {
     return hasConstructor ? List.of() : List.of(Sentence.of("grader.class.constructor", name));
   }
 
-  private Remark placed(TypeElement declared, Sentence says) {
+  private SourceDiagnostic placed(TypeElement declared, Sentence says) {
     var path = trees.getPath(declared);
     return remark(path.getCompilationUnit(), path.getLeaf(), says);
   }
 
-  private Remark remark(CompilationUnitTree unit, Tree tree, Sentence says) {
+  private SourceDiagnostic remark(CompilationUnitTree unit, Tree tree, Sentence says) {
     long position = trees.getSourcePositions().getStartPosition(unit, tree);
     int line = (int) unit.getLineMap().getLineNumber(position);
-    String file = files.source(unit.getSourceFile()).map(Source::name).orElse("");
-    return Remark.error(file, line, says);
+    String file = files.source(unit.getSourceFile()).map(CompilerSource::name).orElse("");
+    return SourceDiagnostic.error(file, line, says);
   }
 
   private static String declaredNames(Iterable<? extends CompilationUnitTree> units) {

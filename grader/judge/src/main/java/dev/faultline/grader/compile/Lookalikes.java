@@ -12,7 +12,7 @@ import java.util.TreeMap;
 final class Lookalikes {
 
   /// Of more than that, the first tell enough.
-  private static final int MOST = 10;
+  private static final int MAX = 10;
 
   private static final int FIRST_FULL_WIDTH = 0xFF01;
   private static final int LAST_FULL_WIDTH = 0xFF5E;
@@ -32,7 +32,7 @@ final class Lookalikes {
     if (text.chars().allMatch(character -> character < 0x80)) {
       return text;
     }
-    String code = Blanked.of(text);
+    String code = MaskedSource.of(text);
     StringBuilder read = new StringBuilder(text);
     for (int i = 0; i < code.length(); i++) {
       char character = code.charAt(i);
@@ -51,12 +51,12 @@ final class Lookalikes {
 
   /// What javac stumbles over in `source`, which does not compile: each with its place and with
   /// what to type instead.
-  static List<Remark> in(Source source) {
-    List<Remark> remarks = new ArrayList<>();
+  static List<SourceDiagnostic> in(CompilerSource source) {
+    List<SourceDiagnostic> remarks = new ArrayList<>();
     int line = 1;
     int begin = 0;
-    String code = Blanked.of(source.text());
-    for (int i = 0; i < code.length() && remarks.size() < MOST; i++) {
+    String code = MaskedSource.of(source.text());
+    for (int i = 0; i < code.length() && remarks.size() < MAX; i++) {
       if (code.charAt(i) == '\n') {
         line++;
         begin = i + 1;
@@ -71,7 +71,7 @@ final class Lookalikes {
                 shown,
                 meant,
                 name == null ? "" : name.toLowerCase(Locale.ROOT));
-        remarks.add(Remark.error(source.name(), line, i - begin + 1, says));
+        remarks.add(SourceDiagnostic.error(source.name(), line, i - begin + 1, says));
       }
     }
     return remarks;

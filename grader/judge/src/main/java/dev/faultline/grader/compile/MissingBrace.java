@@ -14,19 +14,19 @@ import java.util.function.Predicate;
 final class MissingBrace {
 
   /// A longer source is not tried again and again.
-  private static final int MOST_CHARACTERS = 64 * 1024;
+  private static final int MAX_CHARACTERS = 64 * 1024;
 
-  private static final int MOST_TRIES = 60;
+  private static final int MAX_TRIES = 60;
 
-  private final Source source;
+  private final CompilerSource source;
   private final String text;
   private final String code;
   private final List<Line> lines = new ArrayList<>();
 
-  private MissingBrace(Source source) {
+  private MissingBrace(CompilerSource source) {
     this.source = source;
     this.text = source.text();
-    this.code = Blanked.of(text);
+    this.code = MaskedSource.of(text);
     int number = 1;
     for (int at = 0; at <= code.length(); number++) {
       int end = code.indexOf('\n', at) < 0 ? code.length() : code.indexOf('\n', at);
@@ -48,8 +48,8 @@ final class MissingBrace {
   /// What to say of `source`, which can not be parsed, where a single brace mends it.
   ///
   /// @param isSound whether a text can be parsed
-  static Optional<Remark> in(Source source, Predicate<String> isSound) {
-    if (source.text().length() > MOST_CHARACTERS) {
+  static Optional<SourceDiagnostic> in(CompilerSource source, Predicate<String> isSound) {
+    if (source.text().length() > MAX_CHARACTERS) {
       return Optional.empty();
     }
     MissingBrace brace = new MissingBrace(source);
@@ -61,7 +61,7 @@ final class MissingBrace {
     };
   }
 
-  private Optional<Remark> closing(Predicate<String> isSound) {
+  private Optional<SourceDiagnostic> closing(Predicate<String> isSound) {
     Set<Integer> places = new LinkedHashSet<>();
     for (int i = 1; i < lines.size(); i++) {
       if (isLeftOpenBefore(i)) {
@@ -77,7 +77,7 @@ final class MissingBrace {
     for (int i = lines.size() - 1; i > 0; i--) {
       places.add(i);
     }
-    for (int place : places.stream().limit(MOST_TRIES).toList()) {
+    for (int place : places.stream().limit(MAX_TRIES).toList()) {
       int offset = place == lines.size() ? lines.getLast().end() : lines.get(place).begin();
       if (isSound.test(text.substring(0, offset) + "}" + text.substring(offset))) {
         Line before = lines.get(place - 1);
@@ -117,11 +117,11 @@ final class MissingBrace {
     return head;
   }
 
-  private Optional<Remark> opening(Predicate<String> isSound) {
-    for (int place : heads().stream().limit(MOST_TRIES).toList()) {
+  private Optional<SourceDiagnostic> opening(Predicate<String> isSound) {
+    for (int place : heads().stream().limit(MAX_TRIES).toList()) {
       String mended = text.substring(0, place) + "{" + text.substring(place);
       if (isSound.test(mended)) {
-        int closer = partner(Blanked.of(mended), place, 1) - 1;
+        int closer = partner(MaskedSource.of(mended), place, 1) - 1;
         int line = lineOf(place);
         return Optional.of(remark("grader.source.brace-closed", line, place, lineOf(closer)));
       }
@@ -147,9 +147,9 @@ final class MissingBrace {
     return heads;
   }
 
-  private Optional<Remark> tooMany(Predicate<String> isSound) {
+  private Optional<SourceDiagnostic> tooMany(Predicate<String> isSound) {
     int tries = 0;
-    for (int i = lines.size() - 1; i > 0 && tries < MOST_TRIES; i--) {
+    for (int i = lines.size() - 1; i > 0 && tries < MAX_TRIES; i--) {
       Line line = lines.get(i);
       int brace = code.lastIndexOf('}', line.end() - 1);
       if (brace >= line.begin()) {
@@ -174,9 +174,9 @@ final class MissingBrace {
     return -1;
   }
 
-  private Remark remark(String key, int line, int offset, int other) {
+  private SourceDiagnostic remark(String key, int line, int offset, int other) {
     int column = offset - text.lastIndexOf('\n', offset - 1);
-    return Remark.error(source.name(), line, column, Sentence.of(key, other));
+    return SourceDiagnostic.error(source.name(), line, column, Sentence.of(key, other));
   }
 
   private int lineOf(int offset) {

@@ -40,8 +40,8 @@ final class SourceCompiler {
   private static final int MAX_CLASS_BYTES = 1 << 20;
 
   private final JavaCompiler javac;
-  private final ListedFiles listed;
-  private @Nullable ReadAhead ahead;
+  private final ClassListingCache listed;
+  private @Nullable PreloadedJavac ahead;
 
   SourceCompiler() {
     javac = ToolProvider.getSystemJavaCompiler();
@@ -59,27 +59,27 @@ final class SourceCompiler {
     } catch (URISyntaxException e) {
       throw new IllegalStateException("the learner API has no place", e);
     }
-    listed = new ListedFiles(standard);
+    listed = new ClassListingCache(standard);
   }
 
   /// Does now what the next compilation would begin with. It comes to the same either way.
   void readAhead() throws IOException {
     if (ahead == null) {
-      ahead = new ReadAhead(listed, OPTIONS);
+      ahead = new PreloadedJavac(listed, OPTIONS);
     }
   }
 
   /// Compiles, and checks that what was asked for is declared.
   Compilation compile(CompileRequest request) throws IOException {
-    ReadAhead read = ahead;
+    PreloadedJavac read = ahead;
     ahead = null;
     StrategyFiles files = read == null ? new StrategyFiles(listed) : read.files();
-    Diagnoses diagnoses = new Diagnoses(files);
+    BilingualDiagnostics diagnoses = new BilingualDiagnostics(files);
     var sources = files.open(request.sources().stream().map(SourceCompiler::read).toList());
     JavacTask task = read == null ? task(files, diagnoses, sources) : read.task(diagnoses, sources);
     Trees trees = Trees.instance(task);
     Iterable<? extends CompilationUnitTree> units = task.parse();
-    List<Remark> causes = diagnoses.hasErrors() ? causes(request) : List.of();
+    List<SourceDiagnostic> causes = diagnoses.hasErrors() ? causes(request) : List.of();
     if (!causes.isEmpty()) {
       return new Compilation.Failed(causes);
     }
@@ -94,7 +94,7 @@ final class SourceCompiler {
       diagnoses.lead(declared.check(units));
     }
     if (diagnoses.hasErrors()) {
-      List<Remark> letters = lookalikes(request);
+      List<SourceDiagnostic> letters = lookalikes(request);
       return new Compilation.Failed(letters.isEmpty() ? diagnoses.remarks() : letters);
     }
     String strategyClass = declared.candidates(units).getFirst();
@@ -103,7 +103,7 @@ final class SourceCompiler {
     if (files.classBytes() > MAX_CLASS_BYTES) {
       Sentence says =
           Sentence.of("grader.source.classes-too-large", files.classBytes(), MAX_CLASS_BYTES);
-      diagnoses.add(List.of(Remark.error(request.sources().getFirst().name(), 0, says)));
+      diagnoses.add(List.of(SourceDiagnostic.error(request.sources().getFirst().name(), 0, says)));
     }
     return diagnoses.hasErrors()
         ? new Compilation.Failed(diagnoses.remarks())
@@ -111,21 +111,23 @@ final class SourceCompiler {
   }
 
   private JavacTask task(
-      StrategyFiles files, Diagnoses diagnoses, List<StrategyFiles.SourceObject> sources) {
+      StrategyFiles files,
+      BilingualDiagnostics diagnoses,
+      List<StrategyFiles.SourceObject> sources) {
     return (JavacTask) javac.getTask(Writer.nullWriter(), files, diagnoses, OPTIONS, null, sources);
   }
 
-  private static Source read(Source source) {
-    return new Source(source.name(), Lookalikes.readPast(source.text()));
+  private static CompilerSource read(CompilerSource source) {
+    return new CompilerSource(source.name(), Lookalikes.readPast(source.text()));
   }
 
   /// Why sources can not be parsed, where it is one thing that javac makes many messages of.
-  private List<Remark> causes(CompileRequest request) {
-    List<Remark> letters = lookalikes(request);
+  private List<SourceDiagnostic> causes(CompileRequest request) {
+    List<SourceDiagnostic> letters = lookalikes(request);
     if (!letters.isEmpty()) {
       return letters;
     }
-    List<Source> broken =
+    List<CompilerSource> broken =
         request.sources().stream()
             .map(SourceCompiler::read)
             .filter(source -> !isSound(source.text()))
@@ -135,7 +137,7 @@ final class SourceCompiler {
         : List.of();
   }
 
-  private static List<Remark> lookalikes(CompileRequest request) {
+  private static List<SourceDiagnostic> lookalikes(CompileRequest request) {
     return request.sources().stream()
         .flatMap(source -> Lookalikes.in(read(source)).stream())
         .toList();
@@ -144,8 +146,8 @@ final class SourceCompiler {
   /// Whether `text` can be parsed.
   private boolean isSound(String text) {
     StrategyFiles files = new StrategyFiles(listed);
-    Diagnoses diagnoses = new Diagnoses(files);
-    var sources = files.open(List.of(new Source("Tried.java", text)));
+    BilingualDiagnostics diagnoses = new BilingualDiagnostics(files);
+    var sources = files.open(List.of(new CompilerSource("Tried.java", text)));
     try {
       task(files, diagnoses, sources).parse();
     } catch (IOException e) {
@@ -155,7 +157,7 @@ final class SourceCompiler {
   }
 
   /// So many classes take javac long to go through, and are refused anyway.
-  private static List<Remark> checkCount(
+  private static List<SourceDiagnostic> checkCount(
       Iterable<? extends CompilationUnitTree> units, String file) {
     AtomicInteger count = new AtomicInteger();
     new TreeScanner<@Nullable Void, @Nullable Void>() {
@@ -169,6 +171,6 @@ final class SourceCompiler {
       return List.of();
     }
     Sentence says = Sentence.of("grader.source.too-many-classes", count.get(), Job.MAX_CLASSES);
-    return List.of(Remark.error(file, 0, says));
+    return List.of(SourceDiagnostic.error(file, 0, says));
   }
 }

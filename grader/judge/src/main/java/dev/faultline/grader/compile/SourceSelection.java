@@ -15,7 +15,7 @@ import java.util.Set;
 ///
 /// A file is needed if a needed file mentions one of its top-level types. This is decided from
 /// identifiers, without parsing, so an unused file may have syntax errors. In doubt a file is kept.
-public record SourceSelection(List<Source> used, List<Source> unused) {
+public record SourceSelection(List<CompilerSource> used, List<CompilerSource> unused) {
   /// The code of the warning about an unused file.
   public static final String UNUSED_FILE = "source.unused-file";
 
@@ -27,7 +27,7 @@ public record SourceSelection(List<Source> used, List<Source> unused) {
   }
 
   /// Selects among `sources`, keeping their order. All are kept if none declares `className`.
-  public static SourceSelection of(String className, List<Source> sources) {
+  public static SourceSelection of(String className, List<CompilerSource> sources) {
     if (sources.size() < 2) {
       return new SourceSelection(sources, List.of());
     }
@@ -54,17 +54,17 @@ public record SourceSelection(List<Source> used, List<Source> unused) {
     boolean keepsAll =
         files.stream().noneMatch(file -> file.declared.contains(className))
             || needed.stream().anyMatch(file -> file.hasEscapes);
-    List<Source> used = new ArrayList<>();
-    List<Source> unused = new ArrayList<>();
+    List<CompilerSource> used = new ArrayList<>();
+    List<CompilerSource> unused = new ArrayList<>();
     files.forEach(file -> (keepsAll || needed.contains(file) ? used : unused).add(file.source));
     return new SourceSelection(used, unused);
   }
 
   /// One warning for each unused file.
-  public List<Remark> warnings(String className) {
+  public List<SourceDiagnostic> warnings(String className) {
     return unused.stream()
         .map(source ->
-            Remark.warning(
+            SourceDiagnostic.warning(
                 source.name(), Sentence.of("grader." + UNUSED_FILE, source.name(), className)))
         .toList();
   }
@@ -81,7 +81,7 @@ public record SourceSelection(List<Source> used, List<Source> unused) {
 
   /// The identifiers in one file, outside comments and literals.
   private static final class Scanned {
-    final Source source;
+    final CompilerSource source;
     final String stem;
     final Set<String> declared = new HashSet<>();
     final Set<String> identifiers = new HashSet<>();
@@ -89,10 +89,10 @@ public record SourceSelection(List<Source> used, List<Source> unused) {
     /// Whether Unicode escapes could hide an identifier from this scan.
     final boolean hasEscapes;
 
-    Scanned(Source source) {
+    Scanned(CompilerSource source) {
       this.source = source;
       stem = source.name().substring(source.name().lastIndexOf('/') + 1).replace(".java", "");
-      String code = Blanked.of(Lookalikes.readPast(source.text()));
+      String code = MaskedSource.of(Lookalikes.readPast(source.text()));
       hasEscapes = code.contains("\\u");
       scan(code);
     }

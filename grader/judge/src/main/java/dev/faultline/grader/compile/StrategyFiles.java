@@ -47,8 +47,8 @@ final class StrategyFiles extends ForwardingJavaFileManager<JavaFileManager> {
   }
 
   /// The sources as javac reads them.
-  List<SourceObject> open(List<Source> opened) {
-    for (Source source : opened) {
+  List<SourceObject> open(List<CompilerSource> opened) {
+    for (CompilerSource source : opened) {
       SourceObject object = new SourceObject(source, sources.size());
       sources.put(object.toUri(), object);
     }
@@ -56,7 +56,7 @@ final class StrategyFiles extends ForwardingJavaFileManager<JavaFileManager> {
   }
 
   /// The source that javac reads as `file`; javac may have wrapped it.
-  Optional<Source> source(@Nullable FileObject file) {
+  Optional<CompilerSource> source(@Nullable FileObject file) {
     return file == null
         ? Optional.empty()
         : Optional.ofNullable(sources.get(file.toUri())).map(SourceObject::source);
@@ -81,14 +81,14 @@ final class StrategyFiles extends ForwardingJavaFileManager<JavaFileManager> {
   /// A source in memory, whose name need not be that of its class.
   static final class SourceObject extends SimpleJavaFileObject {
 
-    private final Source source;
+    private final CompilerSource source;
 
-    SourceObject(Source source, int index) {
+    SourceObject(CompilerSource source, int index) {
       super(URI.create("memory:///" + index + "/" + uriPart(source.name())), Kind.SOURCE);
       this.source = source;
     }
 
-    Source source() {
+    CompilerSource source() {
       return source;
     }
 

@@ -1,4 +1,4 @@
-/// The compiler process: sources in, diagnostics or verified and metered classes out.
+/// The compiler process, which turns sources into diagnostics or into verified and metered classes.
 ///
 /// It lives long, since a warm javac is fifty times faster than a cold one, and apart from the
 /// supervisor, since javac can be made to hang by four hundred bytes and can not be interrupted.

@@ -39,7 +39,7 @@ public final class Metering {
   public List<ClassFile> meter(List<ClassNode> classes) throws TooLargeException {
     Set<String> closed = belowOf(classes, PLAIN::contains);
     Set<String> exceptions = belowOf(classes, name -> !PLAIN.contains(name));
-    Renames renames = new Renames(shadows, classes);
+    ShadowClassRemapper renames = new ShadowClassRemapper(shadows, classes);
     List<ClassFile> files = new ArrayList<>();
     for (ClassNode node : classes) {
       writeOut(node);
@@ -73,10 +73,10 @@ public final class Metering {
     NewArrays.charge(node);
     for (MethodNode method : node.methods) {
       if ((method.access & (Opcodes.ACC_ABSTRACT | Opcodes.ACC_NATIVE)) == 0) {
-        Monitors.remove(method);
-        Ticks.insert(method, exceptions, isTrusted);
-        Depths.insert(method);
-        Guards.insert(method);
+        SynchronizationRemover.remove(method);
+        StepInstrumenter.insert(method, exceptions, isTrusted);
+        CallDepthInstrumenter.insert(method);
+        CatchGuardInstrumenter.insert(method);
         NewLabels.repair(method);
         askObjectForClasses(method);
       }
@@ -90,7 +90,7 @@ public final class Metering {
           && call.owner.equals("java/lang/Class")
           && call.name.equals("desiredAssertionStatus")) {
         method.instructions.insertBefore(call, new InsnNode(Opcodes.POP));
-        method.instructions.set(call, Code.push(1));
+        method.instructions.set(call, BytecodeSnippets.push(1));
       }
     }
   }

@@ -46,7 +46,9 @@ final class NewArrays {
           case MethodInsnNode call when call.owner.startsWith("[") && call.name.equals("clone") -> {
             method.instructions.insertBefore(call, new InsnNode(Opcodes.DUP));
             method.instructions.insertBefore(
-                call, Code.callStatic(Code.METER, "clone", "(Ljava/lang/Object;)V"));
+                call,
+                BytecodeSnippets.callStatic(
+                    BytecodeSnippets.METER, "clone", "(Ljava/lang/Object;)V"));
           }
           default -> {
             // Makes no array.
@@ -60,8 +62,8 @@ final class NewArrays {
   private static void chargeLength(MethodNode method, AbstractInsnNode made, int width) {
     InsnList charge = new InsnList();
     charge.add(new InsnNode(Opcodes.DUP));
-    charge.add(Code.push(width));
-    charge.add(Code.callStatic(Code.METER, "array", "(II)V"));
+    charge.add(BytecodeSnippets.push(width));
+    charge.add(BytecodeSnippets.callStatic(BytecodeSnippets.METER, "array", "(II)V"));
     method.instructions.insertBefore(made, charge);
   }
 
@@ -71,19 +73,19 @@ final class NewArrays {
     int access = Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC;
     MethodNode maker = new MethodNode(access, name, descriptor, null, null);
     InsnList code = maker.instructions;
-    code.add(Code.push(made.dims));
+    code.add(BytecodeSnippets.push(made.dims));
     code.add(new IntInsnNode(Opcodes.NEWARRAY, Opcodes.T_INT));
     for (int i = 0; i < made.dims; i++) {
       code.add(new InsnNode(Opcodes.DUP));
-      code.add(Code.push(i));
+      code.add(BytecodeSnippets.push(i));
       code.add(new VarInsnNode(Opcodes.ILOAD, i));
       code.add(new InsnNode(Opcodes.IASTORE));
     }
     Type type = Type.getType(made.desc);
     Type inner = Type.getType(made.desc.substring(made.dims));
     boolean isFull = type.getDimensions() == made.dims;
-    code.add(Code.push(isFull ? width(inner) : REFERENCE_BYTES));
-    code.add(Code.callStatic(Code.METER, "arrays", "([II)V"));
+    code.add(BytecodeSnippets.push(isFull ? width(inner) : REFERENCE_BYTES));
+    code.add(BytecodeSnippets.callStatic(BytecodeSnippets.METER, "arrays", "([II)V"));
     for (int i = 0; i < made.dims; i++) {
       code.add(new VarInsnNode(Opcodes.ILOAD, i));
     }

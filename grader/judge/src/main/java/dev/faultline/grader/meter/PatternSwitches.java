@@ -69,20 +69,20 @@ final class PatternSwitches {
       LabelNode isThere = new LabelNode();
       loadValue();
       code.add(new JumpInsnNode(Opcodes.IFNONNULL, isThere));
-      Code.answer(code, -1);
-      Code.land(code, isThere);
+      BytecodeSnippets.answer(code, -1);
+      BytecodeSnippets.land(code, isThere);
     }
     boolean isOverEnum = dynamic.bsm.getName().equals("enumSwitch");
     for (int i = 0; i < dynamic.bsmArgs.length; i++) {
       LabelNode next = new LabelNode();
       code.add(new VarInsnNode(Opcodes.ILOAD, selector.getSize()));
-      code.add(Code.push(i));
+      code.add(BytecodeSnippets.push(i));
       code.add(new JumpInsnNode(Opcodes.IF_ICMPGT, next));
       jumpUnlessFits(dynamic.bsmArgs[i], isOverEnum, next);
-      Code.answer(code, i);
-      Code.land(code, next);
+      BytecodeSnippets.answer(code, i);
+      BytecodeSnippets.land(code, next);
     }
-    Code.answer(code, dynamic.bsmArgs.length);
+    BytecodeSnippets.answer(code, dynamic.bsmArgs.length);
     return code;
   }
 
@@ -105,8 +105,10 @@ final class PatternSwitches {
       }
       case Integer number -> {
         loadValue();
-        code.add(Code.push(number));
-        code.add(Code.callStatic(Code.STAND_INS, "isLabel", "(Ljava/lang/Object;I)Z"));
+        code.add(BytecodeSnippets.push(number));
+        code.add(
+            BytecodeSnippets.callStatic(
+                BytecodeSnippets.STAND_INS, "isLabel", "(Ljava/lang/Object;I)Z"));
         code.add(new JumpInsnNode(Opcodes.IFEQ, next));
       }
       case ConstantDynamic type when type.getName().equals(selector.getDescriptor()) -> {

@@ -66,8 +66,8 @@ final class RecordMethods {
     load(0);
     load(1);
     code.add(new JumpInsnNode(Opcodes.IF_ACMPNE, other));
-    Code.answer(code, 1);
-    Code.land(code, other);
+    BytecodeSnippets.answer(code, 1);
+    BytecodeSnippets.land(code, other);
     load(1);
     code.add(new TypeInsnNode(Opcodes.INSTANCEOF, node.name));
     code.add(new JumpInsnNode(Opcodes.IFEQ, no));
@@ -76,9 +76,9 @@ final class RecordMethods {
       field(1, component);
       jumpUnlessEqual(Type.getType(component.descriptor), no);
     }
-    Code.answer(code, 1);
-    Code.land(code, no);
-    Code.answer(code, 0);
+    BytecodeSnippets.answer(code, 1);
+    BytecodeSnippets.land(code, no);
+    BytecodeSnippets.answer(code, 0);
   }
 
   private void jumpUnlessEqual(Type type, LabelNode no) {
@@ -89,11 +89,13 @@ final class RecordMethods {
       }
       case Type.FLOAT, Type.DOUBLE -> {
         String pair = "(" + type.getDescriptor().repeat(2) + ")I";
-        code.add(Code.callStatic(boxOf(type), "compare", pair));
+        code.add(BytecodeSnippets.callStatic(boxOf(type), "compare", pair));
         code.add(new JumpInsnNode(Opcodes.IFNE, no));
       }
       case Type.OBJECT, Type.ARRAY -> {
-        code.add(Code.callStatic(OBJECTS, "equals", "(Ljava/lang/Object;Ljava/lang/Object;)Z"));
+        code.add(
+            BytecodeSnippets.callStatic(
+                OBJECTS, "equals", "(Ljava/lang/Object;Ljava/lang/Object;)Z"));
         code.add(new JumpInsnNode(Opcodes.IFEQ, no));
       }
       default -> code.add(new JumpInsnNode(Opcodes.IF_ICMPNE, no));
@@ -101,16 +103,17 @@ final class RecordMethods {
   }
 
   private void hashCodeBody() {
-    code.add(Code.push(0));
+    code.add(BytecodeSnippets.push(0));
     for (RecordComponentNode component : node.recordComponents) {
       Type type = Type.getType(component.descriptor);
-      code.add(Code.push(31));
+      code.add(BytecodeSnippets.push(31));
       code.add(new InsnNode(Opcodes.IMUL));
       field(0, component);
       code.add(
           isReference(type)
-              ? Code.callStatic(OBJECTS, "hashCode", "(Ljava/lang/Object;)I")
-              : Code.callStatic(boxOf(type), "hashCode", "(" + type.getDescriptor() + ")I"));
+              ? BytecodeSnippets.callStatic(OBJECTS, "hashCode", "(Ljava/lang/Object;)I")
+              : BytecodeSnippets.callStatic(
+                  boxOf(type), "hashCode", "(" + type.getDescriptor() + ")I"));
       code.add(new InsnNode(Opcodes.IADD));
     }
     code.add(new InsnNode(Opcodes.IRETURN));

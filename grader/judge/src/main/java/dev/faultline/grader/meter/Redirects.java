@@ -1,7 +1,7 @@
 package dev.faultline.grader.meter;
 
 import dev.faultline.grader.verify.AllowList;
-import dev.faultline.grader.verify.Boxes;
+import dev.faultline.grader.verify.BoxedTypes;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +25,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 /// every object has.
 public final class Redirects {
 
-  /// The class of the wrappers that charge; see {@link Charges}.
+  /// The class of the wrappers that charge; see {@link ChargingWrappers}.
   public static final String CHARGED = Shadows.PREFIX + "Charged";
 
   private static final Pattern EXCEPTION = Pattern.compile("java/.*(Exception|Error|Throwable)");
@@ -104,7 +104,7 @@ public final class Redirects {
       if (instruction instanceof MethodInsnNode call) {
         apply(method, call, closed);
       } else if (instruction instanceof InvokeDynamicInsnNode dynamic) {
-        Code.redirect(dynamic, argument -> redirected(argument, closed));
+        BytecodeSnippets.redirect(dynamic, argument -> redirected(argument, closed));
       } else if (instruction instanceof FieldInsnNode field && isStandardStream(field)) {
         // The class that stands in for PrintStream has fields of the same names.
         field.owner = "java/io/PrintStream";
@@ -157,7 +157,7 @@ public final class Redirects {
     String basic = OF_OBJECTS.get(name + descriptor);
     if (basic == null
         || closed.contains(owner)
-        || Boxes.NAMES.contains(owner)
+        || BoxedTypes.NAMES.contains(owner)
         || PLAIN.contains(owner)
         || copied.contains(owner)) {
       return null;
@@ -177,7 +177,8 @@ public final class Redirects {
       method.instructions.insertBefore(call, collect(method, descriptor));
       descriptor = "(" + OBJECTS + ")" + Type.getReturnType(descriptor).getDescriptor();
     }
-    method.instructions.set(call, Code.callStatic(target.owner(), target.name(), descriptor));
+    method.instructions.set(
+        call, BytecodeSnippets.callStatic(target.owner(), target.name(), descriptor));
   }
 
   private Object redirected(Object argument, Set<String> closed) {
@@ -241,10 +242,12 @@ public final class Redirects {
     }
     if (call.desc.equals("(Ljava/lang/Throwable;)V")) {
       charge.add(new InsnNode(Opcodes.DUP));
-      charge.add(Code.callStatic(TEXTS, "beforeNew", "(Ljava/lang/Throwable;)V"));
+      charge.add(BytecodeSnippets.callStatic(TEXTS, "beforeNew", "(Ljava/lang/Throwable;)V"));
     } else if (call.owner.equals("java/lang/AssertionError")
         && call.desc.equals("(Ljava/lang/Object;)V")) {
-      charge.add(Code.callStatic(BASICS, "textOrNull", "(Ljava/lang/Object;)Ljava/lang/String;"));
+      charge.add(
+          BytecodeSnippets.callStatic(
+              BASICS, "textOrNull", "(Ljava/lang/Object;)Ljava/lang/String;"));
     }
     return charge;
   }
@@ -256,27 +259,29 @@ public final class Redirects {
           "(Ljava/lang/CharSequence;)V",
           "(Ljava/lang/StringBuilder;)V" -> {
         charge.add(new InsnNode(Opcodes.DUP));
-        charge.add(Code.callStatic(TEXTS, "beforeNew", "(Ljava/lang/CharSequence;)V"));
+        charge.add(BytecodeSnippets.callStatic(TEXTS, "beforeNew", "(Ljava/lang/CharSequence;)V"));
       }
       case "([C)V" -> {
         charge.add(new InsnNode(Opcodes.DUP));
-        charge.add(Code.callStatic(TEXTS, "beforeNew", "([C)V"));
+        charge.add(BytecodeSnippets.callStatic(TEXTS, "beforeNew", "([C)V"));
       }
       case "(I)V", "([CII)V", "([BII)V", "([III)V" -> {
         charge.add(new InsnNode(Opcodes.DUP));
-        charge.add(Code.callStatic(TEXTS, "beforeNew", "(I)V"));
+        charge.add(BytecodeSnippets.callStatic(TEXTS, "beforeNew", "(I)V"));
       }
       case "([BLjava/nio/charset/Charset;)V" -> {
         charge.add(new InsnNode(Opcodes.DUP2));
-        charge.add(Code.callStatic(TEXTS, "beforeNew", "([BLjava/nio/charset/Charset;)V"));
+        charge.add(
+            BytecodeSnippets.callStatic(TEXTS, "beforeNew", "([BLjava/nio/charset/Charset;)V"));
       }
       case "([B)V" -> {
         charge.add(new InsnNode(Opcodes.DUP));
-        charge.add(Code.callStatic(METERED + "Lengths", "taken", "([B)V"));
+        charge.add(BytecodeSnippets.callStatic(METERED + "Lengths", "taken", "([B)V"));
       }
       case "([BIILjava/nio/charset/Charset;)V" -> {
         charge.add(new InsnNode(Opcodes.DUP2));
-        charge.add(Code.callStatic(TEXTS, "beforeNew", "(ILjava/nio/charset/Charset;)V"));
+        charge.add(
+            BytecodeSnippets.callStatic(TEXTS, "beforeNew", "(ILjava/nio/charset/Charset;)V"));
       }
       case "()V" -> {
         // An object like any other.
@@ -296,11 +301,11 @@ public final class Redirects {
     for (int i = count - 1; i >= 0; i--) {
       code.add(new VarInsnNode(Opcodes.ASTORE, local + i));
     }
-    code.add(Code.push(count));
+    code.add(BytecodeSnippets.push(count));
     code.add(new TypeInsnNode(Opcodes.ANEWARRAY, "java/lang/Object"));
     for (int i = 0; i < count; i++) {
       code.add(new InsnNode(Opcodes.DUP));
-      code.add(Code.push(i));
+      code.add(BytecodeSnippets.push(i));
       code.add(new VarInsnNode(Opcodes.ALOAD, local + i));
       code.add(new InsnNode(Opcodes.AASTORE));
     }

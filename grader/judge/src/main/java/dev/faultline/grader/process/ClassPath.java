@@ -66,7 +66,7 @@ public record ClassPath(List<Path> entries) {
   ClassPath inJars(Optional<Path> folder) {
     return new ClassPath(
         entries.stream()
-            .map(entry -> Files.isDirectory(entry) ? PackedFolders.jarOf(entry, folder) : entry)
+            .map(entry -> Files.isDirectory(entry) ? ClassFolderJars.jarOf(entry, folder) : entry)
             .toList());
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.grader.process;
 
-import dev.faultline.runner.jail.Grant;
+import dev.faultline.runner.jail.PathGrant;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// - the letters that names of files are written in.
 final class Grants {
 
-  /// Of the locale that {@link Command} names: what letters are there.
+  /// Of the locale that {@link JvmCommand} names: what letters are there.
   private static final Path LOCALE = Path.of("/usr/lib/locale/C.utf8");
 
   private static final Path MAPS = Path.of("/proc/self/maps");
@@ -28,21 +28,21 @@ final class Grants {
       Pattern.compile("(ld|libc|libm|libdl|libpthread|librt|libz|libgcc_s|libstdc\\+\\+)[-.].*");
 
   private static final class OfThisMachine {
-    private static final List<Grant> READ = read();
+    private static final List<PathGrant> READ = read();
   }
 
   private Grants() {}
 
-  static List<Grant> ofVirtualMachine() {
+  static List<PathGrant> ofVirtualMachine() {
     return OfThisMachine.READ;
   }
 
-  private static List<Grant> read() {
+  private static List<PathGrant> read() {
     Path jdk = Path.of(System.getProperty("java.home"));
-    List<Grant> grants = new ArrayList<>();
-    grants.add(Grant.read(jdk));
+    List<PathGrant> grants = new ArrayList<>();
+    grants.add(PathGrant.read(jdk));
     for (String program : List.of("bin/java", "lib/jspawnhelper")) {
-      grants.add(new Grant(jdk.resolve(program), Grant.Access.EXECUTE));
+      grants.add(new PathGrant(jdk.resolve(program), PathGrant.Access.EXECUTE));
     }
     try {
       grants.addAll(outside(jdk));
@@ -50,17 +50,17 @@ final class Grants {
     } catch (IOException e) {
       throw new UncheckedIOException("the JDK in " + jdk + " can not be looked through", e);
     }
-    grants.add(Grant.read(Path.of("/etc/ld.so.cache")));
-    grants.add(Grant.read(LOCALE));
+    grants.add(PathGrant.read(Path.of("/etc/ld.so.cache")));
+    grants.add(PathGrant.read(LOCALE));
     return List.copyOf(grants);
   }
 
   /// Some distributions keep the JDK's settings elsewhere, behind symbolic links.
-  private static List<Grant> outside(Path jdk) throws IOException {
-    List<Grant> grants = new ArrayList<>();
+  private static List<PathGrant> outside(Path jdk) throws IOException {
+    List<PathGrant> grants = new ArrayList<>();
     for (Path link : linksIn(jdk)) {
       if (Files.exists(link) && !link.toRealPath().startsWith(jdk.toRealPath())) {
-        grants.add(Grant.read(link.toRealPath()));
+        grants.add(PathGrant.read(link.toRealPath()));
       }
     }
     return grants;
@@ -72,7 +72,7 @@ final class Grants {
     }
   }
 
-  private static List<Grant> libraries(Path jdk) throws IOException {
+  private static List<PathGrant> libraries(Path jdk) throws IOException {
     if (!Files.isReadable(MAPS)) {
       return List.of();
     }
@@ -85,8 +85,8 @@ final class Grants {
           .distinct()
           .map(path ->
               path.getFileName().toString().startsWith("ld")
-                  ? new Grant(path, Grant.Access.EXECUTE)
-                  : Grant.read(path))
+                  ? new PathGrant(path, PathGrant.Access.EXECUTE)
+                  : PathGrant.read(path))
           .toList();
     }
   }

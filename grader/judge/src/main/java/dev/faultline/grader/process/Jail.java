@@ -1,7 +1,7 @@
 package dev.faultline.grader.process;
 
 import dev.faultline.runner.Readiness;
-import dev.faultline.runner.jail.Grant;
+import dev.faultline.runner.jail.PathGrant;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -16,12 +16,12 @@ public interface Jail {
   Jail NONE =
       new Jail() {
         @Override
-        public Walls walls() {
-          return new Walls(true, List.of(), List.of("no jail was asked for"));
+        public JailStatus walls() {
+          return new JailStatus(true, List.of(), List.of("no jail was asked for"));
         }
 
         @Override
-        public Walls walls(Duration patience) {
+        public JailStatus walls(Duration patience) {
           return walls();
         }
 
@@ -48,7 +48,7 @@ public interface Jail {
   ///
   /// @param program its name
   /// @param givesWay whether it gets the processor only when nobody else wants it
-  record Cell(String program, List<Grant> grants, boolean givesWay) {
+  record Cell(String program, List<PathGrant> grants, boolean givesWay) {
 
     public Cell {
       grants = List.copyOf(grants);
@@ -56,10 +56,10 @@ public interface Jail {
   }
 
   /// Which walls stand, as far as processes have told.
-  Walls walls();
+  JailStatus walls();
 
   /// The same, as soon as they are known; what is known after `patience` if they never are.
-  Walls walls(Duration patience) throws InterruptedException;
+  JailStatus walls(Duration patience) throws InterruptedException;
 
   /// Arguments that ask a process to put up its inner walls.
   List<String> arguments();

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 final class PoolSize {
 
   /// So many times the usual number, at most.
-  private static final int MOST_TIMES = 3;
+  private static final int MAX_TIMES = 3;
 
   /// What one may take at its heaviest: heap, classes, code and stacks.
   static final long BYTES_OF_ONE = 384L << 20;
@@ -47,7 +47,7 @@ final class PoolSize {
 
   /// One that follows what waits.
   static PoolSize elastic(int usual) {
-    return new PoolSize(usual, true, Memory::availableBytes, System::nanoTime);
+    return new PoolSize(usual, true, SystemMemory::availableBytes, System::nanoTime);
   }
 
   int wanted() {
@@ -61,7 +61,7 @@ final class PoolSize {
 
   /// So many jobs wait.
   void grow(int waiting) {
-    int most = Math.min(usual * MOST_TIMES, usual + waiting - 1);
+    int most = Math.min(usual * MAX_TIMES, usual + waiting - 1);
     if (mayGrow && most > wanted && freeBytes.getAsLong() > BYTES_OF_ONE * (wanted + 1 - usual)) {
       wanted++;
     }

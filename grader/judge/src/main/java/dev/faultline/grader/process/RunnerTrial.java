@@ -13,8 +13,8 @@ public final class RunnerTrial implements AutoCloseable {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  private final ScheduledExecutorService clock = Surroundings.clock("trial-clock");
-  private final Command command;
+  private final ScheduledExecutorService clock = ProcessEnvironment.clock("trial-clock");
+  private final JvmCommand command;
   private final Job rehearsal;
 
   /// Makes the AOT cache in `cacheFolder` if there is none yet.
@@ -24,20 +24,20 @@ public final class RunnerTrial implements AutoCloseable {
       throws ChildFailure, InterruptedException {
     this.rehearsal = rehearsal;
     this.command =
-        new Command(
+        new JvmCommand(
             "runner",
-            new Surroundings(jail, clock, Optional.of(cacheFolder)),
+            new ProcessEnvironment(jail, clock, Optional.of(cacheFolder)),
             RunnerOptions.ALL,
             ClassPath.ofRunner(ClassPath.shadows(Optional.of(cacheFolder))),
             RunnerMain.class);
-    Optional<Command.Training> training = command.train();
+    Optional<JvmCommand.Training> training = command.train();
     if (training.isPresent()) {
       train(training.get());
     }
   }
 
-  private void train(Command.Training training) throws ChildFailure, InterruptedException {
-    try (Child child = training.child()) {
+  private void train(JvmCommand.Training training) throws ChildFailure, InterruptedException {
+    try (ChildProcess child = training.child()) {
       child.within(
           LIMIT,
           runner -> {
@@ -53,7 +53,7 @@ public final class RunnerTrial implements AutoCloseable {
   /// From the start of a process to its READY.
   public Duration toReady() throws ChildFailure {
     long before = System.nanoTime();
-    try (Child child = command.start()) {
+    try (ChildProcess child = command.start()) {
       return child.within(
           LIMIT,
           runner -> {

@@ -2,8 +2,8 @@ package dev.faultline.grader.process;
 
 import dev.faultline.runner.Readiness;
 import dev.faultline.runner.jail.InnerJail;
-import dev.faultline.runner.jail.Layer;
-import dev.faultline.runner.jail.OuterWall;
+import dev.faultline.runner.jail.JailLayer;
+import dev.faultline.runner.jail.OuterJail;
 import dev.faultline.runner.jail.SystemCalls;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -45,8 +45,8 @@ final class SystemJail implements Jail {
   private final Map<String, CountDownLatch> told =
       Map.of("compiler", new CountDownLatch(1), "runner", new CountDownLatch(1));
 
-  private final Map<String, Layer> outer = new ConcurrentSkipListMap<>();
-  private final Map<String, List<Layer>> inner = new ConcurrentHashMap<>();
+  private final Map<String, JailLayer> outer = new ConcurrentSkipListMap<>();
+  private final Map<String, List<JailLayer>> inner = new ConcurrentHashMap<>();
 
   @Override
   public List<String> arguments() {
@@ -61,11 +61,11 @@ final class SystemJail implements Jail {
   }
 
   private Process startHere(ProcessBuilder builder, Cell cell) throws IOException {
-    Layer wall;
+    JailLayer wall;
     try {
-      wall = new OuterWall().putUp(cell.grants());
+      wall = new OuterJail().putUp(cell.grants());
     } catch (UnsupportedOperationException e) {
-      wall = new Layer(Layer.Kind.OUTER_LANDLOCK, false, String.valueOf(e.getMessage()));
+      wall = new JailLayer(JailLayer.Kind.OUTER_LANDLOCK, false, String.valueOf(e.getMessage()));
     }
     outer.put(cell.program(), wall);
     if (cell.givesWay()) {
@@ -112,7 +112,7 @@ final class SystemJail implements Jail {
   }
 
   @Override
-  public Walls walls(Duration patience) throws InterruptedException {
+  public JailStatus walls(Duration patience) throws InterruptedException {
     long deadline = System.nanoTime() + patience.toNanos();
     for (CountDownLatch latch : told.values()) {
       if (!latch.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
@@ -123,22 +123,22 @@ final class SystemJail implements Jail {
   }
 
   @Override
-  public Walls walls() {
-    Map<String, List<Layer>> all = new ConcurrentSkipListMap<>(inner);
+  public JailStatus walls() {
+    Map<String, List<JailLayer>> all = new ConcurrentSkipListMap<>(inner);
     outer.forEach((program, wall) -> all.merge(program, List.of(wall), SystemJail::joined));
-    Collection<List<Layer>> layers = all.values();
-    List<Layer.Kind> lacking =
+    Collection<List<JailLayer>> layers = all.values();
+    List<JailLayer.Kind> lacking =
         layers.stream()
             .flatMap(List::stream)
             .filter(layer -> !layer.isInForce())
-            .map(Layer::kind)
+            .map(JailLayer::kind)
             .toList();
     List<String> inForce =
         layers.stream()
             .flatMap(List::stream)
             .filter(layer -> !lacking.contains(layer.kind()))
-            .sorted(Comparator.comparing(Layer::kind))
-            .map(Layer::toString)
+            .sorted(Comparator.comparing(JailLayer::kind))
+            .map(JailLayer::toString)
             .distinct()
             .toList();
     List<String> missing = new ArrayList<>();
@@ -146,10 +146,10 @@ final class SystemJail implements Jail {
         each.stream()
             .filter(layer -> !layer.isInForce())
             .forEach(layer -> missing.add(program + ": " + layer)));
-    return new Walls(inner.keySet().containsAll(told.keySet()), inForce, missing);
+    return new JailStatus(inner.keySet().containsAll(told.keySet()), inForce, missing);
   }
 
-  private static List<Layer> joined(List<Layer> first, List<Layer> second) {
+  private static List<JailLayer> joined(List<JailLayer> first, List<JailLayer> second) {
     return Stream.concat(first.stream(), second.stream()).toList();
   }
 }

@@ -74,14 +74,14 @@ final class Watchdog implements AutoCloseable {
   }
 
   private Optional<ChildFailure> reason() {
-    Activity activity = Activity.of(process.pid());
-    boolean isStopped = activity == Activity.STOPPED;
+    ProcessActivity activity = ProcessActivity.of(process.pid());
+    boolean isStopped = activity == ProcessActivity.STOPPED;
     if (isStopped && wasStopped) {
       return failure(ChildFailure.Kind.STUCK, "was stopped from outside");
     }
     wasStopped = isStopped;
     // By rounds and not by the clock: while the machine sleeps, nobody is idle.
-    idle = activity == Activity.IDLE ? idle.plus(round) : idle;
+    idle = activity == ProcessActivity.IDLE ? idle.plus(round) : idle;
 
     Duration wall = Duration.ofNanos(System.nanoTime() - startNanos);
     Duration worked = processor().minus(processorBefore);
@@ -104,9 +104,11 @@ final class Watchdog implements AutoCloseable {
   }
 
   /// However busy the machine is. Who only seems to wait for it is not known everywhere.
-  private Duration longest(Activity activity) {
+  private Duration longest(ProcessActivity activity) {
     Duration many = limit.multipliedBy(WALL_FACTOR);
-    return activity == Activity.UNKNOWN || many.compareTo(LEAST_WALL) > 0 ? many : LEAST_WALL;
+    return activity == ProcessActivity.UNKNOWN || many.compareTo(LEAST_WALL) > 0
+        ? many
+        : LEAST_WALL;
   }
 
   private static Duration shorter(Duration one, Duration other) {

@@ -2,7 +2,7 @@ package dev.faultline.grader.shadow;
 
 import dev.faultline.grader.meter.Metering;
 import dev.faultline.grader.meter.Redirects;
-import dev.faultline.grader.meter.Renames;
+import dev.faultline.grader.meter.ShadowClassRemapper;
 import dev.faultline.grader.meter.Shadows;
 import dev.faultline.grader.meter.TooLargeException;
 import dev.faultline.sim.Meter;
@@ -32,8 +32,8 @@ public final class ShadowMaker {
 
   private static final String ARRAYS = "jdk/internal/util/ArraysSupport";
 
-  private final Jdk jdk = new Jdk();
-  private final Ours ours = new Ours();
+  private final JdkClassFiles jdk = new JdkClassFiles();
+  private final StandInClassFiles ours = new StandInClassFiles();
 
   private ShadowMaker() {}
 
@@ -43,16 +43,16 @@ public final class ShadowMaker {
   }
 
   private Map<String, byte[]> all() {
-    Reach reach = new Reach(jdk, ours.standIns().keySet());
+    ReachableJdkClasses reach = new ReachableJdkClasses(jdk, ours.standIns().keySet());
     reach.find();
-    Companions companions = new Companions(jdk, reach.companions());
+    InterfaceCompanions companions = new InterfaceCompanions(jdk, reach.companions());
     Shadows shadows = new Shadows(reach.copied(), companions.described());
     Redirects redirects = Redirects.load(shadows);
-    Bridges bridges = new Bridges(jdk, reach);
+    DefaultMethodBridges bridges = new DefaultMethodBridges(jdk, reach);
     List<ClassNode> nodes = new ArrayList<>(companions.make());
     for (String name : reach.copied()) {
       if (!ours.standIns().containsKey(name)) {
-        ClassNode node = Jdk.copy(name);
+        ClassNode node = JdkClassFiles.copy(name);
         bridges.add(node);
         nodes.add(node);
       }
@@ -65,9 +65,9 @@ public final class ShadowMaker {
           Metering.writeOut(node);
           nodes.add(node);
         });
-    nodes.add(Charges.make());
+    nodes.add(ChargingWrappers.make());
     Map<String, byte[]> files = new TreeMap<>();
-    Renames renames = new Renames(shadows, List.of());
+    ShadowClassRemapper renames = new ShadowClassRemapper(shadows, List.of());
     for (ClassNode node : nodes) {
       ClassNode renamed = renames.apply(node);
       Metering.charge(renamed, Set.of(), /* isTrusted= */ true);

@@ -38,12 +38,12 @@ final class ClassCheck {
           "java/util/concurrent/TimeUnit",
           "java/util/regex/Pattern");
 
-  private final Known known;
+  private final AllowedSymbols known;
   private final Remedies remedies;
-  private final Place place;
+  private final CheckLocation place;
   private final ClassNode node;
 
-  ClassCheck(Known known, Remedies remedies, Place place) {
+  ClassCheck(AllowedSymbols known, Remedies remedies, CheckLocation place) {
     this.known = known;
     this.remedies = remedies;
     this.place = place;
@@ -54,18 +54,19 @@ final class ClassCheck {
     Check.that(node.name.indexOf('/') < 0, "classes are taken out of their packages first");
     boolean isInterface = (node.access & Opcodes.ACC_INTERFACE) != 0;
     if (!isInterface && !known.mayExtend(node.superName)) {
-      String remedy = remedies.forClass(Known.dotted(node.superName));
-      place.refuse("", "forbidden.extends", Place.spoken(node.superName), remedy);
+      String remedy = remedies.forClass(AllowedSymbols.dotted(node.superName));
+      place.refuse("", "forbidden.extends", CheckLocation.spoken(node.superName), remedy);
     }
     for (String implemented : node.interfaces) {
       if (COLLECTIONS.stream().anyMatch(collection -> known.isA(implemented, collection))) {
-        place.refuse("", "forbidden.collection", Place.spoken(node.name), "remedy.collection");
+        place.refuse(
+            "", "forbidden.collection", CheckLocation.spoken(node.name), "remedy.collection");
       } else if (!mayImplement(implemented)) {
-        String remedy = remedies.forClass(Known.dotted(implemented));
-        place.refuse("", "forbidden.implements", Place.spoken(implemented), remedy);
+        String remedy = remedies.forClass(AllowedSymbols.dotted(implemented));
+        place.refuse("", "forbidden.implements", CheckLocation.spoken(implemented), remedy);
       } else if (!known.mayName(implemented)) {
-        String remedy = remedies.forClass(Known.dotted(implemented));
-        place.refuse("", "forbidden.class", Place.spoken(implemented), remedy);
+        String remedy = remedies.forClass(AllowedSymbols.dotted(implemented));
+        place.refuse("", "forbidden.class", CheckLocation.spoken(implemented), remedy);
       }
     }
     boolean isToBeFollowed =
@@ -76,7 +77,8 @@ final class ClassCheck {
                     && !isImmutable(it.desc, new HashSet<>()));
     Set<String> constants =
         isToBeFollowed
-            ? Constants.of(node, type -> isImmutable(type.getDescriptor(), new HashSet<>()))
+            ? ImmutableStaticFields.of(
+                node, type -> isImmutable(type.getDescriptor(), new HashSet<>()))
             : Set.of();
     node.fields.forEach(field -> checkField(field, constants));
     node.methods.forEach(this::checkMethod);
@@ -119,14 +121,15 @@ final class ClassCheck {
       return true;
     }
     String name = type.getInternalName();
-    if (IMMUTABLE.contains(name) || Boxes.NAMES.contains(name)) {
+    if (IMMUTABLE.contains(name) || BoxedTypes.NAMES.contains(name)) {
       return true;
     }
     return known
         .own(name)
         .map(own -> isImmutable(own, open))
         .orElseGet(() ->
-            known.isApi(name) && Known.load(name).map(c -> isImmutable(c, open)).orElse(false));
+            known.isApi(name)
+                && AllowedSymbols.load(name).map(c -> isImmutable(c, open)).orElse(false));
   }
 
   private boolean isImmutable(ClassNode own, Set<String> open) {
@@ -174,8 +177,8 @@ final class ClassCheck {
   /// Whether the method takes the place of a default method of a function of the JDK.
   private boolean isOfFunction(MethodNode method) {
     return known.withSupertypes(node.name).stream()
-        .filter(Functions::isOne)
-        .flatMap(type -> Known.load(type).stream())
+        .filter(JdkFunctionalInterfaces::isOne)
+        .flatMap(type -> AllowedSymbols.load(type).stream())
         .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
         .filter(Method::isDefault)
         .anyMatch(it ->

@@ -35,13 +35,13 @@ final class CodeCheck {
   /// Whether a value is of a class: `State.class::isInstance` leads nowhere else.
   private static final Set<String> TESTS_OF_A_CLASS = Set.of("cast", "isInstance");
 
-  private final Known known;
+  private final AllowedSymbols known;
   private final Remedies remedies;
-  private final Place place;
+  private final CheckLocation place;
   private final MethodNode method;
   private int line;
 
-  CodeCheck(Known known, Remedies remedies, Place place, MethodNode method) {
+  CodeCheck(AllowedSymbols known, Remedies remedies, CheckLocation place, MethodNode method) {
     this.known = known;
     this.remedies = remedies;
     this.place = place;
@@ -91,8 +91,8 @@ final class CodeCheck {
       return;
     }
     if (name.equals("<init>")) {
-      String remedy = remedies.forMember(Set.of(Known.dotted(owner)), AllowList.NEW);
-      place.refuse(line, "forbidden.method", "new " + Place.spoken(owner), remedy);
+      String remedy = remedies.forMember(Set.of(AllowedSymbols.dotted(owner)), AllowList.NEW);
+      place.refuse(line, "forbidden.method", "new " + CheckLocation.spoken(owner), remedy);
     } else {
       refuseMember(owner, name, "forbidden.method");
     }
@@ -105,9 +105,9 @@ final class CodeCheck {
   }
 
   private void refuseMember(String owner, String name, String code) {
-    var types = known.withSupertypes(owner).stream().map(Known::dotted).toList();
+    var types = known.withSupertypes(owner).stream().map(AllowedSymbols::dotted).toList();
     String remedy = remedies.forMember(types, name);
-    place.refuse(line, code, Place.spoken(owner) + "." + name, remedy);
+    place.refuse(line, code, CheckLocation.spoken(owner) + "." + name, remedy);
   }
 
   /// @param name internal name of a class, or descriptor of an array
@@ -116,8 +116,8 @@ final class CodeCheck {
     Type element = type.getSort() == Type.ARRAY ? type.getElementType() : type;
     if (element.getSort() == Type.OBJECT && !known.mayName(element.getInternalName())) {
       String refused = element.getInternalName();
-      String remedy = remedies.forClass(Known.dotted(refused));
-      place.refuse(line, "forbidden.class", Place.spoken(refused), remedy);
+      String remedy = remedies.forClass(AllowedSymbols.dotted(refused));
+      place.refuse(line, "forbidden.class", CheckLocation.spoken(refused), remedy);
     }
   }
 
@@ -140,14 +140,14 @@ final class CodeCheck {
       return;
     }
     if (!dynamic.bsm.getOwner().equals(LAMBDAS)) {
-      refuseDynamic(Place.spoken(dynamic.bsm.getOwner()));
+      refuseDynamic(CheckLocation.spoken(dynamic.bsm.getOwner()));
       return;
     }
     String made = Type.getReturnType(dynamic.desc).getInternalName();
     checkClass(made);
     if (!ClassCheck.mayImplement(made)) {
-      String remedy = remedies.forClass(Known.dotted(made));
-      place.refuse(line, "forbidden.implements", Place.spoken(made), remedy);
+      String remedy = remedies.forClass(AllowedSymbols.dotted(made));
+      place.refuse(line, "forbidden.implements", CheckLocation.spoken(made), remedy);
     }
     for (Object argument : dynamic.bsmArgs) {
       switch (argument) {
@@ -163,7 +163,7 @@ final class CodeCheck {
   private void checkHandle(Handle handle) {
     String target = handle.getOwner() + "." + handle.getName();
     if (NOT_BY_REFERENCE.contains(target)) {
-      String what = Place.spoken(handle.getOwner()) + "::" + handle.getName();
+      String what = CheckLocation.spoken(handle.getOwner()) + "::" + handle.getName();
       place.refuse(line, "forbidden.reference", what, "remedy.lambda");
     } else {
       checkCall(handle.getOwner(), handle.getName(), handle.getDesc());

@@ -15,11 +15,11 @@ final class PayloadCheck {
   private static final Set<String> CONTAINERS =
       Set.of("java/util/List", "java/util/Map", "java/util/Optional");
 
-  private final Known known;
-  private final Place place;
+  private final AllowedSymbols known;
+  private final CheckLocation place;
   private final ClassNode node;
 
-  PayloadCheck(Known known, Place place) {
+  PayloadCheck(AllowedSymbols known, CheckLocation place) {
     this.known = known;
     this.place = place;
     this.node = place.node();
@@ -31,7 +31,7 @@ final class PayloadCheck {
       return;
     }
     if (!"java/lang/Record".equals(node.superName)) {
-      place.refuse("", "forbidden.payload", Place.spoken(node.name), "remedy.payload");
+      place.refuse("", "forbidden.payload", CheckLocation.spoken(node.name), "remedy.payload");
       return;
     }
     // ASM has no list at all for a record without components.
@@ -39,7 +39,7 @@ final class PayloadCheck {
         Objects.requireNonNullElse(node.recordComponents, List.<RecordComponentNode>of())) {
       String signature = component.signature == null ? component.descriptor : component.signature;
       if (!isValue(ValueType.of(signature), false)) {
-        String what = Place.spoken(node.name) + "." + component.name;
+        String what = CheckLocation.spoken(node.name) + "." + component.name;
         place.refuse(component.name, "forbidden.component", what, "remedy.component");
       }
     }
@@ -60,7 +60,7 @@ final class PayloadCheck {
       return !name.equals(":T") && !name.equals(":*");
     }
     return name.equals("java/lang/String")
-        || (isInside && Boxes.NAMES.contains(name))
+        || (isInside && BoxedTypes.NAMES.contains(name))
         || known.own(name).map(own -> (own.access & Opcodes.ACC_ENUM) != 0).orElse(false)
         || known.isA(name, "java/lang/Enum")
         || known.isA(name, PAYLOAD);

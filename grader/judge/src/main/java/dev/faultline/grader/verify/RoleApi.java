@@ -26,7 +26,7 @@ public final class RoleApi {
   /// @param strategyType binary name of the interface that a learner implements
   public RoleApi(String strategyType) {
     parameters =
-        Known.load(strategyType).stream()
+        AllowedSymbols.load(strategyType).stream()
             .flatMap(type -> sorted(type.getMethods()).stream())
             .flatMap(method -> Arrays.stream(method.getParameters()))
             .toList();

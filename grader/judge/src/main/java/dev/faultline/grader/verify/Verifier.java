@@ -11,11 +11,11 @@ public final class Verifier {
   private final Remedies remedies = Remedies.load();
 
   /// What is refused in `classes`; empty when all may run.
-  public List<Finding> verify(List<ClassNode> classes, SourceLines lines) {
-    Known known = new Known(allowed, classes);
-    Findings findings = new Findings();
+  public List<VerifierFinding> verify(List<ClassNode> classes, SourceLines lines) {
+    AllowedSymbols known = new AllowedSymbols(allowed, classes);
+    VerifierFindings findings = new VerifierFindings();
     for (ClassNode node : classes) {
-      Place place = new Place(node, lines, findings);
+      CheckLocation place = new CheckLocation(node, lines, findings);
       new ClassCheck(known, remedies, place).check();
       new PayloadCheck(known, place).check();
       for (MethodNode method : node.methods) {

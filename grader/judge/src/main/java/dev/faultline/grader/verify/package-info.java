@@ -1,5 +1,5 @@
-/// Says, before anything runs, whether compiled learner code keeps to the rules: everything that is
-/// not on the list (`allowed.txt`) is refused, with the line and what to use instead.
+/// The bytecode verifier, which rejects everything that is not in `allowed.txt` before learner code
+/// runs, and reports the line and an alternative.
 ///
 /// It reads bytecode, so that no spelling of the source can fool it.
 @NullMarked

@@ -1,4 +1,4 @@
-/// The grader's own words, in Chinese and English.
+/// The grader's messages, in Chinese and English.
 @NullMarked
 package dev.faultline.grader.wording;
 

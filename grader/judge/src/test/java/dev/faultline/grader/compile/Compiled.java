@@ -19,7 +19,7 @@ import org.objectweb.asm.tree.ClassNode;
 public final class Compiled {
 
   private static final SourceCompiler COMPILER = new SourceCompiler();
-  private static final Pipeline PIPELINE = new Pipeline(Archive.SHADOWS);
+  private static final CompilePipeline PIPELINE = new CompilePipeline(Archive.SHADOWS);
 
   private Compiled() {}
 
@@ -28,8 +28,8 @@ public final class Compiled {
     return reply(request(className, type, source));
   }
 
-  /// The same for a `Sample` in several files.
-  static CompileReply reply(Source... sources) {
+  /// The same for a `DeterminismSample` in several files.
+  static CompileReply reply(CompilerSource... sources) {
     return reply(new CompileRequest("Sample", Supplier.class.getName(), List.of(sources)));
   }
 
@@ -44,7 +44,7 @@ public final class Compiled {
   /// What a compiler process replies whose stack has so many bytes.
   static CompileReply replyInStack(long bytes, String source) {
     CompileRequest request = request("Sample", Supplier.class, source);
-    return inStack(bytes, () -> new Answers(PIPELINE).answer(request).reply());
+    return inStack(bytes, () -> new CompileRequestHandler(PIPELINE).answer(request).reply());
   }
 
   /// What `work` comes to in a thread whose stack has so many bytes.
@@ -87,7 +87,7 @@ public final class Compiled {
     };
   }
 
-  /// A new `Sample` of these classes.
+  /// A new `DeterminismSample` of these classes.
   public static Supplier<?> load(List<ClassFile> classes) {
     Map<String, byte[]> bytes = Archive.classes();
     classes.forEach(file -> bytes.put(file.name(), file.bytes()));
@@ -109,6 +109,6 @@ public final class Compiled {
 
   private static CompileRequest request(String className, Class<?> type, String source) {
     return new CompileRequest(
-        className, type.getName(), List.of(new Source(className + ".java", source)));
+        className, type.getName(), List.of(new CompilerSource(className + ".java", source)));
   }
 }

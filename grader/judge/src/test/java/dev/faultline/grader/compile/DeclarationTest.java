@@ -29,7 +29,7 @@ class DeclarationTest {
 
   @Test
   void reservedPackageIsRefused() {
-    Remark remark = faulty("// first\n\npackage dev.faultline.sim;\nclass Sample {}");
+    SourceDiagnostic remark = faulty("// first\n\npackage dev.faultline.sim;\nclass Sample {}");
 
     assertThat(remark.code()).isEqualTo("source.package");
     assertThat(remark.line()).isEqualTo(3);
@@ -38,7 +38,7 @@ class DeclarationTest {
 
   @Test
   void missingClassIsNamedWithThoseThatAreThere() {
-    Remark remark = faulty("class Sampel {} class Other {}");
+    SourceDiagnostic remark = faulty("class Sampel {} class Other {}");
 
     assertThat(remark.code()).isEqualTo("class.missing");
     assertThat(remark.en()).contains("no class Sample", "declared: Sampel, Other");
@@ -52,7 +52,8 @@ class DeclarationTest {
 
   @Test
   void classOfAnotherTypeIsRefused() {
-    Remark remark = faulty("\n  class Sample implements Runnable { public void run() {} }");
+    SourceDiagnostic remark =
+        faulty("\n  class Sample implements Runnable { public void run() {} }");
 
     assertThat(remark.code()).isEqualTo("class.type");
     assertThat(remark.line()).isEqualTo(2);
@@ -62,7 +63,8 @@ class DeclarationTest {
 
   @Test
   void forgottenInterfaceIsNamedBeforeWhatComesOfIt() {
-    Remark remark = faulty("class Sample { @Override public String get() { return \"\"; } }");
+    SourceDiagnostic remark =
+        faulty("class Sample { @Override public String get() { return \"\"; } }");
 
     assertThat(remark.code()).isEqualTo("class.type");
     assertThat(remark.en()).contains("class Sample implements Supplier");
@@ -90,7 +92,7 @@ class DeclarationTest {
 
   @Test
   void constructorWithParametersAloneIsRefused() {
-    Remark remark =
+    SourceDiagnostic remark =
         faulty(
             """
             class Sample implements java.util.function.Supplier<String> {
@@ -105,7 +107,7 @@ class DeclarationTest {
 
   @Test
   void diagnosticsOfTheCompilerCountCharactersAndSpeakBothLanguages() {
-    Remark remark = faulty("class Sample {\n\t\tint x = \"one\";\n}");
+    SourceDiagnostic remark = faulty("class Sample {\n\t\tint x = \"one\";\n}");
 
     assertThat(remark.line()).isEqualTo(2);
     assertThat(remark.column()).isEqualTo(11);
@@ -117,14 +119,14 @@ class DeclarationTest {
   @Test
   void severalFilesKnowEachOther() throws java.io.IOException {
     CompileReply reply =
-        new Pipeline(Archive.SHADOWS)
+        new CompilePipeline(Archive.SHADOWS)
             .handle(
                 new CompileRequest(
                     "Sample",
                     "java.util.function.Supplier",
                     List.of(
-                        new Source("b/Weird name.txt", "record Pair(int a, int b) {}"),
-                        new Source(
+                        new CompilerSource("b/Weird name.txt", "record Pair(int a, int b) {}"),
+                        new CompilerSource(
                             "a.java",
                             """
                             public class Sample implements java.util.function.Supplier<Object> {
@@ -145,12 +147,12 @@ class DeclarationTest {
             CompileReply.Faulty.class,
             faulty ->
                 assertThat(faulty.remarks())
-                    .extracting(Remark::code)
+                    .extracting(SourceDiagnostic::code)
                     .containsExactly("source.too-deep"));
     assertThat(faulty("class Other {}").code()).isEqualTo("class.missing");
   }
 
-  private static Remark faulty(String source) {
+  private static SourceDiagnostic faulty(String source) {
     CompileReply reply = Compiled.reply("Sample", Supplier.class, source);
     assertThat(reply).isInstanceOf(CompileReply.Faulty.class);
     return ((CompileReply.Faulty) reply).remarks().getFirst();

@@ -37,7 +37,7 @@ class LookalikesTest {
 
   @Test
   void fullWidthSignIsNamedWithItsPlaceAndWhatToType() {
-    Remark remark = faulty(SAMPLE.replace("\"a\";", "\"a\"；")).getFirst();
+    SourceDiagnostic remark = faulty(SAMPLE.replace("\"a\";", "\"a\"；")).getFirst();
 
     assertThat(remark.line()).isEqualTo(2);
     assertThat(remark.column()).isEqualTo(35);
@@ -48,7 +48,7 @@ class LookalikesTest {
   @Test
   void eachOfThemIsNamedAndNothingElse() {
     assertThat(faulty(SAMPLE.replace("get() {", "get（） ｛")))
-        .extracting(Remark::code)
+        .extracting(SourceDiagnostic::code)
         .containsExactly("source.lookalike", "source.lookalike", "source.lookalike");
   }
 
@@ -68,9 +68,9 @@ class LookalikesTest {
     assertThat(Compiled.load(Compiled.metered(source)).get()).isEqualTo("a");
   }
 
-  private static List<Remark> faulty(String source) {
+  private static List<SourceDiagnostic> faulty(String source) {
     return Compiled.reply("Sample", Supplier.class, source)
-            instanceof CompileReply.Faulty(List<Remark> remarks)
+            instanceof CompileReply.Faulty(List<SourceDiagnostic> remarks)
         ? remarks
         : List.of();
   }

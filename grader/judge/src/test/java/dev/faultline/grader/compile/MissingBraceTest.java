@@ -26,14 +26,15 @@ class MissingBraceTest {
     for (int i = 0; i < REMOVALS; i++) {
       Path file = strategies.get(random.nextInt(strategies.size()));
       String source = Files.readString(file);
-      String code = Blanked.of(source);
+      String code = MaskedSource.of(source);
       int[] braces =
           IntStream.range(0, code.length())
               .filter(at -> code.charAt(at) == '{' || code.charAt(at) == '}')
               .toArray();
       int brace = braces[random.nextInt(braces.length)];
 
-      List<Remark> remarks = remarks(source.substring(0, brace) + source.substring(brace + 1));
+      List<SourceDiagnostic> remarks =
+          remarks(source.substring(0, brace) + source.substring(brace + 1));
 
       String where = file + ":" + line(source, brace);
       assertThat(remarks).as(where).hasSize(1);
@@ -44,7 +45,7 @@ class MissingBraceTest {
 
   @Test
   void messageNamesBothEnds() {
-    Remark remark =
+    SourceDiagnostic remark =
         remarks(
                 """
                 class Sample {
@@ -79,9 +80,9 @@ class MissingBraceTest {
         .satisfies(remark -> assertThat(remark.en()).contains("';' expected"));
   }
 
-  private static List<Remark> remarks(String source) {
+  private static List<SourceDiagnostic> remarks(String source) {
     return Compiled.reply("Sample", Supplier.class, source)
-            instanceof CompileReply.Faulty(List<Remark> remarks)
+            instanceof CompileReply.Faulty(List<SourceDiagnostic> remarks)
         ? remarks
         : List.of();
   }

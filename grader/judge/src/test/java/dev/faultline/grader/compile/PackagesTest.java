@@ -19,7 +19,7 @@ class PackagesTest {
   void classesOfSeveralPackagesWorkTogetherEvenWithEqualNames() {
     CompileReply reply =
         Compiled.reply(
-            new Source(
+            new CompilerSource(
                 "Sample.java",
                 """
                 package edu.hw1;
@@ -33,11 +33,11 @@ class PackagesTest {
                 }
                 """
                     .formatted(SUPPLIER)),
-            new Source(
+            new CompilerSource(
                 "Shape.java",
                 "package edu.hw1.model; public sealed interface Shape permits Color, Shape.Dot {"
                     + " record Dot(int x) implements Shape {} }"),
-            new Source(
+            new CompilerSource(
                 "Color.java", "package edu.hw1.model; public enum Color implements Shape { RED }"),
             util("a"),
             util("b"));
@@ -55,9 +55,11 @@ class PackagesTest {
             + SUPPLIER
             + " {\nstatic int count;\npublic String get() { return null; } }";
 
-    CompileReply reply = Compiled.reply(new Source("Sample.java", source));
+    CompileReply reply = Compiled.reply(new CompilerSource("Sample.java", source));
 
-    assertThat(((CompileReply.Forbidden) reply).remarks()).singleElement().returns(3, Remark::line);
+    assertThat(((CompileReply.Forbidden) reply).remarks())
+        .singleElement()
+        .returns(3, SourceDiagnostic::line);
   }
 
   @Test
@@ -66,19 +68,19 @@ class PackagesTest {
 
     CompileReply reply =
         Compiled.reply(
-            new Source("Sample.java", "package a; " + body),
-            new Source("Sample.java", "package b; " + body));
+            new CompilerSource("Sample.java", "package a; " + body),
+            new CompilerSource("Sample.java", "package b; " + body));
 
-    List<Remark> remarks = ((CompileReply.Faulty) reply).remarks();
+    List<SourceDiagnostic> remarks = ((CompileReply.Faulty) reply).remarks();
     assertThat(remarks)
         .singleElement()
-        .extracting(Remark::en)
+        .extracting(SourceDiagnostic::en)
         .asString()
         .contains("a.Sample, b.Sample");
   }
 
-  private static Source util(String name) {
-    return new Source(
+  private static CompilerSource util(String name) {
+    return new CompilerSource(
         "Util.java",
         "package %s; public class Util { public static String name() { return \"%1$s\"; } }"
             .formatted(name));

@@ -104,12 +104,12 @@ class PaidAheadTest {
       }
       """;
 
-  static List<Source> sources() throws IOException {
-    List<Source> sources = new ArrayList<>();
-    sources.add(new Source("Sample.java", WAYS));
+  static List<CompilerSource> sources() throws IOException {
+    List<CompilerSource> sources = new ArrayList<>();
+    sources.add(new CompilerSource("Sample.java", WAYS));
     try (Stream<Path> files = Files.list(HARMLESS)) {
       for (Path file : files.sorted().toList()) {
-        sources.add(new Source(file.getFileName().toString(), Files.readString(file)));
+        sources.add(new CompilerSource(file.getFileName().toString(), Files.readString(file)));
       }
     }
     return sources;
@@ -117,7 +117,7 @@ class PaidAheadTest {
 
   @ParameterizedTest
   @MethodSource("sources")
-  void noWayIsGoneUnpaid(Source source) {
+  void noWayIsGoneUnpaid(CompilerSource source) {
     String name = source.name().replace(".java", "");
     List<ClassNode> classes =
         Compiled.plain(name, Supplier.class, source.text()).stream().map(Compiled::node).toList();

@@ -10,7 +10,7 @@ import java.util.List;
 final class RandomProgram {
 
   private static final int METHODS = 3;
-  private static final int MOST_DEPTH = 4;
+  private static final int MAX_DEPTH = 4;
 
   private static final String MEMBERS =
       """
@@ -98,7 +98,7 @@ final class RandomProgram {
   }
 
   private void statement(int depth) {
-    switch (choices.next(depth < MOST_DEPTH ? 13 : 6)) {
+    switch (choices.next(depth < MAX_DEPTH ? 13 : 6)) {
       case 0 -> assign();
       case 1 -> declare(List.of("int", "String", "List<Integer>").get(choices.next(3)));
       case 2 -> line(pick("List<Integer>") + ".add(" + expressions.number(2) + ");");

@@ -3,9 +3,9 @@ package dev.faultline.grader.compile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.consensus.api.Acceptor;
-import dev.faultline.grader.verify.Finding;
 import dev.faultline.grader.verify.RoleApi;
-import dev.faultline.grader.wording.Wording;
+import dev.faultline.grader.verify.VerifierFinding;
+import dev.faultline.grader.wording.GraderMessages;
 import dev.faultline.sim.Sentence;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -199,27 +199,27 @@ class RefusalTest {
   @ParameterizedTest
   @FieldSource({"METHODS", "MEMBERS"})
   void refusedWithLineAndRemedy(Case refused) {
-    List<Remark> remarks = forbidden(source(refused.member(), refused.body()));
+    List<SourceDiagnostic> remarks = forbidden(source(refused.member(), refused.body()));
 
     Sentence says =
-        new Finding(
+        new VerifierFinding(
                 "", 0, "forbidden." + refused.code(), refused.what(), "remedy." + refused.remedy())
             .says(new RoleApi(Acceptor.class.getName()));
     assertThat(remarks)
-        .contains(Remark.error("MyAcceptor.java", refused.line(), says))
+        .contains(SourceDiagnostic.error("MyAcceptor.java", refused.line(), says))
         .allMatch(remark -> remark.line() == refused.line());
   }
 
   @Test
   void unicodeEscapesChangeNothing() {
-    List<Remark> remarks = forbidden(source("", "\\u0053ystem.exit(0);"));
+    List<SourceDiagnostic> remarks = forbidden(source("", "\\u0053ystem.exit(0);"));
 
-    assertThat(remarks).extracting(Remark::line).containsExactly(BODY_LINE);
+    assertThat(remarks).extracting(SourceDiagnostic::line).containsExactly(BODY_LINE);
   }
 
   @Test
   void lambdaThatCanBeSerializedIsRefused() {
-    List<Remark> remarks =
+    List<SourceDiagnostic> remarks =
         forbidden(source("", "Object r = (Runnable & java.io.Serializable) () -> {};"));
 
     assertThat(remarks)
@@ -239,20 +239,21 @@ class RefusalTest {
 
   @Test
   void ownMeterAndSignalsAreNotEvenSeen() {
-    List<Remark> remarks = faulty(source("", "dev.faultline.sim.Meter.begin(Long.MAX_VALUE);"));
+    List<SourceDiagnostic> remarks =
+        faulty(source("", "dev.faultline.sim.Meter.begin(Long.MAX_VALUE);"));
 
     assertThat(remarks)
         .singleElement()
-        .returns(BODY_LINE, Remark::line)
-        .returns("compiler.err.doesnt.exist", Remark::code);
+        .returns(BODY_LINE, SourceDiagnostic::line)
+        .returns("compiler.err.doesnt.exist", SourceDiagnostic::code);
   }
 
   @Test
   void engineAndItsPlainStrategyAreNotSeenEither() {
     assertThat(faulty(source("", "new dev.faultline.engine.consensus.PlainAcceptor();")))
         .singleElement()
-        .returns(BODY_LINE, Remark::line)
-        .extracting(Remark::code)
+        .returns(BODY_LINE, SourceDiagnostic::line)
+        .extracting(SourceDiagnostic::code)
         .asString()
         .startsWith("compiler.err.");
   }
@@ -261,7 +262,9 @@ class RefusalTest {
   void handlerIsRefusedWhereItStands() {
     String body = "try {\n  o.hashCode();\n} catch (OutOfMemoryError e) {\n  o.hashCode();\n}";
 
-    assertThat(forbidden(source("", body))).singleElement().returns(BODY_LINE + 2, Remark::line);
+    assertThat(forbidden(source("", body)))
+        .singleElement()
+        .returns(BODY_LINE + 2, SourceDiagnostic::line);
   }
 
   @ParameterizedTest
@@ -294,21 +297,23 @@ class RefusalTest {
 
   @Test
   void everyLineIsToldOnce() {
-    List<Remark> remarks =
+    List<SourceDiagnostic> remarks =
         forbidden(source("", "System.nanoTime(); System.exit(0);\nSystem.gc();"));
 
-    assertThat(remarks).extracting(Remark::line).containsExactly(BODY_LINE, BODY_LINE + 1);
+    assertThat(remarks)
+        .extracting(SourceDiagnostic::line)
+        .containsExactly(BODY_LINE, BODY_LINE + 1);
   }
 
   @Test
   void remarksAreInBothLanguages() {
-    Remark remark = forbidden(source("", "System.exit(0);")).getFirst();
+    SourceDiagnostic remark = forbidden(source("", "System.exit(0);")).getFirst();
 
     assertThat(remark.en())
         .isEqualTo(
             "System.exit may not be called here. A strategy can reach the outside only through the parameters of its callbacks.");
     assertThat(remark.zh()).startsWith("这里不能调用 System.exit。");
-    assertThat(Wording.EN.has("grader." + remark.code())).isTrue();
+    assertThat(GraderMessages.EN.has("grader." + remark.code())).isTrue();
   }
 
   private static Case body(String body, String code, String what, String remedy) {
@@ -319,13 +324,13 @@ class RefusalTest {
     return new Case(member, "", MEMBERS_LINE, code, what, remedy);
   }
 
-  private static List<Remark> forbidden(String source) {
+  private static List<SourceDiagnostic> forbidden(String source) {
     CompileReply reply = Compiled.reply("MyAcceptor", Acceptor.class, source);
     assertThat(reply).isInstanceOf(CompileReply.Forbidden.class);
     return ((CompileReply.Forbidden) reply).remarks();
   }
 
-  private static List<Remark> faulty(String source) {
+  private static List<SourceDiagnostic> faulty(String source) {
     CompileReply reply = Compiled.reply("MyAcceptor", Acceptor.class, source);
     assertThat(reply).isInstanceOf(CompileReply.Faulty.class);
     return ((CompileReply.Faulty) reply).remarks();

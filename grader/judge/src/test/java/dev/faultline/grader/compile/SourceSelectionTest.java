@@ -54,10 +54,12 @@ class SourceSelectionTest {
   }
 
   private static List<String> unused(String... namesAndTexts) {
-    List<Source> sources = new ArrayList<>();
+    List<CompilerSource> sources = new ArrayList<>();
     for (int i = 0; i < namesAndTexts.length; i += 2) {
-      sources.add(new Source(namesAndTexts[i], namesAndTexts[i + 1]));
+      sources.add(new CompilerSource(namesAndTexts[i], namesAndTexts[i + 1]));
     }
-    return SourceSelection.of("Cache", sources).unused().stream().map(Source::name).toList();
+    return SourceSelection.of("Cache", sources).unused().stream()
+        .map(CompilerSource::name)
+        .toList();
   }
 }

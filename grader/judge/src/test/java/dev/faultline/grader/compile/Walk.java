@@ -2,7 +2,7 @@ package dev.faultline.grader.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.grader.verify.Boxes;
+import dev.faultline.grader.verify.BoxedTypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -27,9 +27,9 @@ import org.objectweb.asm.tree.TypeInsnNode;
 final class Walk {
 
   private static final String METER = "dev/faultline/sim/Meter";
-  private static final int MOST_INSTRUCTIONS = 3_000;
-  private static final int MOST_UNPAID = 12;
-  private static final int MOST_AHEAD = 16;
+  private static final int MAX_INSTRUCTIONS = 3_000;
+  private static final int MAX_UNPAID = 12;
+  private static final int MAX_AHEAD = 16;
   private static final double THROWS = 0.1;
 
   private static final int PRIVATE = Opcodes.ACC_PRIVATE;
@@ -72,7 +72,7 @@ final class Walk {
 
   void go() {
     AbstractInsnNode at = real(method.instructions.getFirst());
-    for (int i = 0; at != null && i < MOST_INSTRUCTIONS; i++) {
+    for (int i = 0; at != null && i < MAX_INSTRUCTIONS; i++) {
       at = real(step(at));
     }
   }
@@ -92,7 +92,7 @@ final class Walk {
       assertThat(paid).as("steps paid before %s", this).isGreaterThanOrEqualTo(done);
       assertThat(paidBytes).as("bytes paid before %s", this).isGreaterThanOrEqualTo(doneBytes);
     } else {
-      assertThat(done).as("steps in %s, which pays nothing", this).isBetween(0L, MOST_UNPAID + 0L);
+      assertThat(done).as("steps in %s, which pays nothing", this).isBetween(0L, MAX_UNPAID + 0L);
       assertThat(doneBytes).as("bytes in %s, which pays nothing", this).isZero();
     }
     TryCatchBlockNode handler = handler(at);
@@ -125,7 +125,7 @@ final class Walk {
         assertThat(paidBytes).as("bytes paid by %s", this).isEqualTo(doneBytes);
         assertThat(paid - done)
             .as("steps paid for nothing by %s", this)
-            .isBetween(isMetered ? 0L : -MOST_UNPAID, (long) MOST_AHEAD * ticks);
+            .isBetween(isMetered ? 0L : -MAX_UNPAID, (long) MAX_AHEAD * ticks);
       }
     }
     if (returns || opcode == Opcodes.ATHROW) {
@@ -254,7 +254,7 @@ final class Walk {
     return at instanceof InvokeDynamicInsnNode
         || (at instanceof MethodInsnNode call
             && !QUICK.contains(call.owner)
-            && !Boxes.NAMES.contains(call.owner)
+            && !BoxedTypes.NAMES.contains(call.owner)
             && !(call.owner.equals("java/lang/Object") && call.name.equals("<init>")));
   }
 
@@ -278,7 +278,7 @@ final class Walk {
     return switch (at) {
       case InvokeDynamicInsnNode _ -> 32;
       case MethodInsnNode call
-          when call.name.equals("valueOf") && Boxes.NAMES.contains(call.owner) ->
+          when call.name.equals("valueOf") && BoxedTypes.NAMES.contains(call.owner) ->
           16;
       default -> at.getOpcode() == Opcodes.NEW ? 48 : 0;
     };

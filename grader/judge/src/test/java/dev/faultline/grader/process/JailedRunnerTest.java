@@ -10,9 +10,9 @@ import dev.faultline.runner.ClassFile;
 import dev.faultline.runner.Frame;
 import dev.faultline.runner.Job;
 import dev.faultline.runner.Readiness;
-import dev.faultline.runner.Report;
 import dev.faultline.runner.ReportCodec;
 import dev.faultline.runner.RunnerMain;
+import dev.faultline.runner.RunnerReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,14 +38,14 @@ class JailedRunnerTest {
 
   @TempDir private static Path cacheFolder;
   private static ScheduledExecutorService clock;
-  private static Command command;
+  private static JvmCommand command;
 
   @BeforeAll
   static void train() throws Exception {
-    clock = Surroundings.clock("clock");
+    clock = ProcessEnvironment.clock("clock");
     command = command(Jail.system());
-    Command.Training training = command.train().orElseThrow();
-    try (Child child = training.child()) {
+    JvmCommand.Training training = command.train().orElseThrow();
+    try (ChildProcess child = training.child()) {
       child.within(
           LIMIT,
           runner -> {
@@ -65,17 +65,17 @@ class JailedRunnerTest {
 
   @Test
   void jobThatWasRehearsedRuns() throws Exception {
-    assertThat(reports(command, ACCEPTOR, ACCEPTOR).getLast()).isEqualTo(new Report.Done());
+    assertThat(reports(command, ACCEPTOR, ACCEPTOR).getLast()).isEqualTo(new RunnerReport.Done());
   }
 
   @Test
   void jobOfAnotherEngineThanTheRehearsedRuns() throws Exception {
-    assertThat(reports(command, ACCEPTOR, CALL).getLast()).isEqualTo(new Report.Done());
+    assertThat(reports(command, ACCEPTOR, CALL).getLast()).isEqualTo(new RunnerReport.Done());
   }
 
   @Test
   void jobRunsWithoutAnyRehearsal() throws Exception {
-    assertThat(reports(command, null, CALL).getLast()).isEqualTo(new Report.Done());
+    assertThat(reports(command, null, CALL).getLast()).isEqualTo(new RunnerReport.Done());
   }
 
   @Test
@@ -86,29 +86,29 @@ class JailedRunnerTest {
         new Job("remote", "call", "MyCall", CALL.classes(), List.of(family), 200_000, true, true);
 
     assertThat(many.toFrame(Frame.Type.JOB).payload()).hasSizeGreaterThan(8_192);
-    assertThat(reports(command, CALL, many).getLast()).isEqualTo(new Report.Done());
+    assertThat(reports(command, CALL, many).getLast()).isEqualTo(new RunnerReport.Done());
   }
 
   @Test
   void reportsAreThoseOfARunnerWithoutAJail() throws Exception {
-    Command free = command(Jail.NONE);
+    JvmCommand free = command(Jail.NONE);
 
     assertThat(reports(command, ACCEPTOR, ACCEPTOR)).isEqualTo(reports(free, ACCEPTOR, ACCEPTOR));
     assertThat(reports(command, ACCEPTOR, CALL)).isEqualTo(reports(free, ACCEPTOR, CALL));
   }
 
-  private static Command command(Jail jail) {
-    return new Command(
+  private static JvmCommand command(Jail jail) {
+    return new JvmCommand(
         "runner",
-        new Surroundings(jail, clock, Optional.of(cacheFolder)),
+        new ProcessEnvironment(jail, clock, Optional.of(cacheFolder)),
         RunnerOptions.ALL,
         ClassPath.ofRunner(Archive.FILE),
         RunnerMain.class);
   }
 
-  private static List<Report> reports(Command command, @Nullable Job rehearsal, Job job)
+  private static List<RunnerReport> reports(JvmCommand command, @Nullable Job rehearsal, Job job)
       throws ChildFailure {
-    try (Child child = command.start()) {
+    try (ChildProcess child = command.start()) {
       return child.within(
           LIMIT,
           runner -> {
@@ -123,16 +123,16 @@ class JailedRunnerTest {
     }
   }
 
-  private static List<Report> received(Child runner) throws IOException {
-    List<Report> reports = new ArrayList<>();
+  private static List<RunnerReport> received(ChildProcess runner) throws IOException {
+    List<RunnerReport> reports = new ArrayList<>();
     do {
-      Report report = ReportCodec.from(runner.receive());
-      if (!(report instanceof Report.Progress)) {
+      RunnerReport report = ReportCodec.from(runner.receive());
+      if (!(report instanceof RunnerReport.Progress)) {
         reports.add(report);
       }
     } while (reports.isEmpty()
-        || !(reports.getLast() instanceof Report.Done
-            || reports.getLast() instanceof Report.Broken));
+        || !(reports.getLast() instanceof RunnerReport.Done
+            || reports.getLast() instanceof RunnerReport.Broken));
     return reports;
   }
 

@@ -3,9 +3,9 @@ package dev.faultline.grader.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.faultline.runner.jail.Grant;
-import dev.faultline.runner.jail.Layer;
-import dev.faultline.runner.jail.OuterWall;
+import dev.faultline.runner.jail.JailLayer;
+import dev.faultline.runner.jail.OuterJail;
+import dev.faultline.runner.jail.PathGrant;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -37,9 +37,9 @@ class OuterWallTest {
 
   @BeforeAll
   static void askForLandlock() throws Exception {
-    Callable<Layer> wall = () -> new OuterWall().putUp(List.of());
+    Callable<JailLayer> wall = () -> new OuterJail().putUp(List.of());
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
-      Layer layer = thread.submit(wall).get();
+      JailLayer layer = thread.submit(wall).get();
       assumeTrue(layer.isInForce(), "there is no Landlock here: " + layer);
     }
   }
@@ -57,8 +57,9 @@ class OuterWallTest {
 
   @Test
   void processReachesWhatItIsGranted() throws Exception {
-    List<Grant> grants =
-        List.of(Grant.read(Path.of("/etc/passwd")), new Grant(folder, Grant.Access.MAKE));
+    List<PathGrant> grants =
+        List.of(
+            PathGrant.read(Path.of("/etc/passwd")), new PathGrant(folder, PathGrant.Access.MAKE));
 
     assertThat(tries(Jail.system(), grants))
         .containsExactly("did", "did", "did", "could not", "could not", "could not");
@@ -83,7 +84,7 @@ class OuterWallTest {
     return Runtime.getRuntime().availableProcessors();
   }
 
-  private List<String> tries(Jail jail, List<Grant> more) throws Exception {
+  private List<String> tries(Jail jail, List<PathGrant> more) throws Exception {
     Path classes = ClassPath.of(Outsider.class).entries().getFirst();
     try (ServerSocket open = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       ProcessBuilder builder =
@@ -100,8 +101,8 @@ class OuterWallTest {
               "/bin/true",
               String.valueOf(open.getLocalPort()));
       builder.redirectErrorStream(true).environment().clear();
-      List<Grant> grants = new ArrayList<>(Grants.ofVirtualMachine());
-      grants.add(Grant.read(classes));
+      List<PathGrant> grants = new ArrayList<>(Grants.ofVirtualMachine());
+      grants.add(PathGrant.read(classes));
       grants.addAll(more);
       Process process = jail.start(builder, new Jail.Cell("outsider", grants, false));
       return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)

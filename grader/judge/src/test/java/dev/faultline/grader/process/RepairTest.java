@@ -29,15 +29,15 @@ class RepairTest {
   /// What is waited for comes when the machine has time for it.
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  private static final Limits LIMITS = new Limits(LIMIT, LIMIT, LIMIT);
+  private static final ProcessTimeouts LIMITS = new ProcessTimeouts(LIMIT, LIMIT, LIMIT);
 
   private ScheduledExecutorService clock;
-  private Surroundings surroundings;
+  private ProcessEnvironment surroundings;
 
   @BeforeEach
   void open() {
-    clock = Surroundings.clock("clock");
-    surroundings = new Surroundings(Jail.system(), clock, Optional.empty());
+    clock = ProcessEnvironment.clock("clock");
+    surroundings = new ProcessEnvironment(Jail.system(), clock, Optional.empty());
   }
 
   @AfterEach
@@ -48,7 +48,7 @@ class RepairTest {
   @Test
   void runnerThatIsKilledWhileItWaitsIsReplaced() throws Exception {
     Set<Long> others = processes("RunnerMain");
-    try (Runners runners = new Runners(surroundings, Archive.FILE, 2, LIMITS)) {
+    try (RunnerPool runners = new RunnerPool(surroundings, Archive.FILE, 2, LIMITS)) {
       await(LIMIT, () -> runners.ready() == 2);
       Set<Long> before = mine("RunnerMain", others);
 
@@ -64,7 +64,7 @@ class RepairTest {
   @EnabledOnOs(OS.LINUX)
   void runnerThatIsStoppedWhileItWaitsIsReplaced() throws Exception {
     Set<Long> others = processes("RunnerMain");
-    try (Runners runners = new Runners(surroundings, Archive.FILE, 1, LIMITS)) {
+    try (RunnerPool runners = new RunnerPool(surroundings, Archive.FILE, 1, LIMITS)) {
       await(LIMIT, () -> runners.ready() == 1);
       Set<Long> before = mine("RunnerMain", others);
 
@@ -78,7 +78,7 @@ class RepairTest {
   @Test
   void runnerThatIsKilledAtWorkIsReplacedBeforeTheJobIsOver() throws Exception {
     Set<Long> others = processes("RunnerMain");
-    try (Runners runners = new Runners(surroundings, Archive.FILE, 1, LIMITS)) {
+    try (RunnerPool runners = new RunnerPool(surroundings, Archive.FILE, 1, LIMITS)) {
       await(LIMIT, () -> runners.ready() == 1);
       Set<Long> before = mine("RunnerMain", others);
       CompletableFuture<Void> begun = new CompletableFuture<>();
@@ -102,7 +102,7 @@ class RepairTest {
   @Test
   void compilerThatIsKilledWhileItWaitsIsReplaced() throws Exception {
     Set<Long> others = processes("CompilerMain");
-    try (Compilers compilers = new Compilers(surroundings, Archive.FILE, 2, LIMITS)) {
+    try (CompilerPool compilers = new CompilerPool(surroundings, Archive.FILE, 2, LIMITS)) {
       await(LIMIT, () -> compilers.ready() == 2);
       Set<Long> before = mine("CompilerMain", others);
 
@@ -116,28 +116,28 @@ class RepairTest {
   @Test
   void closedRunnersStayAway() throws Exception {
     Set<Long> others = processes("RunnerMain");
-    Runners runners = new Runners(surroundings, Archive.FILE, 2, LIMITS);
+    RunnerPool runners = new RunnerPool(surroundings, Archive.FILE, 2, LIMITS);
     await(LIMIT, () -> runners.ready() == 2);
 
     runners.close();
 
     await(LIMIT, () -> mine("RunnerMain", others).isEmpty());
-    LockSupport.parkNanos(Spares.PAUSE.toNanos());
+    LockSupport.parkNanos(PrestartedProcesses.PAUSE.toNanos());
     assertThat(mine("RunnerMain", others)).isEmpty();
   }
 
   private static void run(
-      Runners runners,
+      RunnerPool runners,
       CompletableFuture<Void> begun,
       CompletableFuture<Void> goOn,
       AtomicReference<Throwable> failure) {
-    Runners.Listener holding =
+    RunnerPool.Listener holding =
         _ -> {
           begun.complete(null);
           goOn.join();
         };
     try {
-      runners.run(List.of(new Runners.Work(longJob(), 1, holding)));
+      runners.run(List.of(new RunnerPool.Work(longJob(), 1, holding)));
     } catch (ChildFailure | InterruptedException | RuntimeException e) {
       failure.set(e);
     }

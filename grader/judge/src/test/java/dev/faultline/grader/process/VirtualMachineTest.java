@@ -3,14 +3,14 @@ package dev.faultline.grader.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.consensus.api.Acceptor;
+import dev.faultline.grader.compile.CompilePipeline;
 import dev.faultline.grader.compile.CompileReply;
 import dev.faultline.grader.compile.CompileRequest;
-import dev.faultline.grader.compile.Pipeline;
-import dev.faultline.grader.compile.Source;
+import dev.faultline.grader.compile.CompilerSource;
 import dev.faultline.grader.shadow.Archive;
 import dev.faultline.runner.ClassFile;
 import dev.faultline.runner.Job;
-import dev.faultline.runner.Report;
+import dev.faultline.runner.RunnerReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -95,15 +95,17 @@ class VirtualMachineTest {
 
   private static ScheduledExecutorService clock;
   private static List<ClassFile> classes;
-  private static List<Report> usual;
+  private static List<RunnerReport> usual;
 
   @BeforeAll
   static void start() throws Exception {
-    clock = Surroundings.clock("clock");
+    clock = ProcessEnvironment.clock("clock");
     CompileRequest request =
         new CompileRequest(
-            "MyAcceptor", Acceptor.class.getName(), List.of(new Source("MyAcceptor.java", SOURCE)));
-    CompileReply reply = new Pipeline(Archive.SHADOWS).handle(request);
+            "MyAcceptor",
+            Acceptor.class.getName(),
+            List.of(new CompilerSource("MyAcceptor.java", SOURCE)));
+    CompileReply reply = new CompilePipeline(Archive.SHADOWS).handle(request);
     assertThat(reply).isInstanceOf(CompileReply.Compiled.class);
     classes = ((CompileReply.Compiled) reply).classes();
     usual = run(RunnerOptions.ALL);
@@ -132,8 +134,8 @@ class VirtualMachineTest {
   @Test
   void digestsAreGolden() {
     List<String> golden = new ArrayList<>();
-    for (Report report : usual) {
-      if (report instanceof Report.FamilyEnded family) {
+    for (RunnerReport report : usual) {
+      if (report instanceof RunnerReport.FamilyEnded family) {
         golden.add(
             "%s %016x %d %d"
                 .formatted(
@@ -166,29 +168,30 @@ class VirtualMachineTest {
   }
 
   /// The reports of all families and the last one.
-  private static List<Report> run(List<String> options) throws Exception {
+  private static List<RunnerReport> run(List<String> options) throws Exception {
     Duration limit = Duration.ofSeconds(60);
-    Surroundings surroundings = new Surroundings(Jail.NONE, clock, Optional.empty());
+    ProcessEnvironment surroundings = new ProcessEnvironment(Jail.NONE, clock, Optional.empty());
     List<Long> seeds = LongStream.range(0, 25).boxed().toList();
     List<Job.Family> families =
         FAMILIES.stream().map(family -> new Job.Family(family, seeds, List.of())).toList();
     Job job =
         new Job("consensus", "acceptor", "MyAcceptor", classes, families, 400_000, true, true);
-    List<Report> reports = new ArrayList<>();
-    try (Runners runners =
-        new Runners(surroundings, Archive.FILE, 1, new Limits(limit, limit, limit), options)) {
+    List<RunnerReport> reports = new ArrayList<>();
+    try (RunnerPool runners =
+        new RunnerPool(
+            surroundings, Archive.FILE, 1, new ProcessTimeouts(limit, limit, limit), options)) {
       runners.run(
           List.of(
-              new Runners.Work(
+              new RunnerPool.Work(
                   job,
                   1,
                   report -> {
-                    if (!(report instanceof Report.Progress)) {
+                    if (!(report instanceof RunnerReport.Progress)) {
                       reports.add(report);
                     }
                   })));
     }
-    assertThat(reports.getLast()).isEqualTo(new Report.Done());
+    assertThat(reports.getLast()).isEqualTo(new RunnerReport.Done());
     return reports;
   }
 }

@@ -23,7 +23,7 @@ class WatchdogTest {
 
   private static final Duration LIMIT = Duration.ofMillis(200);
 
-  private final ScheduledExecutorService clock = Surroundings.clock("clock");
+  private final ScheduledExecutorService clock = ProcessEnvironment.clock("clock");
 
   @AfterEach
   void close() {
@@ -84,12 +84,13 @@ class WatchdogTest {
   }
 
   private ChildFailure.Kind failureOf(String script, Duration limit) throws ChildFailure {
-    return failureOf(script, limit, Child::receive);
+    return failureOf(script, limit, ChildProcess::receive);
   }
 
-  private ChildFailure.Kind failureOf(String script, Duration limit, Child.Exchange<Frame> exchange)
-      throws ChildFailure {
-    try (Child child = Child.start(() -> new ProcessBuilder("sh", "-c", script).start(), clock)) {
+  private ChildFailure.Kind failureOf(
+      String script, Duration limit, ChildProcess.Exchange<Frame> exchange) throws ChildFailure {
+    try (ChildProcess child =
+        ChildProcess.start(() -> new ProcessBuilder("sh", "-c", script).start(), clock)) {
       return catchThrowableOfType(ChildFailure.class, () -> child.within(limit, exchange)).kind();
     }
   }

@@ -2,7 +2,7 @@ package dev.faultline.grader.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.grader.wording.Wording;
+import dev.faultline.grader.wording.GraderMessages;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +12,7 @@ class RemediesTest {
 
   @Test
   void everyRemedyHasItsWords() {
-    assertThat(REMEDIES.all().values()).allMatch(Wording.EN::has);
+    assertThat(REMEDIES.all().values()).allMatch(GraderMessages.EN::has);
   }
 
   @Test

@@ -2,7 +2,7 @@ package dev.faultline.grader.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.grader.wording.Wording;
+import dev.faultline.grader.wording.GraderMessages;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,9 +23,10 @@ class RoleApiTest {
           commit.api.TransactionProxy | timer  | use pool.setTimer(…).
           """)
   void adviceNamesWhatTheRoleHas(String role, String remedy, String advice) {
-    Finding finding = new Finding("A.java", 1, "forbidden.method", "It", "remedy." + remedy);
+    VerifierFinding finding =
+        new VerifierFinding("A.java", 1, "forbidden.method", "It", "remedy." + remedy);
 
-    assertThat(Wording.EN.render(finding.says(new RoleApi("dev.faultline.engine." + role))))
+    assertThat(GraderMessages.EN.render(finding.says(new RoleApi("dev.faultline.engine." + role))))
         .contains(advice);
   }
 
@@ -33,12 +34,13 @@ class RoleApiTest {
   void onlyAdviceThatDependsOnTheRoleHasASecondTextAndNoneAssumesAContext() {
     assertThat(Remedies.load().all().values())
         .allSatisfy(remedy -> {
-          assertThat(Wording.EN.has(remedy + ".none"))
+          assertThat(GraderMessages.EN.has(remedy + ".none"))
               .as(remedy)
               .isEqualTo(RoleApi.affects(remedy));
-          Finding finding = new Finding("A.java", 1, "forbidden.method", "It", remedy);
+          VerifierFinding finding =
+              new VerifierFinding("A.java", 1, "forbidden.method", "It", remedy);
           var says = finding.says(new RoleApi("dev.faultline.engine.traffic.api.CircuitBreaker"));
-          assertThat(Wording.EN.render(says) + Wording.ZH.render(says))
+          assertThat(GraderMessages.EN.render(says) + GraderMessages.ZH.render(says))
               .doesNotContainIgnoringCase("context");
         });
   }

@@ -24,16 +24,17 @@ public final class InnerJail {
       this.openFiles = openFiles;
     }
 
-    private List<Layer.Kind> walls() {
+    private List<JailLayer.Kind> walls() {
       return switch (this) {
         case RUNNER ->
             List.of(
-                Layer.Kind.RLIMITS,
-                Layer.Kind.NO_NEW_PRIVILEGES,
-                Layer.Kind.LANDLOCK,
-                Layer.Kind.SECCOMP);
+                JailLayer.Kind.RLIMITS,
+                JailLayer.Kind.NO_NEW_PRIVILEGES,
+                JailLayer.Kind.LANDLOCK,
+                JailLayer.Kind.SECCOMP);
         case HELPER ->
-            List.of(Layer.Kind.RLIMITS, Layer.Kind.NO_NEW_PRIVILEGES, Layer.Kind.SECCOMP);
+            List.of(
+                JailLayer.Kind.RLIMITS, JailLayer.Kind.NO_NEW_PRIVILEGES, JailLayer.Kind.SECCOMP);
       };
     }
 
@@ -77,15 +78,15 @@ public final class InnerJail {
   /// Puts the walls up around this process.
   ///
   /// @return each of them, and whether it stands
-  public List<Layer> close() {
+  public List<JailLayer> close() {
     return calls == null
-        ? inmate.walls().stream().map(kind -> Layer.missing(kind, whyNot)).toList()
+        ? inmate.walls().stream().map(kind -> JailLayer.missing(kind, whyNot)).toList()
         : putUp(calls);
   }
 
-  private List<Layer> putUp(SystemCalls toMake) {
-    List<Layer> layers = new ArrayList<>();
-    for (Layer.Kind kind : inmate.walls()) {
+  private List<JailLayer> putUp(SystemCalls toMake) {
+    List<JailLayer> layers = new ArrayList<>();
+    for (JailLayer.Kind kind : inmate.walls()) {
       layers.add(
           switch (kind) {
             case RLIMITS -> Rlimits.apply(toMake, inmate.openFiles);

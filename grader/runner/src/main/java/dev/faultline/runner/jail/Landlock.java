@@ -56,34 +56,34 @@ final class Landlock {
   }
 
   /// Whoever has no privileges needs this for Landlock and for seccomp.
-  static Layer noNewPrivileges(SystemCalls calls) {
+  static JailLayer noNewPrivileges(SystemCalls calls) {
     long result = calls.call(PRCTL, SET_NO_NEW_PRIVS, 1);
     return result < 0
-        ? Layer.missing(Layer.Kind.NO_NEW_PRIVILEGES, "errno " + -result)
-        : Layer.standing(Layer.Kind.NO_NEW_PRIVILEGES);
+        ? JailLayer.missing(JailLayer.Kind.NO_NEW_PRIVILEGES, "errno " + -result)
+        : JailLayer.standing(JailLayer.Kind.NO_NEW_PRIVILEGES);
   }
 
   /// Restricts the calling thread for good.
-  Layer restrict(Layer.Kind kind, List<Grant> grants) {
+  JailLayer restrict(JailLayer.Kind kind, List<PathGrant> grants) {
     long abi = calls.call(CREATE_RULESET, 0, 0, ASK_FOR_VERSION);
     if (abi < 0) {
-      return Layer.missing(kind, whyNot(-abi));
+      return JailLayer.missing(kind, whyNot(-abi));
     }
     long ruleset = ruleset((int) abi);
     if (ruleset < 0) {
-      return Layer.missing(kind, "no ruleset, errno " + -ruleset);
+      return JailLayer.missing(kind, "no ruleset, errno " + -ruleset);
     }
     try {
-      for (Grant grant : grants) {
+      for (PathGrant grant : grants) {
         long added = add(ruleset, grant, filesystemRights((int) abi));
         if (added < 0) {
-          return Layer.missing(kind, "no rule for " + grant.path() + ", errno " + -added);
+          return JailLayer.missing(kind, "no rule for " + grant.path() + ", errno " + -added);
         }
       }
       long result = calls.call(RESTRICT_SELF, ruleset);
       return result < 0
-          ? Layer.missing(kind, "refused, errno " + -result)
-          : Layer.standing(kind, "ABI " + abi);
+          ? JailLayer.missing(kind, "refused, errno " + -result)
+          : JailLayer.standing(kind, "ABI " + abi);
     } finally {
       calls.call(CLOSE, ruleset);
     }
@@ -99,7 +99,7 @@ final class Landlock {
 
   private long ruleset(int abi) {
     try (Arena arena = Arena.ofConfined()) {
-      MemorySegment attributes = Words.of(arena, filesystemRights(abi), TCP, OUTSIDE);
+      MemorySegment attributes = NativeWords.of(arena, filesystemRights(abi), TCP, OUTSIDE);
       long size = abi >= 6 ? 24 : abi >= 4 ? 16 : 8;
       return calls.call(CREATE_RULESET, attributes.address(), size, 0);
     }
@@ -115,7 +115,7 @@ final class Landlock {
   }
 
   /// Adds a rule; a file that is not there needs none.
-  private long add(long ruleset, Grant grant, long known) {
+  private long add(long ruleset, PathGrant grant, long known) {
     Path path = grant.path();
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment name = arena.allocateFrom(path.toString());
@@ -126,7 +126,7 @@ final class Landlock {
       long rights = grant.access().rights & known;
       // Of the second word the kernel reads the lower half.
       MemorySegment rule =
-          Words.of(arena, Files.isDirectory(path) ? rights : rights & OF_FILES, descriptor);
+          NativeWords.of(arena, Files.isDirectory(path) ? rights : rights & OF_FILES, descriptor);
       try {
         return calls.call(ADD_RULE, ruleset, PATH_BENEATH, rule.address(), 0);
       } finally {

@@ -26,7 +26,7 @@ final class Rlimits {
   private Rlimits() {}
 
   /// @param openFiles how many descriptors there may be
-  static Layer apply(SystemCalls calls, int openFiles) {
+  static JailLayer apply(SystemCalls calls, int openFiles) {
     Map<Integer, Long> limits = new TreeMap<>();
     limits.put(FSIZE, 0L);
     limits.put(CORE, 0L);
@@ -35,24 +35,24 @@ final class Rlimits {
     for (Map.Entry<Integer, Long> limit : limits.entrySet()) {
       long result = lower(calls, limit.getKey(), limit.getValue());
       if (result < 0) {
-        return Layer.missing(
-            Layer.Kind.RLIMITS, "limit " + limit.getKey() + " refused, errno " + -result);
+        return JailLayer.missing(
+            JailLayer.Kind.RLIMITS, "limit " + limit.getKey() + " refused, errno " + -result);
       }
     }
-    return Layer.standing(Layer.Kind.RLIMITS);
+    return JailLayer.standing(JailLayer.Kind.RLIMITS);
   }
 
   /// Sets both limits to `most`, unless the hard one is lower already.
   private static long lower(SystemCalls calls, int resource, long most) {
     try (Arena arena = Arena.ofConfined()) {
-      MemorySegment limit = Words.of(arena, 0, 0);
+      MemorySegment limit = NativeWords.of(arena, 0, 0);
       long read = calls.call(PRLIMIT64, 0, resource, 0, limit.address());
       if (read < 0) {
         return read;
       }
-      long hard = Words.in(limit)[1];
+      long hard = NativeWords.in(limit)[1];
       long wanted = Long.compareUnsigned(hard, most) < 0 ? hard : most;
-      MemorySegment lowered = Words.of(arena, wanted, wanted);
+      MemorySegment lowered = NativeWords.of(arena, wanted, wanted);
       return calls.call(PRLIMIT64, 0, resource, lowered.address(), 0);
     }
   }

@@ -148,48 +148,51 @@ final class Seccomp {
 
   /// For a runner: nothing but what keeps it alive.
   static long[] forRunner() {
-    return threadsOnly(new Filter().on(Filter.ALLOW, ALIVE))
-        .on(Filter.KILL, ATTACKS)
-        .on(Filter.KILL, SOCKETS)
-        .on(Filter.KILL, PIPES)
+    return threadsOnly(new SeccompFilter().on(SeccompFilter.ALLOW, ALIVE))
+        .on(SeccompFilter.KILL, ATTACKS)
+        .on(SeccompFilter.KILL, SOCKETS)
+        .on(SeccompFilter.KILL, PIPES)
         // By this the C library does fstat from 2.33 to 2.38. A filter can not see that the path is
         // empty; docs/security.md says what that lets through.
         .allowIf(NEWFSTATAT, 3, ALL_BITS, AT_EMPTY_PATH)
         .allowIf(IOCTL, 1, ALL_BITS, FIONREAD) // a buffered stream asks how much is there to read
         .allowIf(PRCTL, 0, ALL_BITS, SET_NAME, SET_VMA)
-        .otherwise(Filter.EPERM);
+        .otherwise(SeccompFilter.EPERM);
   }
 
   /// For a process of ours that reads what strangers wrote, and still loads classes and libraries:
   /// no other program or process, no network, no way around.
   static long[] forHelper() {
-    return threadsOnly(new Filter())
-        .on(Filter.KILL, ATTACKS)
-        .on(Filter.EPERM, SOCKETS)
-        .on(Filter.EPERM, OTHERS)
-        .otherwise(Filter.ALLOW);
+    return threadsOnly(new SeccompFilter())
+        .on(SeccompFilter.KILL, ATTACKS)
+        .on(SeccompFilter.EPERM, SOCKETS)
+        .on(SeccompFilter.EPERM, OTHERS)
+        .otherwise(SeccompFilter.ALLOW);
   }
 
-  private static Filter threadsOnly(Filter filter) {
+  private static SeccompFilter threadsOnly(SeccompFilter filter) {
     return filter
         .allowIf(CLONE, 0, CLONE_MASK, CLONE_THREAD)
-        .on(Filter.ENOSYS, CLONE3) // its arguments can not be seen; the library falls back to clone
+        .on(
+            SeccompFilter.ENOSYS,
+            CLONE3) // its arguments can not be seen; the library falls back to clone
         .allowIf(TGKILL, 0, ALL_BITS, (int) ProcessHandle.current().pid());
   }
 
   /// Puts `program` on.
-  static Layer apply(SystemCalls calls, long[] program) {
+  static JailLayer apply(SystemCalls calls, long[] program) {
     try (Arena arena = Arena.ofConfined()) {
-      MemorySegment instructions = Words.of(arena, program);
+      MemorySegment instructions = NativeWords.of(arena, program);
       // Of the first word the kernel reads 16 bits.
-      MemorySegment head = Words.of(arena, program.length, instructions.address());
+      MemorySegment head = NativeWords.of(arena, program.length, instructions.address());
       long result = calls.call(SECCOMP, SET_MODE_FILTER, ALL_THREADS, head.address());
       if (result < 0) {
-        return Layer.missing(Layer.Kind.SECCOMP, "refused, errno " + -result);
+        return JailLayer.missing(JailLayer.Kind.SECCOMP, "refused, errno " + -result);
       }
       return result == 0
-          ? Layer.standing(Layer.Kind.SECCOMP)
-          : Layer.missing(Layer.Kind.SECCOMP, "thread " + result + " has a filter of its own");
+          ? JailLayer.standing(JailLayer.Kind.SECCOMP)
+          : JailLayer.missing(
+              JailLayer.Kind.SECCOMP, "thread " + result + " has a filter of its own");
     }
   }
 }

@@ -27,7 +27,7 @@ public final class SystemCalls {
   /// What a dry call answers: success wherever a number counts, and no error anywhere.
   private static final long DRY_ANSWER = 1;
 
-  private static final int MOST_WORDS = 5;
+  private static final int MAX_WORDS = 5;
 
   /// What a call that failed returns, before anybody asks why.
   private static final long FAILED = -1;
@@ -87,7 +87,7 @@ public final class SystemCalls {
   ///
   /// @return what it returned, or the error's number, negated
   public long call(long number, long... words) {
-    long[] all = Arrays.copyOf(words, MOST_WORDS);
+    long[] all = Arrays.copyOf(words, MAX_WORDS);
     try {
       long result = plain(isDry ? GETPID : number, all);
       if (isDry) {

@@ -1,5 +1,6 @@
-/// The operating system's walls around a process that runs what strangers wrote, put up by itself
-/// or by the thread that starts it: limits of resources, no new privileges, Landlock, seccomp.
+/// The operating system's restrictions on a process that runs untrusted code, applied by the
+/// process or by the thread that starts it: resource limits, no new privileges, Landlock and
+/// seccomp.
 ///
 /// Linux on x86-64 has them all. Calls go through the foreign-function API; there is no program
 /// besides. A wall that the system does not have is reported, and never an error.

@@ -49,7 +49,7 @@ public final class Prisoner {
   private void rehearse(ExecutorService before) throws Exception {
     attempt("39", before);
     attempt("4095", before); // there is none: so it is learnt why calls fail
-    var _ = Layer.missing(Layer.Kind.SECCOMP, "of a rehearsal").toString();
+    var _ = JailLayer.missing(JailLayer.Kind.SECCOMP, "of a rehearsal").toString();
   }
 
   private String attempt(String attempt, ExecutorService before) throws Exception {

@@ -1,5 +1,5 @@
-/// Walks through a realm: a person plays the user, the client and the attacker, one request at a
-/// time.
+/// Walkthroughs of a realm, in which a person acts as the user, the client and the attacker, one
+/// request at a time.
 ///
 /// Requests to the authorization server are real. The client, the attacker's hosts and the browser
 /// are played here, as far as a walk needs them, and nothing is ever sent to their addresses.

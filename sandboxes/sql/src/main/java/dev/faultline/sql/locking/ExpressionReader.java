@@ -12,13 +12,13 @@ import java.util.List;
 /// Reads calculations and comparisons on the columns of one table.
 ///
 /// @param columns their names
-record ExpressionReader(Pieces pieces, List<String> columns) {
+record ExpressionReader(SqlTokenStream pieces, List<String> columns) {
 
   /// The most numbers, columns and parentheses of one calculation.
   static final int MAX_PARTS = 20;
 
   /// Comparisons with AND between them, or none at all.
-  List<Comparison> where() throws Unread.Sign {
+  List<Comparison> where() throws UnsupportedStatement.Sign {
     List<Comparison> where = new ArrayList<>();
     if (pieces.take("WHERE")) {
       do {
@@ -28,16 +28,16 @@ record ExpressionReader(Pieces pieces, List<String> columns) {
     return where;
   }
 
-  Expression expression() throws Unread.Sign {
+  Expression expression() throws UnsupportedStatement.Sign {
     return new One().sum();
   }
 
   /// The index of the column that is named next.
-  int column() throws Unread.Sign {
+  int column() throws UnsupportedStatement.Sign {
     return columns.indexOf(pieces.name(columns));
   }
 
-  private Sign sign() throws Unread.Sign {
+  private Sign sign() throws UnsupportedStatement.Sign {
     if (pieces.take("=")) {
       return Sign.EQUAL;
     }
@@ -53,7 +53,7 @@ record ExpressionReader(Pieces pieces, List<String> columns) {
 
     private int parts;
 
-    private Expression sum() throws Unread.Sign {
+    private Expression sum() throws UnsupportedStatement.Sign {
       Expression sum = product();
       while (true) {
         if (pieces.take("+")) {
@@ -66,7 +66,7 @@ record ExpressionReader(Pieces pieces, List<String> columns) {
       }
     }
 
-    private Expression product() throws Unread.Sign {
+    private Expression product() throws UnsupportedStatement.Sign {
       Expression product = part();
       while (pieces.take("*")) {
         product = new Calculation(Operation.TIMES, product, part());
@@ -74,9 +74,10 @@ record ExpressionReader(Pieces pieces, List<String> columns) {
       return product;
     }
 
-    private Expression part() throws Unread.Sign {
+    private Expression part() throws UnsupportedStatement.Sign {
       if (++parts > MAX_PARTS) {
-        throw new Unread.Sign(Unread.Why.LONG, String.valueOf(MAX_PARTS));
+        throw new UnsupportedStatement.Sign(
+            UnsupportedStatement.Why.LONG, String.valueOf(MAX_PARTS));
       }
       if (pieces.isNumber()) {
         return new Constant(pieces.number());

@@ -1,9 +1,9 @@
 package dev.faultline.sql.locking;
 
 import dev.faultline.sql.Isolation;
-import dev.faultline.sql.Outcome;
-import dev.faultline.sql.Script;
 import dev.faultline.sql.Sql;
+import dev.faultline.sql.SqlScript;
+import dev.faultline.sql.StatementOutcome;
 import dev.faultline.sql.Transcript;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a {@link Script} on tables of its own, in this thread. It takes no longer than its script
-/// can be: {@link StatementReader} bounds rows and calculations.
+/// Runs a {@link SqlScript} on tables of its own, in this thread. It takes no longer than its
+/// script can be: {@link StatementReader} bounds rows and calculations.
 ///
 /// A statement does all that it has to do at once, when nobody else holds a lock that it needs.
 /// Until then it waits, without any new lock of its own. Who waits longest is first.
@@ -28,25 +28,25 @@ public final class LockingRun {
   private static final int GAVE_UP = 40_001;
 
   /// A statement that is not through yet.
-  private record Pending(int step, Member member, Statement.Work work) {
+  private record Pending(int step, LockingSession member, ResolvedStatement.Work work) {
 
-    Plan plan() {
+    StatementPlan plan() {
       return member.planner().plan(work);
     }
   }
 
-  private final Map<String, Table> tables = new HashMap<>();
+  private final Map<String, RowTable> tables = new HashMap<>();
   private final StatementReader reader = new StatementReader(tables);
-  private final Locks locks = new Locks();
-  private final Map<String, Member> members = new LinkedHashMap<>();
+  private final HeldLocks locks = new HeldLocks();
+  private final Map<String, LockingSession> members = new LinkedHashMap<>();
   private final List<Pending> pending = new ArrayList<>();
   private final List<Transcript.Entry> entries = new ArrayList<>();
-  private final List<Moment> moments = new ArrayList<>();
+  private final List<LockSnapshot> moments = new ArrayList<>();
 
   private LockingRun() {}
 
   /// Runs all of `script` that it can read.
-  public static LockingAnswer of(Script script) {
+  public static LockingResult of(SqlScript script) {
     return of(script, Map.of());
   }
 
@@ -54,7 +54,7 @@ public final class LockingRun {
   ///
   /// @param refused what the real database said of steps that it did not carry out, such as typing
   ///   errors; what is not read here either does nothing, and the script goes on
-  public static LockingAnswer of(Script script, Map<Integer, Outcome> refused) {
+  public static LockingResult of(SqlScript script, Map<Integer, StatementOutcome> refused) {
     LockingRun run = new LockingRun();
     int step = -1;
     try {
@@ -63,18 +63,18 @@ public final class LockingRun {
         return run.answer(bad.get(), null);
       }
       script.sessions().forEach(session -> run.enter(session.name(), session.isolation()));
-      for (Script.Step each : script.steps()) {
+      for (SqlScript.Step each : script.steps()) {
         step++;
         run.step(step, each, refused.get(step));
       }
       return run.answer(run.complete(), null);
-    } catch (Unread.Sign e) {
+    } catch (UnsupportedStatement.Sign e) {
       return run.answer(run.complete(), e.at(step));
     }
   }
 
-  private LockingAnswer answer(Transcript.Ending ending, @Nullable Unread unread) {
-    return new LockingAnswer(new Transcript(entries, ending), moments, Optional.ofNullable(unread));
+  private LockingResult answer(Transcript.Ending ending, @Nullable UnsupportedStatement unread) {
+    return new LockingResult(new Transcript(entries, ending), moments, Optional.ofNullable(unread));
   }
 
   private Transcript.Ending complete() {
@@ -82,88 +82,90 @@ public final class LockingRun {
   }
 
   private void enter(String name, Isolation isolation) {
-    members.put(name, new Member(name, isolation, locks));
+    members.put(name, new LockingSession(name, isolation, locks));
   }
 
-  private Optional<Transcript.Ending> setUp(String setup) throws Unread.Sign {
-    Member member = new Member("", Isolation.SERIALIZABLE, locks);
+  private Optional<Transcript.Ending> setUp(String setup) throws UnsupportedStatement.Sign {
+    LockingSession member = new LockingSession("", Isolation.SERIALIZABLE, locks);
     List<String> statements = Sql.read(setup).statements();
     for (int i = 0; i < statements.size(); i++) {
-      SortedMap<Integer, Outcome> ended = new TreeMap<>();
+      SortedMap<Integer, StatementOutcome> ended = new TreeMap<>();
       begin(i, member, statements.get(i), ended);
       settle(ended);
-      if (ended.get(i) instanceof Outcome.Failed failed) {
+      if (ended.get(i) instanceof StatementOutcome.Failed failed) {
         return Optional.of(new Transcript.Ending.BadSetup(i, failed));
       }
     }
     return Optional.empty();
   }
 
-  private void step(int index, Script.Step step, @Nullable Outcome refused) throws Unread.Sign {
-    Member member = members.get(step.session());
+  private void step(int index, SqlScript.Step step, @Nullable StatementOutcome refused)
+      throws UnsupportedStatement.Sign {
+    LockingSession member = members.get(step.session());
     if (member == null) {
       throw new IllegalStateException("no session " + step.session());
     }
-    SortedMap<Integer, Outcome> ended = new TreeMap<>();
+    SortedMap<Integer, StatementOutcome> ended = new TreeMap<>();
     Optional<Pending> busy = pending.stream().filter(each -> each.member == member).findFirst();
     if (busy.isPresent()) {
-      ended.put(index, new Outcome.Busy(busy.get().step));
+      ended.put(index, new StatementOutcome.Busy(busy.get().step));
     } else if (member.isClosed()) {
-      ended.put(index, Outcome.Closed.LATER);
+      ended.put(index, StatementOutcome.Closed.LATER);
     } else if (step.closes()) {
       member.close();
-      ended.put(index, new Outcome.Closed());
+      ended.put(index, new StatementOutcome.Closed());
     } else {
       try {
         begin(index, member, step.sql(), ended);
-      } catch (Unread.Sign e) {
+      } catch (UnsupportedStatement.Sign e) {
         if (refused == null) {
           throw e;
         }
         ended.put(index, refused);
       }
     }
-    Moment moment = settle(ended);
+    LockSnapshot moment = settle(ended);
     moments.add(moment);
-    Outcome own = ended.remove(index);
+    StatementOutcome own = ended.remove(index);
     entries.add(
         new Transcript.Entry(
-            own == null ? new Outcome.Blocked(blockers(pending.getLast())) : own,
+            own == null ? new StatementOutcome.Blocked(blockers(pending.getLast())) : own,
             ended.entrySet().stream()
                 .map(each -> new Transcript.Released(each.getKey(), each.getValue()))
                 .toList()));
   }
 
   /// Reads a statement. It is through at once if it needs no locks.
-  private void begin(int step, Member member, String sql, Map<Integer, Outcome> ended)
-      throws Unread.Sign {
+  private void begin(
+      int step, LockingSession member, String sql, Map<Integer, StatementOutcome> ended)
+      throws UnsupportedStatement.Sign {
     switch (reader.read(sql)) {
-      case Statement.Begin() -> member.open();
-      case Statement.Commit() -> member.end(true);
-      case Statement.Rollback() -> member.end(false);
-      case Statement.Create(Table table) -> {
+      case ResolvedStatement.Begin() -> member.open();
+      case ResolvedStatement.Commit() -> member.end(true);
+      case ResolvedStatement.Rollback() -> member.end(false);
+      case ResolvedStatement.Create(RowTable table) -> {
         if (!members.isEmpty()) {
-          throw new Unread.Sign(Unread.Why.WORDS, "CREATE");
+          throw new UnsupportedStatement.Sign(UnsupportedStatement.Why.WORDS, "CREATE");
         }
         tables.put(table.name(), table);
       }
-      case Statement.Work work -> {
+      case ResolvedStatement.Work work -> {
         member.tries(step);
         pending.add(new Pending(step, member, work));
         return;
       }
     }
-    ended.put(step, new Outcome.Done(0));
+    ended.put(step, new StatementOutcome.Done(0));
   }
 
   /// Has everybody go on who can, and somebody give up as long as there is a circle.
-  private Moment settle(Map<Integer, Outcome> ended) {
-    Moment circle = null;
+  private LockSnapshot settle(Map<Integer, StatementOutcome> ended) {
+    LockSnapshot circle = null;
     while (true) {
       while (carryOutNext(ended)) {
         // Its locks may have been all that the next one was waiting for.
       }
-      Moment now = now();
+      LockSnapshot now = now();
       if (now.circle().isEmpty()) {
         return circle == null ? now : circle;
       }
@@ -172,9 +174,9 @@ public final class LockingRun {
     }
   }
 
-  private boolean carryOutNext(Map<Integer, Outcome> ended) {
+  private boolean carryOutNext(Map<Integer, StatementOutcome> ended) {
     for (Pending each : pending) {
-      Plan plan = each.plan();
+      StatementPlan plan = each.plan();
       if (locks.inTheWayOf(each.member.name(), plan.needs()).isEmpty()) {
         each.member.carryOut(plan);
         ended.put(each.step, plan.outcome());
@@ -185,21 +187,21 @@ public final class LockingRun {
     return false;
   }
 
-  private Moment now() {
-    List<Moment.Wait> waits = pending.stream().flatMap(this::waits).toList();
-    List<String> circle = new Waiting(waits).circle();
+  private LockSnapshot now() {
+    List<LockSnapshot.Wait> waits = pending.stream().flatMap(this::waits).toList();
+    List<String> circle = new WaitForGraph(waits).circle();
     String youngest =
         pending.stream()
             .map(Pending::member)
             .filter(member -> circle.contains(member.name()))
-            .max(Comparator.comparingInt(Member::since))
-            .map(Member::name)
+            .max(Comparator.comparingInt(LockingSession::since))
+            .map(LockingSession::name)
             .orElse("");
-    return new Moment(locks.all(), waits, circle, youngest);
+    return new LockSnapshot(locks.all(), waits, circle, youngest);
   }
 
   /// Takes back the transaction that began last, which has the least to do again.
-  private void giveUp(Moment moment, Map<Integer, Outcome> ended) {
+  private void giveUp(LockSnapshot moment, Map<Integer, StatementOutcome> ended) {
     Pending last =
         pending.stream()
             .filter(each -> each.member.name().equals(moment.gaveUp()))
@@ -207,14 +209,14 @@ public final class LockingRun {
             .orElseThrow();
     last.member.end(false);
     pending.remove(last);
-    ended.put(last.step, new Outcome.Failed(GAVE_UP, "Deadlock", moment.circle().size()));
+    ended.put(last.step, new StatementOutcome.Failed(GAVE_UP, "Deadlock", moment.circle().size()));
   }
 
   private List<String> blockers(Pending waiting) {
-    return waits(waiting).map(Moment.Wait::by).toList();
+    return waits(waiting).map(LockSnapshot.Wait::by).toList();
   }
 
-  private Stream<Moment.Wait> waits(Pending waiting) {
+  private Stream<LockSnapshot.Wait> waits(Pending waiting) {
     return locks.inTheWayOf(waiting.member.name(), waiting.plan().needs()).stream();
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.sql.locking;
 
-import dev.faultline.sql.Outcome;
+import dev.faultline.sql.StatementOutcome;
 
 /// A statement that was read and can not be carried out. Codes are H2's, so that outcomes can be
 /// compared.
@@ -27,7 +27,7 @@ final class StatementFailure extends RuntimeException {
     return new StatementFailure(22_012, "Division by zero");
   }
 
-  Outcome.Failed outcome() {
-    return new Outcome.Failed(code, String.valueOf(getMessage()), 0);
+  StatementOutcome.Failed outcome() {
+    return new StatementOutcome.Failed(code, String.valueOf(getMessage()), 0);
   }
 }

@@ -1,6 +1,6 @@
 package dev.faultline.sql.locking;
 
-import dev.faultline.sql.locking.Statement.Columns;
+import dev.faultline.sql.locking.ResolvedStatement.Columns;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,31 +15,31 @@ final class StatementReader {
   /// The most rows that all statements of a script insert.
   static final int MAX_ROWS = 100;
 
-  private final Map<String, Table> tables;
+  private final Map<String, RowTable> tables;
   private int inserted;
 
   /// @param tables by their names in capitals
-  StatementReader(Map<String, Table> tables) {
+  StatementReader(Map<String, RowTable> tables) {
     this.tables = tables;
   }
 
   /// @param text one statement
-  Statement read(String text) throws Unread.Sign {
-    Pieces pieces = new Pieces(text);
-    Statement statement = statement(pieces);
+  ResolvedStatement read(String text) throws UnsupportedStatement.Sign {
+    SqlTokenStream pieces = new SqlTokenStream(text);
+    ResolvedStatement statement = statement(pieces);
     pieces.expectEnd();
     return statement;
   }
 
-  private Statement statement(Pieces pieces) throws Unread.Sign {
+  private ResolvedStatement statement(SqlTokenStream pieces) throws UnsupportedStatement.Sign {
     if (pieces.take("BEGIN")) {
-      return new Statement.Begin();
+      return new ResolvedStatement.Begin();
     }
     if (pieces.take("COMMIT")) {
-      return new Statement.Commit();
+      return new ResolvedStatement.Commit();
     }
     if (pieces.take("ROLLBACK")) {
-      return new Statement.Rollback();
+      return new ResolvedStatement.Rollback();
     }
     if (pieces.take("SELECT")) {
       return select(pieces);
@@ -52,14 +52,15 @@ final class StatementReader {
     }
     if (pieces.take("DELETE")) {
       pieces.expect("FROM");
-      Table table = table(pieces);
-      return new Statement.Delete(table, new ExpressionReader(pieces, table.columns()).where());
+      RowTable table = table(pieces);
+      return new ResolvedStatement.Delete(
+          table, new ExpressionReader(pieces, table.columns()).where());
     }
     pieces.expect("CREATE", "TABLE");
     return create(pieces);
   }
 
-  private Statement create(Pieces pieces) throws Unread.Sign {
+  private ResolvedStatement create(SqlTokenStream pieces) throws UnsupportedStatement.Sign {
     String name = pieces.newName(tables.keySet());
     List<String> columns = new ArrayList<>();
     int key = -1;
@@ -78,12 +79,12 @@ final class StatementReader {
       }
     } while (pieces.take(","));
     pieces.expect(")");
-    return new Statement.Create(new Table(name, columns, key));
+    return new ResolvedStatement.Create(new RowTable(name, columns, key));
   }
 
-  private Statement insert(Pieces pieces) throws Unread.Sign {
+  private ResolvedStatement insert(SqlTokenStream pieces) throws UnsupportedStatement.Sign {
     pieces.expect("INTO");
-    Table table = table(pieces);
+    RowTable table = table(pieces);
     pieces.expect("VALUES");
     ExpressionReader values = new ExpressionReader(pieces, List.of());
     List<List<Expression>> rows = new ArrayList<>();
@@ -98,15 +99,16 @@ final class StatementReader {
       pieces.expect(")");
       rows.add(row);
       if (++inserted > MAX_ROWS) {
-        throw new Unread.Sign(Unread.Why.ROWS, String.valueOf(MAX_ROWS));
+        throw new UnsupportedStatement.Sign(
+            UnsupportedStatement.Why.ROWS, String.valueOf(MAX_ROWS));
       }
     } while (pieces.take(","));
-    return new Statement.Insert(table, rows);
+    return new ResolvedStatement.Insert(table, rows);
   }
 
   /// What is shown stands before the table that it is of.
-  private Statement select(Pieces pieces) throws Unread.Sign {
-    Table table = table(pieces.after("FROM"));
+  private ResolvedStatement select(SqlTokenStream pieces) throws UnsupportedStatement.Sign {
+    RowTable table = table(pieces.after("FROM"));
     ExpressionReader reader = new ExpressionReader(pieces, table.columns());
     Columns columns = columns(pieces, reader);
     pieces.expect("FROM", table.name());
@@ -115,10 +117,11 @@ final class StatementReader {
     if (isForUpdate) {
       pieces.expect("UPDATE");
     }
-    return new Statement.Select(table, columns, where, isForUpdate);
+    return new ResolvedStatement.Select(table, columns, where, isForUpdate);
   }
 
-  private static Columns columns(Pieces pieces, ExpressionReader reader) throws Unread.Sign {
+  private static Columns columns(SqlTokenStream pieces, ExpressionReader reader)
+      throws UnsupportedStatement.Sign {
     if (pieces.take("*")) {
       return new Columns.Some(IntStream.range(0, reader.columns().size()).boxed().toList());
     }
@@ -139,23 +142,24 @@ final class StatementReader {
     return new Columns.Some(indexes);
   }
 
-  private Statement update(Pieces pieces) throws Unread.Sign {
-    Table table = table(pieces);
+  private ResolvedStatement update(SqlTokenStream pieces) throws UnsupportedStatement.Sign {
+    RowTable table = table(pieces);
     ExpressionReader reader = new ExpressionReader(pieces, table.columns());
     Map<Integer, Expression> values = new HashMap<>();
     pieces.expect("SET");
     do {
       int column = reader.column();
       if (column == table.key() || values.containsKey(column)) {
-        throw new Unread.Sign(Unread.Why.WORDS, "SET " + table.columns().get(column));
+        throw new UnsupportedStatement.Sign(
+            UnsupportedStatement.Why.WORDS, "SET " + table.columns().get(column));
       }
       pieces.expect("=");
       values.put(column, reader.expression());
     } while (pieces.take(","));
-    return new Statement.Update(table, values, reader.where());
+    return new ResolvedStatement.Update(table, values, reader.where());
   }
 
-  private Table table(Pieces pieces) throws Unread.Sign {
+  private RowTable table(SqlTokenStream pieces) throws UnsupportedStatement.Sign {
     return Objects.requireNonNull(tables.get(pieces.name(tables.keySet())));
   }
 }

@@ -1,9 +1,9 @@
-/// A small database of our own, which keeps transactions apart by locks alone: strict two-phase
-/// locking, with a level for each session.
+/// A small database engine that isolates transactions with locks only: strict two-phase locking,
+/// with an isolation level per session.
 ///
-/// It carries out the same {@link dev.faultline.sql.Script}s as the real database, one statement
-/// after the other in one thread. {@link LockingRun} is where to begin; {@link Plan} says which
-/// statement needs which locks at which level.
+/// It carries out the same {@link dev.faultline.sql.SqlScript}s as the real database, one statement
+/// after the other in one thread. {@link LockingRun} is where to begin; {@link StatementPlan} says
+/// which statement needs which locks at which level.
 ///
 /// It reads this much of SQL, on tables of whole numbers ({@link StatementReader}):
 ///

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.sql.Anomalies;
 import dev.faultline.sql.Anomaly;
 import dev.faultline.sql.Isolation;
-import dev.faultline.sql.Outcome;
-import dev.faultline.sql.Script;
 import dev.faultline.sql.ScriptRun;
+import dev.faultline.sql.SqlScript;
+import dev.faultline.sql.StatementOutcome;
 import dev.faultline.sql.Transcript;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,17 +68,18 @@ class AnomaliesTest {
   }
 
   private static boolean happens(
-      String id, Isolation level, Function<Script, Transcript> database) {
+      String id, Isolation level, Function<SqlScript, Transcript> database) {
     Anomaly anomaly =
         Anomalies.all().stream().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
     return anomaly.isIn(database.apply(anomaly.script(level)));
   }
 
-  private static Transcript ours(Script script) {
+  private static Transcript ours(SqlScript script) {
     return LockingRun.of(script).transcript();
   }
 
-  private static void holds(String name, Function<Script, Transcript> database) throws IOException {
+  private static void holds(String name, Function<SqlScript, Transcript> database)
+      throws IOException {
     Path kept = FOLDER.resolve(name);
     String table = table(database);
     if (Boolean.getBoolean(WRITE)) {
@@ -97,7 +98,7 @@ class AnomaliesTest {
 
   /// A line for each anomaly: the levels at which it happens, and at which it is kept out by
   /// waiting, by an error, or by reading older rows.
-  private static String table(Function<Script, Transcript> database) {
+  private static String table(Function<SqlScript, Transcript> database) {
     List<String> lines = new ArrayList<>();
     lines.add(
         line("", List.of(Isolation.values()).stream().map(Isolation::sql).toArray(String[]::new)));
@@ -116,7 +117,8 @@ class AnomaliesTest {
     if (anomaly.isIn(transcript)) {
       return "HAPPENS";
     }
-    return transcript.outcomes().values().stream().anyMatch(Outcome.Failed.class::isInstance)
+    return transcript.outcomes().values().stream()
+            .anyMatch(StatementOutcome.Failed.class::isInstance)
         ? "error"
         : "-";
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.sql.Anomalies;
 import dev.faultline.sql.Isolation;
-import dev.faultline.sql.Outcome;
-import dev.faultline.sql.Script;
+import dev.faultline.sql.SqlScript;
+import dev.faultline.sql.StatementOutcome;
 import dev.faultline.sql.Told;
 import dev.faultline.sql.Transcript;
 import java.util.List;
@@ -33,13 +33,13 @@ class LockingRunTest {
 
   @Test
   void insertIntentionWaitsForASearchAndNotForAnotherInsert() {
-    Place fifth = Place.row("ITEM", 5);
+    LockedRange fifth = LockedRange.row("ITEM", 5);
 
     assertThat(wantedToInsertFiveAfter("A: SELECT * FROM item WHERE id > 2"))
-        .containsExactly(Lock.toInsert(fifth));
+        .containsExactly(RangeLock.toInsert(fifth));
     assertThat(wantedToInsertFiveAfter("A: INSERT INTO item VALUES (6, 1)")).isEmpty();
     assertThat(wantedToInsertFiveAfter("A: INSERT INTO item VALUES (5, 1)"))
-        .containsExactly(Lock.toWrite(fifth));
+        .containsExactly(RangeLock.toWrite(fifth));
   }
 
   @Test
@@ -70,7 +70,7 @@ class LockingRunTest {
 
   @Test
   void momentShowsTheCircleBeforeItIsBroken() {
-    Script script =
+    SqlScript script =
         script(
             Isolation.SERIALIZABLE,
             "A: BEGIN",
@@ -80,20 +80,20 @@ class LockingRunTest {
             "B: UPDATE item SET n = 2 WHERE id = 2",
             "A: UPDATE item SET n = 1 WHERE id = 1");
 
-    Moment moment = LockingRun.of(script).moments().getLast();
+    LockSnapshot moment = LockingRun.of(script).moments().getLast();
 
-    Place first = Place.row("ITEM", 1);
-    Place second = Place.row("ITEM", 2);
+    LockedRange first = LockedRange.row("ITEM", 1);
+    LockedRange second = LockedRange.row("ITEM", 2);
     assertThat(moment.circle()).containsExactlyInAnyOrder("A", "B");
     assertThat(moment.gaveUp()).isEqualTo("B");
     assertThat(moment.waits())
         .containsExactlyInAnyOrder(
-            new Moment.Wait("B", "A", Lock.toWrite(second)),
-            new Moment.Wait("A", "B", Lock.toWrite(first)));
+            new LockSnapshot.Wait("B", "A", RangeLock.toWrite(second)),
+            new LockSnapshot.Wait("A", "B", RangeLock.toWrite(first)));
     assertThat(moment.locks())
         .containsExactly(
-            new Moment.Held("A", Lock.toRead(Place.whole("ITEM"))),
-            new Moment.Held("B", Lock.toRead(first)));
+            new LockSnapshot.Held("A", RangeLock.toRead(LockedRange.whole("ITEM"))),
+            new LockSnapshot.Held("B", RangeLock.toRead(first)));
   }
 
   @ParameterizedTest
@@ -115,10 +115,11 @@ class LockingRunTest {
         "CREATE TABLE t(i INT) | CREATE",
       })
   void statementThatIsNotReadEndsTheRunAndIsNamed(String sql, String words) {
-    LockingAnswer answer =
+    LockingResult answer =
         LockingRun.of(script(Isolation.SERIALIZABLE, "A: BEGIN", "A: " + sql, "A: COMMIT"));
 
-    assertThat(answer.unread()).contains(new Unread(1, Unread.Why.WORDS, words));
+    assertThat(answer.unread())
+        .contains(new UnsupportedStatement(1, UnsupportedStatement.Why.WORDS, words));
     assertThat(answer.transcript().steps()).hasSize(1);
   }
 
@@ -136,32 +137,32 @@ class LockingRunTest {
                     Told.script(
                         Isolation.SNAPSHOT, "CREATE TABLE t(i INT); INSERT INTO t VALUES " + rows))
                 .unread())
-        .contains(new Unread(-1, Unread.Why.ROWS, "100"));
+        .contains(new UnsupportedStatement(-1, UnsupportedStatement.Why.ROWS, "100"));
     for (String value : List.of(sum, nested)) {
       assertThat(
               LockingRun.of(script(Isolation.SNAPSHOT, "A: UPDATE item SET n = " + value)).unread())
-          .contains(new Unread(0, Unread.Why.LONG, "20"));
+          .contains(new UnsupportedStatement(0, UnsupportedStatement.Why.LONG, "20"));
     }
   }
 
   /// A typing error stays in a script until it is taken back.
   @Test
   void whatTheRealDatabaseRefusedIsLeftOut() {
-    Script script = script(Isolation.SERIALIZABLE, "A: SELEC n", "A: SELECT SUM(n) FROM item");
-    Outcome refused = new Outcome.Failed(42_000, "Syntax error", 0);
+    SqlScript script = script(Isolation.SERIALIZABLE, "A: SELEC n", "A: SELECT SUM(n) FROM item");
+    StatementOutcome refused = new StatementOutcome.Failed(42_000, "Syntax error", 0);
 
-    LockingAnswer answer = LockingRun.of(script, Map.of(0, refused));
+    LockingResult answer = LockingRun.of(script, Map.of(0, refused));
 
     assertThat(answer.unread()).isEmpty();
     assertThat(answer.transcript().steps())
         .extracting(Transcript.Entry::outcome)
         .containsExactly(
-            refused, new Outcome.Table(List.of("SUM(N)"), List.of(List.of("30")), false));
+            refused, new StatementOutcome.Table(List.of("SUM(N)"), List.of(List.of("30")), false));
   }
 
   @Test
   void badSetupBeginsNoStep() {
-    Script script =
+    SqlScript script =
         Told.script(
             Isolation.SNAPSHOT,
             "CREATE TABLE t(i INT PRIMARY KEY); INSERT INTO t VALUES (1), (1)",
@@ -171,20 +172,20 @@ class LockingRunTest {
         .containsExactly("setup 1 error 23505");
   }
 
-  private static List<Lock> wantedToInsertFiveAfter(String step) {
-    Script script =
+  private static List<RangeLock> wantedToInsertFiveAfter(String step) {
+    SqlScript script =
         script(Isolation.SERIALIZABLE, "A: BEGIN", step, "B: INSERT INTO item VALUES (5, 1)");
     return LockingRun.of(script).moments().getLast().waits().stream()
-        .map(Moment.Wait::over)
+        .map(LockSnapshot.Wait::over)
         .toList();
   }
 
-  private static Script script(Isolation isolation, String... steps) {
+  private static SqlScript script(Isolation isolation, String... steps) {
     return Told.script(isolation, Anomalies.SETUP, steps);
   }
 
   private static List<String> run(Isolation isolation, String... steps) {
-    Script script = script(isolation, steps);
+    SqlScript script = script(isolation, steps);
     return Told.tell(script, LockingRun.of(script).transcript());
   }
 }

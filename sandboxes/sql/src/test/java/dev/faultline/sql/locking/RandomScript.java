@@ -2,7 +2,7 @@ package dev.faultline.sql.locking;
 
 import dev.faultline.sql.Anomalies;
 import dev.faultline.sql.Isolation;
-import dev.faultline.sql.Script;
+import dev.faultline.sql.SqlScript;
 import dev.faultline.sql.Transcript;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,20 +25,23 @@ final class RandomScript {
 
   /// Two or three transactions at the same time. Whoever waits is given nothing to do, and whoever
   /// was taken back does nothing more.
-  Script atOnce(Isolation isolation) {
+  SqlScript atOnce(Isolation isolation) {
     Map<String, Deque<String>> left = new HashMap<>();
     for (String session : random.nextBoolean() ? List.of("A", "B") : List.of("A", "B", "C")) {
       left.put(session, new ArrayDeque<>(transaction()));
     }
-    List<Script.Session> sessions =
-        left.keySet().stream().sorted().map(name -> new Script.Session(name, isolation)).toList();
-    Script script = new Script(Anomalies.SETUP, sessions, List.of());
+    List<SqlScript.Session> sessions =
+        left.keySet().stream()
+            .sorted()
+            .map(name -> new SqlScript.Session(name, isolation))
+            .toList();
+    SqlScript script = new SqlScript(Anomalies.SETUP, sessions, List.of());
     while (!left.isEmpty()) {
       List<String> free = left.keySet().stream().filter(idle(script)::contains).sorted().toList();
       String session = free.get(random.nextInt(free.size()));
-      List<Script.Step> steps = new ArrayList<>(script.steps());
-      steps.add(new Script.Step(session, Objects.requireNonNull(left.get(session)).remove()));
-      script = new Script(Anomalies.SETUP, sessions, steps);
+      List<SqlScript.Step> steps = new ArrayList<>(script.steps());
+      steps.add(new SqlScript.Step(session, Objects.requireNonNull(left.get(session)).remove()));
+      script = new SqlScript(Anomalies.SETUP, sessions, steps);
       List<String> gone = gaveUp(script);
       left.entrySet().removeIf(each -> each.getValue().isEmpty() || gone.contains(each.getKey()));
     }
@@ -46,29 +49,29 @@ final class RandomScript {
   }
 
   /// One session, alone.
-  Script alone() {
-    List<Script.Step> steps =
+  SqlScript alone() {
+    List<SqlScript.Step> steps =
         Stream.generate(this::transaction)
             .limit(3)
             .flatMap(List::stream)
-            .map(sql -> new Script.Step("A", sql))
+            .map(sql -> new SqlScript.Step("A", sql))
             .toList();
-    return new Script(
-        Anomalies.SETUP, List.of(new Script.Session("A", Isolation.SERIALIZABLE)), steps);
+    return new SqlScript(
+        Anomalies.SETUP, List.of(new SqlScript.Session("A", Isolation.SERIALIZABLE)), steps);
   }
 
-  private static List<String> idle(Script script) {
+  private static List<String> idle(SqlScript script) {
     Transcript.Ending ending = LockingRun.of(script).transcript().ending();
     List<Integer> waiting = ((Transcript.Ending.Complete) ending).waiting();
     List<String> busy = waiting.stream().map(step -> script.steps().get(step).session()).toList();
     return script.sessions().stream()
-        .map(Script.Session::name)
+        .map(SqlScript.Session::name)
         .filter(name -> !busy.contains(name))
         .toList();
   }
 
-  private static List<String> gaveUp(Script script) {
-    return LockingRun.of(script).moments().stream().map(Moment::gaveUp).toList();
+  private static List<String> gaveUp(SqlScript script) {
+    return LockingRun.of(script).moments().stream().map(LockSnapshot::gaveUp).toList();
   }
 
   private List<String> transaction() {

@@ -2,9 +2,9 @@ package dev.faultline.sql.locking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.sql.Outcome;
-import dev.faultline.sql.Script;
 import dev.faultline.sql.ScriptRun;
+import dev.faultline.sql.SqlScript;
+import dev.faultline.sql.StatementOutcome;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class SameAnswersTest {
   @Test
   void oneSessionGetsTheSameAnswersOfBoth() {
     for (int seed = 0; seed < SCRIPTS; seed++) {
-      Script script = new RandomScript(seed).alone();
+      SqlScript script = new RandomScript(seed).alone();
 
       assertThat(comparable(LockingRun.of(script).transcript().outcomes()))
           .as("seed %d: %s", seed, script.steps())
@@ -26,11 +26,12 @@ class SameAnswersTest {
   }
 
   /// Without the words of errors, which are each database's own.
-  private static Map<Integer, Outcome> comparable(Map<Integer, Outcome> outcomes) {
-    Map<Integer, Outcome> comparable = new TreeMap<>(outcomes);
+  private static Map<Integer, StatementOutcome> comparable(
+      Map<Integer, StatementOutcome> outcomes) {
+    Map<Integer, StatementOutcome> comparable = new TreeMap<>(outcomes);
     comparable.replaceAll((_, outcome) ->
-        outcome instanceof Outcome.Failed failed
-            ? new Outcome.Failed(failed.code(), "", failed.circle())
+        outcome instanceof StatementOutcome.Failed failed
+            ? new StatementOutcome.Failed(failed.code(), "", failed.circle())
             : outcome);
     return comparable;
   }

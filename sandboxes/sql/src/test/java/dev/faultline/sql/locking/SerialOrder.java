@@ -1,8 +1,8 @@
 package dev.faultline.sql.locking;
 
 import dev.faultline.sql.Isolation;
-import dev.faultline.sql.Outcome;
-import dev.faultline.sql.Script;
+import dev.faultline.sql.SqlScript;
+import dev.faultline.sql.StatementOutcome;
 import dev.faultline.sql.Transcript;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,7 +18,7 @@ final class SerialOrder {
   private static final int MAX_TRANSACTIONS = 5;
 
   /// A statement and what came of it.
-  private record Told(String sql, Outcome outcome) {}
+  private record Told(String sql, StatementOutcome outcome) {}
 
   private final String setup;
   private final List<Told> tables;
@@ -32,8 +32,8 @@ final class SerialOrder {
   ///
   /// @param reads what shows all the tables
   static boolean explains(
-      Script script, List<String> reads, Function<Script, Transcript> database) {
-    Script whole = withEnd(script, reads);
+      SqlScript script, List<String> reads, Function<SqlScript, Transcript> database) {
+    SqlScript whole = withEnd(script, reads);
     List<List<Told>> committed = committed(whole, database.apply(whole));
     int first = committed.size() - reads.size();
     if (first > MAX_TRANSACTIONS) {
@@ -47,26 +47,27 @@ final class SerialOrder {
 
   /// The same script, with what never was committed taken back, and then all tables read. Who waits
   /// can only take back once the others have.
-  private static Script withEnd(Script script, List<String> reads) {
-    List<Script.Step> steps = new ArrayList<>(script.steps());
+  private static SqlScript withEnd(SqlScript script, List<String> reads) {
+    List<SqlScript.Step> steps = new ArrayList<>(script.steps());
     for (int round = 0; round < script.sessions().size(); round++) {
-      script.sessions().forEach(each -> steps.add(new Script.Step(each.name(), "ROLLBACK")));
+      script.sessions().forEach(each -> steps.add(new SqlScript.Step(each.name(), "ROLLBACK")));
     }
-    reads.forEach(sql -> steps.add(new Script.Step(script.sessions().getFirst().name(), sql)));
-    return new Script(script.setup(), script.sessions(), steps);
+    reads.forEach(sql -> steps.add(new SqlScript.Step(script.sessions().getFirst().name(), sql)));
+    return new SqlScript(script.setup(), script.sessions(), steps);
   }
 
-  private static List<List<Told>> committed(Script script, Transcript transcript) {
+  private static List<List<Told>> committed(SqlScript script, Transcript transcript) {
     List<List<Told>> committed = new ArrayList<>();
     Map<String, List<Told>> open = new HashMap<>();
     transcript
         .outcomes()
         .forEach((index, outcome) -> {
-          Script.Step step = script.steps().get(index);
-          if (outcome instanceof Outcome.Busy || outcome instanceof Outcome.Blocked) {
+          SqlScript.Step step = script.steps().get(index);
+          if (outcome instanceof StatementOutcome.Busy
+              || outcome instanceof StatementOutcome.Blocked) {
             return;
           }
-          if (outcome instanceof Outcome.Failed failed && failed.code() == 40_001) {
+          if (outcome instanceof StatementOutcome.Failed failed && failed.code() == 40_001) {
             open.remove(step.session());
           } else if (step.sql().equals("BEGIN")) {
             open.put(step.session(), new ArrayList<>());
@@ -103,12 +104,12 @@ final class SerialOrder {
   private boolean isTrue(List<List<Told>> order) {
     List<Told> all = new ArrayList<>(order.stream().flatMap(List::stream).toList());
     all.addAll(tables);
-    Script alone =
-        new Script(
+    SqlScript alone =
+        new SqlScript(
             setup,
-            List.of(new Script.Session("A", Isolation.SERIALIZABLE)),
-            all.stream().map(told -> new Script.Step("A", told.sql)).toList());
-    List<Outcome> outcomes =
+            List.of(new SqlScript.Session("A", Isolation.SERIALIZABLE)),
+            all.stream().map(told -> new SqlScript.Step("A", told.sql)).toList());
+    List<StatementOutcome> outcomes =
         LockingRun.of(alone).transcript().steps().stream().map(Transcript.Entry::outcome).toList();
     return outcomes.equals(all.stream().map(Told::outcome).toList());
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.sql.Isolation;
 import dev.faultline.sql.Presets;
-import dev.faultline.sql.Script;
 import dev.faultline.sql.ScriptRun;
+import dev.faultline.sql.SqlScript;
 import dev.faultline.sql.Transcript;
 import java.util.List;
 import java.util.function.Function;
@@ -29,7 +29,7 @@ class SerialOrderTest {
   void everyRandomScriptHasASerialOrder() {
     int gaveUp = 0;
     for (int seed = 0; seed < SCRIPTS; seed++) {
-      Script script = new RandomScript(seed).atOnce(Isolation.SERIALIZABLE);
+      SqlScript script = new RandomScript(seed).atOnce(Isolation.SERIALIZABLE);
 
       assertThat(isSerial(script, SerialOrderTest::ours))
           .as("seed %d: %s", seed, script.steps())
@@ -53,20 +53,20 @@ class SerialOrderTest {
 
   @Test
   void writeSkewOfH2HasNone() {
-    Script script = preset("write-skew", Isolation.SERIALIZABLE);
+    SqlScript script = preset("write-skew", Isolation.SERIALIZABLE);
 
     assertThat(isSerial(script, ScriptRun::of)).isFalse();
   }
 
-  private static Transcript ours(Script script) {
+  private static Transcript ours(SqlScript script) {
     return LockingRun.of(script).transcript();
   }
 
-  private static boolean isSerial(Script script, Function<Script, Transcript> database) {
+  private static boolean isSerial(SqlScript script, Function<SqlScript, Transcript> database) {
     return SerialOrder.explains(script, TABLES, database);
   }
 
-  private static Script preset(String name, Isolation isolation) {
+  private static SqlScript preset(String name, Isolation isolation) {
     return Presets.named(name, List.of(isolation)).orElseThrow();
   }
 

@@ -1,5 +1,5 @@
-/// Stand-ins for internals of the JDK under whose names they are called by the metered copies of
-/// its collections, with no more than what these use.
+/// Minimal replacements for the JDK internals that the metered copies of its collections call,
+/// under the same names.
 @NullMarked
 package dev.faultline.runner.metered.jdk;
 

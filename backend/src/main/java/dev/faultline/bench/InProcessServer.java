@@ -1,0 +1,58 @@
+package dev.faultline.bench;
+
+import dev.faultline.content.ContentException;
+import dev.faultline.content.ContentFolders;
+import dev.faultline.content.ContentLoader;
+import dev.faultline.server.FaultlineServer;
+import dev.faultline.storage.Database;
+import dev.faultline.web.ServerOptions;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.web.server.context.WebServerApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/// A complete server in this process, with the built-in lessons.
+record InProcessServer(ConfigurableApplicationContext server) implements AutoCloseable {
+
+  private static final Duration TO_SETTLE = Duration.ofSeconds(30);
+
+  /// With a database of its own.
+  static InProcessServer start(Path content) throws IOException {
+    return start(content, Files.createTempDirectory("faultline-bench"));
+  }
+
+  static InProcessServer start(Path content, Path data) {
+    ServerOptions options =
+        new ServerOptions(0, "127.0.0.1", 0, data, new ServerOptions.Content(false, false), false);
+    // Or the database's thread and this one set logging up at once, which warns of that.
+    LoggerFactory.getILoggerFactory();
+    try {
+      ContentLoader loader = ContentLoader.open(ContentFolders.only(content));
+      return new InProcessServer(FaultlineServer.start(options, loader, Database.opening(data)));
+    } catch (ContentException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /// Waits until compilers have warmed up, as those of a server have long done.
+  void settle() throws InterruptedException {
+    Thread.sleep(TO_SETTLE);
+  }
+
+  /// With a slash at its end.
+  URI address() {
+    int port =
+        Objects.requireNonNull(((WebServerApplicationContext) server).getWebServer()).getPort();
+    return URI.create("http://127.0.0.1:" + port + "/");
+  }
+
+  @Override
+  public void close() {
+    server.close();
+  }
+}

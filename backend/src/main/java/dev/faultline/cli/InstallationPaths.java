@@ -1,0 +1,28 @@
+package dev.faultline.cli;
+
+import java.nio.file.Path;
+
+/// The content and data paths of this installation: below the folder that the launcher names, or
+/// below the working directory.
+final class InstallationPaths {
+
+  private InstallationPaths() {}
+
+  static Path content() {
+    return absolute(folder().resolve("content").toString());
+  }
+
+  static Path data() {
+    return folder().resolve("data");
+  }
+
+  /// A path as problems name it, wherever the reader of the message is.
+  static Path absolute(String path) {
+    return Path.of(path).toAbsolutePath().normalize();
+  }
+
+  /// The folder that the launcher names.
+  static Path folder() {
+    return Path.of(System.getProperty("faultline.home", "."));
+  }
+}

@@ -1,0 +1,117 @@
+package dev.faultline.cli;
+
+import dev.faultline.content.Catalogue;
+import dev.faultline.content.ContentFolders;
+import dev.faultline.content.Exercise;
+import dev.faultline.content.ExerciseLoader;
+import dev.faultline.content.Language;
+import dev.faultline.grader.GradingSecret;
+import dev.faultline.grader.SourceFile;
+import dev.faultline.intake.ReadFailure;
+import dev.faultline.intake.SelectedAnswer;
+import dev.faultline.intake.SubmissionReader;
+import dev.faultline.intake.SubmittedItem;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The command-line arguments that describe submissions: the exercise, the files and the secret.
+final class SubmissionArguments {
+
+  private SubmissionArguments() {}
+
+  /// The exercise `id`, for grading; empty, with the problems printed, if it cannot be loaded. The
+  /// whole catalogue is read only to explain a failure.
+  static Optional<Exercise> exercise(ContentFolders folders, String id, Console console)
+      throws UsageException {
+    Optional<Exercise> alone = ExerciseLoader.withoutProse(folders, id);
+    if (alone.isPresent()) {
+      return alone;
+    }
+    Optional<Catalogue> catalogue = CommandInputs.load(folders, console);
+    if (catalogue.isPresent() && catalogue.get().exercise(id).isEmpty()) {
+      throw new UsageException(
+          "there is no exercise '%s'; there are: %s"
+              .formatted(id, String.join(", ", CommandInputs.exerciseIds(catalogue.get()))));
+    }
+    return catalogue.flatMap(all -> all.exercise(id));
+  }
+
+  /// The files of one submission, of which `named` are files, folders or zip files.
+  static List<SourceFile> sources(List<String> named, Exercise exercise, Language language)
+      throws UsageException {
+    if (named.size() == 1 && !Files.exists(Path.of(named.getFirst()))) {
+      Optional<SourceFile> own = beside(exercise, named.getFirst());
+      if (own.isPresent()) {
+        return List.of(own.get());
+      }
+    }
+    List<SourceFile> files = new ArrayList<>();
+    for (String name : named) {
+      switch (SelectedAnswer.in(read(Path.of(name), Optional.empty(), language), exercise)) {
+        case SelectedAnswer.Found found -> files.addAll(found.files());
+        case SelectedAnswer.Missing missing ->
+            throw new UsageException(missing.why().words(language));
+      }
+    }
+    return files;
+  }
+
+  /// The strategy of that name beside `exercise`: one that is a change of the reference has no
+  /// file.
+  private static Optional<SourceFile> beside(Exercise exercise, String name) {
+    return exercise.strategies().stream()
+        .filter(source -> source.name().equals(name + ".java"))
+        .findFirst();
+  }
+
+  /// What a class handed in: a folder, a zip file, or a single file.
+  static SubmittedItem.Folder folder(Path named, Optional<Charset> zipEncoding, Language language)
+      throws UsageException {
+    if (!Files.exists(named)) {
+      throw new UsageException("there is no folder '" + named + "', nor a zip file of that name");
+    }
+    SubmittedItem item = read(named, zipEncoding, language);
+    return item instanceof SubmittedItem.Folder folder
+        ? folder
+        : new SubmittedItem.Folder(item.name(), List.of(item));
+  }
+
+  private static SubmittedItem read(Path named, Optional<Charset> zipEncoding, Language language)
+      throws UsageException {
+    try {
+      SubmittedItem item = SubmissionReader.read(named, zipEncoding);
+      if (item instanceof SubmittedItem.Closed(_, ReadFailure why)) {
+        throw new UsageException(why.words(language));
+      }
+      return item;
+    } catch (IOException _) {
+      throw new UsageException("file '" + named + "' can not be read");
+    }
+  }
+
+  /// The secret that is named, or that of the data folder; that one had to be made is said, since
+  /// no site judges by it.
+  static GradingSecret secret(Arguments arguments, Console console) throws UsageException {
+    Optional<String> hex = arguments.value("--secret");
+    if (hex.isEmpty()) {
+      Path data = arguments.path("--data", InstallationPaths.data());
+      if (!CommandInputs.hasSecret(data)) {
+        console.say(
+            "there was no secret in '%s', so a new one was made, and hidden runs are other ones than a"
+                    .formatted(data)
+                + " site's; name the data folder of its server with --data");
+      }
+      return CommandInputs.secretIn(data);
+    }
+    try {
+      return GradingSecret.ofHex(hex.get());
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("--secret is not usable: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package dev.faultline.lesson;
+
+import dev.faultline.content.Block;
+import dev.faultline.content.Catalogue;
+import dev.faultline.content.Heading;
+import dev.faultline.content.Language;
+import dev.faultline.content.LessonBacklinks;
+import dev.faultline.content.LessonText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/// A lesson's table of contents: its headings, with each exercise below its heading.
+///
+/// @param language of the page
+record TableOfContents(Catalogue catalogue, Language language) {
+
+  private static final Pattern HEADING = Pattern.compile("<h[2-4] id=\"([^\"]+)\">");
+  private static final int TOP = 2;
+
+  List<LessonView.Place> of(LessonText text) {
+    Map<String, Heading> headings =
+        text.headings().stream().collect(Collectors.toMap(Heading::id, Function.identity()));
+    List<LessonView.Place> places = new ArrayList<>();
+    for (Block block : text.blocks()) {
+      if (block instanceof Block.Prose(String html)) {
+        HEADING
+            .matcher(html)
+            .results()
+            .map(found -> headings.get(found.group(1)))
+            .forEach(heading ->
+                places.add(
+                    new LessonView.Place(
+                        heading.level(), heading.id(), heading.text(), "section")));
+      } else if (block instanceof Block.ExercisePlace(String id)) {
+        places.add(exercise(id, LessonBacklinks.idOf(block), places.isEmpty() ? TOP : TOP + 1));
+      }
+    }
+    return places;
+  }
+
+  private LessonView.Place exercise(String id, String place, int level) {
+    return catalogue
+        .puzzle(id)
+        .map(puzzle -> new LessonView.Place(level, place, puzzle.title().in(language), "puzzle"))
+        .orElseGet(() ->
+            new LessonView.Place(
+                level,
+                place,
+                catalogue.exercise(id).orElseThrow().title().in(language),
+                "exercise"));
+  }
+}

@@ -1,0 +1,166 @@
+package dev.faultline.storage;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+
+/// The backups in `copies` below the data folder. A backup gets its name only after it has been
+/// verified and is on disk.
+public final class BackupStore {
+
+  /// Why a backup was made. Each kind is rotated separately, so none displaces another.
+  enum Kind {
+    SCHEDULED("", 3),
+    BEFORE_MIGRATION("-before-migration", 3),
+    MANUAL("-manual", Integer.MAX_VALUE);
+
+    private final String suffix;
+    private final int kept;
+
+    Kind(String suffix, int kept) {
+      this.suffix = suffix;
+      this.kept = kept;
+    }
+
+    private boolean includes(Path file) {
+      return file.getFileName().toString().matches("faultline-[0-9TZ-]+" + suffix + "\\.zip");
+    }
+  }
+
+  /// The copy, the same while its secrets are added, and what it is read from.
+  private static final int ROOM_FACTOR = 3;
+
+  /// Begins the name of a backup that is being written.
+  private static final String UNFINISHED = "part";
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH-mm-ss'Z'").withZone(ZoneOffset.UTC);
+
+  private final Path data;
+  private final Path folder;
+
+  /// @param data the data folder
+  public BackupStore(Path data) {
+    this.data = data;
+    this.folder = data.resolve("copies");
+  }
+
+  /// The backups of all kinds, the newest first.
+  public List<Path> all() throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .filter(file -> Arrays.stream(Kind.values()).anyMatch(kind -> kind.includes(file)))
+          .sorted(Comparator.reverseOrder())
+          .toList();
+    }
+  }
+
+  /// Makes a scheduled backup of `database`, which may be in use. Empty when the disk has no room.
+  public Optional<Path> make(DataSource database, Instant now) throws IOException, SQLException {
+    return new DiskSpace(data).freeBytes() < neededBytes()
+        ? Optional.empty()
+        : Optional.of(make(database, now, Kind.SCHEDULED));
+  }
+
+  /// Makes a backup, and deletes the oldest of its kind when there are too many.
+  Path make(DataSource database, Instant now, Kind kind) throws IOException, SQLException {
+    long freeBytes = new DiskSpace(data).freeBytes();
+    if (freeBytes < neededBytes()) {
+      throw new IOException(
+          "a backup needs %d free bytes on the disk, which has %d; free some space"
+              .formatted(neededBytes(), freeBytes));
+    }
+    Files.createDirectories(folder, DataFiles.PRIVATE_FOLDER);
+    DataFiles.copyOwner(Database.file(data), folder);
+    deleteUnfinished();
+    Path backup = unused(now, time -> folder.resolve("faultline-" + time + kind.suffix + ".zip"));
+    Path work = Files.createTempDirectory(folder, UNFINISHED);
+    try {
+      DataFiles.copyOwner(folder, work);
+      Path zip = work.resolve("backup.zip");
+      BackupArchive.write(database, data, zip);
+      BackupArchive.extractAndRead(zip, work);
+      DataFiles.copyOwner(folder, zip);
+      DataFiles.moveDurably(zip, backup);
+    } finally {
+      DataFiles.deleteTree(work);
+    }
+    deleteOld(kind, backup);
+    return backup;
+  }
+
+  /// Replaces the database and secrets with those in `copy`. What they replace is kept.
+  ///
+  /// @return the folder that now holds the replaced files
+  /// @throws IOException also when `copy` is damaged or no backup; then nothing has changed
+  public Path restore(Path copy, Instant now) throws IOException, SQLException {
+    Files.createDirectories(data);
+    Path work = Files.createTempDirectory(data, "restoring");
+    try {
+      List<Path> files = BackupArchive.extractAndRead(copy, work);
+      Path before = unused(now, time -> data.resolve("before-" + time));
+      Files.createDirectory(before, DataFiles.PRIVATE_FOLDER);
+      for (Path file : files) {
+        Path target = data.resolve(file.getFileName());
+        DataFiles.copyOwner(Files.exists(target) ? target : data, file);
+        if (Files.exists(target)) {
+          Files.move(target, before.resolve(file.getFileName()));
+        }
+        DataFiles.moveDurably(file, target);
+      }
+      return before;
+    } finally {
+      DataFiles.deleteTree(work);
+    }
+  }
+
+  private long neededBytes() throws IOException {
+    return ROOM_FACTOR * Files.size(Database.file(data)) + DiskSpace.LEAST_BYTES;
+  }
+
+  /// The path named after the first second from `now` on that is not taken.
+  private static Path unused(Instant now, Function<String, Path> named) {
+    return Stream.iterate(now, time -> time.plusSeconds(1))
+        .map(time -> named.apply(TIME.format(time)))
+        .filter(path -> !Files.exists(path))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void deleteUnfinished() throws IOException {
+    try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(folder, UNFINISHED + "*")) {
+      for (Path leftover : leftovers) {
+        DataFiles.deleteTree(leftover);
+      }
+    }
+  }
+
+  /// The largest stays too: if a database was lost and recreated unnoticed, backups of the new one
+  /// must not displace all backups of the old one. So does `newest`, even if the clock was set
+  /// back.
+  private void deleteOld(Kind kind, Path newest) throws IOException {
+    List<Path> all = all().stream().filter(kind::includes).toList();
+    Optional<Path> largest =
+        all.stream().max(Comparator.comparingLong(copy -> copy.toFile().length()));
+    for (Path old : all.stream().skip(kind.kept).toList()) {
+      if (!old.equals(newest) && !largest.equals(Optional.of(old))) {
+        Files.delete(old);
+      }
+    }
+  }
+}

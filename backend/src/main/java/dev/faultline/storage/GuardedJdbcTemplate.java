@@ -1,0 +1,25 @@
+package dev.faultline.storage;
+
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.PreparedStatementCreator;
+import org.springframework.jdbc.core.PreparedStatementSetter;
+
+/// The JDBC template through which all statements reach the database. Those that change something
+/// need room on the disk; those that read do not.
+public final class GuardedJdbcTemplate extends JdbcTemplate {
+
+  private final DiskSpace diskSpace;
+
+  public GuardedJdbcTemplate(DataSource database, DiskSpace diskSpace) {
+    super(database);
+    this.diskSpace = diskSpace;
+  }
+
+  @Override
+  protected int update(PreparedStatementCreator creator, @Nullable PreparedStatementSetter setter) {
+    diskSpace.require();
+    return super.update(creator, setter);
+  }
+}

@@ -1,0 +1,66 @@
+package dev.faultline.submission;
+
+import dev.faultline.grader.Submission;
+import dev.faultline.grader.Verdict;
+import dev.faultline.progress.ExerciseProgress;
+import dev.faultline.progress.ProgressTable;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// The tables that a submission is written to.
+@Component
+record SubmissionTables(
+    SubmissionTable submissions,
+    VerdictTable verdicts,
+    ProgressTable progress,
+    TransactionOperations transactions,
+    RecheckQueue due) {
+
+  /// Keeps a verdict and what is reached by it: both, or neither. Where the submission was deleted
+  /// while it was judged, nothing is left of it.
+  void judged(StoredSubmission submission, Verdict verdict) {
+    @Nullable ExtendedCheckState look = look(submission, verdict);
+    ExerciseProgress reached =
+        ExerciseProgress.by(submission.id(), submission.mode(), verdict, submission.createdAt());
+    transactions.executeWithoutResult(_ ->
+        submissions
+            .find(submission.id())
+            .filter(found -> verdicts.append(found.id(), verdict, look))
+            .ifPresent(found -> progress.add(found.visitor(), reached)));
+    if (look != null) {
+      due.add(submission.id());
+    }
+  }
+
+  /// Puts `verdict` in the place of one that a second look took back, and what is reached by all
+  /// verdicts that stand in the place of what was.
+  void takenBack(StoredSubmission submission, Verdict verdict) {
+    transactions.executeWithoutResult(_ ->
+        submissions
+            .find(submission.id())
+            .ifPresent(found -> {
+              verdicts.takeBack(found.id(), verdict);
+              progress.replace(found.visitor(), found.exercise(), reached(found));
+            }));
+  }
+
+  private List<ExerciseProgress> reached(StoredSubmission one) {
+    return submissions.of(one.visitor(), one.exercise()).stream()
+        .flatMap(each ->
+            verdicts
+                .latest(each.id())
+                .map(verdict ->
+                    ExerciseProgress.by(each.id(), each.mode(), verdict, each.createdAt()))
+                .stream())
+        .toList();
+  }
+
+  /// Every pass that counts is looked at again.
+  private static @Nullable ExtendedCheckState look(StoredSubmission submission, Verdict verdict) {
+    return submission.mode() == Submission.Mode.SUBMIT && verdict.verdict() == Verdict.Kind.PASSED
+        ? ExtendedCheckState.DUE
+        : null;
+  }
+}

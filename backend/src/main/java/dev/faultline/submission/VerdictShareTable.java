@@ -1,0 +1,109 @@
+package dev.faultline.submission;
+
+import dev.faultline.visitor.ExportZip;
+import dev.faultline.visitor.UserRecords;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.OffsetDateTime;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The table of shared verdicts; each has one URL until it is revoked.
+@Repository
+final class VerdictShareTable implements UserRecords {
+
+  private static final int TOKEN_BYTES = 16;
+
+  private final JdbcClient jdbc;
+  private final Clock clock;
+  private final SecureRandom random = new SecureRandom();
+
+  VerdictShareTable(JdbcClient jdbc, Clock clock) {
+    this.jdbc = jdbc;
+    this.clock = clock;
+  }
+
+  /// Gives `submission` an address of its own, unless it has one.
+  void give(StoredSubmission submission) {
+    byte[] token = new byte[TOKEN_BYTES];
+    random.nextBytes(token);
+    jdbc.sql(
+            """
+            insert into shared_verdict (token, submission, visitor, created_at)
+            values (:token, :submission, :visitor, :now)
+            on conflict do nothing
+            """)
+        .param("token", Base64.getUrlEncoder().withoutPadding().encodeToString(token))
+        .param("submission", submission.id())
+        .param("visitor", submission.visitor())
+        .param("now", OffsetDateTime.now(clock))
+        .update();
+  }
+
+  /// Takes the address of `submission` back; from now on it leads nowhere.
+  void takeBack(UUID submission) {
+    jdbc.sql("delete from shared_verdict where submission = :submission")
+        .param("submission", submission)
+        .update();
+  }
+
+  /// What stands in the address of `submission`, where it was given to others.
+  Optional<String> token(UUID submission) {
+    return jdbc.sql("select token from shared_verdict where submission = :submission")
+        .param("submission", submission)
+        .query(String.class)
+        .optional();
+  }
+
+  /// The submission that `token` stands for.
+  Optional<UUID> submission(String token) {
+    return jdbc.sql("select submission from shared_verdict where token = :token")
+        .param("token", token)
+        .query(UUID.class)
+        .optional();
+  }
+
+  @Override
+  public List<String> tables() {
+    return List.of("shared_verdict");
+  }
+
+  @Override
+  public void export(UUID visitor, ExportZip export) {
+    List<List<?>> rows = new ArrayList<>();
+    rows.add(List.of("submission", "address"));
+    jdbc.sql(
+            """
+            select submission, token from shared_verdict
+            where visitor = :visitor order by created_at, token
+            """)
+        .param("visitor", visitor)
+        .query((row, _) ->
+            List.of(
+                row.getObject("submission", UUID.class),
+                SharedVerdictPages.address(row.getString("token"), export.language())))
+        .list()
+        .forEach(rows::add);
+    export.addTable("shared.csv", rows);
+  }
+
+  @Override
+  public void move(UUID from, UUID to) {
+    jdbc.sql("update shared_verdict set visitor = :to where visitor = :from")
+        .param("from", from)
+        .param("to", to)
+        .update();
+  }
+
+  @Override
+  public void delete(UUID visitor) {
+    jdbc.sql("delete from shared_verdict where visitor = :visitor")
+        .param("visitor", visitor)
+        .update();
+  }
+}

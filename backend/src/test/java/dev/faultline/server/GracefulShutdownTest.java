@@ -1,0 +1,90 @@
+package dev.faultline.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.storage.Database;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.HttpStatusCode;
+import org.springframework.web.reactive.function.client.WebClientRequestException;
+
+/// A whole server process that is told to stop in the middle of its work.
+class GracefulShutdownTest {
+
+  private static final int VISITORS = 8;
+  private static final int SAVED_BEFORE = 5;
+
+  @TempDir private Path folder;
+
+  @Test
+  void stoppedServerAnswersWhatItWasAskedAndKeepsWhatItAnswered() throws Exception {
+    Path data = folder.resolve("data");
+    CountDownLatch busy = new CountDownLatch(VISITORS);
+    List<Future<String>> last = new ArrayList<>();
+    String reported;
+    try (ServedProcess server = ServedProcess.start(data);
+        ExecutorService visitors = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int visitor = 0; visitor < VISITORS; visitor++) {
+        String name = "v" + visitor;
+        last.add(visitors.submit(() -> lastSaved(server.browser(), name, busy)));
+      }
+      busy.await();
+      server.stop();
+      reported = server.reportedUntilItsEnd();
+    }
+
+    assertThat(reported.lines()).last().isEqualTo("faultline: stopped");
+    assertThat(reported).doesNotContain("Exception", "ERROR");
+    try (Connection database = Database.openedForReading(data);
+        ResultSet drafts = database.createStatement().executeQuery("select source from draft")) {
+      List<String> kept = new ArrayList<>();
+      while (drafts.next()) {
+        kept.add(drafts.getString(1));
+      }
+      for (Future<String> draft : last) {
+        assertThat(kept).containsAnyOf(draft.get(), next(draft.get()));
+      }
+    }
+  }
+
+  /// What may stand in the place of `saved`: the next one was taken as well, and its answer cut
+  /// off.
+  private static String next(String saved) {
+    int dash = saved.indexOf('-');
+    return saved.substring(0, dash + 1) + (Integer.parseInt(saved.substring(dash + 1)) + 1);
+  }
+
+  /// Saves one draft after another until the server is gone; returns the last that it took.
+  private static String lastSaved(Browser browser, String name, CountDownLatch busy) {
+    String last = "";
+    try {
+      browser.get("/drafts/paxos/acceptor");
+      for (int count = 0; ; count++) {
+        String next = name + "-" + count;
+        HttpStatusCode answer =
+            browser
+                .sendJson("PUT", "/drafts/paxos/acceptor", "{\"source\":\"" + next + "\"}")
+                .getStatus();
+        assertThat(answer).isEqualTo(HttpStatus.NO_CONTENT);
+        last = next;
+        if (count == SAVED_BEFORE) {
+          busy.countDown();
+        }
+      }
+    } catch (WebClientRequestException _) {
+      return last;
+    } finally {
+      busy.countDown();
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package dev.faultline.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.content.Language;
+import dev.faultline.visitor.ExportZip;
+import dev.faultline.visitor.UserRecords;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// Whatever is a visitor's can be taken home, moved and deleted, whichever table it is in.
+class UserRecordsTest {
+
+  private static TestServer server;
+  private static JdbcClient jdbc;
+
+  @BeforeAll
+  static void start(@TempDir Path data) {
+    server = TestServer.start(data, ScriptedGrader.willing(FailingRun::verdictOn));
+    jdbc = server.context().getBean(JdbcClient.class);
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  @Test
+  void everyTableOfVisitorsIsAnsweredFor() {
+    assertThat(all().stream().flatMap(each -> each.tables().stream()))
+        .as("let the class of the table implement Belongings")
+        .containsExactlyInAnyOrderElementsOf(tablesOfVisitors());
+  }
+
+  @Test
+  void allIsMovedAndThenDeleted() {
+    UUID visitor = busyVisitor();
+    UUID other = new UUID(7, 7);
+
+    all().forEach(each -> each.move(visitor, other));
+
+    assertThat(rowsOf(visitor)).allSatisfy((table, rows) -> assertThat(rows).as(table).isZero());
+    assertThat(rowsOf(other)).containsEntry("submission", 1).containsEntry("draft", 1);
+
+    all().forEach(each -> each.delete(other));
+
+    assertThat(rowsOf(other)).allSatisfy((table, rows) -> assertThat(rows).as(table).isZero());
+    assertThat(jdbc.sql("select count(*) from run_trace").query(Integer.class).single()).isZero();
+  }
+
+  @Test
+  void exportHoldsSourcesVerdictsAndTables() throws IOException {
+    UUID visitor = busyVisitor();
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ExportZip export = new ExportZip(bytes, Language.EN)) {
+      all().forEach(each -> each.export(visitor, export));
+    }
+
+    Map<String, String> files = unpacked(bytes.toByteArray());
+
+    assertThat(files).containsEntry("drafts/paxos/acceptor.java", "class Mine {}");
+    assertThat(files.get("submissions.csv")).contains("paxos/acceptor,submit,failed");
+    assertThat(files.keySet())
+        .anyMatch(name -> name.matches("submissions/paxos/acceptor/.*Z/MyAcceptor.java"))
+        .anyMatch(name -> name.matches("submissions/paxos/acceptor/.*Z/verdict.json"));
+    all().forEach(each -> each.delete(visitor));
+  }
+
+  /// Somebody with a submission, its verdict, and a draft.
+  private static UUID busyVisitor() {
+    Browser browser = server.browser();
+    UUID submission = browser.submitted("paxos/acceptor", "class A {}");
+    browser.sendJson("PUT", "/drafts/paxos/acceptor", "{\"source\": \"class Mine {}\"}");
+    browser.get("/en/submissions/" + submission + "/events");
+    return jdbc.sql("select visitor from submission where id = :id")
+        .param("id", submission)
+        .query(UUID.class)
+        .single();
+  }
+
+  private static Collection<UserRecords> all() {
+    return server.context().getBeansOfType(UserRecords.class).values();
+  }
+
+  private static List<String> tablesOfVisitors() {
+    return jdbc.sql(
+            """
+            select lower(table_name) from information_schema.columns
+            where lower(column_name) = 'visitor'
+            """)
+        .query(String.class)
+        .list();
+  }
+
+  private static Map<String, Integer> rowsOf(UUID visitor) {
+    Map<String, Integer> rows = new TreeMap<>();
+    for (String table : tablesOfVisitors()) {
+      String count = "select count(*) from " + table + " where visitor = :visitor";
+      rows.put(table, jdbc.sql(count).param("visitor", visitor).query(Integer.class).single());
+    }
+    return rows;
+  }
+
+  private static Map<String, String> unpacked(byte[] zip) throws IOException {
+    Map<String, String> files = new TreeMap<>();
+    List<String> twice = new ArrayList<>();
+    try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(zip))) {
+      for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+        String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        if (files.put(entry.getName(), text) != null) {
+          twice.add(entry.getName());
+        }
+      }
+    }
+    assertThat(twice).isEmpty();
+    return files;
+  }
+}

@@ -1,0 +1,81 @@
+package dev.faultline.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+class BackupStoreTest {
+
+  private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
+
+  @TempDir private Path data;
+
+  @Test
+  void copyBringsBackWhatWasThereAndKeepsWhatWasInItsPlace() throws Exception {
+    BackupStore copies = new BackupStore(data);
+    Files.writeString(data.resolve("server.key"), "the key");
+    try (Database database = Database.opening(data).join()) {
+      JdbcClient jdbc = JdbcClient.create(database);
+      jdbc.sql("create table kept (text varchar)").update();
+      jdbc.sql("insert into kept values ('first')").update();
+      assertThat(copies.make(database, NOON)).isPresent();
+      jdbc.sql("insert into kept values ('second')").update();
+    }
+    Files.writeString(Database.file(data), "damaged");
+    Files.writeString(data.resolve("server.key"), "another key");
+
+    Path before = copies.restore(copies.all().getFirst(), NOON);
+
+    assertThat(before.resolve("faultline.mv.db")).hasContent("damaged");
+    assertThat(before.resolve("server.key")).hasContent("another key");
+    assertThat(data.resolve("server.key")).hasContent("the key");
+    assertThat(
+            PosixFilePermissions.toString(Files.getPosixFilePermissions(copies.all().getFirst())))
+        .isEqualTo("rw-------");
+    try (Database database = Database.opening(data).join()) {
+      assertThat(
+              JdbcClient.create(database).sql("select text from kept").query(String.class).list())
+          .containsExactly("first");
+    }
+  }
+
+  @Test
+  void oldCopiesGoButNotTheLargest() throws Exception {
+    BackupStore copies = new BackupStore(data);
+    Path large = Files.createDirectories(data.resolve("copies")).resolve(name("01T10"));
+    Files.write(large, new byte[1 << 20]);
+    try (Database database = Database.opening(data).join()) {
+      for (int hour = 0; hour < 4; hour++) {
+        assertThat(copies.make(database, NOON.plusSeconds(3600L * hour))).isPresent();
+      }
+    }
+
+    assertThat(copies.all())
+        .extracting(copy -> copy.getFileName().toString())
+        .containsExactly(name("01T15"), name("01T14"), name("01T13"), name("01T10"));
+  }
+
+  @Test
+  void kindsAreRotatedSeparatelyAndManualBackupsStay() throws Exception {
+    BackupStore copies = new BackupStore(data);
+    try (Database database = Database.opening(data).join()) {
+      Path scheduled = copies.make(database, NOON).orElseThrow();
+      for (int i = 0; i < 5; i++) {
+        // Within one second, too, each gets a name of its own.
+        copies.make(database, NOON.plusSeconds(1), BackupStore.Kind.MANUAL);
+      }
+
+      assertThat(copies.all()).hasSize(6).endsWith(scheduled);
+    }
+  }
+
+  private static String name(String hour) {
+    return "faultline-2026-01-" + hour + "-00-00Z.zip";
+  }
+}

@@ -1,0 +1,154 @@
+package dev.faultline.content;
+
+import dev.faultline.grader.GradingSecret;
+import dev.faultline.grader.Judge;
+import dev.faultline.grader.SourceFile;
+import dev.faultline.grader.Submission;
+import dev.faultline.grader.Verdict;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+
+/// Validates an exercise before learners see it: correct strategies pass and wrong ones fail on
+/// their named property, under every secret, with the same result twice, and within half of the
+/// step budget.
+public final class ExerciseValidator {
+
+  private final int strategiesAtOnce;
+  private final Care care;
+  private final int thoroughSecrets;
+
+  /// How often each strategy is judged.
+  private enum Care {
+    ONCE,
+    TWICE,
+    TWICE_AND_A_SECOND_LOOK
+  }
+
+  /// Judges as many strategies at once as there are processors.
+  public ExerciseValidator() {
+    this(Runtime.getRuntime().availableProcessors());
+  }
+
+  /// Judges so many strategies at once.
+  public ExerciseValidator(int strategiesAtOnce) {
+    this(strategiesAtOnce, Care.TWICE, Integer.MAX_VALUE);
+  }
+
+  private ExerciseValidator(int strategiesAtOnce, Care care, int thoroughSecrets) {
+    this.strategiesAtOnce = strategiesAtOnce;
+    this.care = care;
+    this.thoroughSecrets = thoroughSecrets;
+  }
+
+  /// The same, but that it also looks again at what passes, under the first secret.
+  public ExerciseValidator lookingAgain() {
+    return new ExerciseValidator(strategiesAtOnce, Care.TWICE_AND_A_SECOND_LOOK, thoroughSecrets);
+  }
+
+  /// The same, but that under the secrets after the first `count` it only counts errors: each
+  /// strategy is judged once, and not much further than to the family that catches it.
+  public ExerciseValidator quickAfter(int count) {
+    return new ExerciseValidator(strategiesAtOnce, care, count);
+  }
+
+  /// The same, for whoever holds the digests against those of an earlier time.
+  ExerciseValidator judgingOnce() {
+    return new ExerciseValidator(strategiesAtOnce, Care.ONCE, thoroughSecrets);
+  }
+
+  /// Has processes of `judge` start faster, before it is asked to check `exercises`.
+  public static void train(Judge judge, List<Exercise> exercises) {
+    exercises.stream()
+        .findFirst()
+        .ifPresent(it -> judge.train(it.spec(), List.of(it.starterFile())));
+  }
+
+  /// Checks `exercise` under each of `secrets`: every strategy is judged twice, first in a runner
+  /// that is kept for this check, then in a fresh one with the secrets in reverse order.
+  public ValidationReport check(Exercise exercise, Judge judge, List<GradingSecret> secrets)
+      throws InterruptedException {
+    List<SourceFile> strategies = exercise.strategies();
+    UUID author = UUID.randomUUID();
+    List<List<SingleSecretValidation.Judgements>> judged = new ArrayList<>();
+    try (ExecutorService judges =
+        Executors.newFixedThreadPool(
+            strategiesAtOnce, Thread.ofPlatform().name("gate").factory())) {
+      List<Callable<List<SingleSecretValidation.Judgements>>> tasks =
+          strategies.stream()
+              .map(strategy -> task(exercise, strategy, judge, secrets, author))
+              .toList();
+      for (Future<List<SingleSecretValidation.Judgements>> task : judges.invokeAll(tasks)) {
+        judged.add(task.get());
+      }
+    } catch (ExecutionException e) {
+      throw new IllegalStateException(exercise.id() + " could not be judged", e.getCause());
+    } finally {
+      judge.dismiss(author);
+    }
+    List<ValidationReport.Row> rows = new ArrayList<>();
+    for (int i = 0; i < secrets.size(); i++) {
+      int secret = i;
+      rows.addAll(
+          new SingleSecretValidation(
+                  exercise, source -> judged.get(strategies.indexOf(source)).get(secret))
+              .rows());
+    }
+    return new ValidationReport(exercise.id(), exercise.spec().version(), rows);
+  }
+
+  private Callable<List<SingleSecretValidation.Judgements>> task(
+      Exercise exercise, SourceFile strategy, Judge judge, List<GradingSecret> all, UUID author) {
+    Submission submission =
+        new Submission(exercise.spec(), List.of(strategy), Submission.Mode.SUBMIT);
+    List<GradingSecret> secrets = all.subList(0, Math.min(thoroughSecrets, all.size()));
+    List<GradingSecret> further = all.subList(secrets.size(), all.size());
+    return () -> {
+      List<Verdict> first = judge.judgeUnder(secrets, submission, author);
+      List<Verdict> second =
+          care == Care.ONCE ? first : judge.judgeUnder(secrets.reversed(), submission).reversed();
+      List<SingleSecretValidation.Judgements> judged = new ArrayList<>();
+      for (int i = 0; i < secrets.size(); i++) {
+        judged.add(new SingleSecretValidation.Judgements(first.get(i), second.get(i)));
+      }
+      if (care == Care.TWICE_AND_A_SECOND_LOOK
+          && first.getFirst().verdict() == Verdict.Kind.PASSED) {
+        judge
+            .lookAgain(submission, secrets.getFirst(), first.getFirst())
+            .filter(last -> last.verdict() != Verdict.Kind.PASSED)
+            .ifPresent(last -> judged.set(0, new SingleSecretValidation.Judgements(last, last)));
+      }
+      if (!further.isEmpty()) {
+        FirstFailure.under(further, submission, first, judge::judgeUnder)
+            .forEach(once -> judged.add(new SingleSecretValidation.Judgements(once, once)));
+      }
+      return judged;
+    };
+  }
+
+  /// The first `count` of the gate's own secrets, the same on every machine: SHA-256 of their
+  /// numbers.
+  public static List<GradingSecret> fixedSecrets(int count) {
+    return IntStream.range(0, count).mapToObj(ExerciseValidator::fixedSecret).toList();
+  }
+
+  private static GradingSecret fixedSecret(int number) {
+    try {
+      byte[] text = ("faultline gate secret " + number).getBytes(StandardCharsets.UTF_8);
+      byte[] hash = MessageDigest.getInstance("SHA-256").digest(text);
+      return GradingSecret.ofHex(HexFormat.of().formatHex(hash));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
+  }
+}

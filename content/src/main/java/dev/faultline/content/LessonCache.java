@@ -1,0 +1,67 @@
+package dev.faultline.content;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/// Caches valid lessons, so that an edit causes only one lesson to be read again. A lesson follows
+/// from its own files, the glossary, and the folders that it links to; it is read again when one of
+/// these is another. Safe to be called from any thread.
+final class LessonCache {
+
+  private static final int AT_MOST = 500;
+
+  private final Cache<LinkTargets.LessonFolder, Kept> kept =
+      Caffeine.newBuilder().maximumSize(AT_MOST).executor(Runnable::run).build();
+
+  private record Kept(
+      FolderFingerprint files,
+      Glossary glossary,
+      Set<LinkTargets.LessonFolder> linked,
+      ParsedLesson lesson,
+      List<Anchor> anchors) {
+
+    boolean holdsFor(LinkTargets site, FolderFingerprint now) {
+      return files.equals(now)
+          && glossary.equals(site.glossary())
+          && linked.stream().allMatch(other -> other.equals(site.lessons().get(other.id())));
+    }
+
+    /// The lesson, of which what is found out later is told to `findings`.
+    ParsedLesson tellingTo(ContentFindings findings) {
+      for (Anchor anchor : anchors) {
+        FileProblems problems = new FileProblems(anchor.problems().file(), findings.problems());
+        findings.anchors().add(new Anchor(problems, anchor.line(), anchor.lessonId(), anchor.id()));
+      }
+      FileProblems problems = new FileProblems(lesson.problems().file(), findings.problems());
+      return new ParsedLesson(lesson.lesson(), problems, lesson.after());
+    }
+  }
+
+  /// What {@link LessonReader#read} gives.
+  ///
+  /// @param findings of this lesson alone
+  Optional<ParsedLesson> read(
+      LinkTargets site, LinkTargets.LessonFolder folder, ContentFindings findings) {
+    Path place = folder.root().resolve(folder.path());
+    FolderFingerprint files = FolderFingerprint.ofFolder(place, FolderFingerprint.empty());
+    Optional<Kept> known =
+        Optional.ofNullable(kept.getIfPresent(folder)).filter(it -> it.holdsFor(site, files));
+    if (known.isPresent()) {
+      return Optional.of(known.get().tellingTo(findings));
+    }
+    Set<LinkTargets.LessonFolder> linked = new HashSet<>();
+    Optional<ParsedLesson> read =
+        new LessonReader(site.noting(linked::add), folder, findings).read();
+    boolean wasAtRest = files.equals(FolderFingerprint.ofFolder(place, files));
+    if (read.isPresent() && findings.problems().isEmpty() && wasAtRest) {
+      List<Anchor> anchors = List.copyOf(findings.anchors());
+      kept.put(folder, new Kept(files, site.glossary(), linked, read.get(), anchors));
+    }
+    return read;
+  }
+}

@@ -1,0 +1,122 @@
+package dev.faultline.content;
+
+import dev.faultline.content.Outline.LessonOutline;
+import dev.faultline.content.Outline.PartOutline;
+import dev.faultline.content.wording.AuthoringError;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/// Finds the folders of the lessons in an outline, by their names without the number prefix.
+final class LinkTargetsReader {
+
+  static final String LESSONS = "lessons";
+
+  private final Path root;
+  private final List<ContentProblem> problems;
+  private final Map<String, LinkTargets.LessonFolder> lessons = new HashMap<>();
+
+  /// @param root the content folder
+  LinkTargetsReader(Path root, List<ContentProblem> problems) {
+    this.root = root;
+    this.problems = problems;
+  }
+
+  /// The lessons of `outline` by id, which is that of this folder.
+  Map<String, LinkTargets.LessonFolder> read(Outline outline) {
+    Map<String, String> partFolders = byId(LESSONS, "part");
+    for (PartOutline part : outline.parts()) {
+      String folder = partFolders.remove(part.id());
+      addPart(outline, part, Optional.ofNullable(folder));
+    }
+    for (String folder : partFolders.values()) {
+      if (Files.isDirectory(root.resolve(folder))) {
+        problem(folder, "folder.part", FolderName.idOf(nameOf(folder)), Outline.FILE);
+      }
+    }
+    return lessons;
+  }
+
+  private void addPart(Outline outline, PartOutline part, Optional<String> partFolder) {
+    Map<String, String> found = partFolder.map(f -> byId(f, "lesson")).orElseGet(Map::of);
+    for (LessonOutline lesson : part.lessons()) {
+      String planned = LESSONS + "/" + part.id() + "/" + lesson.id();
+      String folder = found.getOrDefault(lesson.id(), planned);
+      boolean written = found.containsKey(lesson.id()) && Files.isDirectory(root.resolve(folder));
+      Set<String> exercises = written ? exercises(folder) : Set.of();
+      lessons.put(
+          lesson.id(),
+          new LinkTargets.LessonFolder(lesson.id(), part.id(), root, folder, written, exercises));
+    }
+    found.forEach((id, folder) -> {
+      if (part.lessons().stream().noneMatch(lesson -> lesson.id().equals(id))) {
+        problems.add(new ContentProblem(folder, 1, unlisted(outline, part, id)));
+      }
+    });
+  }
+
+  private static AuthoringError unlisted(Outline outline, PartOutline part, String id) {
+    return outline.parts().stream()
+        .filter(other -> other.lessons().stream().anyMatch(lesson -> lesson.id().equals(id)))
+        .findFirst()
+        .map(other -> AuthoringError.of("folder.lesson.elsewhere", id, part.id(), other.id()))
+        .orElse(AuthoringError.of("folder.lesson", id, part.id(), Outline.FILE));
+  }
+
+  /// What lies in `folder`: paths by the ids that their names stand for, in the listing's order.
+  ///
+  /// @param what is looked for there: `part` or `lesson`
+  private Map<String, String> byId(String folder, String what) {
+    Map<String, String> found = new LinkedHashMap<>();
+    for (String name : FolderListing.names(root, folder, problems)) {
+      String path = folder + "/" + name;
+      String first = found.putIfAbsent(FolderName.idOf(name), path);
+      if (first != null) {
+        problem(path, "folder." + what + ".twice", FolderName.idOf(name), first);
+      }
+    }
+    return found;
+  }
+
+  /// Names of the exercises' folders in a lesson's folder; what else lies there is a problem.
+  private Set<String> exercises(String folder) {
+    Set<String> exercises = new TreeSet<>();
+    for (String name : FolderListing.names(root, folder, problems)) {
+      String path = folder + "/" + name;
+      if (name.equals(FigureReader.FOLDER)
+          || name.equals(LessonRuns.FOLDER)
+          || isLessonFile(name)) {
+        continue;
+      }
+      if (!Files.isDirectory(root.resolve(path))) {
+        problem(path, "folder.file");
+      } else if (!name.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*")) {
+        problem(path, "folder.exercise.name", name);
+      } else if (!Files.isRegularFile(root.resolve(path + "/" + ExerciseFolder.FILE))) {
+        problem(path, "folder.exercise.empty", ExerciseFolder.FILE);
+      } else {
+        exercises.add(name);
+      }
+    }
+    return exercises;
+  }
+
+  private static boolean isLessonFile(String name) {
+    return Stream.of(Language.values()).map(LessonReader::fileName).anyMatch(name::equals);
+  }
+
+  private static String nameOf(String path) {
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+
+  private void problem(String path, String mistake, Object... arguments) {
+    problems.add(new ContentProblem(path, 1, AuthoringError.of(mistake, arguments)));
+  }
+}

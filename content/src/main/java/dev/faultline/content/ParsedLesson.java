@@ -1,0 +1,9 @@
+package dev.faultline.content;
+
+import java.util.List;
+
+/// A parsed lesson, with the line numbers that later checks report.
+///
+/// @param problems of its Chinese file
+/// @param after what it builds on, with lines of that file
+record ParsedLesson(Lesson lesson, FileProblems problems, List<YamlText> after) {}

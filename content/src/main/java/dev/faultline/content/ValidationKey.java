@@ -1,0 +1,30 @@
+package dev.faultline.content;
+
+import dev.faultline.grader.ExerciseSpec;
+import dev.faultline.grader.SourceFile;
+import java.util.List;
+
+/// Everything about an exercise that validation depends on: exercises with equal keys have the same
+/// result.
+public record ValidationKey(
+    ExerciseSpec spec,
+    String starter,
+    SourceFile reference,
+    List<WrongStrategy> wrong,
+    List<SourceFile> right) {
+
+  public ValidationKey {
+    wrong = List.copyOf(wrong);
+    right = List.copyOf(right);
+  }
+
+  /// That of `exercise`.
+  public static ValidationKey of(Exercise exercise) {
+    return new ValidationKey(
+        exercise.spec(),
+        exercise.starter(),
+        exercise.reference(),
+        exercise.wrong(),
+        exercise.right());
+  }
+}

@@ -1,0 +1,14 @@
+package dev.faultline.content.markdown;
+
+/// The destination of a link.
+public sealed interface LinkDestination {
+
+  /// To an address.
+  record Address(String href) implements LinkDestination {}
+
+  /// To a lesson that is still to be written: its text is shown without a link.
+  record Planned() implements LinkDestination {}
+
+  /// To nothing; the problem has been taken down.
+  record Broken() implements LinkDestination {}
+}

@@ -1,0 +1,25 @@
+package dev.faultline.content.markdown;
+
+import dev.faultline.content.wording.AuthoringError;
+
+/// The context that a Markdown text is read in, which also receives its errors.
+public interface MarkdownContext {
+
+  /// Takes down a mistake.
+  ///
+  /// @param line in the file that the text stands in, from 1
+  void problem(int line, AuthoringError mistake);
+
+  /// Takes down the mistake `key` with its arguments; see {@link AuthoringError#of}.
+  default void problem(int line, String key, Object... arguments) {
+    problem(line, AuthoringError.of(key, arguments));
+  }
+
+  /// Finds out where a link leads, and takes down a problem where that is nowhere.
+  ///
+  /// @param line where the link stands, from 1
+  LinkDestination target(String link, int line);
+
+  /// Whether the text may have headings, footnotes and directives: a lesson may, a task may not.
+  boolean isWhole();
+}

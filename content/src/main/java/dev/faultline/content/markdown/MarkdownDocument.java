@@ -1,0 +1,15 @@
+package dev.faultline.content.markdown;
+
+import java.util.List;
+
+/// A parsed Markdown text.
+///
+/// @param pieces in order
+/// @param sections its headings, in order
+public record MarkdownDocument(List<MarkdownBlock> pieces, List<Section> sections) {
+
+  public MarkdownDocument {
+    pieces = List.copyOf(pieces);
+    sections = List.copyOf(sections);
+  }
+}

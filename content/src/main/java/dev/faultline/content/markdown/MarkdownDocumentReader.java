@@ -1,0 +1,211 @@
+package dev.faultline.content.markdown;
+
+import com.vladsch.flexmark.ast.Heading;
+import com.vladsch.flexmark.ast.Text;
+import com.vladsch.flexmark.ext.footnotes.FootnoteBlock;
+import com.vladsch.flexmark.util.ast.Document;
+import com.vladsch.flexmark.util.ast.Node;
+import com.vladsch.flexmark.util.ast.TextCollectingVisitor;
+import com.vladsch.flexmark.util.sequence.BasedSequence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Parses one Markdown text: splits it at its directives and collects its headings.
+final class MarkdownDocumentReader {
+
+  private static final Pattern HEADING_ID = Pattern.compile("\\s*\\{#([^{}]*)}\\s*$");
+  private static final Pattern ID = Pattern.compile("[a-z][a-z0-9-]*");
+  private static final Pattern RESERVED_ID =
+      Pattern.compile("(fn|fnref|figure|exercise|lesson|page)-.*|main|sources");
+  private static final Pattern QUOTED = Pattern.compile("^\"(.+)\"$");
+
+  /// A caption in other quotation marks than straight ones.
+  private static final Pattern CURLY = Pattern.compile("^([^\"“”＂]*)[“”＂](.+)[“”＂]\\s*$");
+
+  private static final int LOWEST_LEVEL = 4;
+
+  private final LineIndex lines;
+  private final MarkdownContext surroundings;
+  private final Footnotes footnotes = new Footnotes();
+  private final InlineWriter inline;
+  private final BlockWriter blocks;
+
+  private final List<MarkdownBlock> pieces = new ArrayList<>();
+  private final List<Section> sections = new ArrayList<>();
+  private final StringBuilder html = new StringBuilder();
+
+  /// The aside that is open, and the line where it was opened.
+  private @Nullable Aside open;
+
+  private int openedAt;
+
+  MarkdownDocumentReader(LineIndex lines, MarkdownContext surroundings) {
+    this.lines = lines;
+    this.surroundings = surroundings;
+    this.inline = new InlineWriter(surroundings, lines, footnotes);
+    this.blocks = new BlockWriter(surroundings, lines, inline);
+  }
+
+  MarkdownDocument read(Document document) {
+    for (Node node = document.getFirstChild(); node != null; node = node.getNext()) {
+      switch (node) {
+        case DirectiveLine directive -> directive(directive);
+        case Heading heading -> heading(heading);
+        default -> blocks.write(node, html);
+      }
+    }
+    if (open != null) {
+      unclosed(open.directive(), openedAt);
+      closeAside();
+    }
+    writeFootnotes(document);
+    endProse();
+    return new MarkdownDocument(pieces, sections);
+  }
+
+  private void directive(DirectiveLine directive) {
+    int line = lines.of(directive.getStartOffset());
+    String[] words = directive.content().split("\\s+", 2);
+    String name = words[0];
+    String arguments = words.length > 1 ? words[1] : "";
+    if (name.isEmpty()) {
+      if (open == null) {
+        surroundings.problem(line, "directive.closes-nothing");
+      } else {
+        closeAside();
+      }
+      return;
+    }
+    if (open != null) {
+      surroundings.problem(line, "directive.nested", name, open.directive());
+      closeAside();
+    }
+    Aside aside = Aside.of(name).orElse(null);
+    if (aside != null) {
+      openAside(aside, arguments, line);
+      return;
+    }
+    endProse();
+    String plain = plainArguments(arguments);
+    if (!plain.equals(arguments)) {
+      char strange = FullWidth.firstMended(arguments, plain);
+      surroundings.problem(
+          line, "directive.full-width", name + " " + arguments, strange, name + " " + plain);
+      arguments = plain;
+    }
+    if (directive.isScript()) {
+      if (!directive.isClosed()) {
+        unclosed(name, line);
+      }
+      pieces.add(new MarkdownBlock.Script(name, arguments, line, lines(directive)));
+    } else {
+      pieces.add(new MarkdownBlock.Directive(name, arguments, line));
+    }
+  }
+
+  /// Names and settings are never Chinese; a caption in quotation marks is text, and stays.
+  private static String plainArguments(String arguments) {
+    String quoted = CURLY.matcher(arguments).replaceFirst("$1\"$2\"");
+    int caption = quoted.indexOf('"');
+    return caption < 0
+        ? FullWidth.toAscii(quoted)
+        : FullWidth.toAscii(quoted.substring(0, caption)) + quoted.substring(caption);
+  }
+
+  private List<MarkdownBlock.Line> lines(DirectiveLine directive) {
+    return directive.script().stream()
+        .map(each ->
+            new MarkdownBlock.Line(lines.of(each.getStartOffset()), each.toString().strip()))
+        .filter(each -> !each.text().isEmpty())
+        .toList();
+  }
+
+  private void unclosed(String name, int line) {
+    surroundings.problem(line, "directive.open", name);
+  }
+
+  private void openAside(Aside aside, String title, int line) {
+    open = aside;
+    openedAt = line;
+    html.append("<aside class=\"").append(aside.directive()).append("\" role=\"note\">\n");
+    if (!title.isEmpty()) {
+      // A title may stand in quotation marks, as a figure's caption does.
+      String plain = QUOTED.matcher(title).replaceFirst("$1");
+      html.append("<p class=\"aside-title\">")
+          .append(Markdown.inline(plain, line, surroundings))
+          .append("</p>\n");
+    }
+  }
+
+  private void closeAside() {
+    html.append("</aside>\n");
+    open = null;
+  }
+
+  private void heading(Heading heading) {
+    int line = lines.of(heading.getStartOffset());
+    if (!surroundings.isWhole()) {
+      surroundings.problem(line, "heading.misplaced");
+      return;
+    }
+    int level = heading.getLevel();
+    if (level < 2 || level > LOWEST_LEVEL) {
+      surroundings.problem(line, "heading.level", heading.getText(), level);
+    }
+    String id = takeId(heading, line);
+    String text = new TextCollectingVisitor().collectAndGetText(heading).strip();
+    sections.add(new Section(level, id, text, line));
+    html.append("<h").append(level).append(" id=\"").append(Html.text(id)).append("\">");
+    inline.run(heading, html);
+    html.append("</h").append(level).append(">\n");
+  }
+
+  /// Takes `{#id}` off the end of `heading`; empty, with a problem, where there is none.
+  private String takeId(Heading heading, int line) {
+    if (heading.getLastChild() instanceof Text text) {
+      BasedSequence chars = text.getChars();
+      Matcher matcher = HEADING_ID.matcher(chars);
+      if (matcher.find()) {
+        text.setChars(chars.subSequence(0, matcher.start()));
+        String id = matcher.group(1);
+        if (!ID.matcher(id).matches() || RESERVED_ID.matcher(id).matches()) {
+          surroundings.problem(line, "heading.id.refused", id);
+        } else if (sections.stream().anyMatch(section -> section.id().equals(id))) {
+          surroundings.problem(line, "heading.id.taken", id);
+        }
+        return id;
+      }
+    }
+    surroundings.problem(line, "heading.id.missing", heading.getText());
+    return "";
+  }
+
+  private void writeFootnotes(Document document) {
+    if (!footnotes.inOrder().isEmpty()) {
+      html.append("<section class=\"footnotes\">\n<ol>\n");
+      // A footnote may refer to a further one: the list grows while it is written.
+      for (int i = 0; i < footnotes.inOrder().size(); i++) {
+        html.append("<li id=\"fn-").append(i + 1).append("\">\n");
+        blocks.children(footnotes.inOrder().get(i), html);
+        footnotes.wayBack(i + 1, html);
+        html.append("</li>\n");
+      }
+      html.append("</ol>\n</section>\n");
+    }
+    for (Node node = document.getFirstChild(); node != null; node = node.getNext()) {
+      if (node instanceof FootnoteBlock note && !footnotes.isReferred(note)) {
+        surroundings.problem(lines.of(note.getStartOffset()), "footnote.unused", note.getText());
+      }
+    }
+  }
+
+  private void endProse() {
+    if (!html.toString().isBlank()) {
+      pieces.add(new MarkdownBlock.Html(Sanitiser.clean(html.toString())));
+    }
+    html.setLength(0);
+  }
+}

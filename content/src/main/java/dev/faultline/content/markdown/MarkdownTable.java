@@ -1,0 +1,61 @@
+package dev.faultline.content.markdown;
+
+import com.vladsch.flexmark.util.ast.Block;
+import com.vladsch.flexmark.util.ast.Node;
+import com.vladsch.flexmark.util.sequence.BasedSequence;
+import java.util.List;
+
+/// A Markdown table, whose first {@link Row} is the header and determines the number of columns.
+final class MarkdownTable extends Block {
+
+  /// How a column is set; {@link #PLAIN} as the text around it.
+  enum Alignment {
+    PLAIN,
+    LEFT,
+    CENTER,
+    RIGHT
+  }
+
+  private final List<Alignment> columns;
+
+  MarkdownTable(BasedSequence chars, List<Alignment> columns) {
+    super(chars);
+    this.columns = List.copyOf(columns);
+  }
+
+  /// One for each column.
+  List<Alignment> columns() {
+    return columns;
+  }
+
+  @Override
+  public BasedSequence[] getSegments() {
+    return EMPTY_SEGMENTS;
+  }
+
+  /// A row, whose children are its cells: as many as its author wrote.
+  static final class Row extends Block {
+
+    Row(BasedSequence chars) {
+      super(chars);
+    }
+
+    @Override
+    public BasedSequence[] getSegments() {
+      return EMPTY_SEGMENTS;
+    }
+  }
+
+  /// A cell with the text in it.
+  static final class Cell extends Node {
+
+    Cell(BasedSequence chars) {
+      super(chars);
+    }
+
+    @Override
+    public BasedSequence[] getSegments() {
+      return EMPTY_SEGMENTS;
+    }
+  }
+}

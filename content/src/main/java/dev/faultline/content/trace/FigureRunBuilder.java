@@ -1,0 +1,159 @@
+package dev.faultline.content.trace;
+
+import dev.faultline.content.flow.FlowPreset;
+import dev.faultline.content.markdown.Markdown;
+import dev.faultline.content.markdown.MarkdownContext;
+import dev.faultline.content.wording.AuthoringError;
+import dev.faultline.sim.Action;
+import dev.faultline.sim.LinkToken;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Collects the script lines of one run.
+final class FigureRunBuilder {
+
+  private static final Pattern RUN =
+      Pattern.compile("engine=(\\S+) preset=(\\S+)(?: strategy=(\\S+))?(?: \"(.+)\")?");
+  private static final Pattern EVENT = Pattern.compile("\\d{1,6}");
+
+  private final int line;
+  private final String alike;
+  private final String labelHtml;
+  private final @Nullable TraceScriptScope world;
+  private final Optional<String> strategy;
+  private final @Nullable BadTraceLineException bad;
+
+  private final List<Action> actions = new ArrayList<>();
+  private final List<Integer> actionLines = new ArrayList<>();
+  private final List<FigureRun.Expected> expected = new ArrayList<>();
+  private int from = -1;
+  private int until = -1;
+
+  /// Takes down a problem.
+  interface Problems {
+    void at(int line, AuthoringError mistake);
+  }
+
+  private FigureRunBuilder(int line, String alike, String labelHtml, Begun begun) {
+    this.line = line;
+    this.alike = alike;
+    this.labelHtml = labelHtml;
+    this.world = begun.world;
+    this.strategy = begun.strategy;
+    this.bad = begun.bad;
+  }
+
+  /// What a run begins with, or why it can not.
+  private record Begun(
+      @Nullable TraceScriptScope world,
+      Optional<String> strategy,
+      @Nullable BadTraceLineException bad) {}
+
+  /// Begins with the line `run: value`.
+  static FigureRunBuilder begin(
+      int line, String value, Set<String> strategies, MarkdownContext surroundings) {
+    Matcher matcher = RUN.matcher(value);
+    if (!matcher.matches()) {
+      BadTraceLineException bad = new BadTraceLineException("trace.run", value);
+      return new FigureRunBuilder(line, value, "", new Begun(null, Optional.empty(), bad));
+    }
+    String label = matcher.group(4);
+    String alike = label == null ? value : value.substring(0, matcher.start(4) - 2);
+    String html = label == null ? "" : Markdown.inline(label, line, surroundings);
+    return new FigureRunBuilder(line, alike, html, begun(matcher, strategies));
+  }
+
+  private static Begun begun(Matcher matcher, Set<String> strategies) {
+    Optional<String> strategy = Optional.ofNullable(matcher.group(3));
+    try {
+      if (FlowPreset.find(matcher.group(1), matcher.group(2)).isPresent()) {
+        throw new BadTraceLineException("trace.flows", matcher.group(1));
+      }
+      if (strategy.isPresent() && !strategies.contains(strategy.get())) {
+        throw new BadTraceLineException("trace.strategy", strategy.get());
+      }
+      return new Begun(TraceScriptScope.of(matcher.group(1), matcher.group(2)), strategy, null);
+    } catch (BadTraceLineException e) {
+      return new Begun(null, strategy, e);
+    }
+  }
+
+  int line() {
+    return line;
+  }
+
+  boolean isLabelled() {
+    return !labelHtml.isEmpty();
+  }
+
+  /// The line without its label.
+  String alike() {
+    return alike;
+  }
+
+  /// Takes the line `key: value`; one of a run that could not begin is passed over.
+  void add(String key, String value, int at) throws BadTraceLineException {
+    TraceScriptScope here = world;
+    if (here == null) {
+      return;
+    }
+    switch (key) {
+      case "do" -> act(ManualActionParser.read(value, here), at);
+      case "from" -> from = event(key, value, from);
+      case "until" -> until = event(key, value, until);
+      default ->
+          expected.add(new FigureRun.Expected(at, value, TraceAssertionParser.read(value, here)));
+    }
+  }
+
+  /// The run, once all lines are there.
+  Optional<FigureRun> shot(Problems problems) {
+    BadTraceLineException why = bad;
+    TraceScriptScope here = world;
+    if (why != null) {
+      problems.at(line, why.mistake());
+    }
+    if (here == null) {
+      return Optional.empty();
+    }
+    if (expected.isEmpty()) {
+      problems.at(line, AuthoringError.of("trace.expects-nothing"));
+    }
+    if (until >= 0 && from > until) {
+      problems.at(line, AuthoringError.of("trace.backwards", from, until));
+    }
+    return Optional.of(
+        new FigureRun(
+            line,
+            labelHtml,
+            new RunRecipe(here.engine().name(), here.preset().name(), strategy, actions),
+            actionLines,
+            Math.max(0, from),
+            until < 0 ? FigureRun.END : until,
+            expected));
+  }
+
+  private void act(Action action, int at) throws BadTraceLineException {
+    if (actions.size() == LinkToken.MAX_ACTIONS) {
+      throw new BadTraceLineException(
+          "trace.many-actions", actions.size() + 1, LinkToken.MAX_ACTIONS);
+    }
+    if (!actions.isEmpty() && action.atEvent() <= actions.getLast().atEvent()) {
+      throw new BadTraceLineException("trace.order", actions.getLast().atEvent(), action.atEvent());
+    }
+    actions.add(action);
+    actionLines.add(at);
+  }
+
+  private static int event(String key, String value, int before) throws BadTraceLineException {
+    if (before >= 0 || !EVENT.matcher(value).matches()) {
+      throw new BadTraceLineException("trace.event", key, value);
+    }
+    return Integer.parseInt(value);
+  }
+}

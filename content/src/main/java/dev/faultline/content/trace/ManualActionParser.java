@@ -1,0 +1,73 @@
+package dev.faultline.content.trace;
+
+import dev.faultline.sim.Action;
+import dev.faultline.sim.ActionText;
+import dev.faultline.sim.Preset;
+import dev.faultline.sim.Remains;
+import java.util.List;
+
+/// Parses manual actions, and rejects those that are impossible in the preset.
+final class ManualActionParser {
+
+  private ManualActionParser() {}
+
+  /// The action that `text` says.
+  static Action read(String text, TraceScriptScope world) throws BadTraceLineException {
+    Action action;
+    try {
+      action = ActionText.read(text);
+    } catch (IllegalArgumentException e) {
+      throw new BadTraceLineException("trace.do", String.valueOf(e.getMessage()));
+    }
+    switch (action) {
+      case Action.Crash(_, int node, _) -> crash(node, world);
+      case Action.PowerCut(_, int node, Remains remains) -> {
+        node(node, world);
+        if (!world
+            .engine()
+            .remains(world.preset().role(), world.preset().plan())
+            .contains(remains)) {
+          throw new BadTraceLineException(
+              "trace.do", "'" + text + "' is no power cut that this panel offers");
+        }
+      }
+      case Action.Restart(_, int node) -> node(node, world);
+      case Action.Ask(_, int node, String what) -> ask(node, what, world);
+      case Action.Cut(_, List<Integer> group) -> {
+        for (int node : group) {
+          node(node, world);
+        }
+      }
+      case Action.Drop _,
+          Action.Duplicate _,
+          Action.Hold _,
+          Action.Deliver _,
+          Action.Delay _,
+          Action.Mend _ -> {}
+    }
+    return action;
+  }
+
+  private static void crash(int node, TraceScriptScope world) throws BadTraceLineException {
+    node(node, world);
+    if (!world.preset().crashes()) {
+      throw new BadTraceLineException("trace.no-crash", world.preset().name());
+    }
+  }
+
+  private static void ask(int node, String wish, TraceScriptScope world)
+      throws BadTraceLineException {
+    Preset preset = world.preset();
+    node(node, world);
+    if (!preset.asked().contains(node) || !preset.wishes().contains(wish)) {
+      throw new BadTraceLineException(
+          "trace.ask", node, wish, preset.name(), preset.asked(), preset.wishes());
+    }
+  }
+
+  private static void node(int node, TraceScriptScope world) throws BadTraceLineException {
+    if (node >= world.nodes().size()) {
+      throw new BadTraceLineException("trace.node.number", node, String.join(", ", world.nodes()));
+    }
+  }
+}

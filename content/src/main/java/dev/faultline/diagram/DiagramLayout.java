@@ -1,0 +1,214 @@
+package dev.faultline.diagram;
+
+import dev.faultline.sim.Moments;
+import dev.faultline.sim.TraceEvent.Kind;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Computes the diagram's coordinates: lanes side by side, and time downwards with one row per
+/// moment, not to scale. A picture is shown as wide as its column, so the narrower it is drawn, the
+/// larger are its letters.
+final class DiagramLayout {
+
+  /// Beside the lanes, for the time.
+  static final double GUTTER = 44;
+
+  /// A crash amid other things stands so far below them.
+  static final double TEAR_BELOW = 5;
+
+  /// What is left free at the right, for a message to oneself.
+  static final double MARGIN = 6;
+
+  /// How much room a jump of time takes.
+  static final double GAP = 17;
+
+  private static final double QUEUE_LANE = 10;
+  private static final double TOP = 6;
+  private static final double MARK = 11;
+  private static final double HEIGHT = 23;
+  private static final double FOLD = 26;
+  private static final int GAP_FACTOR = 6;
+  private static final long LEAST_GAP_MICROS = 1000;
+
+  /// How wide a picture is, and how wide a lane is at least and at most.
+  enum Room {
+    PANEL(358, 52, 150, 1),
+
+    /// Where lanes are few it is narrow, so that letters are as large as those of the text around
+    /// it.
+    FIGURE(358, 52, 100, 1),
+
+    /// A phone, where letters measure 11 pixels and more, and up to six lanes fit.
+    PHONE(250, 37.5, 100, 1.295);
+
+    private final double width;
+    private final double narrowestLane;
+    private final double widestLane;
+
+    /// How many CSS pixels a unit takes at least.
+    private final double pixels;
+
+    Room(double width, double narrowestLane, double widestLane, double pixels) {
+      this.width = width;
+      this.narrowestLane = narrowestLane;
+      this.widestLane = widestLane;
+      this.pixels = pixels;
+    }
+  }
+
+  private final DiagramRun run;
+  private final Folding folding;
+  private final Room room;
+  private final long gapMicros;
+  private final double lane;
+  private final LabelStacks stacks;
+  private final List<Line> lines = new ArrayList<>();
+
+  /// For each moment, the index of its line; -1 where it is not shown.
+  private final int[] lineOf;
+
+  private double bottom = TOP;
+
+  /// One line of the picture: a moment, several that merely start a node, or a fold.
+  ///
+  /// @param y where its marks stand
+  /// @param gapMicros time that passes before it without a line of its own, or 0
+  record Line(
+      int first, int last, boolean folded, double top, double y, double bottom, long gapMicros) {}
+
+  private DiagramLayout(DiagramRun run, Folding folding, Room room) {
+    this.run = run;
+    this.folding = folding;
+    this.room = room;
+    double all = room.width - GUTTER - MARGIN;
+    lane =
+        run.isAlone()
+            ? all
+            : Math.clamp(all / run.lanes().size(), room.narrowestLane, room.widestLane);
+    stacks = new LabelStacks(run);
+    lineOf = new int[run.moments().size()];
+    Arrays.fill(lineOf, -1);
+    gapMicros = gap();
+  }
+
+  static DiagramLayout of(DiagramRun run, Folding folding, Room room) {
+    DiagramLayout layout = new DiagramLayout(run, folding, room);
+    for (Folding.Stretch stretch : folding.stretches()) {
+      if (stretch.folded()) {
+        layout.add(stretch.first(), stretch.last(), true, FOLD);
+      } else {
+        layout.addAll(stretch);
+      }
+    }
+    return layout;
+  }
+
+  List<Line> lines() {
+    return lines;
+  }
+
+  MomentRange extent() {
+    return folding.extent();
+  }
+
+  /// Whether `moment` is shown or folded, and not left out.
+  boolean isShown(int moment) {
+    return moment >= 0 && moment < lineOf.length && lineOf[moment] >= 0;
+  }
+
+  Line line(int moment) {
+    return lines.get(lineOf[moment]);
+  }
+
+  double width() {
+    return GUTTER + lane * run.lanes().size() + MARGIN;
+  }
+
+  double height() {
+    return bottom + TOP;
+  }
+
+  /// How many CSS pixels `length` takes, where a picture is not made to fill its column.
+  double pixels(double length) {
+    return length * room.pixels;
+  }
+
+  boolean isForPhone() {
+    return room == Room.PHONE;
+  }
+
+  double laneWidth() {
+    return lane;
+  }
+
+  /// The middle of a lane; of one that is alone, near its left edge.
+  double x(int index) {
+    return run.isAlone() ? GUTTER + QUEUE_LANE : GUTTER + lane * (run.lanes().indexOf(index) + 0.5);
+  }
+
+  private void addAll(Folding.Stretch stretch) {
+    int at = stretch.first();
+    while (at <= stretch.last()) {
+      int end = at;
+      while (end < stretch.last() && isBareStart(at) && isBareStart(end + 1)) {
+        end++;
+      }
+      Moments.Moment moment = run.moment(at);
+      add(at, end, false, HEIGHT + stack(moment).height());
+      at = end + 1;
+    }
+  }
+
+  private void add(int first, int last, boolean folded, double height) {
+    long before = first == folding.extent().first() ? 0 : since(first);
+    long gap = !folded && before >= gapMicros && !lastIsFold() ? before : 0;
+    double top = bottom + (gap > 0 ? GAP : 0);
+    double y = top + (folded ? height / 2 : MARK);
+    Arrays.fill(lineOf, first, last + 1, lines.size());
+    lines.add(new Line(first, last, folded, top, y, top + height, gap));
+    bottom = top + height;
+  }
+
+  private boolean lastIsFold() {
+    return !lines.isEmpty() && lines.getLast().folded();
+  }
+
+  private long since(int moment) {
+    return run.moment(moment).timeMicros() - run.moment(moment - 1).timeMicros();
+  }
+
+  /// How what belongs to `moment` stands below its mark.
+  LabelStacks.Stack stack(Moments.Moment moment) {
+    return stacks.of(moment);
+  }
+
+  /// Where a message to that side leaves `moment`: at its mark, or below what is written there.
+  double departure(Moments.Moment moment, boolean toLeft) {
+    Line line = line(moment.index());
+    return stacks.isWrittenOn(moment, toLeft) ? line.bottom() : line.y();
+  }
+
+  private boolean isBareStart(int index) {
+    Moments.Moment moment = run.moment(index);
+    if (moment.kind() != Kind.START || run.isBroken(moment)) {
+      return false;
+    }
+    return run.cells(moment).isEmpty()
+        && run.rows(moment).stream()
+            .allMatch(row -> row.kind() == Kind.START || row.kind() == Kind.SET_TIMER);
+  }
+
+  /// A pause between two moments from which on it is marked.
+  private long gap() {
+    long[] pauses =
+        IntStream.rangeClosed(folding.extent().first() + 1, folding.extent().last())
+            .mapToLong(this::since)
+            .filter(pause -> pause > 0)
+            .sorted()
+            .toArray();
+    long half = pauses.length == 0 ? 0 : pauses[pauses.length / 2];
+    return Math.max(LEAST_GAP_MICROS, GAP_FACTOR * half);
+  }
+}

@@ -1,0 +1,81 @@
+package dev.faultline.diagram;
+
+import java.util.List;
+
+/// Truncates texts to the available width, using estimated character widths.
+final class TextTruncation {
+
+  private static final double ELLIPSIS = 0.85;
+  private static final double WIDE = 1.05;
+  private static final double UNKNOWN = 0.6;
+
+  /// Hundredths of the size that the characters from the space to the tilde take, in a wide font of
+  /// those that systems have: Noto Sans.
+  private static final int[] ASCII = {
+    26, 27, 41, 65, 57, 83, 73, 23, 30, 30, 55, 57, 27, 32, 27, 37, 57, 57, 57, 57, 57, 57, 57, 57,
+    57, 57, 27, 27, 57, 57, 57, 43, 90, 64, 65, 63, 73, 56, 52, 73, 74, 34, 27, 62, 52, 91, 76, 78,
+    61, 78, 62, 55, 56, 73, 60, 93, 59, 57, 57, 33, 37, 33, 57, 44, 28, 56, 62, 48, 62, 56, 34, 62,
+    62, 26, 26, 52, 26, 94, 62, 61, 62, 62, 41, 48, 36, 62, 51, 79, 53, 51, 47, 38, 55, 38, 57
+  };
+
+  private static final int FIRST_WIDE = 0x2e80;
+
+  private TextTruncation() {}
+
+  /// `text`, or its beginning and an ellipsis, so that it takes at most `room` at `size`.
+  static String into(String text, double room, double size) {
+    double taken = 0;
+    double last = room - size * ELLIPSIS;
+    int fits = 0;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      taken += size * em(c);
+      if (taken > room) {
+        return text.substring(0, fits).stripTrailing() + "…";
+      }
+      if (taken <= last && !Character.isHighSurrogate(c)) {
+        fits = i + 1;
+      }
+    }
+    return text;
+  }
+
+  private static double em(char c) {
+    if (Character.isLowSurrogate(c)) {
+      return 0;
+    }
+    return c >= FIRST_WIDE ? WIDE : c >= ' ' && c <= '~' ? ASCII[c - ' '] / 100.0 : UNKNOWN;
+  }
+
+  /// `text`, or its beginning and an ellipsis: at most `most` characters.
+  static String characters(String text, int most) {
+    if (text.length() <= most) {
+      return text;
+    }
+    int end = most - 1;
+    return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "…";
+  }
+
+  /// `text` in one line, or in two where it fits into `room` only so.
+  static List<String> lines(String text, double room, double size) {
+    for (int space = text.lastIndexOf(' ');
+        space > 0 && width(text, size) > room;
+        space = text.lastIndexOf(' ', space - 1)) {
+      String first = text.substring(0, space);
+      if (width(first, size) <= room) {
+        return List.of(first, text.substring(space + 1));
+      }
+    }
+    return List.of(text);
+  }
+
+  /// About how much room `text` takes.
+  static double width(String text, double size) {
+    double taken = 0;
+    for (int i = 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      taken += size * em(c);
+    }
+    return taken;
+  }
+}

@@ -1,0 +1,264 @@
+package dev.faultline.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Content that is edited while it is kept up with.
+class ContentLoaderTest {
+
+  @TempDir private Path directory;
+  private ContentFolder builtIn;
+  private OwnFolder own;
+
+  @BeforeEach
+  void makeFolders() {
+    builtIn = new ContentFolder(directory.resolve("built-in"));
+    own = new OwnFolder(directory.resolve("mine"));
+  }
+
+  @Test
+  void editIsReadAtTheSecondLook() throws Exception {
+    ContentLoader loader = open();
+    own.text("[]", "Edited.\n");
+
+    assertThat(loader.look()).isFalse();
+    assertThat(text(loader)).contains("Text.");
+    assertThat(loader.look()).isTrue();
+    assertThat(text(loader)).contains("Edited.");
+    assertThat(loader.look()).isFalse();
+  }
+
+  @Test
+  void nothingIsReadWhenNothingChanged() throws Exception {
+    ContentLoader loader = open();
+    Files.setLastModifiedTime(own.root.resolve(OwnFolder.EN), FileTime.fromMillis(12_000));
+
+    assertThat(looks(loader, 5)).isZero();
+  }
+
+  @Test
+  void brokenEditKeepsTheLastGoodStateOfEverything() throws Exception {
+    ContentLoader loader = open();
+    Catalogue good = loader.catalogue();
+    builtIn.replace(ContentFolder.EN, "Text.", "Edited.");
+    own.text("[]", "[a](lesson:nowhere)\n");
+    looks(loader, 2);
+
+    assertThat(loader.catalogue()).isSameAs(good);
+    assertThat(loader.problems())
+        .extracting(ContentProblem::file)
+        .containsExactly(OwnFolder.EN, OwnFolder.ZH);
+
+    own.text("[]", "Mended.\n");
+    looks(loader, 2);
+
+    assertThat(loader.problems()).isEmpty();
+    assertThat(text(loader)).contains("Mended.");
+    assertThat(loader.catalogue().lesson("first").orElseThrow().text(Language.EN).blocks())
+        .asString()
+        .contains("Edited.");
+  }
+
+  @Test
+  void fileThatTakesAnothersPlaceIsRead() throws Exception {
+    ContentLoader loader = open();
+    FileTime time = Files.getLastModifiedTime(own.root.resolve(OwnFolder.EN));
+    own.write("scratch", ContentFolder.lesson("[]", "Test.\n"));
+    Files.setLastModifiedTime(own.root.resolve("scratch"), time);
+    own.move("scratch", OwnFolder.EN);
+    looks(loader, 2);
+
+    assertThat(text(loader)).contains("Test.").doesNotContain("Text.");
+  }
+
+  @Test
+  void editThatLeavesTimeAndSizeIsRead() throws Exception {
+    ContentLoader loader = open();
+    Path file = own.root.resolve(OwnFolder.EN);
+    FileTime time = Files.getLastModifiedTime(file);
+    own.write(OwnFolder.EN, ContentFolder.lesson("[]", "Test.\n"));
+    Files.setLastModifiedTime(file, time);
+    looks(loader, 2);
+
+    assertThat(text(loader)).contains("Test.");
+  }
+
+  @Test
+  void fileHalfWrittenIsNotReadBeforeItIsWhole() throws Exception {
+    ContentLoader loader = open();
+    String whole = ContentFolder.lesson("[]", "Whole.\n");
+    own.write(OwnFolder.EN, whole.substring(0, 12));
+    assertThat(loader.look()).isFalse();
+    own.write(OwnFolder.EN, whole);
+
+    assertThat(loader.look()).isFalse();
+    assertThat(loader.look()).isTrue();
+    assertThat(loader.problems()).isEmpty();
+    assertThat(text(loader)).contains("Whole.");
+  }
+
+  @Test
+  void thousandQuickEditsAreReadOnce() throws Exception {
+    ContentLoader loader = open();
+    for (int edit = 1; edit <= 1000; edit++) {
+      own.write(OwnFolder.EN, ContentFolder.lesson("[]", "Edit " + edit + ".\n"));
+    }
+
+    assertThat(looks(loader, 5)).isEqualTo(1);
+    assertThat(text(loader)).contains("Edit 1000.");
+  }
+
+  @Test
+  void whoeverNeverStopsTypingIsReadNowAndThen() throws Exception {
+    ContentLoader loader = open();
+    int read = 0;
+    for (int edit = 1; edit <= 50; edit++) {
+      own.write(OwnFolder.EN, ContentFolder.lesson("[]", "Edit " + edit + ".\n"));
+      read += loader.look() ? 1 : 0;
+    }
+
+    assertThat(read).isBetween(5, 15);
+  }
+
+  @Test
+  void lessonThatIsTakenAwayIsPlannedAgain() throws Exception {
+    ContentLoader loader = open();
+    delete(own.root.resolve(OwnFolder.LESSON));
+    looks(loader, 2);
+
+    assertThat(loader.problems()).isEmpty();
+    assertThat(loader.catalogue().lesson("my-lesson")).isEmpty();
+  }
+
+  @Test
+  void fileThatIsTakenAwayIsAProblem() throws Exception {
+    ContentLoader loader = open();
+    Files.delete(own.root.resolve(OwnFolder.EN));
+    looks(loader, 2);
+
+    assertThat(loader.problems())
+        .singleElement()
+        .satisfies(problem -> assertThat(problem.what(Language.EN)).contains("is missing in 'en'"));
+    assertThat(text(loader)).contains("Text.");
+  }
+
+  @Test
+  void folderThatVanishesAndComesBack() throws Exception {
+    ContentLoader loader = open();
+    Path away = Files.move(own.root, directory.resolve("away"));
+    looks(loader, 2);
+
+    assertThat(loader.problems())
+        .singleElement()
+        .satisfies(problem -> {
+          assertThat(problem.folder()).isEqualTo(own.root);
+          assertThat(problem.file()).isEqualTo("outline.yaml");
+        });
+    assertThat(text(loader)).contains("Text.");
+
+    Files.move(away, own.root);
+    looks(loader, 2);
+
+    assertThat(loader.problems()).isEmpty();
+  }
+
+  @Test
+  void ownFolderThatIsBrokenAtTheStartLeavesTheBuiltInLessons() throws Exception {
+    own.text("[]", "[a](lesson:nowhere)\n");
+    ContentLoader loader = open();
+
+    assertThat(loader.catalogue().lessons()).extracting(Lesson::id).containsExactly("first");
+    assertThat(loader.problems()).hasSize(2);
+
+    own.text("[]", "Mended.\n");
+    looks(loader, 2);
+
+    assertThat(loader.problems()).isEmpty();
+    assertThat(text(loader)).contains("Mended.");
+  }
+
+  @Test
+  void builtInFolderThatIsBrokenAtTheStartIsRefused() {
+    builtIn.replace(ContentFolder.EN, "Text.", ":::quiz");
+
+    assertThatThrownBy(this::open)
+        .isInstanceOfSatisfying(
+            ContentException.class,
+            e ->
+                assertThat(e.problems())
+                    .extracting(ContentProblem::folder)
+                    .containsExactly(builtIn.root));
+  }
+
+  @Test
+  void exerciseKnowsWhoseItIs() throws Exception {
+    for (String file :
+        List.of("exercise.yaml", "Starter.java", "Reference.java", "wrong/Forgets.java")) {
+      own.write(
+          OwnFolder.LESSON + "play/" + file, builtIn.read(ContentFolder.LESSON + "game/" + file));
+    }
+    own.write(OwnFolder.LESSON + "play/right/Slow.java", ContentFolder.JAVA);
+    own.text("[]", ":::exercise play\n");
+    ContentLoader loader = open();
+
+    assertThat(loader.catalogue().exercises())
+        .extracting(
+            Exercise::id, exercise -> loader.folders().isOwn(loader.catalogue().folderOf(exercise)))
+        .containsExactly(
+            org.assertj.core.groups.Tuple.tuple("first/game", false),
+            org.assertj.core.groups.Tuple.tuple("my-lesson/play", true));
+  }
+
+  @Test
+  void folderThatLeadsBackToItselfIsLookedAtAllTheSame() throws Exception {
+    Files.createSymbolicLink(own.root.resolve("lessons/round"), own.root.resolve("lessons"));
+    ContentLoader loader = open();
+
+    assertThat(looks(loader, 3)).isZero();
+    assertThat(loader.problems())
+        .extracting(problem -> problem.what(Language.EN))
+        .containsExactly("the outline has no part 'round'");
+  }
+
+  private ContentLoader open() throws ContentException {
+    return ContentLoader.open(ContentFolders.of(builtIn.root, own.root));
+  }
+
+  /// How many of `count` looks led to a reading.
+  private static int looks(ContentLoader loader, int count) {
+    int read = 0;
+    for (int look = 0; look < count; look++) {
+      read += loader.look() ? 1 : 0;
+    }
+    return read;
+  }
+
+  private static String text(ContentLoader loader) {
+    return loader
+        .catalogue()
+        .lesson("my-lesson")
+        .orElseThrow()
+        .text(Language.EN)
+        .blocks()
+        .toString();
+  }
+
+  private static void delete(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package dev.faultline.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A lesson whose files are as they were is not read again, and is never out of date for that.
+class LessonCacheTest {
+
+  private static final String OTHER = "lessons/1-week-one/02-other";
+
+  @TempDir private Path directory;
+  private ContentFolder builtIn;
+  private OwnFolder own;
+
+  @BeforeEach
+  void makeFolders() {
+    builtIn = new ContentFolder(directory.resolve("built-in"));
+    own = new OwnFolder(directory.resolve("mine"));
+    own.outline(
+        """
+          - id: week-one
+            zh: 第一周
+            en: Week one
+            lessons:
+              - { id: my-lesson, zh: 我的课, en: My lesson }
+              - { id: other, zh: 另一课, en: Other }
+        """);
+  }
+
+  @Test
+  void editOfAnotherLessonLeavesItAsItWasRead() {
+    Lesson before = mine();
+
+    other("Text.\n");
+
+    assertThat(mine()).isSameAs(before);
+  }
+
+  @Test
+  void editThatLeavesSizeAndTimeIsSeen() throws IOException {
+    Path file = own.root.resolve(OwnFolder.EN);
+    Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+    assertThat(text()).contains("Text.");
+
+    Files.writeString(file, Files.readString(file).replace("Text.", "Next."));
+    Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+
+    assertThat(text()).contains("Next.");
+  }
+
+  @Test
+  void linkToAPlannedLessonLeadsThereOnceItIsWritten() {
+    own.text("[]", "[a](lesson:other)\n");
+    assertThat(text()).doesNotContain("/en/lessons/other");
+
+    other("Text.\n");
+
+    assertThat(text()).contains("/en/lessons/other");
+  }
+
+  @Test
+  void linkToAHeadingThatIsGoneIsToldUntilItIsBack() {
+    own.text("[]", "[a](lesson:other#here)\n");
+    other("## Here {#here}\n");
+    assertThat(own.problems(builtIn)).isEmpty();
+
+    other("## There {#there}\n");
+    own.expect(builtIn, OwnFolder.ZH, 8, "no such heading");
+
+    other("## Here {#here}\n");
+    assertThat(own.problems(builtIn)).isEmpty();
+  }
+
+  @Test
+  void newTermOfTheGlossaryIsLinked() {
+    assertThat(text()).doesNotContain("glossary#text");
+
+    own.write(
+        Glossary.FILE,
+        "terms:\n  - { id: text, zh: [文本], en: [text], about: { zh: 字。, en: Words. } }\n");
+
+    assertThat(text()).contains("glossary#text");
+  }
+
+  private void other(String text) {
+    own.write(OTHER + "/lesson.zh.md", ContentFolder.lesson("[]", text));
+    own.write(OTHER + "/lesson.en.md", ContentFolder.lesson("[]", text));
+  }
+
+  private String text() {
+    return mine().text(Language.EN).blocks().toString();
+  }
+
+  private Lesson mine() {
+    return own.load(builtIn).lesson("my-lesson").orElseThrow();
+  }
+}

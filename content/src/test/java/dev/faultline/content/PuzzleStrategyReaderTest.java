@@ -1,0 +1,153 @@
+package dev.faultline.content;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// A puzzle `game` whose strategy is a change of the reference of the exercise `cups`.
+class PuzzleStrategyReaderTest {
+
+  private static final String CUPS = ContentFolder.LESSON + "cups/";
+  private static final String REFERENCE =
+      """
+      public class MyCall implements RemoteCall {
+        int cups = 0;
+
+        void ask() {
+          cups++;
+        }
+
+        void ask(int more) {
+          cups++;
+        }
+      }
+      """;
+
+  @TempDir private Path directory;
+  private ContentFolder folder;
+
+  @BeforeEach
+  void makeFolder() {
+    folder =
+        new ContentFolder(directory)
+            .puzzle()
+            .texts("## A {#a}\n\n:::exercise cups\n\n:::exercise game\n")
+            .write(
+                CUPS + "exercise.yaml",
+                """
+                engine: remote
+                role: call
+                class: MyCall
+                title: { zh: 咖啡, en: Cups }
+                task: { zh: 写。, en: Write. }
+                steps: 1000
+                reveal: trace
+                stages:
+                  - title: { zh: 开始, en: Begin }
+                    families:
+                      - { id: calm, visible: 1, hidden: 0, points: 10 }
+                wrong:
+                  Idle: answered
+                right: []
+                """)
+            .write(CUPS + "Starter.java", REFERENCE)
+            .write(CUPS + "Reference.java", REFERENCE)
+            .write(CUPS + "wrong/Idle.java", REFERENCE)
+            .delete(ContentFolder.LESSON + "game/Flawed.java")
+            .replace(
+                ContentFolder.EXERCISE,
+                "shortest:",
+                """
+                flawed:
+                  of: cups
+                  edit: |
+                    -  int cups = 0;
+                    +  int cups = 7;
+                shortest:\
+                """);
+  }
+
+  @Test
+  void strategyIsTheReferenceWithItsChange() {
+    Puzzle puzzle = folder.load().puzzle("first/game").orElseThrow();
+
+    assertThat(puzzle.strategy().source().text()).isEqualTo(REFERENCE.replace("= 0;", "= 7;"));
+  }
+
+  @Test
+  void versionIsThatOfTheSameStrategyInAFile() {
+    String edited = folder.load().puzzle("first/game").orElseThrow().version();
+    String yaml = folder.read(ContentFolder.EXERCISE);
+    folder
+        .write(ContentFolder.EXERCISE, yaml.replaceAll("(?s)flawed:.*(?=shortest:)", ""))
+        .write(ContentFolder.LESSON + "game/Flawed.java", REFERENCE.replace("= 0;", "= 7;"));
+
+    assertThat(folder.load().puzzle("first/game").orElseThrow().version()).isEqualTo(edited);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      value = {
+        "of: cups          | of: mugs          | 14 | 'of' is 'mugs'",
+        "of: cups          | of: game          | 14 | that have a reference are [cups]",
+        "of: cups          | from: cups        | 14 | the key 'from' is unknown",
+        "-  int cups = 0;  | -  int mugs = 0;  | 16 | Reference.java has no line 'int mugs = 0;'",
+        "-  int cups = 0;  | -  cups++;        | 16 | stand in Reference.java 2 times, in lines 5,"
+            + " 9",
+        "class: MyCall     | class: MyCaller   | 16 | no class MyCaller is declared",
+      })
+  void mistakeIsToldWithItsLine(String then, String now, int line, String what) {
+    folder.replace(ContentFolder.EXERCISE, then, now);
+
+    assertThat(folder.problems())
+        .anySatisfy(problem -> {
+          assertThat(problem.file()).isEqualTo(ContentFolder.EXERCISE);
+          assertThat(problem.line()).isEqualTo(line);
+          assertThat(problem.what(Language.EN)).contains(what);
+        });
+  }
+
+  @Test
+  void referenceOfAnotherRoleIsNoneForThisPuzzle() {
+    folder
+        .replace(CUPS + "exercise.yaml", "engine: remote", "engine: toy")
+        .replace(CUPS + "exercise.yaml", "role: call", "role: player")
+        .replace(CUPS + "exercise.yaml", "Idle: answered", "Idle: keeps");
+
+    assertThat(folder.problems())
+        .singleElement()
+        .satisfies(problem ->
+            assertThat(problem.what(Language.EN))
+                .isEqualTo(
+                    "the reference of 'cups' is a toy/player, and this puzzle has a remote/call"));
+  }
+
+  /// What is wrong with the exercise is told there, and once.
+  @Test
+  void exerciseThatCanNotBeReadIsToldOfOnce() {
+    folder.replace(CUPS + "exercise.yaml", "steps: 1000", "steps: 0");
+
+    assertThat(folder.problems())
+        .singleElement()
+        .satisfies(problem -> assertThat(problem.file()).isEqualTo(CUPS + "exercise.yaml"));
+  }
+
+  @Test
+  void fileThatIsNotUsedIsTold() {
+    folder.write(ContentFolder.LESSON + "game/Flawed.java", REFERENCE);
+
+    assertThat(folder.problems())
+        .singleElement()
+        .satisfies(problem -> {
+          assertThat(problem.file()).endsWith("game/Flawed.java");
+          assertThat(problem.what(Language.EN)).contains("this file is not used");
+        });
+  }
+}

@@ -1,0 +1,154 @@
+package dev.faultline.grader;
+
+import dev.faultline.grader.process.BackgroundRunners;
+import dev.faultline.grader.process.ChildFailure;
+import dev.faultline.grader.process.RunnerPool;
+import dev.faultline.runner.Job;
+import dev.faultline.runner.RunnerReport;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/// Executes the jobs of submissions: each in one runner, or across several if the job is large and
+/// runners are idle. What goes wrong with us is tried once more.
+final class JobExecutor {
+
+  private static final System.Logger LOG = System.getLogger(JobExecutor.class.getName());
+  private static final int ATTEMPTS = 2;
+
+  /// A job of fewer runs is slower in two runners, each of which loads and compiles the strategy.
+  private static final int CUT_FROM_RUNS = 250;
+
+  /// Hunts are dealt out in so many portions at most.
+  private static final int PORTIONS = 32;
+
+  /// A second look has the time of so many first ones.
+  private static final int LONG_AS_SUBMISSIONS = 20;
+
+  private final RunnerPool runners;
+  private final AtomicInteger underWay = new AtomicInteger();
+
+  JobExecutor(RunnerPool runners) {
+    this.runners = runners;
+  }
+
+  /// Runs a job; returns when all of it has ended.
+  ///
+  /// @param specs of the job's families
+  /// @param learner whose runners may be used again, if anybody's; a second attempt gets a fresh
+  ///   one
+  /// @throws ChildFailure when a runner failed twice
+  JobResult run(
+      Job job, List<FamilySpec> specs, Optional<UUID> learner, GradingProgressListener progress)
+      throws ChildFailure, InterruptedException {
+    ProgressDeduplicator told = new ProgressDeduplicator(progress);
+    boolean isAlone = underWay.getAndIncrement() == 0;
+    try {
+      for (int attempt = 1; ; attempt++) {
+        int effort = job.families().stream().mapToInt(Job.Family::effort).sum();
+        Optional<UUID> owner = attempt == 1 ? learner : Optional.empty();
+        boolean isCut = isAlone && attempt == 1 && effort >= CUT_FROM_RUNS;
+        int count = isCut ? owner.map(runners::ready).orElseGet(runners::ready) : 1;
+        try {
+          if (count < 2) {
+            RunnerReportCollector log = new RunnerReportCollector(job, specs, told);
+            runners.run(List.of(Canaries.mixed(job, 1, log::hear)), owner);
+            return log.result();
+          }
+          PartitionedJob portions = PartitionedJob.of(job, PORTIONS, count);
+          Crew crew = new Crew(count, FamilyAssigner.inOrder(portions), owner);
+          return portions.together(share(portions.job(), portions.pick(specs), crew, told));
+        } catch (ChildFailure e) {
+          if (!runners.isClosed()) {
+            LOG.log(System.Logger.Level.ERROR, "a runner failed", e);
+          }
+          if (attempt == ATTEMPTS || runners.isClosed() || e.kind() == ChildFailure.Kind.LIED) {
+            throw e;
+          }
+        }
+      }
+    } finally {
+      underWay.decrementAndGet();
+    }
+  }
+
+  /// The runners that share a job.
+  ///
+  /// @param learner whose runners may be among them, if anybody's
+  record Crew(int count, FamilyAssigner dealer, Optional<UUID> learner) {}
+
+  /// Runs a job once, in several runners.
+  JobResult share(Job job, List<FamilySpec> specs, Crew crew, GradingProgressListener progress)
+      throws ChildFailure, InterruptedException {
+    List<RunnerReportCollector> logs = new ArrayList<>();
+    List<RunnerPool.Work> works = new ArrayList<>();
+    int hunts =
+        job.families().stream().filter(Job.Family::isHunted).mapToInt(Job.Family::runs).sum();
+    FuzzProgress shared = new FuzzProgress(progress, hunts);
+    for (int i = 0; i < crew.count(); i++) {
+      int runner = i;
+      RunnerReportCollector log = RunnerReportCollector.inTurns(job, specs, shared.ofRunner());
+      logs.add(log);
+      RunnerPool.Listener listener =
+          report -> {
+            log.hear(report);
+            crew.dealer().hear(report);
+          };
+      works.add(
+          Canaries.mixed(
+              new RunnerPool.Work(job, 1, listener, () -> log.give(crew.dealer().next(runner)))));
+    }
+    runners.run(works, crew.learner());
+    return JobResult.joined(logs.stream().map(RunnerReportCollector::result).toList());
+  }
+
+  /// Runs a job that nobody waits for, and that is as much work as those of many submissions.
+  ///
+  /// @throws ChildFailure when the runner failed
+  JobResult runPatiently(BackgroundRunners patient, Job job, List<FamilySpec> specs)
+      throws ChildFailure {
+    RunnerReportCollector log = new RunnerReportCollector(job, specs, GradingProgressListener.NONE);
+    try {
+      patient.run(Canaries.mixed(job, LONG_AS_SUBMISSIONS, log::hear));
+    } catch (ChildFailure e) {
+      if (!patient.isClosed()) {
+        LOG.log(System.Logger.Level.ERROR, "a second look failed", e);
+      }
+      throw e;
+    }
+    return log.result();
+  }
+
+  /// Runs jobs that differ in their seeds alone as one, without recordings.
+  ///
+  /// @param specs of the families of each
+  /// @param author whose runners may be used again, if anybody's
+  /// @return their results; empty when they did not all run to their end, and so have to be run one
+  ///   by one
+  Optional<List<JobResult>> runTogether(
+      List<Job> together, List<FamilySpec> specs, Optional<UUID> author)
+      throws InterruptedException {
+    Job job =
+        together
+            .getFirst()
+            .of(together.stream().flatMap(j -> j.families().stream()).toList())
+            .unshown();
+    List<FamilySpec> repeated =
+        Collections.nCopies(together.size(), specs).stream().flatMap(List::stream).toList();
+    RunnerReportCollector log =
+        new RunnerReportCollector(job, repeated, GradingProgressListener.NONE);
+    try {
+      runners.run(List.of(Canaries.mixed(job, together.size(), log::hear)), author);
+    } catch (ChildFailure e) {
+      LOG.log(System.Logger.Level.ERROR, "a runner failed at several jobs at once", e);
+      return Optional.empty();
+    }
+    JobResult all = log.result();
+    return all.last() instanceof RunnerReport.Done
+        ? Optional.of(all.split(specs.size()))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,30 @@
+package dev.faultline.grader;
+
+import java.util.HashSet;
+import java.util.Set;
+
+/// Forwards only new progress, because a retry repeats progress that was already reported. Several
+/// runners may tell at once; their words are passed on one by one.
+final class ProgressDeduplicator implements GradingProgressListener {
+
+  private final GradingProgressListener progress;
+  private final Set<String> ended = new HashSet<>();
+
+  ProgressDeduplicator(GradingProgressListener progress) {
+    this.progress = progress;
+  }
+
+  @Override
+  public synchronized void running(String family, int done, int total) {
+    if (!ended.contains(family)) {
+      progress.running(family, done, total);
+    }
+  }
+
+  @Override
+  public synchronized void family(Verdict.FamilyResult result) {
+    if (ended.add(result.id())) {
+      progress.family(result);
+    }
+  }
+}

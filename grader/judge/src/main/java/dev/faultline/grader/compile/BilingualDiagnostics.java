@@ -1,0 +1,89 @@
+package dev.faultline.grader.compile;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticListener;
+import javax.tools.JavaFileObject;
+
+/// Collects javac's diagnostics in both languages.
+final class BilingualDiagnostics implements DiagnosticListener<JavaFileObject> {
+
+  /// What is left out before a class name, as javac does on a command line.
+  private static final Pattern KNOWN_PACKAGE =
+      Pattern.compile(
+          "\\b(java\\.lang|java\\.util(\\.function|\\.stream)?|dev\\.faultline(\\.engine\\.[a-z]+)?\\.api)"
+              + "\\.(?=[A-Z])");
+
+  private static final String OVERRIDES_NOTHING =
+      "compiler.err.method.does.not.override.superclass";
+
+  private final StrategyFiles files;
+  private final List<SourceDiagnostic> remarks = new ArrayList<>();
+
+  BilingualDiagnostics(StrategyFiles files) {
+    this.files = files;
+  }
+
+  @Override
+  public void report(Diagnostic<? extends JavaFileObject> diagnostic) {
+    switch (diagnostic.getKind()) {
+      case ERROR -> add(diagnostic, SourceDiagnostic.ERROR);
+      case WARNING, MANDATORY_WARNING -> add(diagnostic, SourceDiagnostic.WARNING);
+      case NOTE, OTHER -> {
+        // Counts and hints for a command line.
+      }
+    }
+  }
+
+  void add(List<SourceDiagnostic> own) {
+    remarks.addAll(own);
+  }
+
+  /// Puts `own` before all others: what they complain of comes of it.
+  void lead(List<SourceDiagnostic> own) {
+    remarks.addAll(0, own);
+  }
+
+  /// Whether an `@Override` overrides nothing, as happens where a class forgot what it implements.
+  boolean overridesNothing() {
+    return remarks.stream().anyMatch(remark -> remark.code().equals(OVERRIDES_NOTHING));
+  }
+
+  boolean hasErrors() {
+    return remarks.stream().anyMatch(remark -> remark.severity().equals(SourceDiagnostic.ERROR));
+  }
+
+  List<SourceDiagnostic> remarks() {
+    return List.copyOf(remarks);
+  }
+
+  private void add(Diagnostic<? extends JavaFileObject> diagnostic, String severity) {
+    CompilerSource source = files.source(diagnostic.getSource()).orElse(null);
+    remarks.add(
+        new SourceDiagnostic(
+            source == null ? "" : source.name(),
+            source == null ? 0 : (int) Math.max(0, diagnostic.getLineNumber()),
+            source == null ? 0 : column(source.text(), diagnostic.getPosition()),
+            severity,
+            diagnostic.getCode(),
+            message(diagnostic, Locale.CHINA),
+            message(diagnostic, Locale.ENGLISH)));
+  }
+
+  private static String message(Diagnostic<?> diagnostic, Locale locale) {
+    return KNOWN_PACKAGE.matcher(diagnostic.getMessage(locale)).replaceAll("");
+  }
+
+  /// Counted in characters: javac's own counts a tab as up to eight.
+  private static int column(String text, long position) {
+    if (position < 0 || position > text.length()) {
+      return 0;
+    }
+    int at = (int) position;
+    int newline = Math.max(text.lastIndexOf('\n', at - 1), text.lastIndexOf('\r', at - 1));
+    return at - newline;
+  }
+}

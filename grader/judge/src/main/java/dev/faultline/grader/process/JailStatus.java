@@ -1,0 +1,21 @@
+package dev.faultline.grader.process;
+
+import java.util.List;
+
+/// The jail layers that are in force around the processes that handle learners' code.
+///
+/// @param isKnown whether both a compiler and a runner have told theirs
+/// @param inForce names of walls that stand in every process that should have them
+/// @param missing the others, each with the process that lacks it and why
+public record JailStatus(boolean isKnown, List<String> inForce, List<String> missing) {
+
+  public JailStatus {
+    inForce = List.copyOf(inForce);
+    missing = List.copyOf(missing);
+  }
+
+  /// Whether all of them are known to stand.
+  public boolean areWhole() {
+    return isKnown && missing.isEmpty();
+  }
+}

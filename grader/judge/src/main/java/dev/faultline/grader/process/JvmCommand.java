@@ -1,0 +1,115 @@
+package dev.faultline.grader.process;
+
+import dev.faultline.runner.Frame;
+import dev.faultline.runner.JailSelfTest;
+import dev.faultline.runner.MalformedFrameException;
+import dev.faultline.runner.Readiness;
+import dev.faultline.runner.jail.PathGrant;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// The command that starts one kind of process: JVM options, class path, main class, optional AOT
+/// cache, and the files it may access.
+final class JvmCommand {
+
+  private final String program;
+  private final ProcessEnvironment surroundings;
+  private final List<String> options;
+  private final ClassPath classPath;
+  private final String mainClass;
+  private final AotCache aotCache;
+  private volatile boolean isTried;
+
+  /// @param program its name, as the list of walls calls it
+  JvmCommand(
+      String program,
+      ProcessEnvironment surroundings,
+      List<String> options,
+      ClassPath classPath,
+      Class<?> main) {
+    this.program = program;
+    this.surroundings = surroundings;
+    this.options = List.copyOf(options);
+    this.classPath = classPath.inJars(surroundings.cacheFolder());
+    this.mainClass = main.getName();
+    this.aotCache = new AotCache(surroundings.cacheFolder(), this.classPath, options);
+  }
+
+  /// Starts one, with the AOT cache where there is one.
+  ChildProcess start() throws ChildFailure {
+    Optional<Path> cache = aotCache.file();
+    return start(
+        cache.map(file -> List.of("-XX:AOTCache=" + file)).orElse(List.of()),
+        List.of(),
+        cache.map(PathGrant::read).stream().toList());
+  }
+
+  /// Waits until `child` is warm and behind its walls. They count as standing when a process of its
+  /// kind has got through a trial behind them.
+  void becomeReady(ChildProcess child) throws IOException {
+    becomeReady(child, child.receive());
+  }
+
+  /// The same for one that has said `ready`.
+  void becomeReady(ChildProcess child, Frame ready) throws IOException {
+    Readiness readiness = Readiness.from(ready);
+    if (!isTried) {
+      child.send(JailSelfTest.frame());
+      Frame answer = child.receive();
+      if (answer.type() != Frame.Type.TRIAL) {
+        throw new MalformedFrameException("it said " + answer.type() + " when it was tried");
+      }
+      isTried = true;
+    }
+    surroundings.jail().heard(program, readiness);
+  }
+
+  /// Starts one that is to write the AOT cache, unless there is one already.
+  ///
+  /// @param arguments of the main class
+  Optional<Training> train(String... arguments) throws ChildFailure {
+    Optional<Path> unfinished = aotCache.unfinished();
+    if (unfinished.isEmpty()) {
+      return Optional.empty();
+    }
+    Path file = unfinished.get();
+    ChildProcess child =
+        start(
+            List.of("-XX:AOTCacheOutput=" + file),
+            List.of(arguments),
+            surroundings.cacheFolder().map(JvmCommand::toMakeFiles).stream().toList());
+    return Optional.of(new Training(child, () -> aotCache.finish(file)));
+  }
+
+  /// A process that writes the AOT cache when it ends, and what puts the cache in its place then.
+  record Training(ChildProcess child, Runnable finish) {}
+
+  private static PathGrant toMakeFiles(Path folder) {
+    return new PathGrant(folder, PathGrant.Access.MAKE);
+  }
+
+  private ChildProcess start(List<String> more, List<String> arguments, List<PathGrant> grants)
+      throws ChildFailure {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(options);
+    command.addAll(more);
+    command.addAll(List.of("-cp", classPath.toString(), mainClass));
+    command.addAll(arguments);
+    Jail jail = surroundings.jail();
+    command.addAll(jail.arguments());
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().clear();
+    // Without it Java finds no file below a folder with a Chinese name.
+    builder.environment().put("LC_ALL", "C.UTF-8");
+    List<PathGrant> all = new ArrayList<>(Grants.ofVirtualMachine());
+    classPath.entries().forEach(entry -> all.add(PathGrant.read(entry)));
+    all.addAll(grants);
+    return ChildProcess.start(
+        () -> jail.start(builder, new Jail.Cell(program, all, surroundings.givesWay())),
+        surroundings.clock());
+  }
+}

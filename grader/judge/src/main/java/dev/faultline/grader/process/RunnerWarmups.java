@@ -1,0 +1,110 @@
+package dev.faultline.grader.process;
+
+import dev.faultline.runner.Frame;
+import dev.faultline.runner.Job;
+import dev.faultline.runner.JobInstruction;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Warms up runners that have just started. That takes more of the processor than it saves, so it
+/// stands still while a verdict is awaited, and ends as soon as somebody needs the runner.
+public final class RunnerWarmups {
+
+  static final Frame NONE = new Frame(Frame.Type.REHEARSE, new byte[0]);
+
+  /// So often one that stands still looks whether it may go on.
+  private static final Duration GLANCE = Duration.ofMillis(15);
+
+  /// One that has stood still for so long is given up: a runner is better ready than warm.
+  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
+
+  /// About so long it takes to store a submission, or to store and send a verdict.
+  private static final Duration HUSH = Duration.ofMillis(40);
+
+  private final AtomicInteger awaited = new AtomicInteger();
+  private final AtomicInteger changes = new AtomicInteger();
+  private final Duration limit;
+  private volatile @Nullable Job job;
+  private volatile long hushedUntilNanos = System.nanoTime();
+
+  /// @param limit for what a runner does between two of its questions
+  RunnerWarmups(Duration limit) {
+    this.limit = limit;
+  }
+
+  /// Does `work`, for which somebody waits; nobody rehearses meanwhile.
+  public <T> T pausedFor(Supplier<T> work) {
+    awaited.incrementAndGet();
+    try {
+      return work.get();
+    } finally {
+      hush();
+      awaited.decrementAndGet();
+    }
+  }
+
+  /// Nobody rehearses for a moment, in which a learner waits for something else than the judge.
+  public void hush() {
+    hushedUntilNanos = System.nanoTime() + HUSH.toNanos();
+  }
+
+  /// Whether no verdict is awaited.
+  public boolean isQuiet() {
+    return awaited.get() == 0;
+  }
+
+  /// What is rehearsed from now on.
+  void turnTo(Job job) {
+    this.job = job;
+    changes.incrementAndGet();
+  }
+
+  /// Leads `child` through its rehearsal, and returns what it says then.
+  ///
+  /// @param isNeeded whether somebody waits for a runner
+  /// @return empty when something else is to be rehearsed by now, and there is time to begin anew
+  Optional<Frame> lead(ChildProcess child, BooleanSupplier isNeeded) throws ChildFailure {
+    int before = changes.get();
+    Job piece = isNeeded.getAsBoolean() ? null : job;
+    Frame said = ask(child, piece == null ? NONE : piece.toFrame(Frame.Type.REHEARSE_IN_TURNS));
+    while (said.type() == Frame.Type.TURN) {
+      if (changes.get() != before && !isNeeded.getAsBoolean()) {
+        return Optional.empty();
+      }
+      said =
+          ask(
+              child,
+              (mayGoOn(isNeeded, LONGEST_PAUSE) ? JobInstruction.GO_ON : JobInstruction.OVER)
+                  .toFrame());
+    }
+    return Optional.of(said);
+  }
+
+  /// Waits until nobody waits for the processors.
+  ///
+  /// @return false when that has not come about within `patience`, or before `isNeeded`
+  boolean mayGoOn(BooleanSupplier isNeeded, Duration patience) {
+    long since = System.nanoTime();
+    while (!isNeeded.getAsBoolean() && System.nanoTime() - since < patience.toNanos()) {
+      if (isQuiet() && System.nanoTime() - hushedUntilNanos >= 0) {
+        return true;
+      }
+      LockSupport.parkNanos(GLANCE.toNanos());
+    }
+    return false;
+  }
+
+  private Frame ask(ChildProcess child, Frame frame) throws ChildFailure {
+    return child.within(
+        limit,
+        runner -> {
+          runner.send(frame);
+          return runner.receive();
+        });
+  }
+}

@@ -1,0 +1,26 @@
+package dev.faultline.grader.verify;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Collects the verifier's findings: the first on each line, up to a limit.
+final class VerifierFindings {
+
+  private static final int MAX = 50;
+
+  private final List<VerifierFinding> found = new ArrayList<>();
+  private final Set<String> places = new HashSet<>();
+
+  void add(VerifierFinding finding) {
+    String place = finding.line() == 0 ? finding.what() : finding.file() + ":" + finding.line();
+    if (found.size() < MAX && places.add(place)) {
+      found.add(finding);
+    }
+  }
+
+  List<VerifierFinding> all() {
+    return List.copyOf(found);
+  }
+}

@@ -1,0 +1,91 @@
+package dev.faultline.grader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.grader.compile.CompileReply;
+import dev.faultline.grader.compile.CompileRequest;
+import dev.faultline.grader.compile.CompilerSource;
+import dev.faultline.grader.process.CompilerPool;
+import dev.faultline.grader.process.Jail;
+import dev.faultline.grader.process.ProcessEnvironment;
+import dev.faultline.grader.process.ProcessTimeouts;
+import dev.faultline.grader.shadow.Archive;
+import dev.faultline.runner.ClassFile;
+import dev.faultline.sim.Engine;
+import dev.faultline.sim.Engines;
+import dev.faultline.sim.Role;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import org.junit.jupiter.api.Test;
+
+/// A text is compiled once, and its classes are never taken for those of another.
+class CompileStageTest {
+
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+
+  @Test
+  void sameTextForTheSameRoleIsCompiledOnce() throws InterruptedException {
+    Submission run = Acceptors.submission(Acceptors.RIGHT, Submission.Mode.RUN);
+    Submission submit = Acceptors.submission(Acceptors.RIGHT, Submission.Mode.SUBMIT);
+    Submission changed = Acceptors.submission(Acceptors.WRONG, Submission.Mode.SUBMIT);
+    Engine engine = Engines.named(run.exercise().engine());
+    Role role = run.exercise().roleIn(engine);
+    Role other =
+        engine.roles().stream()
+            .filter(it -> it.strategyType() != role.strategyType())
+            .findFirst()
+            .orElseThrow();
+    ScheduledExecutorService clock = ProcessEnvironment.clock("clock");
+    ProcessEnvironment surroundings =
+        new ProcessEnvironment(Jail.system(), clock, Optional.empty());
+    try (CompilerPool compilers =
+        new CompilerPool(surroundings, Archive.FILE, 1, new ProcessTimeouts(LIMIT, LIMIT, LIMIT))) {
+      CompileStage compiling = new CompileStage(compilers, LIMIT);
+
+      CompileReply first = compiling.compileOnce(run, role);
+
+      assertThat(first).isInstanceOf(CompileReply.Compiled.class);
+      assertThat(compiling.compileOnce(changed, role)).isNotSameAs(first);
+      assertThat(compiling.compileOnce(submit, other)).isInstanceOf(CompileReply.Faulty.class);
+      assertThat(compiling.compileOnce(submit, role)).isSameAs(first);
+      assertThat(compiling.compile(submit, role)).isNotSameAs(first);
+    } finally {
+      clock.shutdownNow();
+    }
+  }
+
+  @Test
+  void whatWasAskedForLongestAgoMakesRoom() {
+    CompilationCache last = new CompilationCache(250);
+    last.keep(request("a"), classes(100));
+    last.keep(request("b"), classes(100));
+    last.keep(request("b"), classes(100));
+    assertThat(last.of(request("a"))).isPresent();
+
+    last.keep(request("c"), classes(100));
+
+    assertThat(last.of(request("b"))).isEmpty();
+    assertThat(last.of(request("a"))).isPresent();
+    assertThat(last.of(request("c"))).isPresent();
+  }
+
+  @Test
+  void whatIsTooLargeIsNotKept() {
+    CompilationCache last = new CompilationCache(250);
+    last.keep(request("a".repeat(100)), classes(100));
+    last.keep(request("b"), classes(100));
+
+    assertThat(last.of(request("a".repeat(100)))).isEmpty();
+    assertThat(last.of(request("b"))).isPresent();
+  }
+
+  private static CompileRequest request(String text) {
+    return new CompileRequest("A", "Role", List.of(new CompilerSource("A.java", text)));
+  }
+
+  private static CompileReply.Compiled classes(int bytes) {
+    return new CompileReply.Compiled(List.of(new ClassFile("A", new byte[bytes])), List.of());
+  }
+}

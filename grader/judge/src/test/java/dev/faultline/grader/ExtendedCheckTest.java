@@ -1,0 +1,91 @@
+package dev.faultline.grader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.faultline.sim.adversary.Hunt;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/// What passes is hunted on; what the first hunts miss, the others may find.
+class ExtendedCheckTest {
+
+  private static final FamilySpec CALM = new FamilySpec("calm", 1, 4, 75);
+  private static final FamilySpec STORM = FamilySpec.hunted(Hunt.EVENTS, 25);
+  private static final long STEPS = 50_000_000;
+
+  /// Right, until a ballot is so high that the first look does not get there under this secret.
+  private static final String RARELY_WRONG =
+      Acceptors.RIGHT.replace("state = saved;", "if (saved.promised().round() < 7) state = saved;");
+
+  private static Judge judge;
+
+  @BeforeAll
+  static void start() {
+    judge = Acceptors.judge();
+  }
+
+  @AfterAll
+  static void stop() {
+    judge.close();
+  }
+
+  @Test
+  void takesBackWhatTheFirstLookLetThrough() {
+    Submission submission = submission(RARELY_WRONG, CALM, STORM);
+    Verdict first = judge.judge(submission, Acceptors.SECRET, GradingProgressListener.NONE);
+    assertThat(first.verdict()).isEqualTo(Verdict.Kind.PASSED);
+
+    Verdict last = judge.lookAgain(submission, Acceptors.SECRET, first).orElseThrow();
+
+    assertThat(last.verdict()).isEqualTo(Verdict.Kind.FAILED);
+    assertThat(last.score()).isEqualTo(75);
+    assertThat(last.families())
+        .extracting(Verdict.FamilyResult::id, Verdict.FamilyResult::passed)
+        .containsExactly(tuple("calm", true), tuple(Hunt.FAMILY, false));
+    assertThat(last.counterexample()).isNotNull();
+    assertThat(last.says()).isEqualTo(last.families().getLast().says());
+    assertThat(judge.judgeToTheEnd(submission, Acceptors.SECRET).withMillis(last.millis()))
+        .isEqualTo(last);
+  }
+
+  @Test
+  void leavesWhatIsRightAsItWas() {
+    Submission submission = submission(Acceptors.RIGHT, CALM, STORM);
+    Verdict first = judge.judge(submission, Acceptors.SECRET, GradingProgressListener.NONE);
+
+    assertThat(judge.lookAgain(submission, Acceptors.SECRET, first)).containsSame(first);
+  }
+
+  @Test
+  void hasNothingToDoWhereNobodyHunts() {
+    Submission submission = submission("no Java at all", CALM);
+    Verdict first =
+        judge.judge(
+            submission(Acceptors.RIGHT, CALM), Acceptors.SECRET, GradingProgressListener.NONE);
+
+    assertThat(judge.lookAgain(submission, Acceptors.SECRET, first)).containsSame(first);
+  }
+
+  @Test
+  void huntsThatWereMadeAreNotMadeAgain() {
+    ExerciseSpec exercise = submission("", FamilySpec.hunted(8 * Hunt.EVENTS, 25)).exercise();
+    List<Long> first = hidden(exercise, Submission.Mode.SUBMIT);
+    List<Long> second = hidden(exercise, Submission.Mode.SECOND_LOOK);
+
+    assertThat(first).hasSize(7);
+    assertThat(second).hasSize(8).doesNotContainAnyElementsOf(first);
+  }
+
+  private static List<Long> hidden(ExerciseSpec exercise, Submission.Mode mode) {
+    JobPlan plan = new JobPlan(new Submission(exercise, List.of(), mode), Acceptors.SECRET);
+    return plan.job(List.of()).families().getFirst().hiddenSeeds();
+  }
+
+  private static Submission submission(String source, FamilySpec... families) {
+    ExerciseSpec plain = Acceptors.exercise(ExerciseSpec.Reveal.TRACE);
+    return Acceptors.submission(Acceptors.with(plain, List.of(families), STEPS), source);
+  }
+}

@@ -1,0 +1,81 @@
+package dev.faultline.grader.compile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.grader.shadow.Archive;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Whether a compiler had time to read ahead is chance, so no reply may tell.
+class PreloadedJavacTest {
+
+  private static final CompilePipeline PIPELINE = new CompilePipeline(Archive.SHADOWS);
+
+  static List<Path> harmless() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("src", "test", "resources", "harmless"))) {
+      return files.filter(file -> file.toString().endsWith(".java")).sorted().toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("harmless")
+  void programsGetTheSameClasses(Path file) throws IOException {
+    String name = file.getFileName().toString().replace(".java", "");
+
+    assertThat(alikeEitherWay(name, Files.readString(file)))
+        .isInstanceOf(CompileReply.Compiled.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "class Sample { List<String> neverImported; }",
+        "class Sample { Imports ours; }",
+        "import java.util.*; class Sample { HashMap<String> map = new TreeMap<>(); }",
+        "import java.util.HashMap.Node; class Sample {}",
+        "import dev.faultline.sim.Meter; class Sample {}",
+        "import java.sql.Date; class Sample {}",
+        "package java.util; class List {}",
+        "class Sample { class String {} String text = \"\"; }",
+        "class Sample extends Record {}",
+        "class Sample { void f() { int x = 1 } ",
+        ""
+      })
+  void faultsGetTheSameMessages(String source) throws IOException {
+    assertThat(alikeEitherWay("Sample", source)).isInstanceOf(CompileReply.Faulty.class);
+  }
+
+  @Test
+  void nothingOfOneSubmissionIsKnownToTheNext() throws IOException {
+    String uses =
+        """
+        class Sample implements java.util.function.Supplier<String> {
+          public String get() { return Mine.WORD; }
+        }
+        """;
+    String declares = uses + " class Mine { static final String WORD = \"mine\"; }";
+
+    assertThat(alikeEitherWay("Sample", declares)).isInstanceOf(CompileReply.Compiled.class);
+    assertThat(alikeEitherWay("Sample", uses)).isInstanceOf(CompileReply.Faulty.class);
+  }
+
+  private static CompileReply alikeEitherWay(String name, String source) throws IOException {
+    CompileRequest request =
+        new CompileRequest(
+            name, Supplier.class.getName(), List.of(new CompilerSource(name + ".java", source)));
+    CompileReply usual = PIPELINE.handle(request);
+    PIPELINE.readAhead();
+    CompileReply ahead = PIPELINE.handle(request);
+
+    assertThat(ahead.toFrame().payload()).as("%s", ahead).isEqualTo(usual.toFrame().payload());
+    return ahead;
+  }
+}

@@ -1,0 +1,134 @@
+package dev.faultline.grader.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.engine.consensus.api.Acceptor;
+import dev.faultline.grader.compile.Compiled;
+import dev.faultline.grader.shadow.Archive;
+import dev.faultline.runner.Frame;
+import dev.faultline.runner.Job;
+import dev.faultline.runner.RunnerMain;
+import dev.faultline.runner.RunnerReport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// A runner warms up only as far as it is allowed to.
+class RunnerWarmupsTest {
+
+  private static final String IDLE =
+      """
+      import dev.faultline.api.*;
+      import dev.faultline.engine.consensus.api.*;
+      class MyAcceptor implements Acceptor {
+        public void start(Context context) {}
+        public void onAccept(NodeId from, Accept accept, Context context) {}
+        public void onPrepare(NodeId from, Prepare prepare, Context context) {}
+      }
+      """;
+  private static final Job JOB =
+      new Job(
+          "consensus",
+          "acceptor",
+          "MyAcceptor",
+          Compiled.unverified("MyAcceptor", Acceptor.class, IDLE),
+          List.of(new Job.Family("calm", List.of(1L), List.of())),
+          200_000,
+          true,
+          true);
+
+  private final ScheduledExecutorService clock = ProcessEnvironment.clock("clock");
+  private final RunnerWarmups rehearsals = new RunnerWarmups(Duration.ofSeconds(60));
+  private final AtomicInteger looks = new AtomicInteger();
+  private ChildProcess runner;
+
+  @BeforeEach
+  void start() throws ChildFailure {
+    ProcessEnvironment surroundings =
+        new ProcessEnvironment(Jail.system(), clock, Optional.empty());
+    runner =
+        new JvmCommand(
+                "runner",
+                surroundings,
+                RunnerOptions.ALL,
+                ClassPath.ofRunner(Archive.FILE),
+                RunnerMain.class)
+            .start();
+    rehearsals.turnTo(JOB);
+  }
+
+  @AfterEach
+  void end() {
+    runner.close();
+    clock.shutdownNow();
+  }
+
+  /// Without a pause it would be over after a few questions.
+  @Test
+  void itStandsStillForAVerdictAndEndsWhenTheRunnerIsNeeded() throws ChildFailure {
+    Optional<Frame> said = rehearsals.pausedFor(() -> lead(() -> looks.incrementAndGet() >= 40));
+
+    assertThat(said).map(Frame::type).contains(Frame.Type.READY);
+    assertThat(looks).hasValue(40);
+    RunnerReport last =
+        runner.within(
+            Duration.ofSeconds(60),
+            child -> RunnerPool.exchange(child, new RunnerPool.Work(JOB, 1, _ -> {})));
+    assertThat(last).isEqualTo(new RunnerReport.Done());
+  }
+
+  /// Nothing but its patience ends the pause.
+  @Test
+  void patientRunnerStandsStillForAVerdictButNotForEver() {
+    Duration limit = Duration.ofMillis(700);
+    ProcessTimeouts limits = new ProcessTimeouts(Duration.ofSeconds(60), limit, limit);
+    ProcessEnvironment surroundings =
+        new ProcessEnvironment(Jail.system(), clock, Optional.empty());
+    List<RunnerReport> heard = new ArrayList<>();
+
+    try (BackgroundRunners patient =
+        new BackgroundRunners(surroundings, Archive.FILE, limits, rehearsals)) {
+      Duration took =
+          rehearsals.pausedFor(() -> timed(patient, new RunnerPool.Work(JOB, 100, heard::add)));
+
+      assertThat(took).isGreaterThanOrEqualTo(limit.multipliedBy(3));
+    }
+    assertThat(heard).last().isEqualTo(new RunnerReport.Done());
+  }
+
+  private static Duration timed(BackgroundRunners patient, RunnerPool.Work work) {
+    long before = System.nanoTime();
+    try {
+      patient.run(work);
+    } catch (ChildFailure e) {
+      throw new AssertionError(e);
+    }
+    return Duration.ofNanos(System.nanoTime() - before);
+  }
+
+  @Test
+  void itIsGivenUpForAnotherExercise() {
+    BooleanSupplier turning =
+        () -> {
+          rehearsals.turnTo(JOB);
+          return false;
+        };
+
+    assertThat(lead(turning)).isEmpty();
+  }
+
+  private Optional<Frame> lead(BooleanSupplier isNeeded) {
+    try {
+      return rehearsals.lead(runner, isNeeded);
+    } catch (ChildFailure e) {
+      throw new AssertionError(e);
+    }
+  }
+}

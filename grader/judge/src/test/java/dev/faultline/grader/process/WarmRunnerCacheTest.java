@@ -1,0 +1,263 @@
+package dev.faultline.grader.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.engine.consensus.api.Acceptor;
+import dev.faultline.grader.compile.Compiled;
+import dev.faultline.grader.shadow.Archive;
+import dev.faultline.runner.ClassFile;
+import dev.faultline.runner.Job;
+import dev.faultline.runner.RunnerReport;
+import dev.faultline.sim.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A runner that is kept serves the same learner again, and nobody else. The code that is run here
+/// is such as the verifier would never let through.
+class WarmRunnerCacheTest {
+
+  /// What is waited for comes when the machine has time for it.
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+
+  private static final UUID ANN = new UUID(0, 1);
+  private static final UUID BEN = new UUID(0, 2);
+  private static final UUID EVE = new UUID(0, 3);
+
+  /// Stops when its process has run another job before: each loads the strategy twice.
+  private static final List<ClassFile> MARKING =
+      acceptor(
+          """
+          static final int LOADS = Integer.getInteger("loads", 0);
+          static { System.setProperty("loads", String.valueOf(LOADS + 1)); }
+          """,
+          "if (LOADS > 1) throw new IllegalStateException();");
+
+  private ScheduledExecutorService clock;
+
+  @BeforeEach
+  void open() {
+    clock = ProcessEnvironment.clock("clock");
+  }
+
+  @AfterEach
+  void close() {
+    clock.shutdownNow();
+  }
+
+  @Test
+  void processThatHasServedSomebodyServesNobodyElse() throws Exception {
+    try (RunnerPool runners = runners()) {
+      assertThat(outcome(runners, ANN, MARKING)).isInstanceOf(Outcome.Broken.class);
+      await(() -> runners.kept(ANN) == 1);
+
+      assertThat(runners.kept(BEN)).isZero();
+      assertThat(outcome(runners, BEN, MARKING)).isInstanceOf(Outcome.Broken.class);
+      assertThat(outcome(runners, ANN, MARKING)).isInstanceOf(Outcome.Stopped.class);
+    }
+  }
+
+  @Test
+  void staticsBeginAnewEachTime() throws Exception {
+    List<ClassFile> counting =
+        acceptor("static int starts;", "if (++starts > 60) throw new IllegalStateException();");
+    try (RunnerPool runners = runners()) {
+      List<RunnerReport> first = run(runners, ANN, counting);
+      for (int life = 0; life < 9; life++) {
+        await(() -> runners.kept(ANN) == 1);
+
+        assertThat(run(runners, ANN, counting)).isEqualTo(first);
+      }
+      assertThat(first.getLast()).isEqualTo(new RunnerReport.Done());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "static { int i = 0; while (i >= 0) i = (i + 1) & 7; }",
+        "static { long[][] all = new long[9999][]; for (int i = 0; i < 9999; i++) all[i] = new"
+            + " long[99999]; }",
+        "static { deeper(1); } static int deeper(int i) { return deeper(i + 1) + 1; }",
+        "static { ThreadLocal<Object> t = new ThreadLocal<>(); t.set(new MyAcceptor()); KEPT = t; }"
+            + " static final Object KEPT;",
+        "static { new Thread(java.util.concurrent.locks.LockSupport::park).start(); }"
+      })
+  void processThatIsNotAsItWasIsNotUsedAgain(String members) throws Exception {
+    Set<ProcessHandle> others = ProcessHandle.current().children().collect(Collectors.toSet());
+    try (RunnerPool runners = runners()) {
+      await(() -> runners.ready() == 1);
+      ProcessHandle used =
+          ProcessHandle.current()
+              .children()
+              .filter(child -> !others.contains(child))
+              .findAny()
+              .orElseThrow();
+
+      run(runners, ANN, acceptor(members, ""));
+
+      await(() -> !used.isAlive());
+      assertThat(runners.kept(ANN)).isZero();
+    }
+  }
+
+  @Test
+  void thereAreNeverTooMany() throws Exception {
+    try (WarmRunnerCache kept = kept(2, Duration.ofHours(1), () -> true)) {
+      List<ChildProcess> children = List.of(likeARunner(), likeARunner(), likeARunner());
+
+      kept.keep(ANN, children.get(0));
+      kept.keep(BEN, children.get(1));
+      kept.keep(EVE, children.get(2));
+
+      await(() -> !children.get(0).isAlive());
+      assertThat(kept.take(ANN)).isEmpty();
+      assertThat(kept.take(BEN)).containsSame(children.get(1));
+      assertThat(kept.take(BEN)).isEmpty();
+      kept.end(EVE);
+      await(() -> !children.get(2).isAlive());
+      children.get(1).close();
+    }
+  }
+
+  @Test
+  void inACrowdWhoeverHasTwoLosesOne() throws Exception {
+    try (WarmRunnerCache kept = kept(3, Duration.ofHours(1), () -> true)) {
+      for (UUID learner : List.of(BEN, ANN, ANN, EVE)) {
+        kept.keep(learner, likeARunner());
+      }
+
+      assertThat(List.of(ANN, BEN, EVE)).map(kept::ready).containsOnly(1);
+    }
+  }
+
+  @Test
+  void whoGoesOnTryingKeepsBothInThePlaceOfOneWhoHasLeft() throws Exception {
+    try (WarmRunnerCache kept = kept(3, Duration.ofHours(1), () -> true)) {
+      for (UUID learner : List.of(BEN, EVE, ANN, ANN)) {
+        kept.keep(learner, likeARunner());
+      }
+
+      assertThat(List.of(ANN, BEN, EVE)).map(kept::ready).containsExactly(2, 0, 1);
+    }
+  }
+
+  @Test
+  void nobodyHasTooMany() throws Exception {
+    try (WarmRunnerCache kept = kept(9, Duration.ofHours(1), () -> true)) {
+      List<ChildProcess> children =
+          List.of(likeARunner(), likeARunner(), likeARunner(), likeARunner());
+
+      kept.keep(BEN, children.get(0));
+      kept.keep(ANN, children.get(1));
+      kept.keep(ANN, children.get(2));
+      kept.keep(ANN, children.get(3));
+
+      await(() -> !children.get(1).isAlive());
+      assertThat(kept.ready(ANN)).isEqualTo(2);
+      assertThat(kept.ready(BEN)).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void nobodyWaitsForeverOrWithoutRoom() throws Exception {
+    ChildProcess late = likeARunner();
+    ChildProcess large = likeARunner();
+    try (WarmRunnerCache impatient = kept(9, Duration.ZERO, () -> true);
+        WarmRunnerCache full = kept(9, Duration.ofHours(1), () -> false)) {
+      impatient.keep(ANN, late);
+      full.keep(ANN, large);
+      assertThat(full.soonReady(ANN)).isZero();
+
+      await(() -> !late.isAlive() && !large.isAlive());
+      assertThat(impatient.ready(ANN) + full.ready(ANN)).isZero();
+    }
+  }
+
+  @Test
+  void allEndWithTheJudge() throws Exception {
+    ChildProcess before = likeARunner();
+    ChildProcess after = likeARunner();
+    WarmRunnerCache kept = kept(9, Duration.ofHours(1), () -> true);
+    kept.keep(ANN, before);
+
+    kept.close();
+    kept.keep(ANN, after);
+
+    await(() -> !before.isAlive() && !after.isAlive());
+  }
+
+  private RunnerPool runners() {
+    ProcessEnvironment surroundings =
+        new ProcessEnvironment(Jail.system(), clock, Optional.empty());
+    return new RunnerPool(surroundings, Archive.FILE, 1, new ProcessTimeouts(LIMIT, LIMIT, LIMIT));
+  }
+
+  private WarmRunnerCache kept(int most, Duration idle, BooleanSupplier hasRoom) {
+    WarmRunnerCache.Bounds bounds = new WarmRunnerCache.Bounds(most, 2, idle, hasRoom);
+    return new WarmRunnerCache(bounds, LIMIT, clock, Runnable::run);
+  }
+
+  /// Says READY, without walls, and waits.
+  private ChildProcess likeARunner() throws ChildFailure {
+    String ready = "printf '\\001\\003\\000\\000\\000\\004\\000\\000\\000\\000'; exec sleep 600";
+    return ChildProcess.start(() -> new ProcessBuilder("sh", "-c", ready).start(), clock);
+  }
+
+  private static Outcome outcome(RunnerPool runners, UUID learner, List<ClassFile> classes)
+      throws Exception {
+    return run(runners, learner, classes).stream()
+        .filter(RunnerReport.FamilyEnded.class::isInstance)
+        .map(report -> ((RunnerReport.FamilyEnded) report).outcome())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static List<RunnerReport> run(RunnerPool runners, UUID learner, List<ClassFile> classes)
+      throws Exception {
+    List<RunnerReport> reports = new ArrayList<>();
+    Job.Family calm = new Job.Family("calm", List.of(1L, 2L, 3L), List.of());
+    Job job =
+        new Job("consensus", "acceptor", "MyAcceptor", classes, List.of(calm), 200_000, true, true);
+    runners.run(List.of(new RunnerPool.Work(job, 1, reports::add)), Optional.of(learner));
+    return reports;
+  }
+
+  private static List<ClassFile> acceptor(String members, String start) {
+    return Compiled.unverified(
+        "MyAcceptor",
+        Acceptor.class,
+        """
+        import dev.faultline.api.*;
+        import dev.faultline.engine.consensus.api.*;
+
+        class MyAcceptor implements Acceptor {
+          %s
+          public void start(Context context) { %s }
+          public void onAccept(NodeId from, Accept accept, Context context) {}
+          public void onPrepare(NodeId from, Prepare prepare, Context context) {}
+        }
+        """
+            .formatted(members, start));
+  }
+
+  private static void await(BooleanSupplier holds) {
+    long deadline = System.nanoTime() + LIMIT.toNanos();
+    while (!holds.getAsBoolean()) {
+      assertThat(System.nanoTime()).as("within " + LIMIT).isLessThan(deadline);
+      LockSupport.parkNanos(5_000_000);
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package dev.faultline.runner;
+
+import dev.faultline.sim.ActionText;
+import dev.faultline.sim.BreakSearch;
+import dev.faultline.sim.Engine;
+import dev.faultline.sim.Engines;
+import dev.faultline.sim.LinkToken;
+import dev.faultline.sim.Measurable;
+import dev.faultline.sim.Outcome;
+import dev.faultline.sim.Replay;
+import dev.faultline.sim.RunOptions;
+import dev.faultline.sim.RunResult;
+import dev.faultline.sim.Setting;
+import dev.faultline.sim.Signal;
+import dev.faultline.sim.Strategy;
+import dev.faultline.sim.TraceJson;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+
+/// Serves runs of one strategy until the supervisor has no more requests, or searches for actions
+/// that break it.
+final class InteractiveSession {
+
+  private final Job job;
+  private final Engine engine;
+  private final JobRun.Listener supervisor;
+
+  InteractiveSession(Job job, JobRun.Listener supervisor) {
+    this.job = job;
+    this.supervisor = supervisor;
+    engine = Engines.named(job.engine());
+  }
+
+  /// Answers each play, search or measurement that comes in with one report.
+  void serve(InputStream in) throws IOException, ReflectiveOperationException {
+    switch (LoadedStrategy.of(job)) {
+      case LoadedStrategy.Failed(Outcome.Stopped why) -> {
+        while (Frame.readFrom(in).isPresent()) {
+          supervisor.hear(new RunnerReport.NotStarted(why));
+        }
+      }
+      case LoadedStrategy.Loaded(Strategy strategy, _, _) -> {
+        for (Optional<Frame> frame = Frame.readFrom(in);
+            frame.isPresent();
+            frame = Frame.readFrom(in)) {
+          supervisor.hear(answer(frame.get(), strategy));
+        }
+      }
+    }
+  }
+
+  private RunnerReport answer(Frame frame, Strategy strategy) throws IOException {
+    if (frame.type() == Frame.Type.SEEK) {
+      return found(BreakSearchRequest.from(frame), strategy);
+    }
+    return frame.type() == Frame.Type.MEASURE
+        ? measured(MeasureRequest.from(frame), strategy)
+        : played(PlayRequest.from(frame), strategy);
+  }
+
+  /// Here ends whatever the strategy throws. It is not looked at: its methods are the learner's.
+  private RunnerReport measured(MeasureRequest measure, Strategy strategy) {
+    if (!(engine instanceof Measurable measurable)) {
+      throw new IllegalStateException("the engine " + engine.name() + " measures nothing");
+    }
+    try {
+      return new RunnerReport.Measured(measurable.measure(job.role(), strategy, measure.data()));
+    } catch (RuntimeException | Error _) {
+      return new RunnerReport.Measured(List.of());
+    }
+  }
+
+  private RunnerReport found(BreakSearchRequest seek, Strategy strategy) {
+    BreakSearch.Found found =
+        new BreakSearch(engine, seek.goal(engine), strategy, seek.limits(job.stepBudget()))
+            .search();
+    return new RunnerReport.Found(
+        found.actions().stream().map(ActionText::write).toList(), found.complete(), found.runs());
+  }
+
+  private RunnerReport played(PlayRequest play, Strategy strategy) throws IOException {
+    RunResult result = run(setting(play), strategy, play.maxEvents());
+    String trace = result.trace() == null ? "" : TraceJson.write(result.trace());
+    return new RunnerReport.Played(
+        JobRun.isShort(trace) ? trace : "", result.outcome(), result.missed(), result.isCutShort());
+  }
+
+  private static Setting setting(PlayRequest play) throws IOException {
+    try {
+      LinkToken.Panel panel = (LinkToken.Panel) LinkToken.decode(play.token());
+      return Replay.decode(play.replay()).setting().with(panel.actions());
+    } catch (LinkToken.BadLinkException | IllegalArgumentException | ClassCastException e) {
+      throw new MalformedFrameException("this play can not be read: " + e.getMessage());
+    }
+  }
+
+  private RunResult run(Setting setting, Strategy strategy, int maxEvents) {
+    try {
+      RunOptions options = new RunOptions(job.stepBudget(), true, maxEvents);
+      return engine.run(setting, strategy, options);
+    } catch (Signal signal) {
+      return AbortedRuns.run(AbortedRuns.why(signal));
+    } catch (StackOverflowError e) {
+      return AbortedRuns.run(Outcome.Why.DEPTH);
+    } catch (OutOfMemoryError e) {
+      return AbortedRuns.run(Outcome.Why.MEMORY);
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package dev.faultline.runner;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Optional;
+
+/// The self-test of the first jailed process of each kind: it receives a large job and sends an
+/// equally large response, so that a learner's submission is never the first to hit a blocked call.
+///
+/// Which calls that takes depends on how the JDK and its C library were built.
+public final class JailSelfTest {
+
+  /// Several times what a pipe, or a buffer at its end, holds: who reads that much asks how much
+  /// there is.
+  private static final int BYTES = 256 << 10;
+
+  private JailSelfTest() {}
+
+  /// The question, which is its own answer.
+  public static Frame frame() {
+    return new Frame(Frame.Type.TRIAL, new byte[BYTES]);
+  }
+
+  /// The next frame that is no trial; trials before it are answered.
+  public static Optional<Frame> passThenRead(InputStream in, OutputStream out) throws IOException {
+    Optional<Frame> frame = Frame.readFrom(in);
+    while (frame.isPresent() && frame.get().type() == Frame.Type.TRIAL) {
+      frame.get().writeTo(out);
+      frame = Frame.readFrom(in);
+    }
+    return frame;
+  }
+}

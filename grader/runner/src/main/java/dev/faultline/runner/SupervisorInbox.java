@@ -1,0 +1,54 @@
+package dev.faultline.runner;
+
+import java.io.IOException;
+import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the supervisor's frames during a run, and ends this process, however busy it is, when the
+/// pipe closes or the supervisor dies.
+final class SupervisorInbox {
+
+  private final InputStream in;
+  private final Thread thread = new Thread(this::read, "supervisor-watch");
+  private @Nullable Frame next;
+
+  /// Makes its thread, so that nothing is left to be loaded when the job comes.
+  SupervisorInbox(InputStream in) {
+    this.in = in;
+    thread.setDaemon(true);
+  }
+
+  /// From now on nobody else reads.
+  void open() {
+    thread.start();
+  }
+
+  /// The next frame, as soon as there is one.
+  synchronized Frame take() throws InterruptedException {
+    while (next == null) {
+      wait();
+    }
+    Frame taken = next;
+    next = null;
+    notifyAll();
+    return taken;
+  }
+
+  private void read() {
+    try {
+      while (true) {
+        put(Frame.readFrom(in).orElseThrow(() -> new IOException("the pipe is closed")));
+      }
+    } catch (IOException | InterruptedException e) {
+      Runtime.getRuntime().halt(RunnerMain.EXIT_BROKEN);
+    }
+  }
+
+  private synchronized void put(Frame frame) throws InterruptedException {
+    while (next != null) {
+      wait();
+    }
+    next = frame;
+    notifyAll();
+  }
+}

@@ -1,0 +1,113 @@
+package dev.faultline.runner;
+
+import dev.faultline.sim.Engine;
+import dev.faultline.sim.Engines;
+import dev.faultline.sim.Meter;
+import dev.faultline.sim.Role;
+import dev.faultline.sim.RunOptions;
+import dev.faultline.sim.Scenario;
+import dev.faultline.sim.Strategy;
+import dev.faultline.sim.adversary.Assailable;
+import dev.faultline.sim.adversary.Hunt;
+import dev.faultline.sim.search.Searchable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+
+/// Runs the engines' own strategies, so that the JVM loads and JIT-compiles the code that grading
+/// needs. A starter may break at its first step; these go all the way.
+final class Warmup {
+
+  /// After so many events of a family, what its runs need is compiled.
+  static final int EVENTS = 5_000;
+
+  /// Much is done once a run, and is compiled after some fifty of them.
+  private static final int LED_PASSES = 3;
+
+  private static final int DRILLS = 15;
+
+  /// Enough for what a search loads.
+  private static final int FEW_STATES = 100;
+
+  /// No step of an engine's own strategy is metered, but what it sends and stores is charged.
+  private static final long STEP_BUDGET = 1_000_000_000;
+
+  private Warmup() {}
+
+  /// Makes the runs of `job`, so that they are fast. A rehearsal that is led gives way to whoever
+  /// waits, and so can afford to be thorough.
+  static void of(Job job, JobController lead) {
+    play(job, Hunt.EVENTS, 0, lead);
+    for (int pass = 1; !lead.equals(JobController.NONE) && pass <= LED_PASSES; pass++) {
+      drill(lead);
+      play(job, Hunt.EVENTS, pass, lead);
+    }
+  }
+
+  /// Makes a few runs of every role there is: one AOT cache serves all exercises.
+  static void ofEveryEngine() throws IOException {
+    drill(JobController.NONE);
+    for (String name : ClassPathJars.engines()) {
+      Engine engine = Engines.named(name);
+      for (Role role : engine.roles()) {
+        List<Job.Family> families = families(engine, role);
+        play(
+            new Job(name, role.id(), "", List.of(), families, STEP_BUDGET, false, false),
+            FuzzRun.FEW_EVENTS,
+            0,
+            JobController.NONE);
+      }
+    }
+  }
+
+  private static List<Job.Family> families(Engine engine, Role role) {
+    List<Job.Family> families = new ArrayList<>();
+    role.families().forEach(id -> families.add(once(id)));
+    Searchable.worlds(engine, role.id())
+        .forEach(world -> families.add(Job.Family.searched(world.id(), FEW_STATES)));
+    Assailable.arena(engine, role.id()).ifPresent(_ -> families.add(once(Hunt.FAMILY)));
+    return families;
+  }
+
+  private static Job.Family once(String family) {
+    return new Job.Family(family, List.of(1L), List.of());
+  }
+
+  private static void drill(JobController lead) {
+    IntUnaryOperator drill = Metered.make("Drill", IntUnaryOperator.class);
+    // What is left of the last budget may not be enough.
+    Meter.pause();
+    for (int round = 0; round < DRILLS; round++) {
+      lead.beforeRun();
+      int _ = drill.applyAsInt(round);
+    }
+  }
+
+  /// @param pass another one makes other runs
+  private static void play(Job job, int huntEvents, int pass, JobController lead) {
+    Engine engine = Engines.named(job.engine());
+    Strategy plain = engine.plain(job.role());
+    RunOptions options = new RunOptions(job.stepBudget(), false);
+    FuzzRun.Runs led =
+        (setting, strategy, how) -> {
+          lead.beforeRun();
+          return engine.run(setting, strategy, how);
+        };
+    for (Job.Family family : job.families()) {
+      if (family.isSearched()) {
+        lead.beforeRun();
+        new SearchRun(job, engine).rehearse(family, plain);
+      } else if (family.isHunted()) {
+        new FuzzRun(job, engine, led).hunt(family.seed(0) + pass, plain, huntEvents);
+      } else {
+        long events = 0;
+        for (int run = 0; run < family.runs() && events < EVENTS; run++) {
+          lead.beforeRun();
+          Scenario scenario = new Scenario(job.role(), family.id(), family.seed(run) + pass);
+          events += engine.run(scenario, plain, options).events();
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package dev.faultline.oauth2;
+
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+
+/// The two HTML pages that a user sees. What came with a request is escaped, and the page could run
+/// no script if it were not.
+final class AuthorizationPages {
+
+  private static final String HEAD =
+      """
+      <!doctype html>
+      <html lang="en">
+      <meta charset="utf-8">
+      <meta name="viewport" content="width=device-width">
+      <meta name="color-scheme" content="light dark">
+      <title>Authorization server</title>
+      """;
+
+  private AuthorizationPages() {}
+
+  /// Asks for the user's permission. The form goes to the very address of the page.
+  static HTTPResponse permission(Realm realm, RegisteredClient client, Scope scope, String wrong) {
+    String says = wrong.isEmpty() ? "" : "<p><strong>" + escaped(wrong) + "</strong></p>\n";
+    String body =
+        """
+        <h1>%s asks for your permission</h1>
+        <p>It wants: <code>%s</code>. It gets no password.</p>
+        %s<form method="post">
+        <p><label>Name <input name="username" value="%s" autocomplete="off"></label></p>
+        <p><label>Password <input name="password" type="password" autocomplete="off"></label></p>
+        <p><button name="decision" value="allow">Allow</button>
+        <button name="decision" value="deny">Deny</button></p>
+        </form>
+        """
+            .formatted(escaped(client.id()), escaped(scope.toString()), says, escaped(Realm.USER));
+    return page(wrong.isEmpty() ? HTTPResponse.SC_OK : HTTPResponse.SC_FORBIDDEN, body);
+  }
+
+  /// Says why nobody is sent on.
+  static HTTPResponse refusal(String why) {
+    return page(HTTPResponse.SC_BAD_REQUEST, "<h1>Refused</h1>\n<p>" + escaped(why) + "</p>\n");
+  }
+
+  private static HTTPResponse page(int status, String body) {
+    HTTPResponse response = new HTTPResponse(status);
+    response.setHeader("Content-Type", "text/html; charset=UTF-8");
+    response.setBody(HEAD + body);
+    return response;
+  }
+
+  private static String escaped(String text) {
+    return text.replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("\"", "&quot;")
+        .replace("'", "&#39;");
+  }
+}

@@ -1,0 +1,21 @@
+package dev.faultline.oauth2;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/// A bounded map that evicts its oldest entry.
+final class BoundedMap<V> extends LinkedHashMap<String, V> {
+
+  private static final long serialVersionUID = 1;
+
+  private final int most;
+
+  BoundedMap(int most) {
+    this.most = most;
+  }
+
+  @Override
+  protected boolean removeEldestEntry(Map.Entry<String, V> eldest) {
+    return size() > most;
+  }
+}

@@ -1,0 +1,93 @@
+package dev.faultline.oauth2;
+
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.id.JWTID;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
+import com.nimbusds.oauth2.sdk.token.RefreshToken;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// Stores what a realm has issued. Nothing is forgotten when it is used, so that a second use is
+/// seen; the oldest goes when there is too much.
+final class IssuedTokenStore {
+
+  /// The most that RFC 6749, section 4.1.2, recommends. Here a person does what takes a client a
+  /// moment.
+  static final Duration CODE_LIFE = Duration.ofMinutes(10);
+
+  private static final int MAX = 200;
+
+  private final InstantSource clock;
+  private final Map<String, IssuedCode> codes = new BoundedMap<>(MAX);
+  private final Map<String, AccessGrant> redeemed = new BoundedMap<>(MAX);
+  private final Map<String, AccessGrant> refreshes = new BoundedMap<>(MAX);
+  private final Map<String, AccessGrant> spent = new BoundedMap<>(MAX);
+  private final Map<String, AccessGrant> accesses = new BoundedMap<>(MAX);
+
+  IssuedTokenStore(InstantSource clock) {
+    this.clock = clock;
+  }
+
+  Instant now() {
+    return clock.instant();
+  }
+
+  /// @param named whether the client said `redirect` itself
+  AuthorizationCode issueCode(
+      AccessGrant grant, URI redirect, boolean named, @Nullable CodeChallenge challenge) {
+    AuthorizationCode code = new AuthorizationCode();
+    codes.put(
+        code.getValue(), new IssuedCode(grant, redirect, named, challenge, now().plus(CODE_LIFE)));
+    return code;
+  }
+
+  /// What `code` stands for, unless it is too old.
+  Optional<IssuedCode> code(AuthorizationCode code) {
+    return Optional.ofNullable(codes.get(code.getValue()))
+        .filter(it -> it.expires().isAfter(now()));
+  }
+
+  /// Marks `code` as redeemed. The grant of an earlier time, where there was one.
+  Optional<AccessGrant> redeem(AuthorizationCode code, AccessGrant grant) {
+    return Optional.ofNullable(redeemed.putIfAbsent(code.getValue(), grant));
+  }
+
+  RefreshToken issueRefresh(AccessGrant grant) {
+    RefreshToken token = new RefreshToken();
+    refreshes.put(token.getValue(), grant);
+    return token;
+  }
+
+  /// The grant of a refresh token, spent or not.
+  Optional<AccessGrant> refresh(String token) {
+    return Optional.ofNullable(refreshes.get(token));
+  }
+
+  void spend(String token, AccessGrant grant) {
+    spent.put(token, grant);
+  }
+
+  boolean isSpent(String token) {
+    return spent.containsKey(token);
+  }
+
+  JWTID issueAccess(AccessGrant grant) {
+    JWTID id = new JWTID();
+    accesses.put(id.getValue(), grant);
+    return id;
+  }
+
+  /// The grant of an access token that nobody has taken back.
+  Optional<AccessGrant> access(@Nullable String id) {
+    return Optional.ofNullable(accesses.get(id)).filter(grant -> !grant.isRevoked());
+  }
+
+  void revokeAccess(String id) {
+    accesses.remove(id);
+  }
+}

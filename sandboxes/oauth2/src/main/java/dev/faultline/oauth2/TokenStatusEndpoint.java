@@ -1,0 +1,99 @@
+package dev.faultline.oauth2;
+
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.oauth2.sdk.GeneralException;
+import com.nimbusds.oauth2.sdk.OAuth2Error;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenIntrospectionRequest;
+import com.nimbusds.oauth2.sdk.TokenIntrospectionSuccessResponse;
+import com.nimbusds.oauth2.sdk.TokenRevocationRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.Issuer;
+import com.nimbusds.oauth2.sdk.id.JWTID;
+import com.nimbusds.oauth2.sdk.id.Subject;
+import java.util.Objects;
+import java.util.Optional;
+
+/// Token introspection (RFC 7662) and revocation (RFC 7009). A client hears and decides of its own
+/// tokens alone.
+final class TokenStatusEndpoint {
+
+  private final Realm realm;
+
+  TokenStatusEndpoint(Realm realm) {
+    this.realm = realm;
+  }
+
+  HTTPResponse introspect(RegisteredClient client, HTTPRequest request) throws GeneralException {
+    try {
+      TokenIntrospectionRequest asked = TokenIntrospectionRequest.parse(request);
+      return status(client, asked.getToken().getValue()).toHTTPResponse();
+    } catch (ParseException e) {
+      throw malformed(e);
+    }
+  }
+
+  HTTPResponse revoke(RegisteredClient client, HTTPRequest request) throws GeneralException {
+    try {
+      TokenRevocationRequest asked = TokenRevocationRequest.parse(request);
+      revoke(client, asked.getToken().getValue());
+      return new HTTPResponse(HTTPResponse.SC_OK);
+    } catch (ParseException e) {
+      throw malformed(e);
+    }
+  }
+
+  private TokenIntrospectionSuccessResponse status(RegisteredClient client, String token) {
+    JWTClaimsSet claims =
+        AccessTokens.read(realm, token)
+            .filter(it -> client.id().equals(it.getClaim("client_id")))
+            .orElse(null);
+    if (claims != null) {
+      AccessGrant grant = realm.store().access(claims.getJWTID()).orElseThrow();
+      return active(grant, AccessTokens.scope(claims))
+          .expirationTime(claims.getExpirationTime())
+          .jwtID(new JWTID(claims.getJWTID()))
+          .build();
+    }
+    return realm
+        .store()
+        .refresh(token)
+        .filter(grant -> grant.client().equals(client.id()) && !grant.isRevoked())
+        .filter(_ -> !realm.store().isSpent(token))
+        .map(grant -> active(grant, grant.scope()).build())
+        .orElseGet(() -> new TokenIntrospectionSuccessResponse.Builder(false).build());
+  }
+
+  private TokenIntrospectionSuccessResponse.Builder active(AccessGrant grant, Scope scope) {
+    return new TokenIntrospectionSuccessResponse.Builder(true)
+        .issuer(new Issuer(realm.issuer()))
+        .clientID(new ClientID(grant.client()))
+        .subject(new Subject(grant.subject()))
+        .scope(scope);
+  }
+
+  /// With a refresh token goes all that came of the same permission; an unknown token is as good as
+  /// revoked (RFC 7009, section 2.2). Another client's stays, and whoever asked hears of it
+  /// (section 2.1).
+  private void revoke(RegisteredClient client, String token) throws GeneralException {
+    IssuedTokenStore store = realm.store();
+    Optional<String> access = AccessTokens.read(realm, token).map(JWTClaimsSet::getJWTID);
+    AccessGrant grant = access.flatMap(store::access).or(() -> store.refresh(token)).orElse(null);
+    if (grant == null) {
+      return;
+    }
+    if (!grant.client().equals(client.id())) {
+      throw new GeneralException(
+          OAuth2Error.INVALID_GRANT.setDescription("the token was issued to another client"));
+    }
+    access.ifPresentOrElse(store::revokeAccess, grant::revoke);
+  }
+
+  private static GeneralException malformed(ParseException e) {
+    return new GeneralException(
+        Objects.requireNonNullElse(e.getErrorObject(), OAuth2Error.INVALID_REQUEST));
+  }
+}

@@ -1,0 +1,15 @@
+package dev.faultline.oauth2.walk;
+
+import org.jspecify.annotations.Nullable;
+
+/// One step of a walkthrough.
+///
+/// @param says key of the sentence that tells what happens, `step.SAYS` in the bundle
+/// @param template a request, with places for what was said before
+/// @param reader who gets the text, when it is no request but an answer that was waited for
+record WalkthroughStep(Party from, String says, String template, @Nullable Party reader) {
+
+  static WalkthroughStep of(Party from, String says, String template) {
+    return new WalkthroughStep(from, says, template, null);
+  }
+}

@@ -1,0 +1,78 @@
+package dev.faultline.sql.locking;
+
+import dev.faultline.sql.locking.Expression.Comparison;
+import java.util.List;
+import java.util.Map;
+
+/// A parsed statement with all names resolved.
+sealed interface ResolvedStatement {
+
+  record Begin() implements ResolvedStatement {}
+
+  record Commit() implements ResolvedStatement {}
+
+  record Rollback() implements ResolvedStatement {}
+
+  record Create(RowTable table) implements ResolvedStatement {}
+
+  /// What works with rows, and so with locks.
+  sealed interface Work extends ResolvedStatement {}
+
+  record Insert(RowTable table, List<List<Expression>> rows) implements Work {
+
+    public Insert {
+      rows = rows.stream().map(List::copyOf).toList();
+    }
+  }
+
+  /// Reads rows.
+  ///
+  /// @param isForUpdate whether it locks what it finds as if it wrote there
+  record Select(RowTable table, Columns columns, List<Comparison> where, boolean isForUpdate)
+      implements Work {
+
+    public Select {
+      where = List.copyOf(where);
+    }
+  }
+
+  /// Changes rows.
+  ///
+  /// @param values of the columns that get a new one, by their index
+  record Update(RowTable table, Map<Integer, Expression> values, List<Comparison> where)
+      implements Work {
+
+    public Update {
+      values = Map.copyOf(values);
+      where = List.copyOf(where);
+    }
+  }
+
+  record Delete(RowTable table, List<Comparison> where) implements Work {
+
+    public Delete {
+      where = List.copyOf(where);
+    }
+  }
+
+  /// What a SELECT shows of the rows that it finds.
+  sealed interface Columns {
+
+    /// Some columns of each.
+    ///
+    /// @param indexes in the row, from 0
+    record Some(List<Integer> indexes) implements Columns {
+
+      public Some {
+        indexes = List.copyOf(indexes);
+      }
+    }
+
+    record Count() implements Columns {}
+
+    /// The sum of a column.
+    ///
+    /// @param index of the column, from 0
+    record Sum(int index) implements Columns {}
+  }
+}
