@@ -25,7 +25,7 @@ export function showFigures(root: Element, frame: number): void {
   }
 }
 
-/** The steps of a path at any moment: all dots of one shape, which move as `RequestAnimation.Leg` says. */
+/** The steps of a path at any moment: all dots of one shape, which move as `Motion.Leg` says. */
 function swarm(path: SVGElement): (millis: number) => string {
   const legs = JSON.parse(path.dataset["legs"]!) as number[];
   const routes = JSON.parse(path.dataset["routes"]!) as Route[];
