@@ -41,7 +41,7 @@ task:
 
     - After the first second, at least half of the strict reads, and half of the strict writes, are answered within two round trips: four times what a message takes.
     - Counted from the start, and with what a node sends to itself, the five together send at most 2,000 messages a second, 100 more for each request, and 400 more at the start.
-steps: 40000000
+steps: 100000000
 reveal: trace
 stages:
   - title: { zh: 有问必答，最终一致, en: "Always answer, agree in the end" }
