@@ -1,44 +1,33 @@
 package dev.faultline.account;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.faultline.sharedstate.RateLimiter;
+import dev.faultline.sharedstate.SharedState;
+/// Limits sign-in, sign-up and mail attempts in a sliding window of 15 minutes. Keys are hashed,
+/// because they contain addresses and cookies.
 import dev.faultline.web.RequestRefusedException;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
-/// Counts attempts by key in a sliding window of 15 minutes, in memory.
 @Component
 final class AttemptLimiter {
 
   static final Duration WINDOW = Duration.ofMinutes(15);
 
-  private static final int MAX_KEYS = 100_000;
-
-  private final Cache<String, Deque<Instant>> attempts =
-      Caffeine.newBuilder().maximumSize(MAX_KEYS).expireAfterAccess(WINDOW).build();
-  private final Clock clock;
+  private final RateLimiter limiter;
 
   /// At most `attempts` in the window for `key`.
   record AttemptLimit(String key, int attempts) {}
 
-  AttemptLimiter(Clock clock) {
-    this.clock = clock;
+  AttemptLimiter(SharedState shared) {
+    this.limiter = shared.limiter("attempts", WINDOW);
   }
 
   /// Counts an attempt against all of `limits`, or against none if one is reached. Counting before
   /// the attempt is made keeps parallel requests within the limits.
-  synchronized boolean tryAcquire(List<AttemptLimit> limits) {
-    if (limits.stream().anyMatch(limit -> recent(limit).size() >= limit.attempts())) {
-      return false;
-    }
-    limits.forEach(limit -> recent(limit).add(clock.instant()));
-    return true;
+  boolean tryAcquire(List<AttemptLimit> limits) {
+    return limiter.tryAcquire(hashed(limits));
   }
 
   /// The same, but a reached limit refuses the request with 429.
@@ -50,14 +39,13 @@ final class AttemptLimiter {
   }
 
   /// Takes back an attempt that succeeded.
-  synchronized void release(List<AttemptLimit> limits) {
-    limits.forEach(limit -> recent(limit).pollLast());
+  void release(List<AttemptLimit> limits) {
+    limiter.release(hashed(limits));
   }
 
-  private Deque<Instant> recent(AttemptLimit limit) {
-    Deque<Instant> times = attempts.get(SecretTokens.hash(limit.key()), _ -> new ArrayDeque<>());
-    Instant oldest = clock.instant().minus(WINDOW);
-    times.removeIf(time -> !time.isAfter(oldest));
-    return times;
+  private static List<RateLimiter.RateLimit> hashed(List<AttemptLimit> limits) {
+    return limits.stream()
+        .map(it -> new RateLimiter.RateLimit(SecretTokens.hash(it.key()), it.attempts()))
+        .toList();
   }
 }

@@ -39,11 +39,15 @@ public final class PasswordService {
   }
 
   /// The path of a new link that creates the first administrator; empty if there is one already.
-  public Optional<String> setupLink() {
+  ///
+  /// @param revokesOthers false in a cluster, where each node prints its own link
+  public Optional<String> setupLink(boolean revokesOthers) {
     if (accounts.hasAdministrator()) {
       return Optional.empty();
     }
-    links.revokeAll("");
+    if (revokesOthers) {
+      links.revokeAll("");
+    }
     return Optional.of(
         links.create(
             new PasswordLinkTable.PasswordLink("", AccountRole.ADMINISTRATOR),
@@ -85,6 +89,7 @@ public final class PasswordService {
                   .orElseThrow(PasswordService::expired);
           if (isSetup) {
             accounts.setRole(account.id(), link.role());
+            links.revokeAll("");
           }
           replace(account, hash);
           return account;

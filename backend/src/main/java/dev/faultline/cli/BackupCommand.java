@@ -2,19 +2,21 @@ package dev.faultline.cli;
 
 import dev.faultline.storage.EmbeddedDatabase;
 import dev.faultline.storage.OnDemandBackupCreator;
+import dev.faultline.storage.PostgresUrl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// `backup`: makes a verified backup now, and prints its path.
 final class BackupCommand {
 
   private static final CommandArguments.Known KNOWN =
-      new CommandArguments.Known(Set.of("--data"), Set.of());
+      new CommandArguments.Known(Set.of("--data", "--db"), Set.of());
 
   /// The server may be starting, or busy with a scheduled backup.
   private static final Duration PICKUP_TIMEOUT = Duration.ofSeconds(60);
@@ -32,6 +34,10 @@ final class BackupCommand {
     }
     Path data = arguments.path("--data", InstallationPaths.data()).toAbsolutePath().normalize();
     DataFolderCheck.requireNameForDatabase(data);
+    Optional<PostgresUrl> postgres = ClusterArguments.database(arguments);
+    if (postgres.isPresent()) {
+      return new PostgresCommands(console).backUp(postgres.get(), data);
+    }
     if (Files.notExists(EmbeddedDatabase.file(data))) {
       throw new UsageException(
           "there is no database in '" + data + "'; name the data folder with --data");

@@ -3,6 +3,8 @@ package dev.faultline.cli;
 import dev.faultline.grader.UnusableFileException;
 import dev.faultline.storage.EmbeddedDatabase;
 import dev.faultline.storage.MigrationException;
+import dev.faultline.storage.PostgresUrl;
+import io.lettuce.core.RedisException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
@@ -10,7 +12,9 @@ import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.flywaydb.core.api.FlywayException;
 import org.springframework.boot.web.server.PortInUseException;
+import org.springframework.core.NestedExceptionUtils;
 
 /// Finds failures caused by the environment, such as a file owned by another user, in an
 /// exception's causes, and describes each in one line with its fix.
@@ -28,6 +32,41 @@ final class EnvironmentErrorDescriber {
   /// What to say when a server with its data in `data` did not start.
   static Optional<String> ofStart(Throwable thrown, Path data) {
     return first(thrown, cause -> ofServer(cause, data).or(() -> ofFile(cause)));
+  }
+
+  /// What to say when a node of the cluster with the database `url` did not start.
+  static Optional<String> ofClusterStart(Throwable thrown, PostgresUrl url) {
+    return first(
+        thrown,
+        cause ->
+            switch (cause) {
+              case RedisException e ->
+                  Optional.of(
+                      "cannot connect to Redis (%s); start it, or correct --redis"
+                          .formatted(
+                              e.getCause() == null
+                                  ? e.getMessage()
+                                  : e.getMessage() + ": " + reason(e)));
+              case SQLException _, FlywayException _ ->
+                  Optional.of(
+                      "cannot use the database %s (%s); start PostgreSQL, or correct --db"
+                          .formatted(url, reason(cause)));
+              default -> ofServer(cause, Path.of("")).or(() -> ofFile(cause));
+            });
+  }
+
+  /// The first line of what the database said, or else of the innermost cause.
+  static String reason(Throwable thrown) {
+    return first(
+            thrown,
+            cause ->
+                cause instanceof SQLException
+                    ? Optional.ofNullable(cause.getMessage())
+                    : Optional.empty())
+        .orElse(String.valueOf(NestedExceptionUtils.getMostSpecificCause(thrown).getMessage()))
+        .lines()
+        .findFirst()
+        .orElse("");
   }
 
   private static Optional<String> first(

@@ -25,13 +25,16 @@ public final class Main {
     if (words.isEmpty()) {
       console.say(
           "name a command: serve, check, grade, grade-all, replay, backup, restore, seek, new,"
-              + " import");
+              + " import, worker, migrate, promote");
       return OptionalInt.of(ExitCode.USAGE);
     }
     List<String> rest = words.subList(1, words.size());
     try {
       return switch (words.getFirst()) {
         case "serve" -> new ServeCommand(console).run(rest);
+        case "worker" -> new ServeCommand(console).runWorker(rest);
+        case "migrate" -> OptionalInt.of(new PostgresCommands(console).migrate(rest));
+        case "promote" -> OptionalInt.of(new PostgresCommands(console).promote(rest));
         case "grade" -> OptionalInt.of(new GradeCommand(console).run(rest));
         case "grade-all" -> OptionalInt.of(new GradeAllCommand(console).run(rest));
         case "check" -> OptionalInt.of(new CheckCommand(console).run(rest));

@@ -3,6 +3,7 @@ package dev.faultline.cli;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.UnknownHostException;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -24,6 +25,22 @@ final class PortAvailabilityCheck {
   /// @throws ServerStartException when the port is in use
   static void requireSite(InetAddress host, int port) throws UsageException, ServerStartException {
     require(host, port, "--port");
+  }
+
+  /// Checks that `host` is an address of this machine.
+  static void requireManagementHost(String host) throws UsageException {
+    UsageException wrong =
+        new UsageException(
+            "--management-host '"
+                + host
+                + "' is no address of this machine; name one that is, or 0.0.0.0 for all");
+    try {
+      if (refusal(InetAddress.getByName(host), 0).isPresent()) {
+        throw wrong;
+      }
+    } catch (UnknownHostException _) {
+      throw wrong;
+    }
   }
 
   /// The port of the health page: the chosen one; or else the next after the site's, and any free

@@ -2,6 +2,7 @@ package dev.faultline.cli;
 
 import dev.faultline.storage.BackupStore;
 import dev.faultline.storage.EmbeddedDatabase;
+import dev.faultline.storage.PostgresUrl;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,13 +10,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// `restore`: puts a copy of the data in the place of what is there, which is kept.
 final class RestoreCommand {
 
   private static final CommandArguments.Known KNOWN =
-      new CommandArguments.Known(Set.of("--data", "--copy"), Set.of());
+      new CommandArguments.Known(Set.of("--data", "--copy", "--db"), Set.of());
 
   private final CommandOutput console;
 
@@ -39,6 +41,10 @@ final class RestoreCommand {
       Path copy = arguments.path("--copy", all.isEmpty() ? data : all.getFirst());
       if (!Files.isRegularFile(copy)) {
         throw new UsageException("--copy '" + copy + "' is no file");
+      }
+      Optional<PostgresUrl> postgres = ClusterArguments.database(arguments);
+      if (postgres.isPresent()) {
+        return new PostgresCommands(console).restore(postgres.get(), data, copy);
       }
       requireFree(data);
       Path before = restore(copies, copy);
@@ -71,7 +77,7 @@ final class RestoreCommand {
         .orElse(String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
   }
 
-  private static void requireFree(Path data) throws ServerStartException {
+  static void requireFree(Path data) throws ServerStartException {
     try (Connection _ = EmbeddedDatabase.openedForReading(data)) {
       // Nobody else has it.
     } catch (SQLException e) {

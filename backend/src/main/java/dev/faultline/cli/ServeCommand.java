@@ -1,6 +1,7 @@
 package dev.faultline.cli;
 
 import dev.faultline.account.PasswordService;
+import dev.faultline.cluster.NodeOptions;
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.ContentLoader;
 import dev.faultline.grader.Judge;
@@ -8,10 +9,13 @@ import dev.faultline.grader.JudgeOptions;
 import dev.faultline.grader.process.JailStatus;
 import dev.faultline.server.FaultlineServer;
 import dev.faultline.storage.EmbeddedDatabase;
+import dev.faultline.storage.PostgresDatabase;
+import dev.faultline.storage.PostgresUrl;
 import dev.faultline.submission.grading.CodeExecutionPermissionFilter;
 import dev.faultline.web.PublicUrl;
 import dev.faultline.web.ServerOptions;
 import java.net.InetAddress;
+import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -20,16 +24,33 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/// `serve`: the web application, until the process is told to stop.
+/// `serve` and `worker`: one node, until the process is told to stop.
 final class ServeCommand {
 
   private static final CommandArguments.Known KNOWN =
       new CommandArguments.Known(
-          Set.of("--port", "--host", "--management-port", "--data", "--content"),
+          Set.of(
+              "--port",
+              "--host",
+              "--management-port",
+              "--data",
+              "--content",
+              "--management-host",
+              "--db",
+              "--redis"),
+          Set.of("--allow-weaker-jail", "--no-grading"));
+
+  private static final CommandArguments.Known WORKER_KNOWN =
+      new CommandArguments.Known(
+          Set.of(
+              "--management-port", "--management-host", "--data", "--content", "--db", "--redis"),
           Set.of("--allow-weaker-jail"));
+
+  private static final int MAX_CONNECTIONS = 10;
 
   private static final int DEFAULT_PORT = 8080;
   private static final int MAX_PORT = 65_535;
@@ -44,64 +65,114 @@ final class ServeCommand {
   }
 
   OptionalInt run(List<String> words) throws UsageException, ServerStartException {
-    CommandArguments arguments = arguments(words);
-    ServerOptions options = options(arguments);
-    requireReachableOnlyFromHere(options, ServeCommand::walls);
+    return run(arguments("serve", words, KNOWN), /* isWorker= */ false);
+  }
+
+  OptionalInt runWorker(List<String> words) throws UsageException, ServerStartException {
+    return run(arguments("worker", words, WORKER_KNOWN), /* isWorker= */ true);
+  }
+
+  private OptionalInt run(CommandArguments arguments, boolean isWorker)
+      throws UsageException, ServerStartException {
+    NodeOptions node = ClusterArguments.node(arguments, isWorker);
+    ServerOptions options = options(arguments, node);
+    if (node.isClustered()) {
+      requireWholeJail(options);
+    } else {
+      requireReachableOnlyFromHere(options, ServeCommand::walls);
+    }
     ContentFolders folders =
         CommandContentLoader.folders(arguments.value("--content").map(InstallationPaths::absolute));
-    DataFolderCheck.requireNameForDatabase(options.data());
-    DataFolderCheck.make(options.data());
-    DataFolderCheck.lossIn(options.data()).ifPresent(console::say);
+    Optional<PostgresUrl> postgres = ClusterArguments.database(arguments);
+    if (postgres.isEmpty()) {
+      DataFolderCheck.requireNameForDatabase(options.data());
+      DataFolderCheck.make(options.data());
+      DataFolderCheck.lossIn(options.data()).ifPresent(console::say);
+    }
     GracefulShutdown stop = GracefulShutdown.whenTold(console);
     try {
-      return serve(options, folders, stop);
+      return serve(options, node, postgres, folders, stop);
     } finally {
       stop.endsNothing();
     }
   }
 
-  private OptionalInt serve(ServerOptions options, ContentFolders folders, GracefulShutdown stop) {
-    CompletableFuture<EmbeddedDatabase> database = EmbeddedDatabase.opening(options.data());
+  private OptionalInt serve(
+      ServerOptions options,
+      NodeOptions node,
+      Optional<PostgresUrl> postgres,
+      ContentFolders folders,
+      GracefulShutdown stop) {
+    CompletableFuture<? extends DataSource> database =
+        postgres.isPresent()
+            ? CompletableFuture.supplyAsync(
+                () -> PostgresDatabase.open(postgres.get(), MAX_CONNECTIONS),
+                Thread.ofPlatform().name("database-start")::start)
+            : EmbeddedDatabase.opening(options.data());
     Optional<ContentLoader> library = CommandContentLoader.open(folders, console);
     if (library.isEmpty()) {
-      database.thenAccept(EmbeddedDatabase::close).join();
+      if (database.join() instanceof EmbeddedDatabase embedded) {
+        embedded.close();
+      }
       return OptionalInt.of(ExitCode.FAILED);
     }
     try {
       ConfigurableApplicationContext context =
-          FaultlineServer.start(options, library.get(), database);
+          FaultlineServer.start(options, node, library.get(), database, _ -> {});
       if (stop.ends(context)) {
         return OptionalInt.empty();
       }
       String address = address(options, context);
-      console.out().println("Faultline is ready: " + address);
-      tellHealthPage(options, context);
-      tellSetupLink(address, context);
+      if (node.servesSite()) {
+        console.out().println("Faultline is ready: " + address);
+        tellHealthPage(options, node, context);
+        tellSetupLink(address, node, context);
+      } else {
+        console
+            .out()
+            .println(
+                "Faultline worker is ready: http://"
+                    + node.managementHost()
+                    + ":"
+                    + URI.create(address).getPort()
+                    + "/actuator/health");
+      }
       CodeExecutionPermissionFilter executionFilter =
           context.getBean(CodeExecutionPermissionFilter.class);
       Thread.ofPlatform().daemon().name("walls").start(() -> tellWalls(executionFilter, address));
       return OptionalInt.empty();
     } catch (RuntimeException e) {
-      console.say(EnvironmentErrorDescriber.ofStart(e, options.data()).orElseThrow(() -> e));
+      console.say(
+          postgres
+              .map(url -> EnvironmentErrorDescriber.ofClusterStart(e, url))
+              .orElseGet(() -> EnvironmentErrorDescriber.ofStart(e, options.data()))
+              .orElseThrow(() -> e));
       return OptionalInt.of(ExitCode.FAILED);
     }
   }
 
-  private void tellSetupLink(String address, ConfigurableApplicationContext context) {
+  private void tellSetupLink(
+      String address, NodeOptions node, ConfigurableApplicationContext context) {
     String origin =
         context.getBean(PublicUrl.class).configured().orElse(address.replaceFirst("/$", ""));
     context
         .getBean(PasswordService.class)
-        .setupLink()
+        .setupLink(/* revokesOthers= */ !node.isClustered())
         .ifPresent(path ->
             console.say("to run courses, create the first administrator at " + origin + path));
   }
 
   /// Where the health page is, when that cannot be told from the site's port.
-  private void tellHealthPage(ServerOptions options, ConfigurableApplicationContext context) {
+  private void tellHealthPage(
+      ServerOptions options, NodeOptions node, ConfigurableApplicationContext context) {
     if (options.managementPort() == 0) {
       String port = context.getEnvironment().getProperty("local.management.port");
-      console.say("the health page is at http://127.0.0.1:" + port + "/actuator/health");
+      console.say(
+          "the health page is at http://"
+              + node.managementHost()
+              + ":"
+              + port
+              + "/actuator/health");
     }
   }
 
@@ -125,19 +196,25 @@ final class ServeCommand {
     }
   }
 
-  private static CommandArguments arguments(List<String> words) throws UsageException {
-    CommandArguments arguments = CommandArguments.parse(words, KNOWN);
+  private static CommandArguments arguments(
+      String command, List<String> words, CommandArguments.Known known) throws UsageException {
+    CommandArguments arguments = CommandArguments.parse(words, known);
     if (!arguments.positional().isEmpty()) {
-      throw new UsageException("serve takes no '" + arguments.positional().getFirst() + "'");
+      throw new UsageException(
+          command
+              + " takes no '"
+              + ClusterArguments.withoutPassword(arguments.positional().getFirst())
+              + "'");
     }
     return arguments;
   }
 
-  private static ServerOptions options(CommandArguments arguments)
+  private static ServerOptions options(CommandArguments arguments, NodeOptions node)
       throws UsageException, ServerStartException {
-    int port = arguments.number("--port", DEFAULT_PORT, 0, MAX_PORT);
+    int port = arguments.number("--port", node.servesSite() ? DEFAULT_PORT : 0, 0, MAX_PORT);
     String host = arguments.value("--host").orElse("127.0.0.1");
     PortAvailabilityCheck.requireSite(address(host), port);
+    PortAvailabilityCheck.requireManagementHost(node.managementHost());
     return new ServerOptions(
         port,
         host,
@@ -166,6 +243,20 @@ final class ServeCommand {
               + " (missing: "
               + String.join("; ", known.missing())
               + "). Serve on 127.0.0.1, or accept the risk with --allow-weaker-jail");
+    }
+  }
+
+  /// A node runs code that arrives through other nodes, whatever address it listens on.
+  private static void requireWholeJail(ServerOptions options) throws UsageException {
+    if (options.weakerJailAllowed()) {
+      return;
+    }
+    JailStatus known = walls();
+    if (!known.areWhole()) {
+      throw new UsageException(
+          "a node of a cluster runs code from other machines, and this one's jail is incomplete (missing: "
+              + String.join("; ", known.missing())
+              + "). Use another machine, or accept the risk with --allow-weaker-jail");
     }
   }
 

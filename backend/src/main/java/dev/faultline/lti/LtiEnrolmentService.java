@@ -4,30 +4,32 @@ import dev.faultline.account.ExternalIdentityTable;
 import dev.faultline.course.CourseAuditLog;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
+import dev.faultline.storage.NamedLocks;
 import dev.faultline.visitor.Account;
 import dev.faultline.web.RequestRefusedException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
-import org.springframework.transaction.support.TransactionOperations;
 
 /// Gives a platform's users their accounts and memberships. Its methods are synchronised, so that
 /// simultaneous first launches create only one course and one account.
 @Service
 final class LtiEnrolmentService {
+
+  private static final String LOCK = "lti-enrolment";
+
   private final LtiContextTable contexts;
   private final CourseMemberTable members;
   private final ExternalIdentityTable identities;
   private final CourseAuditLog audit;
-  private final TransactionOperations transactions;
+  private final NamedLocks locks;
 
   record Enrolment(Account account, CourseMember member) {}
 
@@ -36,50 +38,52 @@ final class LtiEnrolmentService {
       CourseMemberTable members,
       ExternalIdentityTable identities,
       CourseAuditLog audit,
-      TransactionOperations transactions) {
+      NamedLocks locks) {
     this.contexts = contexts;
     this.members = members;
     this.identities = identities;
     this.audit = audit;
-    this.transactions = transactions;
+    this.locks = locks;
   }
 
   /// Makes `user` a member with the role of this launch. An instructor's first launch creates the
   /// course.
-  synchronized Enrolment enrol(LtiLaunch launch, LtiUser user) {
+  Enrolment enrol(LtiLaunch launch, LtiUser user) {
+    return locks.inTransaction(LOCK, () -> enrolLocked(launch, user));
+  }
+
+  private Enrolment enrolLocked(LtiLaunch launch, LtiUser user) {
     Optional<UUID> known = contexts.courseOf(launch);
     if (known.isEmpty() && !user.isInstructor()) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "lti-no-course");
     }
-    return Objects.requireNonNull(
-        transactions.execute(_ -> {
-          UUID course = known.orElseGet(() -> contexts.createCourse(launch));
-          launch
-              .rosterUrl()
-              .ifPresent(url -> contexts.setRoster(course, launch.platform().id(), url));
-          Account account = account(launch.platform(), user);
-          CourseMember member =
-              members
-                  .withAccount(course, account.id())
-                  .orElseGet(() -> join(course, account, user));
-          contexts.link(
-              course,
-              new LtiContextTable.LtiMember(member.id(), user.subject(), /* hasLaunched= */ true));
-          if (member.role() != user.role()) {
-            members.setRole(member.id(), user.role());
-            audit.append(
-                member,
-                Optional.of(member.id()),
-                user.isInstructor() ? "lti-instructor" : "lti-learner",
-                List.of());
-          }
-          return new Enrolment(account, members.find(course, member.id()).orElseThrow());
-        }));
+
+    UUID course = known.orElseGet(() -> contexts.createCourse(launch));
+    launch.rosterUrl().ifPresent(url -> contexts.setRoster(course, launch.platform().id(), url));
+    Account account = account(launch.platform(), user);
+    CourseMember member =
+        members.withAccount(course, account.id()).orElseGet(() -> join(course, account, user));
+    contexts.link(
+        course,
+        new LtiContextTable.LtiMember(member.id(), user.subject(), /* hasLaunched= */ true));
+    if (member.role() != user.role()) {
+      members.setRole(member.id(), user.role());
+      audit.append(
+          member,
+          Optional.of(member.id()),
+          user.isInstructor() ? "lti-instructor" : "lti-learner",
+          List.of());
+    }
+    return new Enrolment(account, members.find(course, member.id()).orElseThrow());
   }
 
   /// Adds roster entries for the new ones among `learners`, and returns their number. As with a
   /// file, it removes nobody, and an entry shows nobody's work until that person has launched.
-  synchronized int importRoster(CourseMember teacher, List<LtiUser> learners) {
+  int importRoster(CourseMember teacher, List<LtiUser> learners) {
+    return locks.inTransaction(LOCK, () -> importLocked(teacher, learners));
+  }
+
+  private int importLocked(CourseMember teacher, List<LtiUser> learners) {
     UUID course = teacher.course();
     List<LtiContextTable.LtiMember> links = contexts.members(course);
     Set<String> subjects =
@@ -97,30 +101,26 @@ final class LtiEnrolmentService {
       throw RequestRefusedException.of(
           HttpStatus.CONFLICT, "lti-roster-size", LtiServiceClient.MAX_MEMBERS);
     }
-    transactions.executeWithoutResult(_ -> {
-      for (LtiUser user : unknown) {
-        CourseMember entry = byEmail.get(user.email());
-        if (entry == null || linked.contains(entry.id())) {
-          entry =
-              insertEntry(
-                  course,
-                  entry == null && !user.email().isEmpty()
-                      ? user.email()
-                      : LtiUser.placeholderEmail(),
-                  user);
-          byEmail.put(entry.email(), entry);
-        }
-        linked.add(entry.id());
-        contexts.link(
-            course,
-            new LtiContextTable.LtiMember(entry.id(), user.subject(), /* hasLaunched= */ false));
+
+    for (LtiUser user : unknown) {
+      CourseMember entry = byEmail.get(user.email());
+      if (entry == null || linked.contains(entry.id())) {
+        entry =
+            insertEntry(
+                course,
+                entry == null && !user.email().isEmpty()
+                    ? user.email()
+                    : LtiUser.placeholderEmail(),
+                user);
+        byEmail.put(entry.email(), entry);
       }
-      audit.append(
-          teacher,
-          Optional.empty(),
-          "lti-roster",
-          List.of(String.valueOf(byEmail.size() - before)));
-    });
+      linked.add(entry.id());
+      contexts.link(
+          course,
+          new LtiContextTable.LtiMember(entry.id(), user.subject(), /* hasLaunched= */ false));
+    }
+    audit.append(
+        teacher, Optional.empty(), "lti-roster", List.of(String.valueOf(byEmail.size() - before)));
     return byEmail.size() - before;
   }
 

@@ -1,8 +1,7 @@
 package dev.faultline.lti;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.faultline.account.SignInService;
+import dev.faultline.sharedstate.SharedState;
 import dev.faultline.web.FormPageResponder;
 import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
@@ -19,14 +18,9 @@ import org.springframework.web.server.ServerWebExchange;
 @RestController
 final class LtiLaunchPages {
   private static final String CONTINUE = "/lti/continue";
-  private static final int MAX_LAUNCHES = 5_000;
 
   /// By nonce, which only the launch's own browser can produce.
-  private final Cache<String, LtiLaunchService.AcceptedLaunch> accepted =
-      Caffeine.newBuilder()
-          .maximumSize(MAX_LAUNCHES)
-          .expireAfterWrite(LtiBrowserBinding.LIFE)
-          .build();
+  private final LtiLaunchStore accepted;
 
   private final LtiBrowserBinding binding;
   private final LtiLaunchService launches;
@@ -37,7 +31,9 @@ final class LtiLaunchPages {
       LtiBrowserBinding binding,
       LtiLaunchService launches,
       LtiDeepLinkPages deepLinks,
-      SignInService signIns) {
+      SignInService signIns,
+      SharedState shared) {
+    this.accepted = new LtiLaunchStore(shared, "lti-launch", LtiBrowserBinding.LIFE);
     this.binding = binding;
     this.launches = launches;
     this.deepLinks = deepLinks;
@@ -62,14 +58,14 @@ final class LtiLaunchPages {
   ResponseEntity<byte[]> proceed(
       @RequestParam(defaultValue = "") String state, ServerWebExchange exchange) {
     String nonce = binding.resume(state, exchange).nonce();
-    LtiLaunchService.AcceptedLaunch launch = accepted.getIfPresent(nonce);
+    LtiLaunchService.AcceptedLaunch launch = accepted.get(nonce).orElse(null);
     if (launch == null) {
       throw RequestRefusedException.of(HttpStatus.BAD_REQUEST, "lti-expired");
     }
     if (launch.launch().isDeepLinking()) {
       return deepLinks.choice(launch, CONTINUE + "?state=" + state, exchange);
     }
-    accepted.invalidate(nonce);
+    var _ = accepted.take(nonce);
     if (LtiRequests.destination(exchange).equals("iframe")) {
       throw RequestRefusedException.of(HttpStatus.BAD_REQUEST, "lti-framed");
     }

@@ -17,7 +17,6 @@ final class LtiLaunchService {
   private final LtiEnrolmentService enrolments;
   private final AssignmentTable assignments;
   private final LtiScoreTable scores;
-  private final LtiScoreScheduler scheduler;
 
   /// @param assignment empty if the link names none of this course
   record AcceptedLaunch(
@@ -27,13 +26,11 @@ final class LtiLaunchService {
       LtiLaunchValidator validator,
       LtiEnrolmentService enrolments,
       AssignmentTable assignments,
-      LtiScoreTable scores,
-      LtiScoreScheduler scheduler) {
+      LtiScoreTable scores) {
     this.validator = validator;
     this.enrolments = enrolments;
     this.assignments = assignments;
     this.scores = scores;
-    this.scheduler = scheduler;
   }
 
   AcceptedLaunch accept(LtiBrowserBinding.LtiLogin login, String idToken) {
@@ -51,7 +48,6 @@ final class LtiLaunchService {
             .findFirst();
     if (!launch.isDeepLinking() && launch.lineItem().isPresent()) {
       scores.link(launch.platform().id(), launch.lineItem().get(), assignment);
-      scheduler.ensureScheduled();
     }
     return new AcceptedLaunch(launch, enrolment.account(), enrolment.member(), assignment);
   }

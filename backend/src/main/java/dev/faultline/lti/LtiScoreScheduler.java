@@ -1,5 +1,6 @@
 package dev.faultline.lti;
 
+import dev.faultline.storage.NamedLocks;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.UUID;
@@ -12,7 +13,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
-/// Runs [LtiScoreSender] every minute. There is no timer until a platform has a line item.
+/// Runs [LtiScoreSender] every minute. In a cluster, one node at a time sends the scores.
 @Component
 final class LtiScoreScheduler implements SmartLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(LtiScoreScheduler.class);
@@ -22,35 +23,28 @@ final class LtiScoreScheduler implements SmartLifecycle {
   private final LtiScoreTable scores;
   private final LtiScoreSender sender;
   private final Clock clock;
+  private final NamedLocks locks;
   private @Nullable ScheduledExecutorService timer;
   private volatile boolean isRunning;
 
-  LtiScoreScheduler(LtiScoreTable scores, LtiScoreSender sender, Clock clock) {
+  LtiScoreScheduler(LtiScoreTable scores, LtiScoreSender sender, Clock clock, NamedLocks locks) {
+    this.locks = locks;
     this.scores = scores;
     this.sender = sender;
     this.clock = clock;
   }
 
   @Override
-  public void start() {
+  public synchronized void start() {
     isRunning = true;
-    if (!scores.courses().isEmpty()) {
-      ensureScheduled();
-    }
-  }
-
-  synchronized void ensureScheduled() {
-    if (isRunning && timer == null) {
-      timer =
-          Executors.newSingleThreadScheduledExecutor(
-              Thread.ofVirtual().name("lti-scores").factory());
-      var _ =
-          timer.scheduleWithFixedDelay(
-              () -> logFailure(this::sendAll),
-              INTERVAL.toSeconds(),
-              INTERVAL.toSeconds(),
-              TimeUnit.SECONDS);
-    }
+    timer =
+        Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().name("lti-scores").factory());
+    var _ =
+        timer.scheduleWithFixedDelay(
+            () -> logFailure(() -> locks.onOneNode("lti-scores", this::sendAll)),
+            INTERVAL.toSeconds(),
+            INTERVAL.toSeconds(),
+            TimeUnit.SECONDS);
   }
 
   /// It does not interrupt the timer's thread, since that would close H2's file.
@@ -73,12 +67,13 @@ final class LtiScoreScheduler implements SmartLifecycle {
     return isRunning;
   }
 
-  private void sendAll() {
+  private boolean sendAll() {
     for (UUID course : scores.courses()) {
       if (isRunning) {
         logFailure(() -> sender.send(course, clock, () -> !isRunning));
       }
     }
+    return true;
   }
 
   private static void logFailure(Runnable work) {

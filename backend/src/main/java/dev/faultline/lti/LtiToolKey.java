@@ -74,8 +74,11 @@ final class LtiToolKey {
               .algorithm(JWSAlgorithm.RS256)
               .keyIDFromThumbprint(true)
               .generate();
-      jdbc.sql("insert into lti_key (id, jwk) values (1, ?)").param(key.toJSONString()).update();
-      return key;
+      jdbc.sql("insert into lti_key (id, jwk) values (1, ?) on conflict do nothing")
+          .param(key.toJSONString())
+          .update();
+      // Another node may have stored its key first.
+      return key();
     } catch (JOSEException | ParseException e) {
       throw new IllegalStateException("cannot create or read the LTI key", e);
     }

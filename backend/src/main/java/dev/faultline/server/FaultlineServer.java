@@ -1,5 +1,6 @@
 package dev.faultline.server;
 
+import dev.faultline.cluster.NodeOptions;
 import dev.faultline.content.ContentLoader;
 import dev.faultline.lesson.RenderedPageCache;
 import dev.faultline.storage.EmbeddedDatabase;
@@ -49,6 +50,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @SpringBootConfiguration(proxyBeanMethods = false)
 @ComponentScan({
   "dev.faultline.web",
+  "dev.faultline.cluster",
   "dev.faultline.visitor",
   "dev.faultline.account",
   "dev.faultline.course",
@@ -85,19 +87,23 @@ public final class FaultlineServer {
 
   private FaultlineServer() {}
 
-  /// Starts the server and returns when it can be reached.
+  /// Starts an embedded server and returns when it can be reached.
   ///
   /// @param database as {@link EmbeddedDatabase#opening} gives it
   public static ConfigurableApplicationContext start(
       ServerOptions options, ContentLoader loader, CompletableFuture<EmbeddedDatabase> database) {
-    return start(options, loader, database, _ -> {});
+    return start(options, NodeOptions.EMBEDDED, loader, database, _ -> {});
   }
 
-  /// The same with further beans, which a test puts in the place of ours.
-  static ConfigurableApplicationContext start(
+  /// Starts any kind of node.
+  ///
+  /// @param database the server closes it
+  /// @param more adds settings, or beans that a test puts in the place of ours
+  public static ConfigurableApplicationContext start(
       ServerOptions options,
+      NodeOptions node,
       ContentLoader loader,
-      CompletableFuture<EmbeddedDatabase> database,
+      CompletableFuture<? extends DataSource> database,
       Consumer<GenericApplicationContext> more) {
     ContentSnapshotHolder contentHolder = new ContentSnapshotHolder(loader);
     boolean authored = AuthorAccessPolicy.isPossible(options);
@@ -114,17 +120,18 @@ public final class FaultlineServer {
     application.setLogStartupInfo(false);
     // Who starts the server ends it, in one order; see GracefulShutdown.
     application.setRegisterShutdownHook(false);
-    application.setDefaultProperties(
-        Map.of(
-            "server.port", options.port(),
-            "server.address", options.host(),
-            "management.server.port", options.managementPort()));
+    application.setDefaultProperties(addresses(options, node));
+    if (node.isClustered()) {
+      application.setAdditionalProfiles(NodeOptions.CLUSTER_PROFILE);
+    }
     application.addInitializers((GenericApplicationContext context) -> {
       context.getBeanFactory().registerSingleton("serverOptions", options);
       context.getBeanFactory().registerSingleton("library", loader);
       context.getBeanFactory().registerSingleton("shelf", contentHolder);
-      context.registerBean("database", EmbeddedDatabase.class, () -> ready(database));
-      FreeDiskSpaceCheck diskSpace = new FreeDiskSpaceCheck(options.data());
+      context.getBeanFactory().registerSingleton("nodeOptions", node);
+      context.registerBean("database", DataSource.class, () -> ready(database));
+      FreeDiskSpaceCheck diskSpace =
+          node.isClustered() ? FreeDiskSpaceCheck.NONE : new FreeDiskSpaceCheck(options.data());
       context.registerBean("room", FreeDiskSpaceCheck.class, () -> diskSpace);
       context.registerBean(
           "jdbcTemplate",
@@ -135,6 +142,21 @@ public final class FaultlineServer {
       more.accept(context);
     });
     return application.run();
+  }
+
+  /// A worker has only the management port.
+  private static Map<String, Object> addresses(ServerOptions options, NodeOptions node) {
+    return node.servesSite()
+        ? Map.of(
+            "server.port",
+            options.port(),
+            "server.address",
+            options.host(),
+            "management.server.port",
+            options.managementPort(),
+            "management.server.address",
+            node.managementHost())
+        : Map.of("server.port", options.managementPort(), "server.address", node.managementHost());
   }
 
   private static <T> CompletableFuture<T> inBackground(String name, Supplier<T> work) {

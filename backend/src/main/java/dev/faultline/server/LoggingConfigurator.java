@@ -2,10 +2,12 @@ package dev.faultline.server;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
 
 /// What is logged, and how: warnings of others, and what we have to say. It is in force from the
@@ -14,16 +16,16 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 public final class LoggingConfigurator extends ContextAwareBase implements Configurator {
 
   private static final String PATTERN =
-      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %msg%n";
+      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0}: %msg%replace( %kvp{NONE}){'^ $', ''}%n";
 
   @Override
   public ExecutionStatus configure(LoggerContext context) {
     if (System.getProperty("logback.configurationFile") != null) {
       return ExecutionStatus.INVOKE_NEXT_IF_ANY;
     }
-    PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+    Encoder<ILoggingEvent> encoder =
+        "json".equalsIgnoreCase(System.getenv("FAULTLINE_LOG_FORMAT")) ? json() : text();
     encoder.setContext(context);
-    encoder.setPattern(PATTERN);
     encoder.start();
     ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
     console.setContext(context);
@@ -45,6 +47,28 @@ public final class LoggingConfigurator extends ContextAwareBase implements Confi
     context.getLogger("org.springframework.boot.web.server.reactive.context").setLevel(Level.ERROR);
     // Says again what a refused request was refused for.
     context.getLogger("reactor.core.publisher.Operators").setLevel(Level.OFF);
+    // An outage is logged once by us, not for each connection and each retry.
+    context.getLogger("io.lettuce").setLevel(Level.ERROR);
+    context.getLogger("com.zaxxer.hikari.pool").setLevel(Level.ERROR);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+  }
+
+  private static PatternLayoutEncoder text() {
+    PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+    encoder.setPattern(PATTERN);
+    return encoder;
+  }
+
+  /// One JSON object per line.
+  private static JsonEncoder json() {
+    JsonEncoder encoder = new JsonEncoder();
+    encoder.setWithFormattedMessage(true);
+    encoder.setWithMessage(false);
+    encoder.setWithArguments(false);
+    encoder.setWithContext(false);
+    encoder.setWithSequenceNumber(false);
+    encoder.setWithNanoseconds(false);
+    encoder.setWithMDC(false);
+    return encoder;
   }
 }

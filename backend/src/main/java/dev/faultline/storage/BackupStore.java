@@ -50,10 +50,17 @@ public final class BackupStore {
 
   private final Path data;
   private final Path folder;
+  private final Path databaseFile;
 
   /// @param data the data folder
   public BackupStore(Path data) {
+    this(data, data);
+  }
+
+  /// For a database that is in another folder than the keys.
+  BackupStore(Path data, Path databaseFolder) {
     this.data = data;
+    this.databaseFile = EmbeddedDatabase.file(databaseFolder);
     this.folder = data.resolve("copies");
   }
 
@@ -86,7 +93,7 @@ public final class BackupStore {
               .formatted(neededBytes(), freeBytes));
     }
     Files.createDirectories(folder, DataFileOperations.PRIVATE_FOLDER);
-    DataFileOperations.copyOwner(EmbeddedDatabase.file(data), folder);
+    DataFileOperations.copyOwner(databaseFile, folder);
     deleteUnfinished();
     Path backup = unused(now, time -> folder.resolve("faultline-" + time + kind.suffix + ".zip"));
     Path work = Files.createTempDirectory(folder, UNFINISHED);
@@ -130,7 +137,7 @@ public final class BackupStore {
   }
 
   private long neededBytes() throws IOException {
-    return ROOM_FACTOR * Files.size(EmbeddedDatabase.file(data)) + FreeDiskSpaceCheck.LEAST_BYTES;
+    return ROOM_FACTOR * Files.size(databaseFile) + FreeDiskSpaceCheck.LEAST_BYTES;
   }
 
   /// The path named after the first second from `now` on that is not taken.

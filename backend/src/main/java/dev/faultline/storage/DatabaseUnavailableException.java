@@ -1,13 +1,16 @@
 package dev.faultline.storage;
 
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.h2.api.ErrorCode;
 import org.h2.mvstore.MVStoreException;
+import org.springframework.transaction.TransactionSystemException;
 
-/// The database is temporarily unavailable, usually because its disk is full. It is nobody's
-/// mistake, and goes by without a restart.
+/// The database is temporarily unavailable, because its disk is full or its server cannot be
+/// reached. The application recovers without a restart.
 public final class DatabaseUnavailableException extends RuntimeException {
 
   private static final int MAX_CAUSES = 20;
@@ -20,6 +23,11 @@ public final class DatabaseUnavailableException extends RuntimeException {
           ErrorCode.IO_EXCEPTION_1,
           ErrorCode.IO_EXCEPTION_2);
 
+  /// PostgreSQL's SQLSTATEs for a failed connection, lack of resources, a shutdown, a read-only
+  /// standby, a session that timed out, and a deadlock.
+  private static final Pattern TRANSIENT_STATES =
+      Pattern.compile("08...|53...|57P0.|25006|25P03|40P01");
+
   DatabaseUnavailableException(String message) {
     super(message, null, false, false);
   }
@@ -30,7 +38,13 @@ public final class DatabaseUnavailableException extends RuntimeException {
         .limit(MAX_CAUSES)
         .anyMatch(cause ->
             cause instanceof DatabaseUnavailableException
-                || (cause instanceof SQLException e && closes(e)));
+                || cause instanceof SQLTransientConnectionException
+                || (cause instanceof TransactionSystemException rollback
+                    && rollback.getApplicationException() != null
+                    && isCauseOf(rollback.getApplicationException()))
+                || (cause instanceof SQLException e
+                    && (closes(e)
+                        || TRANSIENT_STATES.matcher(String.valueOf(e.getSQLState())).matches())));
   }
 
   /// Whether H2 has closed the database with `thrown`, or had before.

@@ -124,7 +124,7 @@ public final class EmbeddedDatabase extends AbstractDataSource implements AutoCl
     return "jdbc:h2:" + FILES + data.toAbsolutePath().resolve("faultline") + OPTIONS;
   }
 
-  private static EmbeddedDatabase open(Path data) {
+  static EmbeddedDatabase open(Path data) {
     EmbeddedDatabase database = new EmbeddedDatabase(data);
     try {
       LegacyH2Recovery.recoverIfNeeded(data);

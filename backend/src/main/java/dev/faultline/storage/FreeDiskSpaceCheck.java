@@ -2,6 +2,7 @@ package dev.faultline.storage;
 
 import java.io.File;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /// The free space on the disk that holds the data folder.
 public final class FreeDiskSpaceCheck {
@@ -10,15 +11,18 @@ public final class FreeDiskSpaceCheck {
   /// then nobody could read either.
   static final long LEAST_BYTES = 4L << 20;
 
-  private final File folder;
+  /// For a database on another machine.
+  public static final FreeDiskSpaceCheck NONE = new FreeDiskSpaceCheck(null);
 
-  public FreeDiskSpaceCheck(Path data) {
-    this.folder = data.toFile();
+  private final @Nullable File folder;
+
+  public FreeDiskSpaceCheck(@Nullable Path data) {
+    this.folder = data == null ? null : data.toFile();
   }
 
   /// What is free for us.
   public long freeBytes() {
-    return folder.getUsableSpace();
+    return folder == null ? Long.MAX_VALUE : folder.getUsableSpace();
   }
 
   /// Whether there is enough to save.

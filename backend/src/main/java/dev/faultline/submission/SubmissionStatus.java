@@ -30,7 +30,9 @@ public record SubmissionStatus(State state, List<Family> families, @Nullable Ver
     /// A newer submission took its place while it waited.
     SUPERSEDED,
     /// It is graded when its assignment is due.
-    WITHHELD
+    WITHHELD,
+    /// Grading failed repeatedly. An administrator can queue it again.
+    SET_ASIDE
   }
 
   /// How far a family has got.
@@ -69,7 +71,7 @@ public record SubmissionStatus(State state, List<Family> families, @Nullable Ver
   /// Whether nothing more will come.
   public boolean isOver() {
     return switch (state) {
-      case DONE, SUPERSEDED, WITHHELD -> true;
+      case DONE, SUPERSEDED, WITHHELD, SET_ASIDE -> true;
       case QUEUED, COMPILING, RUNNING -> false;
     };
   }
@@ -133,6 +135,10 @@ public record SubmissionStatus(State state, List<Family> families, @Nullable Ver
   /// The status of a submission that waits for a deadline.
   public static SubmissionStatus withheld() {
     return new SubmissionStatus(State.WITHHELD, List.of(), null);
+  }
+
+  public static SubmissionStatus setAside() {
+    return new SubmissionStatus(State.SET_ASIDE, List.of(), null);
   }
 
   private SubmissionStatus changed(String id, UnaryOperator<Family> change) {

@@ -119,32 +119,12 @@ public final class SubmissionTable {
             : List.of());
   }
 
-  /// Those that were acknowledged and have no verdict, in the order of their arrival.
-  public List<StoredSubmission> pending() {
-    return jdbc.sql(
-            """
-            select id, visitor, exercise, mode, packed, files, created_at, superseded_by
-            from submission
-            where superseded_by is null
-              and not exists (select 1 from verdict where verdict.submission = submission.id)
-              and id not in (select submission from withheld_submission)
-            order by created_at, id
-            """)
-        .query(this::read)
-        .list();
-  }
-
   /// Notes that `newer` took the place of `older`.
   public void supersede(UUID older, UUID newer) {
     jdbc.sql("update submission set superseded_by = :newer where id = :older")
         .param("newer", newer)
         .param("older", older)
         .update();
-  }
-
-  /// Takes back one that was never acknowledged.
-  public void takeBack(UUID id) {
-    jdbc.sql("delete from submission where id = :id").param("id", id).update();
   }
 
   private StoredSubmission read(ResultSet row, int index) throws SQLException {

@@ -2,6 +2,8 @@ package dev.faultline.submission;
 
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
+import dev.faultline.submission.job.GradingJobKind;
+import dev.faultline.submission.job.GradingQueue;
 import dev.faultline.visitor.progress.ExerciseProgress;
 import dev.faultline.visitor.progress.ProgressTable;
 import java.util.List;
@@ -17,7 +19,7 @@ public record SubmissionTables(
     VerdictTable verdicts,
     ProgressTable progress,
     TransactionOperations transactions,
-    RecheckQueue due,
+    GradingQueue queue,
     WithheldSubmissionTable withheld) {
 
   /// Keeps a verdict and what is reached by it: both, or neither. Where the submission was deleted
@@ -30,10 +32,10 @@ public record SubmissionTables(
         submissions
             .find(submission.id())
             .filter(found -> verdicts.append(found.id(), verdict, look))
-            .ifPresent(found -> progress.add(found.visitor(), reached)));
-    if (look != null) {
-      due.add(submission.id());
-    }
+            .ifPresent(found -> {
+              progress.add(found.visitor(), reached);
+              queueExtendedCheck(found, verdict);
+            }));
   }
 
   /// Puts `verdict` in the place of one that a second look took back, and what is reached by all
@@ -48,8 +50,7 @@ public record SubmissionTables(
             }));
   }
 
-  /// Makes `verdict` the submission's latest. Call it in a transaction, and add the submission to
-  /// [#due] afterwards.
+  /// Makes `verdict` the submission's latest. Call it in a transaction.
   public void regraded(UUID id, Verdict verdict) {
     submissions
         .find(id)
@@ -57,8 +58,15 @@ public record SubmissionTables(
           verdicts.looked(id, null);
           verdicts.deleteSameVersions(id, verdict);
           var _ = verdicts.append(id, verdict, look(found, verdict));
+          queueExtendedCheck(found, verdict);
           progress.replace(found.visitor(), found.exercise(), reached(found));
         });
+  }
+
+  private void queueExtendedCheck(StoredSubmission submission, Verdict verdict) {
+    if (look(submission, verdict) != null) {
+      queue.add(submission.id(), GradingJobKind.EXTENDED_CHECK);
+    }
   }
 
   private List<ExerciseProgress> reached(StoredSubmission one) {

@@ -9,7 +9,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.OffsetDateTime;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
@@ -116,13 +115,6 @@ public final class VerdictTable {
         .query(String.class)
         .optional()
         .map(look -> ExtendedCheckState.valueOf(look.toUpperCase(Locale.ROOT)));
-  }
-
-  /// The submissions that still have to be looked at again, the oldest verdict first.
-  public List<UUID> due() {
-    return jdbc.sql("select submission from verdict where second_look = 'due' order by created_at")
-        .query(UUID.class)
-        .list();
   }
 
   /// The hash of the failing run, which is kept by it; null where there is none.

@@ -25,7 +25,8 @@ public final class CookieSigningKey {
 
   private final SecretKeySpec key;
 
-  private CookieSigningKey(byte[] bytes) {
+  /// A key of 32 bytes.
+  public CookieSigningKey(byte[] bytes) {
     this.key = new SecretKeySpec(bytes, ALGORITHM);
   }
 

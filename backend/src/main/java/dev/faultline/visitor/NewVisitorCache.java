@@ -1,49 +1,41 @@
 package dev.faultline.visitor;
 
+import dev.faultline.sharedstate.ExpiringMap;
+import dev.faultline.sharedstate.SharedState;
 import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.UUID;
+/// The visitors who were created within the last minute. A browser may send its first draft and its
+/// first submission concurrently, both without a cookie. The CSRF token that both carry identifies
+/// them as one visitor's.
 import org.springframework.stereotype.Component;
 
-/// The visitors who were created within the last minute. A browser may send its first draft and its
-/// first submission side by side, both without a cookie: they are known as one visitor's by the
-/// CSRF token that both carry.
 @Component
 final class NewVisitorCache {
 
-  private static final Duration SIDE_BY_SIDE = Duration.ofMinutes(1);
+  private static final Duration LIFE = Duration.ofMinutes(1);
   private static final int MAX = 10_000;
 
-  private final Clock clock;
   private final SecureRandom random = new SecureRandom();
-  private final Map<String, Newcomer> byToken = new LinkedHashMap<>();
+  private final ExpiringMap visitorByToken;
+  private final ExpiringMap tokenByVisitor;
 
-  private record Newcomer(UUID visitor, Instant at) {}
-
-  NewVisitorCache(Clock clock) {
-    this.clock = clock;
+  NewVisitorCache(SharedState shared) {
+    this.visitorByToken = shared.map("new-visitor", LIFE, MAX);
+    this.tokenByVisitor = shared.map("new-visitor-token", LIFE, MAX);
   }
 
-  /// The visitor whose browser sends `token`; a new one where none came with it just now.
-  synchronized UUID visitor(String token) {
-    Instant oldest = clock.instant().minus(SIDE_BY_SIDE);
-    byToken.values().removeIf(newcomer -> newcomer.at().isBefore(oldest));
-    if (byToken.size() >= MAX) {
-      byToken.remove(byToken.keySet().iterator().next());
-    }
-    return byToken
-        .computeIfAbsent(
-            token,
-            _ -> new Newcomer(new UUID(random.nextLong(), random.nextLong()), clock.instant()))
-        .visitor();
+  /// The visitor whose browser sends `token`; a new one unless the token was seen recently.
+  UUID visitor(String token) {
+    String visitor =
+        visitorByToken.putIfAbsent(
+            token, new UUID(random.nextLong(), random.nextLong()).toString());
+    tokenByVisitor.put(visitor, token);
+    return UUID.fromString(visitor);
   }
 
-  /// Forgets `visitor`, whose browser begins anew.
-  synchronized void forget(UUID visitor) {
-    byToken.values().removeIf(newcomer -> newcomer.visitor().equals(visitor));
+  /// Forgets `visitor`, so that the browser becomes a new one.
+  void forget(UUID visitor) {
+    tokenByVisitor.take(visitor.toString()).ifPresent(visitorByToken::take);
   }
 }

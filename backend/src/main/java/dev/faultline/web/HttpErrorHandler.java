@@ -5,13 +5,16 @@ import dev.faultline.storage.DatabaseUnavailableException;
 import io.netty.channel.unix.Errors.NativeIoException;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.MessageSource;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.io.buffer.DataBufferLimitException;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -34,6 +37,9 @@ final class HttpErrorHandler implements WebExceptionHandler {
   private static final Logger LOG = LoggerFactory.getLogger(HttpErrorHandler.class);
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
   private static final int MAX_CAUSES = 10;
+
+  /// PostgreSQL's SQLSTATE for a character that it cannot store.
+  private static final String NUL_IN_TEXT = "22021";
 
   private final HtmlTemplateRenderer renderer;
   private final MessageSource messages;
@@ -68,6 +74,11 @@ final class HttpErrorHandler implements WebExceptionHandler {
     byte[] body;
     response.setStatusCode(refusal.status());
     response.getHeaders().setCacheControl("no-store");
+    if (refusal.retryAfter().isPositive()) {
+      response
+          .getHeaders()
+          .set(HttpHeaders.RETRY_AFTER, String.valueOf(refusal.retryAfter().toSeconds()));
+    }
     if (isForPrograms(exchange)) {
       response.getHeaders().setContentType(MediaType.APPLICATION_PROBLEM_JSON);
       body = problem(refusal, language);
@@ -132,6 +143,10 @@ final class HttpErrorHandler implements WebExceptionHandler {
     }
     if (thrown instanceof ErrorResponse response && response.getStatusCode().is4xxClientError()) {
       return ofStatus(HttpStatus.valueOf(response.getStatusCode().value()), exchange);
+    }
+    if (NestedExceptionUtils.getMostSpecificCause(thrown) instanceof SQLException e
+        && NUL_IN_TEXT.equals(e.getSQLState())) {
+      return RequestRefusedException.of(HttpStatus.BAD_REQUEST, "nul");
     }
     if (DatabaseUnavailableException.isCauseOf(thrown)) {
       return RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "not-saved");

@@ -1,5 +1,6 @@
 package dev.faultline.web;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,16 @@ public final class RequestRefusedException extends RuntimeException {
   private final String key;
   private final @Nullable String field;
   private final List<String> arguments;
+  private final Duration retryAfter;
 
   private RequestRefusedException(
-      HttpStatus status, String key, @Nullable String field, List<String> arguments) {
+      HttpStatus status,
+      String key,
+      @Nullable String field,
+      List<String> arguments,
+      Duration retryAfter) {
     super(key, null, false, false);
+    this.retryAfter = retryAfter;
     this.status = status;
     this.key = key;
     this.field = field;
@@ -34,7 +41,8 @@ public final class RequestRefusedException extends RuntimeException {
   ///
   /// @param key which of the bundle's sentences says why
   public static RequestRefusedException field(String field, String key, Object... arguments) {
-    return new RequestRefusedException(HttpStatus.BAD_REQUEST, key, field, texts(arguments));
+    return new RequestRefusedException(
+        HttpStatus.BAD_REQUEST, key, field, texts(arguments), Duration.ZERO);
   }
 
   /// `field` of the request says `said`, and has to say one of `choices`.
@@ -53,7 +61,17 @@ public final class RequestRefusedException extends RuntimeException {
   ///
   /// @param key which of the bundle's sentences says why
   public static RequestRefusedException of(HttpStatus status, String key, Object... arguments) {
-    return new RequestRefusedException(status, key, null, texts(arguments));
+    return new RequestRefusedException(status, key, null, texts(arguments), Duration.ZERO);
+  }
+
+  /// The same refusal with the header `Retry-After`.
+  public RequestRefusedException withRetryAfter(Duration delay) {
+    return new RequestRefusedException(status, key, field, arguments, delay);
+  }
+
+  /// Zero if the response has no such header.
+  Duration retryAfter() {
+    return retryAfter;
   }
 
   HttpStatus status() {

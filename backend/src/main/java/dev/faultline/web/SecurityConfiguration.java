@@ -165,7 +165,7 @@ class SecurityConfiguration {
                 .permitAll()
                 .pathMatchers(LTI_POSTS)
                 .permitAll()
-                .pathMatchers("/actuator/health")
+                .pathMatchers("/actuator/health", "/actuator/prometheus")
                 .permitAll()
                 .pathMatchers(SIGNED_IN)
                 .authenticated()

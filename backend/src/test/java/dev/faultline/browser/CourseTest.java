@@ -25,7 +25,7 @@ class CourseTest {
   void classGoesFromFirstSignInToGrades(Visitor admin) throws IOException {
     setPassword(
         admin,
-        admin.bean(PasswordService.class).setupLink().orElseThrow(),
+        admin.bean(PasswordService.class).setupLink(/* revokesOthers= */ true).orElseThrow(),
         "root@example.edu",
         "Root");
     Visitor teacher = admin.stranger();

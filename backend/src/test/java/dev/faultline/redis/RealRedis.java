@@ -43,12 +43,32 @@ public final class RealRedis implements AutoCloseable {
         LOG.log(System.Logger.Level.INFO, "no container, so without: {0}", e.toString());
       }
     }
-    int port = freePort();
+    return local(freePort());
+  }
+
+  /// A process on this machine, without persistence.
+  public static RealRedis local(int port) throws IOException {
     RedisServerBuilder builder = RedisServer.newRedisServer().port(port).bind(HERE);
     installed().ifPresent(file -> builder.executableProvider(() -> file));
     RedisServer server = builder.setting("save \"\"").build();
     server.start();
     return new RealRedis(HERE, port, server::stop);
+  }
+
+  public String url() {
+    return "redis://" + host + ":" + port;
+  }
+
+  /// Sends a [#local] server SIGKILL, and waits for its end.
+  public void kill() throws IOException {
+    ProcessHandle server =
+        ProcessHandle.current()
+            .children()
+            .filter(it -> it.info().commandLine().orElse("").contains(":" + port))
+            .findFirst()
+            .orElseThrow();
+    server.destroyForcibly();
+    stop.now();
   }
 
   public RedisClient client() throws IOException {
@@ -73,7 +93,7 @@ public final class RealRedis implements AutoCloseable {
         .findFirst();
   }
 
-  private static int freePort() throws IOException {
+  public static int freePort() throws IOException {
     try (ServerSocket socket = new ServerSocket(0)) {
       return socket.getLocalPort();
     }

@@ -137,7 +137,7 @@ class AccountPagesTest extends WithServer {
   @Test
   void setupLinkAndInvitationEachWorkOnce() {
     PasswordService passwords = server.context().getBean(PasswordService.class);
-    String setup = passwords.setupLink().orElseThrow();
+    String setup = passwords.setupLink(/* revokesOthers= */ true).orElseThrow();
     Browser admin = server.browser();
     int tooShort =
         status(
@@ -156,7 +156,7 @@ class AccountPagesTest extends WithServer {
     ida.post(link.group(), "email", "root@example.edu", "name", "Ida", "password", PASSWORD);
 
     assertThat(tooShort).isEqualTo(400);
-    assertThat(passwords.setupLink()).isEmpty();
+    assertThat(passwords.setupLink(/* revokesOthers= */ true)).isEmpty();
     assertThat(status(server.browser().get(setup))).isEqualTo(400);
     assertThat(status(server.browser().get(link.group()))).isEqualTo(400);
     assertThat(ida.body("/en/account")).contains("ida@example.edu · Instructor");

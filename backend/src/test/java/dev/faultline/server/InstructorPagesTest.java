@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.AssignmentTable;
 import dev.faultline.submission.SubmissionTable;
+import dev.faultline.submission.job.GradingQueueReader;
 import dev.faultline.submission.queue.WithholdingService;
 import dev.faultline.visitor.AccountRole;
 import dev.faultline.visitor.records.UserRecordsService;
@@ -159,8 +160,7 @@ class InstructorPagesTest {
         .contains("graded when the assignment is due");
     assertThat(learner.get("/en/submissions/" + earlier + "/comparison").getStatus().value())
         .isEqualTo(403);
-    assertThat(server.context().getBean(SubmissionTable.class).pending())
-        .noneMatch(it -> it.id().equals(withheld));
+    assertThat(server.context().getBean(GradingQueueReader.class).state(withheld)).isEmpty();
 
     setWithholding(course.assignment().opensAt());
     server.context().getBean(WithholdingService.class).release();

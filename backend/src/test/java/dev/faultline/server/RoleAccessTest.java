@@ -104,6 +104,7 @@ class RoleAccessTest extends WithServer {
         .replace("{assignment}", course.assignment().id().toString())
         .replace("{account}", course.learner().account().id().toString())
         .replace("{session}", SecretTokens.hash(learner.cookie("session")))
+        .replace("{job}", UUID.randomUUID().toString())
         .replace("{platform}", UUID.randomUUID().toString())
         .replace("{lineItem}", UUID.randomUUID().toString())
         .replace("{lesson}", "paxos")

@@ -69,6 +69,11 @@ public final class ScriptedGrader implements GraderGateway {
     return begun.take();
   }
 
+  /// How many submissions it has started that [#begun] has not returned yet.
+  int begunCount() {
+    return begun.size();
+  }
+
   @Override
   public Verdict judge(Submission submission, GradingProgressListener progress) {
     progress.compiled();

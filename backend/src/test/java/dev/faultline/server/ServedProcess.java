@@ -5,17 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.test.web.reactive.server.WebTestClient;
 
 /// A whole server in a process of its own, as `serve` starts it.
-final class ServedProcess implements AutoCloseable {
+public final class ServedProcess implements AutoCloseable {
 
-  private static final String READY = "Faultline is ready: ";
+  private static final String READY = "Faultline( worker)? is ready: ";
 
   private final Process process;
   private final URI address;
@@ -32,29 +35,57 @@ final class ServedProcess implements AutoCloseable {
   /// @param data its folder; what it reports is written beside it
   static ServedProcess start(Path data) throws IOException {
     Path reports = data.resolveSibling(data.getFileName() + ".log");
-    Process process =
+    return start(
+        reports,
+        List.of(
+            "serve",
+            "--port",
+            "0",
+            "--data",
+            data.toString(),
+            "--content",
+            TestServer.CONTENT.toString()),
+        Map.of());
+  }
+
+  /// Starts a node of a cluster, with one slot and without warm-up runs.
+  static ServedProcess node(Path reports, List<String> command, String database, String redis)
+      throws IOException {
+    return start(
+        reports,
+        Stream.concat(command.stream(), Stream.of("--allow-weaker-jail")).toList(),
+        Map.of(
+            "FAULTLINE_DB",
+            database,
+            "FAULTLINE_REDIS",
+            redis,
+            "FAULTLINE_GRADING_SLOTS",
+            "1",
+            "FAULTLINE_REHEARSE",
+            "false",
+            "JAVA_TOOL_OPTIONS",
+            "-XX:+UseSerialGC -Dfaultline.home=.."));
+  }
+
+  private static ServedProcess start(
+      Path reports, List<String> words, Map<String, String> variables) throws IOException {
+    ProcessBuilder builder =
         new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx512m",
-                "-XX:TieredStopAtLevel=1",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                "dev.faultline.cli.Main",
-                "serve",
-                "--port",
-                "0",
-                "--data",
-                data.toString(),
-                "--content",
-                TestServer.CONTENT.toString())
-            .redirectError(reports.toFile())
-            .start();
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx512m",
+            "-XX:TieredStopAtLevel=1",
+            "--enable-native-access=ALL-UNNAMED",
+            "-cp",
+            System.getProperty("java.class.path"),
+            "dev.faultline.cli.Main");
+    builder.command().addAll(words);
+    builder.environment().putAll(variables);
+    Process process = builder.redirectError(reports.toFile()).start();
     BufferedReader out =
         new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     String line = out.readLine();
-    assertThat(line).as(Files.readString(reports)).startsWith(READY);
-    return new ServedProcess(process, URI.create(line.substring(READY.length())), reports);
+    assertThat(line).as(Files.readString(reports)).matches(READY + "http://.*");
+    return new ServedProcess(process, URI.create(line.replaceFirst(READY, "")), reports);
   }
 
   URI address() {
@@ -69,6 +100,24 @@ final class ServedProcess implements AutoCloseable {
             .responseTimeout(TestServer.PATIENCE)
             .build();
     return new Browser(client, address);
+  }
+
+  /// Its resident memory, and after a plus that of its compilers and runners. Linux only.
+  String residentMebibytes() {
+    return resident(process.toHandle())
+        + "+"
+        + process.descendants().mapToLong(ServedProcess::resident).sum();
+  }
+
+  private static long resident(ProcessHandle handle) {
+    try (Stream<String> lines = Files.lines(Path.of("/proc/" + handle.pid() + "/status"))) {
+      return lines
+          .filter(it -> it.startsWith("VmRSS:"))
+          .mapToLong(it -> Long.parseLong(it.replaceAll("\\D", "")) / 1024)
+          .sum();
+    } catch (IOException | UncheckedIOException _) {
+      return 0;
+    }
   }
 
   /// Its compilers and runners.

@@ -1,18 +1,27 @@
 package dev.faultline.server;
 
+import dev.faultline.cluster.NodeOptions;
 import dev.faultline.content.ContentException;
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.ContentLoader;
 import dev.faultline.panel.simulation.FigureRunProvider;
+import dev.faultline.redis.RealRedis;
 import dev.faultline.storage.EmbeddedDatabase;
+import dev.faultline.storage.PostgresDatabase;
+import dev.faultline.storage.PostgresUrl;
+import dev.faultline.storage.RealPostgres;
 import dev.faultline.submission.grading.GraderGateway;
 import dev.faultline.web.ServerOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -42,6 +51,8 @@ public final class TestServer implements AutoCloseable {
 
   /// Read once: no server looks at it again, and it takes longer with each lesson.
   private static final ContentLoader SHIPPED = library(ContentFolders.only(CONTENT));
+
+  private static final Map<Path, String> DATABASES = new HashMap<>();
 
   private final ConfigurableApplicationContext context;
 
@@ -84,16 +95,41 @@ public final class TestServer implements AutoCloseable {
 
   /// A server with a scripted grader and these settings, such as `faultline.public.url`.
   public static TestServer configured(Path data, Map<String, Object> settings) {
-    return start(
-        data,
-        context -> {
-          context
-              .getEnvironment()
-              .getPropertySources()
-              .addFirst(new MapPropertySource("test", settings));
-          guard(context);
-          put(context, ScriptedGrader.willing());
-        });
+    return configured(data, ScriptedGrader.willing(), settings);
+  }
+
+  static TestServer configured(Path data, GraderGateway grader, Map<String, Object> settings) {
+    return start(data, with(Optional.of(grader), settings));
+  }
+
+  /// A node on PostgreSQL.
+  ///
+  /// @param grader empty for the real one
+  public static TestServer node(
+      Path data,
+      NodeOptions node,
+      PostgresUrl database,
+      Optional<GraderGateway> grader,
+      Map<String, Object> settings) {
+    return new TestServer(
+        FaultlineServer.start(
+            options(data, new ServerOptions.Content(false, false)),
+            node,
+            SHIPPED,
+            CompletableFuture.completedFuture(PostgresDatabase.open(database, 10)),
+            with(grader, settings)));
+  }
+
+  private static Consumer<GenericApplicationContext> with(
+      Optional<GraderGateway> grader, Map<String, Object> settings) {
+    return context -> {
+      context
+          .getEnvironment()
+          .getPropertySources()
+          .addFirst(new MapPropertySource("test", settings));
+      guard(context);
+      grader.ifPresent(it -> put(context, it));
+    };
   }
 
   /// The same, told to take everybody's code whatever walls are missing.
@@ -155,12 +191,8 @@ public final class TestServer implements AutoCloseable {
       Path own,
       ServerOptions.Content content,
       Consumer<GenericApplicationContext> more) {
-    return new TestServer(
-        FaultlineServer.start(
-            options(data, content),
-            library(new ContentFolders(CONTENT, Optional.of(own))),
-            EmbeddedDatabase.opening(data),
-            more));
+    return start(
+        options(data, content), library(new ContentFolders(CONTENT, Optional.of(own))), more);
   }
 
   private static TestServer start(Path data, Consumer<GenericApplicationContext> more) {
@@ -168,8 +200,37 @@ public final class TestServer implements AutoCloseable {
   }
 
   private static TestServer start(ServerOptions options, Consumer<GenericApplicationContext> more) {
-    return new TestServer(
-        FaultlineServer.start(options, SHIPPED, EmbeddedDatabase.opening(options.data()), more));
+    return start(options, SHIPPED, more);
+  }
+
+  /// With `-Dfaultline.test.cluster=true` the server runs on PostgreSQL and Redis. That finds SQL
+  /// that only H2 accepts, and state that cannot be shared.
+  private static synchronized TestServer start(
+      ServerOptions options, ContentLoader content, Consumer<GenericApplicationContext> more) {
+    if (!Boolean.getBoolean("faultline.test.cluster")) {
+      return new TestServer(
+          FaultlineServer.start(
+              options,
+              NodeOptions.EMBEDDED,
+              content,
+              EmbeddedDatabase.opening(options.data()),
+              more));
+    }
+    try {
+      RealRedis redis = RealRedis.start();
+      String url =
+          DATABASES.computeIfAbsent(options.data(), _ -> RealPostgres.shared().createDatabase());
+      return new TestServer(
+          FaultlineServer.start(
+              options,
+              new NodeOptions(NodeOptions.NodeRole.BOTH, Optional.of(redis.url()), "127.0.0.1"),
+              content,
+              CompletableFuture.completedFuture(
+                  PostgresDatabase.open(PostgresUrl.parse(url).orElseThrow(), 10)),
+              more.andThen(context -> context.registerBean(RealRedis.class, () -> redis))));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /// Such as `http://127.0.0.1:43210/`.

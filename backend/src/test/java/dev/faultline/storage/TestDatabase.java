@@ -1,11 +1,8 @@
 package dev.faultline.storage;
 
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.IOException;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
-import org.junit.jupiter.api.Assumptions;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -28,7 +25,7 @@ public enum TestDatabase {
   POSTGRESQL {
     @Override
     DataSource open() {
-      return Server.postgres().getPostgresDatabase();
+      return PostgresUrl.parse(RealPostgres.shared().url("postgres")).orElseThrow().unpooled();
     }
   };
 
@@ -50,22 +47,8 @@ public enum TestDatabase {
 
   abstract DataSource open();
 
-  /// One server for all tests of the process.
-  private static final class Server {
-    private static final Object STARTED = start();
-
-    static EmbeddedPostgres postgres() {
-      Assumptions.assumeTrue(
-          STARTED instanceof EmbeddedPostgres, () -> "no PostgreSQL here: " + STARTED);
-      return (EmbeddedPostgres) STARTED;
-    }
-
-    private static Object start() {
-      try {
-        return EmbeddedPostgres.builder().start();
-      } catch (IOException | IllegalStateException e) {
-        return e;
-      }
-    }
+  /// Applies the remaining migrations.
+  public static void migrate(DataSource source) {
+    EmbeddedDatabase.migrations(source).load().migrate();
   }
 }

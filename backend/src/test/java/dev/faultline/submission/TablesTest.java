@@ -41,21 +41,6 @@ class TablesTest {
 
   @ParameterizedTest
   @EnumSource(TestDatabase.class)
-  void pendingAreThoseWithoutVerdictInTheOrderOfArrival(TestDatabase database) {
-    JdbcClient jdbc = database.empty();
-    SubmissionTable table = new SubmissionTable(jdbc, JSON);
-    for (int number : new int[] {3, 1, 5, 2, 4}) {
-      table.insert(submission(number));
-    }
-    verdicts(jdbc).append(submission(2).id(), verdict("v1", null), null);
-    table.supersede(submission(4).id(), submission(5).id());
-    table.takeBack(submission(5).id());
-
-    assertThat(table.pending()).containsExactly(submission(1), submission(3));
-  }
-
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
   void verdictIsReadAsItWasWritten(TestDatabase database) {
     JdbcClient jdbc = database.empty();
     new SubmissionTable(jdbc, JSON).insert(submission(1));
@@ -92,19 +77,25 @@ class TablesTest {
           verdict("v1", null),
           number == 4 ? null : ExtendedCheckState.DUE);
     }
-    assertThat(table.due()).hasSize(3);
+    assertThat(due(jdbc)).hasSize(3);
     Counterexample shown = new Counterexample("storm", "{\"format\":1}", 17, Sentence.of("a.b"));
 
     table.looked(submission(1).id(), ExtendedCheckState.HELD);
     table.takeBack(submission(2).id(), verdict("v1", shown));
     table.looked(submission(4).id(), ExtendedCheckState.HELD);
 
-    assertThat(table.due()).containsExactly(submission(3).id());
+    assertThat(due(jdbc)).containsExactly(submission(3).id());
     assertThat(table.look(submission(1).id())).contains(ExtendedCheckState.HELD);
     assertThat(table.latest(submission(1).id())).contains(verdict("v1", null));
     assertThat(table.look(submission(2).id())).contains(ExtendedCheckState.BROKE);
     assertThat(table.latest(submission(2).id())).contains(verdict("v1", shown));
     assertThat(table.look(submission(4).id())).isEmpty();
+  }
+
+  private static List<UUID> due(JdbcClient jdbc) {
+    return jdbc.sql("select submission from verdict where second_look = 'due'")
+        .query(UUID.class)
+        .list();
   }
 
   private static VerdictTable verdicts(JdbcClient jdbc) {

@@ -1,17 +1,12 @@
 package dev.faultline.course.regrade;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseMember;
-import dev.faultline.course.review.AssignedExercises;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.FormPageResponder;
 import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
-import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -24,33 +19,29 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
-/// Starts a dry run, shows what it would change, and applies it. A dry run is kept in memory for a
-/// day.
+/// Starts a dry run, shows what it would change, and applies it.
 @RestController
 final class RegradePages {
 
   private static final String PATH = "/{language:zh|en}/courses/{course}/regrade";
-  private static final int MAX_KEPT = 10;
 
   private final CourseAccess access;
-  private final AssignedExercises assigned;
+  private final RegradeDryRunTable dryRuns;
   private final RegradeRunner runner;
   private final RegradeService regrades;
   private final FormPageResponder pages;
-  private final Cache<UUID, RegradeDryRun> byCourse =
-      Caffeine.newBuilder().maximumSize(MAX_KEPT).expireAfterWrite(Duration.ofDays(1)).build();
 
   /// @param run the id of the dry run that the instructor has seen
   record RegradeForm(@Nullable String run) {}
 
   RegradePages(
       CourseAccess access,
-      AssignedExercises assigned,
+      RegradeDryRunTable dryRuns,
       RegradeRunner runner,
       RegradeService regrades,
       FormPageResponder pages) {
     this.access = access;
-    this.assigned = assigned;
+    this.dryRuns = dryRuns;
     this.runner = runner;
     this.regrades = regrades;
     this.pages = pages;
@@ -64,9 +55,9 @@ final class RegradePages {
       ServerWebExchange exchange) {
     Map<String, Object> model =
         new HashMap<>(Map.of("course", access.instructor(course, requester).course()));
-    RegradeDryRun run = byCourse.getIfPresent(course);
+    RegradeDryRun run = dryRuns.of(course).orElse(null);
     if (run == null) {
-      model.put("outdated", outdated(course).size());
+      model.put("outdated", runner.outdated(course).size());
     } else if (!run.isFinished()) {
       model.putAll(Map.of("done", run.done(), "total", run.total()));
     } else {
@@ -88,11 +79,7 @@ final class RegradePages {
   ResponseEntity<byte[]> start(
       @PathVariable String language, @PathVariable UUID course, Requester requester) {
     var _ = access.instructor(course, requester);
-    List<RegradeRunner.OutdatedSubmission> outdated = outdated(course);
-    byCourse
-        .asMap()
-        .compute(
-            course, (_, run) -> run == null || run.isFinished() ? runner.start(outdated) : run);
+    runner.start(course);
     return FormPageResponder.redirect("/" + language + "/courses/" + course + "/regrade");
   }
 
@@ -103,18 +90,10 @@ final class RegradePages {
       @ModelAttribute RegradeForm form,
       Requester requester) {
     CourseMember teacher = access.instructor(course, requester).member();
-    RegradeDryRun run = byCourse.getIfPresent(course);
-    if (run == null
-        || !run.isFinished()
-        || !run.id().toString().equals(form.run())
-        || !byCourse.asMap().remove(course, run)) {
+    if (!runner.apply(teacher, String.valueOf(form.run()))) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "dry-run-gone");
     }
-    regrades.apply(teacher, run);
-    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/audit");
-  }
 
-  private List<RegradeRunner.OutdatedSubmission> outdated(UUID course) {
-    return runner.outdated(assigned.learners(course), assigned.of(course));
+    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/audit");
   }
 }

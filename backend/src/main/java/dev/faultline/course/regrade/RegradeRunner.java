@@ -2,64 +2,51 @@ package dev.faultline.course.regrade;
 
 import dev.faultline.content.Exercise;
 import dev.faultline.course.CourseMember;
+import dev.faultline.course.review.AssignedExercises;
 import dev.faultline.course.review.ClassSubmissionReader;
-import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.Judge;
-import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
+/// Finds a course's outdated verdicts, and starts and ends its dry run.
 import dev.faultline.sim.Engines;
-import dev.faultline.storage.CompressedText;
-import dev.faultline.submission.SubmissionTable;
-import dev.faultline.submission.grading.GraderGateway;
-import dev.faultline.submission.queue.FairSubmissionQueue;
-import java.time.Duration;
+import dev.faultline.storage.NamedLocks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.UUID;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
-import tools.jackson.databind.json.JsonMapper;
 
-/// Makes dry runs in the background, one submission at a time and only while no learner waits.
 @Component
 final class RegradeRunner {
 
   /// A larger regrade takes several rounds.
-  static final int MAX_SUBMISSIONS = 3_000;
-
-  private static final Duration PAUSE = Duration.ofMillis(200);
-  private static final Logger LOG = LoggerFactory.getLogger(RegradeRunner.class);
+  private static final int MAX_SUBMISSIONS = 3_000;
 
   private final ClassSubmissionReader reader;
-  private final SubmissionTable submissions;
-  private final GraderGateway grader;
-  private final FairSubmissionQueue queue;
-  private final JsonMapper json;
-  private final ReentrantLock oneAtATime = new ReentrantLock(/* fair= */ true);
-
-  record OutdatedSubmission(Exercise exercise, ClassSubmissionReader.ClassSubmission submission) {}
+  private final AssignedExercises assigned;
+  private final RegradeDryRunTable dryRuns;
+  private final RegradeService regrades;
+  private final NamedLocks locks;
 
   RegradeRunner(
       ClassSubmissionReader reader,
-      SubmissionTable submissions,
-      GraderGateway grader,
-      FairSubmissionQueue queue,
-      JsonMapper json) {
+      AssignedExercises assigned,
+      RegradeDryRunTable dryRuns,
+      RegradeService regrades,
+      NamedLocks locks) {
     this.reader = reader;
-    this.submissions = submissions;
-    this.grader = grader;
-    this.queue = queue;
-    this.json = json;
+    this.assigned = assigned;
+    this.dryRuns = dryRuns;
+    this.regrades = regrades;
+    this.locks = locks;
   }
 
   /// The *Submit*s whose verdict is inconclusive, or comes from another version. Any other would
   /// get the same verdict again.
-  List<OutdatedSubmission> outdated(List<CourseMember> learners, List<Exercise> exercises) {
-    List<OutdatedSubmission> found = new ArrayList<>();
-    for (Exercise exercise : exercises) {
+  List<ClassSubmissionReader.ClassSubmission> outdated(UUID course) {
+    List<CourseMember> learners = assigned.learners(course);
+    List<ClassSubmissionReader.ClassSubmission> found = new ArrayList<>();
+    for (Exercise exercise : assigned.of(course)) {
       int engineVersion = Engines.named(exercise.spec().engine()).version();
       Predicate<Verdict> isOutdated =
           it ->
@@ -70,61 +57,41 @@ final class RegradeRunner {
       learners.stream()
           .flatMap(it -> reader.of(it, exercise.id()).stream())
           .filter(it -> it.isSubmit() && it.verdict().filter(isOutdated).isPresent())
-          .forEach(it -> found.add(new OutdatedSubmission(exercise, it)));
+          .forEach(found::add);
     }
     return found;
   }
 
-  RegradeDryRun start(List<OutdatedSubmission> outdated) {
-    List<OutdatedSubmission> round = outdated.stream().limit(MAX_SUBMISSIONS).toList();
-    RegradeDryRun run = new RegradeDryRun(round.size());
-    Thread.ofPlatform()
-        .daemon()
-        .name("regrade")
-        .start(() -> {
-          try {
-            for (OutdatedSubmission it : round) {
-              run.add(it.submission().id(), gradeInTurn(it));
-            }
-          } catch (InterruptedException | RuntimeException e) {
-            LOG.warn(
-                "A regrade stopped after {} of {} submissions: {}",
-                run.done(),
-                run.total(),
-                e.toString());
-          } finally {
-            run.finish();
-          }
-        });
-    return run;
+  /// Starts a dry run, unless one is in progress.
+  void start(UUID course) {
+    List<ClassSubmissionReader.ClassSubmission> round =
+        outdated(course).stream().limit(MAX_SUBMISSIONS).toList();
+    var _ =
+        locks.inTransaction(
+            "regrade " + course,
+            () -> {
+              boolean isIdle = dryRuns.of(course).map(RegradeDryRun::isFinished).orElse(true);
+              if (isIdle) {
+                dryRuns.start(course, round);
+              }
+              return isIdle;
+            });
   }
 
-  private Optional<RegradeDryRun.NewVerdict> gradeInTurn(OutdatedSubmission outdated)
-      throws InterruptedException {
-    oneAtATime.lock();
-    try {
-      while (queue.size() > 0) {
-        Thread.sleep(PAUSE);
-      }
-      Exercise exercise = outdated.exercise();
-      int oldScore = outdated.submission().verdict().map(Verdict::score).orElse(0);
-      return submissions
-          .find(outdated.submission().id())
-          .map(it ->
-              grader.judge(
-                  new Submission(exercise.spec(), it.files(), it.mode()),
-                  GradingProgressListener.NONE))
-          .filter(it -> it.verdict() != Verdict.Kind.INCONCLUSIVE)
-          .map(it ->
-              new RegradeDryRun.NewVerdict(
-                  outdated.submission().member(),
-                  exercise,
-                  oldScore,
-                  it.score(),
-                  it.says(),
-                  CompressedText.text(json.writeValueAsString(it))));
-    } finally {
-      oneAtATime.unlock();
-    }
+  /// Applies the finished dry run with the id `run`; false if the course has no such dry run.
+  boolean apply(CourseMember teacher, String run) {
+    return locks.inTransaction(
+        "regrade " + teacher.course(),
+        () -> {
+          Optional<RegradeDryRun> seen =
+              dryRuns
+                  .of(teacher.course())
+                  .filter(it -> it.isFinished() && it.id().toString().equals(run));
+          seen.ifPresent(it -> {
+            regrades.apply(teacher, it);
+            dryRuns.delete(teacher.course());
+          });
+          return seen.isPresent();
+        });
   }
 }

@@ -117,7 +117,6 @@ final class RegradeService {
                     AssignmentGrade.format(it.after())));
           }
         });
-    verdicts.keySet().forEach(records.due()::add);
   }
 
   /// The submissions that count before or after, and whose score changes.

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Mono;
@@ -50,8 +51,7 @@ final class LoopbackOAuthTransport implements OAuthTransport {
     String query = request.address().getRawQuery();
     String path = request.address().getRawPath() + (query == null ? "" : "?" + query);
     return Objects.requireNonNull(
-        HttpClient.newConnection()
-            .remoteAddress(() -> new InetSocketAddress(listening, host.port()))
+        client()
             .headers(headers -> write(request, headers))
             .request(HttpMethod.valueOf(request.method()))
             .uri(path)
@@ -60,6 +60,37 @@ final class LoopbackOAuthTransport implements OAuthTransport {
                     () -> Unpooled.copiedBuffer(request.body(), StandardCharsets.UTF_8)))
             .responseSingle(LoopbackOAuthTransport::read)
             .block(PATIENCE));
+  }
+
+  /// Sends this node a request that another node has relayed, and returns the response.
+  RelayedHttpMessage replay(RelayedHttpMessage request) {
+    return Objects.requireNonNull(
+        client()
+            .headers(headers -> {
+              request.headers().forEach(headers::set);
+              headers.set(HttpHeaderNames.CONTENT_LENGTH, request.body().length);
+            })
+            .request(HttpMethod.valueOf(request.start()))
+            .uri(request.target())
+            .send(Mono.fromSupplier(() -> Unpooled.wrappedBuffer(request.body())))
+            .responseSingle((response, body) -> {
+              Map<String, List<String>> headers = new TreeMap<>();
+              response
+                  .responseHeaders()
+                  .names()
+                  .forEach(name -> headers.put(name, response.responseHeaders().getAll(name)));
+              return body.asByteArray()
+                  .defaultIfEmpty(new byte[0])
+                  .map(bytes ->
+                      new RelayedHttpMessage(
+                          String.valueOf(response.status().code()), "", headers, bytes));
+            })
+            .block(PATIENCE));
+  }
+
+  private HttpClient client() {
+    return HttpClient.newConnection()
+        .remoteAddress(() -> new InetSocketAddress(listening, host.port()));
   }
 
   private void write(WalkthroughRequest request, HttpHeaders headers) {

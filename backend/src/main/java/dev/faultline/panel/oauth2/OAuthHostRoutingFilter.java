@@ -28,9 +28,15 @@ final class OAuthHostRoutingFilter implements WebFilter {
   private final OAuthServerHost host;
   private final AuthorizationServer server;
   private final Scheduler threads;
+  private final OAuthRealmRouter router;
 
   /// @param streams threads that may take their time, which signing does
-  OAuthHostRoutingFilter(OAuthServerHost host, AuthorizationServer server, Scheduler streams) {
+  OAuthHostRoutingFilter(
+      OAuthServerHost host,
+      AuthorizationServer server,
+      Scheduler streams,
+      OAuthRealmRouter router) {
+    this.router = router;
     this.host = host;
     this.server = server;
     this.threads = streams;
@@ -38,10 +44,13 @@ final class OAuthHostRoutingFilter implements WebFilter {
 
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+    boolean isForRealm = host.isAskedBy(exchange.getRequest());
+    return router.route(
+        exchange, isForRealm, () -> isForRealm ? respond(exchange) : chain.filter(exchange));
+  }
+
+  private Mono<Void> respond(ServerWebExchange exchange) {
     ServerHttpRequest request = exchange.getRequest();
-    if (!host.isAskedBy(request)) {
-      return chain.filter(exchange);
-    }
     return DataBufferUtils.join(request.getBody(), AuthorizationServer.MAX_BODY)
         .map(OAuthHostRoutingFilter::text)
         .defaultIfEmpty("")

@@ -1,6 +1,7 @@
 package dev.faultline.panel.oauth2;
 
 import dev.faultline.oauth2.OAuthRealmRegistry;
+import dev.faultline.sharedstate.SharedState;
 import dev.faultline.visitor.UserDataExportZip;
 import dev.faultline.visitor.UserRecords;
 import java.util.List;
@@ -12,9 +13,14 @@ import org.springframework.stereotype.Component;
 @Component
 final class OAuthRealmUserRecords implements UserRecords {
 
-  private final OAuthRealmRegistry realms;
+  private static final String CHANNEL = "oauth2-end";
 
-  OAuthRealmUserRecords(OAuthRealmRegistry realms) {
+  private final OAuthRealmRegistry realms;
+  private final SharedState shared;
+
+  OAuthRealmUserRecords(OAuthRealmRegistry realms, SharedState shared) {
+    this.shared = shared;
+    shared.listen(CHANNEL, visitor -> realms.end(UUID.fromString(visitor)));
     this.realms = realms;
   }
 
@@ -28,11 +34,12 @@ final class OAuthRealmUserRecords implements UserRecords {
 
   @Override
   public void move(UUID from, UUID to) {
-    realms.end(from);
+    delete(from);
   }
 
   @Override
   public void delete(UUID visitor) {
     realms.end(visitor);
+    shared.publish(CHANNEL, visitor.toString());
   }
 }

@@ -12,8 +12,8 @@ import org.springframework.context.annotation.Configuration;
 class OAuthServerConfiguration {
 
   @Bean
-  OAuthRealmRegistry realms(OAuthServerHost host, Clock clock) {
-    return new OAuthRealmRegistry(host::address, clock);
+  OAuthRealmRegistry realms(OAuthServerHost host, Clock clock, OAuthRealmRouter router) {
+    return new OAuthRealmRegistry(host::address, clock, router.realmPrefix());
   }
 
   @Bean

@@ -1,5 +1,6 @@
 package dev.faultline.storage.maintenance;
 
+import dev.faultline.cluster.NodeOptions;
 import dev.faultline.storage.BackupStore;
 import dev.faultline.web.ServerOptions;
 import java.io.IOException;
@@ -11,11 +12,13 @@ import java.time.Instant;
 import java.util.List;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
 /// Reports on the health page which backup `./faultline restore` would restore. Its age never makes
 /// the server unhealthy: a restart would not mend it.
 @Component("copies")
+@Profile("!" + NodeOptions.CLUSTER_PROFILE)
 final class BackupHealthIndicator implements HealthIndicator {
 
   /// Three copies were due by then.

@@ -1,5 +1,6 @@
 package dev.faultline.storage.maintenance;
 
+import dev.faultline.cluster.NodeOptions;
 import dev.faultline.storage.OnDemandBackupCreator;
 import dev.faultline.web.ServerOptions;
 import java.io.IOException;
@@ -8,10 +9,12 @@ import java.time.Clock;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
 /// Makes the backups that `./faultline backup` requests from a running server.
 @Component
+@Profile("!" + NodeOptions.CLUSTER_PROFILE)
 final class BackupRequestHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupRequestHandler.class);

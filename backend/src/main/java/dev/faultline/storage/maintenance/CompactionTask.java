@@ -1,5 +1,6 @@
 package dev.faultline.storage.maintenance;
 
+import dev.faultline.cluster.NodeOptions;
 import java.sql.Connection;
 import java.sql.SQLException;
 import javax.sql.DataSource;
@@ -8,6 +9,7 @@ import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.FileStore;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.RandomAccessStore;
+import org.springframework.context.annotation.Profile;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.stereotype.Component;
 
@@ -15,6 +17,7 @@ import org.springframework.stereotype.Component;
 /// is out of date with the next one. H2 gathers what is still good in them on a thread that it does
 /// not have when every commit is to be on disk (`WRITE_DELAY=0`), so that is done here.
 @Component
+@Profile("!" + NodeOptions.CLUSTER_PROFILE)
 final class CompactionTask implements MaintenanceTask {
 
   /// How much of the file is to be good.

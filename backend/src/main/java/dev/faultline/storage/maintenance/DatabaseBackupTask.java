@@ -1,5 +1,6 @@
 package dev.faultline.storage.maintenance;
 
+import dev.faultline.cluster.NodeOptions;
 import dev.faultline.storage.BackupStore;
 import dev.faultline.web.ServerOptions;
 import java.io.IOException;
@@ -13,10 +14,12 @@ import java.util.List;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
 /// Makes a backup of the data every few hours.
 @Component
+@Profile("!" + NodeOptions.CLUSTER_PROFILE)
 final class DatabaseBackupTask implements MaintenanceTask {
 
   private static final Logger LOG = LoggerFactory.getLogger(DatabaseBackupTask.class);

@@ -2,8 +2,10 @@ package dev.faultline.storage.maintenance;
 
 import dev.faultline.storage.DatabaseUnavailableException;
 import dev.faultline.storage.FreeDiskSpaceCheck;
+import dev.faultline.storage.NamedLocks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.h2.mvstore.MVStoreException;
@@ -13,7 +15,8 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 
-/// Runs the maintenance tasks on its own thread, one step of each in turn.
+/// Runs the maintenance tasks on its own thread, one step of each in turn. In a cluster, one node
+/// at a time runs a round.
 @Component
 final class MaintenanceScheduler implements SmartLifecycle {
 
@@ -32,16 +35,19 @@ final class MaintenanceScheduler implements SmartLifecycle {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
 
   private final List<MaintenanceTask> chores;
-  private final BackupRequestHandler backupRequests;
+  private final Optional<BackupRequestHandler> backupRequests;
   private final FreeDiskSpaceCheck diskSpace;
+  private final NamedLocks locks;
   private volatile CountDownLatch stop = new CountDownLatch(1);
   private volatile Thread thread = Thread.currentThread();
   private volatile boolean running;
 
   MaintenanceScheduler(
       List<MaintenanceTask> chores,
-      BackupRequestHandler backupRequests,
-      FreeDiskSpaceCheck diskSpace) {
+      Optional<BackupRequestHandler> backupRequests,
+      FreeDiskSpaceCheck diskSpace,
+      NamedLocks locks) {
+    this.locks = locks;
     this.backupRequests = backupRequests;
     this.chores = List.copyOf(chores);
     this.diskSpace = diskSpace;
@@ -76,7 +82,7 @@ final class MaintenanceScheduler implements SmartLifecycle {
     Duration pause = REST;
     try {
       while (rest(pause)) {
-        pause = round() ? BREATH : REST;
+        pause = roundOnOneNode() ? BREATH : REST;
       }
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
@@ -92,9 +98,18 @@ final class MaintenanceScheduler implements SmartLifecycle {
       if (stop.await(Math.min(left.toMillis(), POLL_INTERVAL.toMillis()), TimeUnit.MILLISECONDS)) {
         return false;
       }
-      backupRequests.poll();
+      backupRequests.ifPresent(BackupRequestHandler::poll);
     }
     return true;
+  }
+
+  private boolean roundOnOneNode() {
+    try {
+      return locks.onOneNode("maintenance", this::round);
+    } catch (DataAccessException e) {
+      LOG.warn("Maintenance is postponed: {}", e.getMessage());
+      return false;
+    }
   }
 
   /// One step of each; whether there is more to do at once.

@@ -26,6 +26,9 @@ public interface GraderGateway {
   /// Code is about to come, and its learner waits already. Never blocks.
   default void makeWay() {}
 
+  /// Sets whether extended checks keep running while first verdicts are being graded.
+  default void setExtendedChecksUrgent(boolean isUrgent) {}
+
   /// Judges in a fresh process what passed with `first` in those that are kept for `visitor`, if
   /// any are; returns the verdict that counts from now on, or nothing when that is not known.
   Optional<Verdict> confirm(Submission submission, UUID visitor, Verdict first);

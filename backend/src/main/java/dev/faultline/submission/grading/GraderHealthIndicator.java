@@ -1,8 +1,8 @@
 package dev.faultline.submission.grading;
 
 import dev.faultline.grader.process.JailStatus;
-import dev.faultline.submission.RecheckQueue;
-import dev.faultline.submission.queue.FairSubmissionQueue;
+import dev.faultline.submission.job.GradingJobKind;
+import dev.faultline.submission.queue.StorageHealthIndicator;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.boot.health.contributor.Health;
@@ -14,22 +14,21 @@ import org.springframework.stereotype.Component;
 @Component("grader")
 final class GraderHealthIndicator implements HealthIndicator {
 
-  private final FairSubmissionQueue queue;
-  private final RecheckQueue looks;
+  private final StorageHealthIndicator storage;
   private final GraderGateway judging;
 
-  GraderHealthIndicator(FairSubmissionQueue queue, RecheckQueue looks, GraderGateway judging) {
-    this.queue = queue;
-    this.looks = looks;
+  GraderHealthIndicator(StorageHealthIndicator storage, GraderGateway judging) {
+    this.storage = storage;
     this.judging = judging;
   }
 
   @Override
   public Health health() {
     JailStatus walls = walls();
+    var _ = storage.answers();
     return Health.up()
-        .withDetail("queueLength", queue.size())
-        .withDetail("secondLooks", looks.size())
+        .withDetail("queueLength", storage.counts(GradingJobKind.VERDICT).waiting())
+        .withDetail("secondLooks", storage.counts(GradingJobKind.EXTENDED_CHECK).waiting())
         .withDetail("jailWhole", walls.areWhole())
         .withDetail("jailLayers", walls.inForce())
         .withDetail("jailMissing", walls.missing())

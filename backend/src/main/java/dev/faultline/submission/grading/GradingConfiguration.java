@@ -1,37 +1,44 @@
 package dev.faultline.submission.grading;
 
-import dev.faultline.grader.GradingSecret;
+import dev.faultline.cluster.NodeOptions;
+import dev.faultline.cluster.ServerKeys;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
-import dev.faultline.submission.queue.FairSubmissionQueue;
-import dev.faultline.web.ServerOptions;
+import dev.faultline.submission.job.GradingSettings;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
-/// The queue, and the grader behind its seam.
+/// The grader and its settings.
 @Configuration(proxyBeanMethods = false)
 class GradingConfiguration {
 
-  private static final FairSubmissionQueue.Bounds BOUNDS = new FairSubmissionQueue.Bounds(1000, 5);
-
   @Bean
-  FairSubmissionQueue fairQueue() {
-    return new FairSubmissionQueue(BOUNDS);
+  GradingSettings gradingSettings(Environment environment) {
+    return GradingSettings.of(environment::getProperty);
   }
 
   /// A test with a judge of its own starts no processes.
   @Bean
   @ConditionalOnMissingBean(GraderGateway.class)
   LocalGraderGateway judging(
-      ServerOptions options,
+      ServerKeys keys,
+      NodeOptions node,
+      GradingSettings settings,
       ContentSnapshotHolder contentHolder,
-      @Value("${faultline.rehearse:true}") boolean rehearses) {
+      @Value("${faultline.rehearse:true}") boolean mayRehearse) {
+    // A web-only node needs the grader only for panels.
+    boolean rehearses = mayRehearse && node.grades();
     return new LocalGraderGateway(
-        () -> Judge.start(JudgeOptions.defaults().withCompilers(rehearses ? 2 : 1)),
-        GradingSecret.loadOrCreate(options.data().resolve("grading.secret")),
+        () ->
+            Judge.start(
+                JudgeOptions.defaults()
+                    .withRunnersAhead(node.grades() ? settings.slots() : 1)
+                    .withCompilers(rehearses ? 2 : 1)),
+        keys.grading(),
         () -> contentHolder.current().catalogue().exercises().stream().findFirst(),
         rehearses);
   }

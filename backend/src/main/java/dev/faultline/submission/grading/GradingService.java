@@ -1,25 +1,27 @@
 package dev.faultline.submission.grading;
 
 import dev.faultline.content.Exercise;
+import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import dev.faultline.submission.StoredSubmission;
+import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.submission.SubmissionTables;
+import dev.faultline.submission.job.GradingJobKind;
 import dev.faultline.submission.queue.GradingProgressTracker;
 import dev.faultline.web.content.ContentSnapshot;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Grades one submission. What goes wrong here is never the learner's: the verdict is inconclusive,
-/// or the submission stays in the table without one and is judged after the next start.
+/// Gives a submission its first verdict. If the grader fails, the verdict is inconclusive, which
+/// never counts against the learner.
 @Component
-final class GradingService {
+public final class GradingService implements GradingJobHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(GradingService.class);
 
@@ -44,45 +46,39 @@ final class GradingService {
     this.clock = clock;
   }
 
-  /// Judges `id`, stores the verdict, then tells who listens.
-  ///
-  /// @param halt what it ends is judged after the next start
-  void judge(UUID id, GradingStopSignal halt) {
-    Optional<StoredSubmission> stored = records.submissions().find(id);
-    if (stored.isEmpty()) {
-      // Its visitor had everything deleted while it waited.
-      board.close(id);
-      return;
-    }
-    StoredSubmission submission = stored.get();
-    GradingProgressTracker.Track track =
-        board.find(id).orElseThrow(() -> new IllegalStateException("nobody follows " + id));
-    halt.unlessCalled(() -> judged(submission, track))
-        .ifPresent(verdict -> {
-          records.judged(submission, verdict);
-          track.done(verdict);
-          board.close(id);
-        });
+  @Override
+  public GradingJobKind kind() {
+    return GradingJobKind.VERDICT;
   }
 
-  private Verdict judged(StoredSubmission submission, GradingProgressTracker.Track track) {
-    ContentSnapshot snapshot = settled(submission.exercise());
+  @Override
+  public Optional<Runnable> grade(StoredSubmission submission) {
+    Verdict verdict = judged(submission);
+    return Optional.of(() -> records.judged(submission, verdict));
+  }
+
+  @Override
+  public void stored(StoredSubmission submission) {
+    board.finish(submission.id());
+  }
+
+  private Verdict judged(StoredSubmission submission) {
+    ContentSnapshot snapshot = settled(contentHolder, submission.exercise());
     Duration queued = Duration.between(submission.createdAt(), clock.instant());
-    track.compiling();
     Verdict verdict =
         snapshot
             .catalogue()
             .exercise(submission.exercise())
             .map(found ->
                 snapshot.isOpen(found)
-                    ? verdictOn(submission, found, track)
+                    ? verdictOn(submission, found)
                     : InconclusiveVerdicts.exerciseIsClosed(submission, found.spec()))
             .orElseGet(() -> InconclusiveVerdicts.exerciseIsGone(submission));
     return withQueued(verdict, queued);
   }
 
-  /// The exercise may have been changed while the submission waited, and be in the gate.
-  private ContentSnapshot settled(String exercise) {
+  /// The content once `exercise` has been validated. It may have changed while the job waited.
+  public static ContentSnapshot settled(ContentSnapshotHolder contentHolder, String exercise) {
     try {
       return contentHolder.settled(exercise, GATE_AT_MOST);
     } catch (InterruptedException _) {
@@ -91,8 +87,9 @@ final class GradingService {
     }
   }
 
-  private Verdict verdictOn(
-      StoredSubmission submission, Exercise exercise, GradingProgressTracker.Track track) {
+  private Verdict verdictOn(StoredSubmission submission, Exercise exercise) {
+    GradingProgressListener track =
+        board.start(submission.id(), SubmissionStatus.queued(exercise.spec(), submission.mode()));
     try {
       return judging.judge(
           new Submission(exercise.spec(), submission.files(), submission.mode()),
@@ -107,6 +104,6 @@ final class GradingService {
   private static Verdict withQueued(Verdict verdict, Duration queued) {
     Verdict.Millis millis = verdict.millis();
     return verdict.withMillis(
-        new Verdict.Millis(queued.toMillis(), millis.compile(), millis.run()));
+        new Verdict.Millis(Math.max(0, queued.toMillis()), millis.compile(), millis.run()));
   }
 }

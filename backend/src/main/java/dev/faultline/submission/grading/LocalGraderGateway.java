@@ -78,6 +78,13 @@ final class LocalGraderGateway implements GraderGateway, AutoCloseable {
   }
 
   @Override
+  public void setExtendedChecksUrgent(boolean isUrgent) {
+    if (judge.isDone()) {
+      judge.join().setExtendedChecksUrgent(isUrgent);
+    }
+  }
+
+  @Override
   public Optional<Verdict> confirm(Submission submission, UUID visitor, Verdict first) {
     return judge.join().confirm(submission, secret, visitor, first);
   }

@@ -14,7 +14,7 @@ import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.submission.VerdictLocalizedText;
 import dev.faultline.submission.VerdictShareTable;
-import dev.faultline.submission.queue.FairSubmissionQueue;
+import dev.faultline.submission.job.GradingQueueReader;
 import dev.faultline.submission.run.CounterexampleView;
 import dev.faultline.submission.run.StoredFailingRun;
 import dev.faultline.submission.run.TraceJsonReader;
@@ -30,14 +30,14 @@ import org.springframework.stereotype.Component;
 final class SubmissionViewFactory {
 
   private final ContentSnapshotHolder contentHolder;
-  private final FairSubmissionQueue queue;
+  private final GradingQueueReader queue;
   private final PassedSubmissionUnlockService sequels;
   private final PassedStageCount stages;
   private final VerdictShareTable shared;
 
   SubmissionViewFactory(
       ContentSnapshotHolder contentHolder,
-      FairSubmissionQueue queue,
+      GradingQueueReader queue,
       PassedSubmissionUnlockService sequels,
       PassedStageCount stages,
       VerdictShareTable shared) {
@@ -130,8 +130,8 @@ final class SubmissionViewFactory {
   /// The place in line, from 1; 0 when it does not wait.
   int place(StoredSubmission submission, SubmissionStatus status) {
     return switch (status.state()) {
-      case QUEUED -> queue.ahead(submission.id()).orElse(0) + 1;
-      case COMPILING, RUNNING, DONE, SUPERSEDED, WITHHELD -> 0;
+      case QUEUED -> queue.ahead(submission.id()) + 1;
+      case COMPILING, RUNNING, DONE, SUPERSEDED, WITHHELD, SET_ASIDE -> 0;
     };
   }
 

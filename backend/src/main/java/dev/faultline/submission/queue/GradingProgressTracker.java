@@ -1,119 +1,123 @@
 package dev.faultline.submission.queue;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.Verdict;
+/// The latest progress of running submissions, on this node and on others. It is only a display:
+/// the database says whether a submission is waiting, running or done.
+import dev.faultline.sharedstate.SharedState;
 import dev.faultline.submission.SubmissionStatus;
-import java.time.Instant;
-import java.util.Comparator;
-import java.util.Map;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import tools.jackson.databind.json.JsonMapper;
 
-/// How far every submission has got that has no verdict yet. It holds one entry for each that waits
-/// or is being judged, so it is bounded as the queue is.
 @Component
 public final class GradingProgressTracker {
 
-  private final Map<UUID, Track> tracks = new ConcurrentHashMap<>();
+  private static final String CHANNEL = "progress";
+  private static final int MAX_TRACKED = 10_000;
+  private static final Duration LIFE = Duration.ofMinutes(5);
 
-  /// Begins to follow a submission.
-  public Track open(UUID submission, SubmissionStatus status) {
-    Track track = new Track(status);
-    tracks.put(submission, track);
-    return track;
+  /// Between announcements that change nothing but a count of runs.
+  private static final Duration COUNT_INTERVAL = Duration.ofMillis(100);
+
+  private final Cache<UUID, SubmissionStatus> latest =
+      Caffeine.newBuilder().maximumSize(MAX_TRACKED).expireAfterWrite(LIFE).build();
+  private final Sinks.Many<UUID> changes = Sinks.many().multicast().directBestEffort();
+  private final Sinks.Empty<Void> closing = Sinks.empty();
+  private final SharedState shared;
+
+  /// A change of a submission. It has no status once the submission has stopped running.
+  record ProgressEvent(UUID submission, @Nullable SubmissionStatus status) {}
+
+  public GradingProgressTracker(SharedState shared) {
+    this.shared = shared;
+    shared.listen(CHANNEL, text -> apply(JsonMapper.shared().readValue(text, ProgressEvent.class)));
   }
 
-  /// The track of one that has no verdict yet.
-  public Optional<Track> find(UUID submission) {
-    return Optional.ofNullable(tracks.get(submission));
+  /// Announces that this node has started to grade `submission`, and returns its listener.
+  public GradingProgressListener start(UUID submission, SubmissionStatus queued) {
+    announce(new ProgressEvent(submission, queued.compiling()));
+    return new Track(submission, queued.compiling());
   }
 
-  /// When the oldest that has no verdict yet was handed in, which its id tells; see {@link
-  /// SubmissionIdGenerator}.
-  Optional<Instant> oldest() {
-    return tracks.keySet().stream()
-        .map(id -> Instant.ofEpochMilli(id.getMostSignificantBits() >>> 16))
-        .min(Comparator.naturalOrder());
+  /// Announces that the submission's state has changed in the database.
+  public void finish(UUID submission) {
+    announce(new ProgressEvent(submission, null));
   }
 
-  /// Ends to follow a submission; who listens hears the last status first.
-  public void close(UUID submission) {
-    Track track = tracks.remove(submission);
-    if (track != null) {
-      track.end();
-    }
+  public Optional<SubmissionStatus> latest(UUID submission) {
+    return Optional.ofNullable(latest.getIfPresent(submission));
   }
 
-  /// The server is about to stop, and waits for every open connection: streams end, and browsers
-  /// come back when it is there again.
+  /// An element for each change of `submission`; a slow subscriber gets fewer.
+  Flux<UUID> changesOf(UUID submission) {
+    return changes.asFlux().filter(submission::equals).onBackpressureLatest();
+  }
+
+  /// Completes when the server is about to stop. Streams must end then, and browsers reconnect.
+  Mono<Void> closing() {
+    return closing.asMono();
+  }
+
   @EventListener(ContextClosedEvent.class)
   void endStreams() {
-    tracks.values().forEach(Track::end);
+    closing.tryEmitEmpty();
   }
 
-  /// One submission's way. Whoever listens gets the latest status at once, and after that each new
-  /// one; who is too slow misses some, never the last.
-  public static final class Track implements GradingProgressListener {
+  private void announce(ProgressEvent event) {
+    apply(event);
+    shared.publish(CHANNEL, JsonMapper.shared().writeValueAsString(event));
+  }
 
-    private final Sinks.Many<SubmissionStatus> statuses = Sinks.many().replay().latest();
-    private SubmissionStatus latest;
+  private synchronized void apply(ProgressEvent event) {
+    latest.asMap().compute(event.submission(), (_, _) -> event.status());
+    // It fails if nobody is subscribed.
+    changes.tryEmitNext(event.submission());
+  }
 
-    private Track(SubmissionStatus status) {
-      latest = status;
-      publish();
-    }
+  private final class Track implements GradingProgressListener {
 
-    /// Ends with the verdict, or without one when the server stops.
-    public Flux<SubmissionStatus> statuses() {
-      return statuses.asFlux().onBackpressureLatest();
-    }
+    private final UUID submission;
+    private SubmissionStatus status;
+    private long announcedNanos = System.nanoTime();
 
-    synchronized SubmissionStatus latest() {
-      return latest;
-    }
-
-    public void compiling() {
-      change(SubmissionStatus::compiling);
+    Track(UUID submission, SubmissionStatus status) {
+      this.submission = submission;
+      this.status = status;
     }
 
     @Override
-    public void compiled() {
-      change(SubmissionStatus::running);
+    public synchronized void compiled() {
+      change(status.running());
     }
 
     @Override
-    public void running(String family, int done, int total) {
-      change(status -> status.ran(family, done, total));
+    public synchronized void running(String family, int done, int total) {
+      status = status.ran(family, done, total);
+      if (System.nanoTime() - announcedNanos >= COUNT_INTERVAL.toNanos()) {
+        change(status);
+      }
     }
 
     @Override
-    public void family(Verdict.FamilyResult result) {
-      change(status -> status.ended(result));
+    public synchronized void family(Verdict.FamilyResult result) {
+      change(status.ended(result));
     }
 
-    public void done(Verdict verdict) {
-      change(status -> status.done(verdict));
-    }
-
-    private synchronized void change(UnaryOperator<SubmissionStatus> change) {
-      latest = change.apply(latest);
-      publish();
-    }
-
-    private void publish() {
-      // Fails once the stream has ended: then nobody listens.
-      statuses.tryEmitNext(latest);
-    }
-
-    private synchronized void end() {
-      statuses.tryEmitComplete();
+    private void change(SubmissionStatus next) {
+      status = next;
+      announcedNanos = System.nanoTime();
+      announce(new ProgressEvent(submission, next));
     }
   }
 }

@@ -1,12 +1,16 @@
 package dev.faultline.submission.queue;
 
 import dev.faultline.storage.FreeDiskSpaceCheck;
-import java.time.Clock;
+import dev.faultline.submission.job.GradingJobKind;
+import dev.faultline.submission.job.GradingQueueReader;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -15,7 +19,7 @@ import org.springframework.stereotype.Component;
 /// Whether what people do is saved: whether the database answers, has room, and gets on with what
 /// was handed in. It answers soon, whatever the database does.
 @Component("storage")
-final class StorageHealthIndicator implements HealthIndicator {
+public final class StorageHealthIndicator implements HealthIndicator {
 
   private static final Duration PATIENCE = Duration.ofSeconds(1);
 
@@ -27,27 +31,32 @@ final class StorageHealthIndicator implements HealthIndicator {
 
   private final JdbcClient jdbc;
   private final FreeDiskSpaceCheck diskSpace;
-  private final GradingProgressTracker board;
-  private final Clock clock;
+  private final GradingQueueReader queue;
   private CompletableFuture<Boolean> question = CompletableFuture.completedFuture(true);
+  private volatile Map<GradingJobKind, GradingQueueReader.QueueCounts> counts = Map.of();
 
-  StorageHealthIndicator(
-      JdbcClient jdbc, FreeDiskSpaceCheck diskSpace, GradingProgressTracker board, Clock clock) {
+  StorageHealthIndicator(JdbcClient jdbc, FreeDiskSpaceCheck diskSpace, GradingQueueReader queue) {
     this.jdbc = jdbc;
     this.diskSpace = diskSpace;
-    this.board = board;
-    this.clock = clock;
+    this.queue = queue;
+  }
+
+  /// The queue as it was when the database last responded.
+  public GradingQueueReader.QueueCounts counts(GradingJobKind kind) {
+    return counts.getOrDefault(kind, new GradingQueueReader.QueueCounts(0, 0, 0, Duration.ZERO));
   }
 
   @Override
   public Health health() {
-    Duration oldest = Duration.between(board.oldest().orElse(clock.instant()), clock.instant());
     boolean answers = answers();
+    Duration oldest = counts(GradingJobKind.VERDICT).oldest();
     boolean saving = answers && diskSpace.isEnough();
     Health.Builder health = saving ? Health.up() : Health.outOfService();
+    if (diskSpace != FreeDiskSpaceCheck.NONE) {
+      health.withDetail("freeBytes", diskSpace.freeBytes());
+    }
     return health
         .withDetail("saving", saving)
-        .withDetail("freeBytes", diskSpace.freeBytes())
         .withDetail("oldestWaitingSeconds", oldest.toSeconds())
         .withDetail("todo", todo(answers, oldest))
         .build();
@@ -63,12 +72,17 @@ final class StorageHealthIndicator implements HealthIndicator {
     if (oldest.compareTo(STUCK) > 0) {
       return "a submission has waited for long: see 'Submissions hang' in docs/operating.md";
     }
+    if (counts.values().stream().anyMatch(it -> it.setAside() > 0)) {
+      return "grading jobs were set aside: see /en/admin/queue";
+    }
     return diskSpace.freeBytes() < LOW_BYTES ? "the disk is nearly full: make room" : "";
   }
 
+  /// Whether the database responds within a second. It also refreshes [#counts].
+  ///
   /// Asks again only when the last question was answered, so that a database that hangs is not
   /// asked by more and more threads.
-  private boolean answers() {
+  public boolean answers() {
     try {
       return asked().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException | ExecutionException _) {
@@ -83,7 +97,12 @@ final class StorageHealthIndicator implements HealthIndicator {
     if (question.isDone()) {
       question =
           CompletableFuture.supplyAsync(
-              () -> jdbc.sql("select count(*) from draft").query(Long.class).single() >= 0,
+              () -> {
+                counts =
+                    Stream.of(GradingJobKind.values())
+                        .collect(Collectors.toMap(it -> it, queue::counts));
+                return jdbc.sql("select count(*) from draft").query(Long.class).single() >= 0;
+              },
               Thread.ofVirtual().name("health")::start);
     }
     return question;

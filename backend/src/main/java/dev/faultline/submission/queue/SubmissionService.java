@@ -4,8 +4,6 @@ import dev.faultline.content.Exercise;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.submission.StoredSubmission;
-import dev.faultline.submission.SubmissionStatus;
-import dev.faultline.submission.SubmissionTables;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.content.ContentSnapshot;
 import dev.faultline.web.content.ContentSnapshotHolder;
@@ -19,19 +17,19 @@ import org.springframework.stereotype.Component;
 public final class SubmissionService {
 
   private final ContentSnapshotHolder contentHolder;
-  private final SubmissionTables records;
+  private final SubmissionAdmission admission;
   private final WithholdingService withholding;
   private final GradingProgressTracker board;
   private final SubmissionIdGenerator stamp;
 
   SubmissionService(
       ContentSnapshotHolder contentHolder,
-      SubmissionTables records,
+      SubmissionAdmission admission,
       WithholdingService withholding,
       GradingProgressTracker board,
       SubmissionIdGenerator stamp) {
     this.contentHolder = contentHolder;
-    this.records = records;
+    this.admission = admission;
     this.withholding = withholding;
     this.board = board;
     this.stamp = stamp;
@@ -56,32 +54,11 @@ public final class SubmissionService {
     if (withholding.withhold(submission)) {
       return submission;
     }
-    records.submissions().insert(submission);
-    board.open(submission.id(), SubmissionStatus.queued(exercise.spec(), mode));
-    switch (withholding.offer(submission)) {
-      case FairSubmissionQueue.Answer.Joined() -> {}
-      case FairSubmissionQueue.Answer.Superseded(UUID older) -> {
-        records.submissions().supersede(older, submission.id());
-        board.close(older);
-      }
-      case FairSubmissionQueue.Answer.VisitorFull() -> {
-        takeBack(submission.id());
-        throw RequestRefusedException.of(HttpStatus.TOO_MANY_REQUESTS, "too-many-waiting");
-      }
-      case FairSubmissionQueue.Answer.AllFull() -> {
-        takeBack(submission.id());
-        throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "busy");
-      }
-    }
+    admission.admit(submission, withholding.isGraded(submission)).ifPresent(board::finish);
     return submission;
   }
 
   private static SourceFile named(SourceFile file, String otherwise) {
     return file.name().isEmpty() ? new SourceFile(otherwise, file.text()) : file;
-  }
-
-  private void takeBack(UUID submission) {
-    board.close(submission);
-    records.submissions().takeBack(submission);
   }
 }

@@ -1,8 +1,11 @@
 package dev.faultline.submission.queue;
 
+import dev.faultline.grader.Verdict;
+import dev.faultline.storage.DatabaseUnavailableException;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.submission.SubmissionTables;
+import dev.faultline.submission.job.GradingQueueReader;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.time.Duration;
@@ -18,19 +21,22 @@ import reactor.core.scheduler.Scheduler;
 @Component
 public final class SubmissionStatusService {
 
-  /// The place in line changes without the submission's doing.
+  /// The place in the queue changes without an event, and events from other nodes can be lost.
   private static final Duration GLANCE = Duration.ofSeconds(1);
 
   private final ContentSnapshotHolder contentHolder;
   private final SubmissionTables records;
   private final GradingProgressTracker board;
   private final Scheduler streams;
+  private final GradingQueueReader queue;
 
   SubmissionStatusService(
       ContentSnapshotHolder contentHolder,
       SubmissionTables records,
       GradingProgressTracker board,
-      Scheduler streams) {
+      Scheduler streams,
+      GradingQueueReader queue) {
+    this.queue = queue;
     this.contentHolder = contentHolder;
     this.records = records;
     this.board = board;
@@ -53,40 +59,8 @@ public final class SubmissionStatusService {
     return visitor.flatMap(known -> records.submissions().newest(known, exercise));
   }
 
-  /// How far it has got.
+  /// The submission's current status.
   public SubmissionStatus now(StoredSubmission submission) {
-    return board
-        .find(submission.id())
-        .map(GradingProgressTracker.Track::latest)
-        .orElseGet(() -> stored(submission.id()));
-  }
-
-  /// How far it has got, at once, and each time it gets further. It ends with one that is over,
-  /// unless the server stops first. What waits for the database does so where streams are rendered.
-  public Flux<SubmissionStatus> from(StoredSubmission submission) {
-    Mono<SubmissionStatus> stored =
-        Mono.fromCallable(() -> stored(submission.id())).subscribeOn(streams);
-    return board
-        .find(submission.id())
-        .map(SubmissionStatusService::live)
-        .orElseGet(Flux::empty)
-        .concatWith(stored)
-        .takeUntil(SubmissionStatus::isOver);
-  }
-
-  private static Flux<SubmissionStatus> live(GradingProgressTracker.Track track) {
-    Flux<SubmissionStatus> glances =
-        Flux.interval(GLANCE)
-            .onBackpressureDrop()
-            .map(_ -> track.latest())
-            .takeWhile(status -> status.state() == SubmissionStatus.State.QUEUED)
-            .takeUntilOther(track.statuses().then());
-    return Flux.merge(StatusThrottle.of(track.statuses()), glances);
-  }
-
-  private SubmissionStatus stored(UUID id) {
-    StoredSubmission submission =
-        records.submissions().find(id).orElseThrow(RequestRefusedException::notFound);
     SubmissionStatus queued =
         contentHolder
             .current()
@@ -94,13 +68,44 @@ public final class SubmissionStatusService {
             .exercise(submission.exercise())
             .map(exercise -> SubmissionStatus.queued(exercise.spec(), submission.mode()))
             .orElseGet(SubmissionStatus::unknown);
-    if (submission.supersededBy() != null) {
+    return queue
+        .state(submission.id())
+        .map(state ->
+            switch (state) {
+              case WAITING -> queued;
+              case RUNNING -> board.latest(submission.id()).orElseGet(queued::compiling);
+              case SET_ASIDE -> SubmissionStatus.setAside();
+            })
+        .orElseGet(() -> withoutJob(submission.id(), queued));
+  }
+
+  /// The current status and each later one. It ends with a status that is over, unless the server
+  /// stops first, and it stays open through an outage of the database.
+  public Flux<SubmissionStatus> from(StoredSubmission submission) {
+    Flux<SubmissionStatus> statuses =
+        Flux.merge(
+                board.changesOf(submission.id()),
+                Flux.just(submission.id()),
+                Flux.interval(GLANCE).onBackpressureDrop())
+            .takeUntilOther(board.closing())
+            .onBackpressureLatest()
+            .concatMap(_ ->
+                Mono.fromCallable(() -> now(submission))
+                    .subscribeOn(streams)
+                    .onErrorComplete(DatabaseUnavailableException::isCauseOf))
+            .takeUntil(SubmissionStatus::isOver);
+    return StatusThrottle.of(statuses);
+  }
+
+  private SubmissionStatus withoutJob(UUID id, SubmissionStatus queued) {
+    Optional<Verdict> verdict = records.verdicts().latest(id);
+    if (verdict.isPresent()) {
+      return queued.done(verdict.get());
+    }
+    if (records.submissions().find(id).orElseThrow(RequestRefusedException::notFound).supersededBy()
+        != null) {
       return queued.superseded();
     }
-    return records
-        .verdicts()
-        .latest(id)
-        .map(queued::done)
-        .orElseGet(() -> records.withheld().contains(id) ? SubmissionStatus.withheld() : queued);
+    return records.withheld().contains(id) ? SubmissionStatus.withheld() : queued;
   }
 }

@@ -3,10 +3,9 @@ package dev.faultline.submission.queue;
 import dev.faultline.grader.Submission;
 import dev.faultline.submission.AssignmentRules;
 import dev.faultline.submission.StoredSubmission;
-import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.submission.SubmissionTables;
 import dev.faultline.submission.WithheldSubmissionTable;
-import dev.faultline.web.content.ContentSnapshotHolder;
+import dev.faultline.submission.job.GradingQueue;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -27,22 +26,12 @@ public final class WithholdingService implements SmartLifecycle {
 
   private final AssignmentRules rules;
   private final SubmissionTables records;
-  private final FairSubmissionQueue queue;
-  private final GradingProgressTracker board;
-  private final ContentSnapshotHolder content;
+
   private volatile @Nullable ScheduledExecutorService timer;
 
-  WithholdingService(
-      AssignmentRules rules,
-      SubmissionTables records,
-      FairSubmissionQueue queue,
-      GradingProgressTracker board,
-      ContentSnapshotHolder content) {
+  WithholdingService(AssignmentRules rules, SubmissionTables records) {
     this.rules = rules;
     this.records = records;
-    this.queue = queue;
-    this.board = board;
-    this.content = content;
   }
 
   /// Stores `submission` as withheld, if it has to be, and returns whether it did.
@@ -64,31 +53,26 @@ public final class WithholdingService implements SmartLifecycle {
     return true;
   }
 
-  /// Queues a submission. One that may count for a grade is never replaced by a newer one.
-  FairSubmissionQueue.Answer offer(StoredSubmission submission) {
-    boolean counts =
-        submission.mode() == Submission.Mode.SUBMIT
-            && rules.assignmentCount(submission.visitor(), submission.exercise()) > 0;
-    return queue.offer(
-        new FairSubmissionQueue.Waiting(
-            submission.id(), submission.visitor(), submission.exercise(), !counts));
+  /// Whether `submission` may count for a grade.
+  boolean isGraded(StoredSubmission submission) {
+    return submission.mode() == Submission.Mode.SUBMIT
+        && rules.assignmentCount(submission.visitor(), submission.exercise()) > 0;
   }
 
   /// Queues the submissions that are no longer withheld.
   public void release() {
     for (WithheldSubmissionTable.WithheldSubmission it : records.withheld().all()) {
-      if (!rules.isWithheld(it.visitor(), it.exercise()) && records.withheld().remove(it.id())) {
-        board.open(
-            it.id(),
-            content
-                .current()
-                .catalogue()
-                .exercise(it.exercise())
-                .map(exercise -> SubmissionStatus.queued(exercise.spec(), Submission.Mode.SUBMIT))
-                .orElseGet(SubmissionStatus::unknown));
-        queue.rejoin(
-            new FairSubmissionQueue.Waiting(
-                it.id(), it.visitor(), it.exercise(), /* isReplaceable= */ false));
+      if (!rules.isWithheld(it.visitor(), it.exercise())) {
+        // Of several nodes, only one removes the row.
+        records
+            .transactions()
+            .executeWithoutResult(_ -> {
+              if (records.withheld().remove(it.id())) {
+                records
+                    .queue()
+                    .add(new GradingQueue.NewJob(it.id(), it.visitor(), /* isGraded= */ true));
+              }
+            });
       }
     }
   }

@@ -1,23 +1,20 @@
 package dev.faultline.visitor.records;
 
+import dev.faultline.sharedstate.ExpiringMap;
+import dev.faultline.sharedstate.SharedState;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /// Codes by which a visitor shows that another browser is theirs too. Each is good once and for ten
-/// minutes. Only its hash is kept, in memory: a restart costs a new code.
+/// minutes. Only its hash is kept, in the shared state: losing that costs a new code.
 ///
 /// Length protects a code against guessing, not a rate limit: a class behind one NAT shares an
 /// address, so any limit on wrong codes would let one student lock out the others.
@@ -35,51 +32,37 @@ final class DevicePairingCodes {
   private static final int GROUP_LENGTH = 4;
   private static final int MAX_CODES = 10_000;
 
-  private final Clock clock;
   private final SecureRandom random = new SecureRandom();
-  private final Map<String, Issued> byHash = new LinkedHashMap<>();
+  private final ExpiringMap visitorByHash;
+  private final ExpiringMap hashByVisitor;
 
-  private record Issued(UUID visitor, Instant ends) {}
-
-  DevicePairingCodes(Clock clock) {
-    this.clock = clock;
+  DevicePairingCodes(SharedState shared) {
+    this.visitorByHash = shared.map("device-code", LIFE, MAX_CODES);
+    this.hashByVisitor = shared.map("device-code-of", LIFE, MAX_CODES);
   }
 
   /// A new code for `visitor`, which replaces the previous one; such as `K7MQ-4TXP-9WZD`.
-  synchronized String issue(UUID visitor) {
-    forgetOld();
-    byHash.values().removeIf(issued -> issued.visitor().equals(visitor));
-    if (byHash.size() >= MAX_CODES) {
-      byHash.remove(byHash.keySet().iterator().next());
-    }
+  String issue(UUID visitor) {
+    hashByVisitor.take(visitor.toString()).ifPresent(visitorByHash::take);
     StringBuilder code = new StringBuilder();
     for (int i = 0; i < LENGTH; i++) {
       code.append(i > 0 && i % GROUP_LENGTH == 0 ? "-" : "");
       code.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
     }
-    byHash.put(hash(plain(code.toString())), new Issued(visitor, clock.instant().plus(LIFE)));
+    String hash = hash(plain(code.toString()));
+    visitorByHash.put(hash, visitor.toString());
+    hashByVisitor.put(visitor.toString(), hash);
     return code.toString();
   }
 
   /// The visitor whose code is `typed`, ignoring case and separators. The code stays valid.
-  synchronized Optional<UUID> look(String typed) {
-    return visitorOf(byHash.get(hash(plain(typed))));
+  Optional<UUID> look(String typed) {
+    return visitorByHash.get(hash(plain(typed))).map(UUID::fromString);
   }
 
   /// The same, and the code is used up.
-  synchronized Optional<UUID> take(String typed) {
-    return visitorOf(byHash.remove(hash(plain(typed))));
-  }
-
-  private Optional<UUID> visitorOf(@Nullable Issued issued) {
-    return Optional.ofNullable(issued)
-        .filter(it -> it.ends().isAfter(clock.instant()))
-        .map(Issued::visitor);
-  }
-
-  private void forgetOld() {
-    Instant now = clock.instant();
-    byHash.values().removeIf(issued -> !issued.ends().isAfter(now));
+  Optional<UUID> take(String typed) {
+    return visitorByHash.take(hash(plain(typed))).map(UUID::fromString);
   }
 
   private static String plain(String typed) {

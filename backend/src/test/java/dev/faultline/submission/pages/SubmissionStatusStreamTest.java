@@ -2,10 +2,13 @@ package dev.faultline.submission.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.grader.GradingProgressListener;
+import dev.faultline.sharedstate.InMemoryState;
 import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.submission.SubmissionStatus.State;
 import dev.faultline.submission.queue.GradingProgressTracker;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -59,14 +62,15 @@ class SubmissionStatusStreamTest {
 
   @Test
   void listenerWhoComesLateGetsTheLatestAlone() {
-    GradingProgressTracker board = new GradingProgressTracker();
-    GradingProgressTracker.Track track = board.open(new UUID(0, 1), QUEUED);
+    GradingProgressTracker board =
+        new GradingProgressTracker(new InMemoryState(InstantSource.system()));
+    GradingProgressListener track = board.start(new UUID(0, 1), QUEUED);
+
     IntStream.range(0, 1000).forEach(_ -> track.compiled());
 
-    StepVerifier.create(track.statuses())
-        .expectNext(RUNNING)
-        .then(() -> board.close(new UUID(0, 1)))
-        .verifyComplete();
+    assertThat(board.latest(new UUID(0, 1))).contains(RUNNING);
+    board.finish(new UUID(0, 1));
+    assertThat(board.latest(new UUID(0, 1))).isEmpty();
   }
 
   private static Flux<ServerSentEvent<String>> events(Flux<SubmissionStatus> statuses) {

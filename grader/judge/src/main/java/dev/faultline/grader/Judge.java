@@ -276,6 +276,11 @@ public final class Judge implements AutoCloseable {
     runners.rehearsals().hush();
   }
 
+  /// Sets whether extended checks keep running while other submissions are being graded.
+  public void setExtendedChecksUrgent(boolean isUrgent) {
+    patient.setUrgent(isUrgent);
+  }
+
   /// Makes the caches that let processes start faster, where there are none yet. That takes
   /// seconds, which a few dozen submissions win back. None are made when the starter does not
   /// compile.

@@ -26,7 +26,7 @@ public final class OAuthRealm {
   private static final int MAX_REQUESTS_AT_ONCE = 120;
   private static final Duration EACH_REQUEST = Duration.ofMillis(500);
 
-  private final String id = new Secret(ID_BYTES).getValue();
+  private final String id;
   private final URI issuer;
   private final String password = new Secret(PASSWORD_BYTES).getValue();
   private final String photo = "ann-at-the-beach-" + new Secret(6).getValue() + ".jpg";
@@ -40,7 +40,8 @@ public final class OAuthRealm {
   private @Nullable OptionalOAuthCheck leftOut;
 
   /// @param server address of the authorization server, such as `http://oauth2.localhost:8080`
-  OAuthRealm(URI server, InstantSource clock) {
+  OAuthRealm(URI server, InstantSource clock, String idPrefix) {
+    this.id = idPrefix + new Secret(ID_BYTES).getValue();
     this.issuer = server.resolve("/r/" + id);
     this.store = new IssuedTokenStore(clock);
     this.allowance = new TokenBucket(MAX_REQUESTS_AT_ONCE, EACH_REQUEST, clock);

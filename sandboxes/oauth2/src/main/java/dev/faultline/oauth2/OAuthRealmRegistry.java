@@ -26,6 +26,7 @@ public final class OAuthRealmRegistry {
 
   private final Supplier<URI> server;
   private final InstantSource clock;
+  private final String idPrefix;
 
   /// By use, the latest last.
   private final Map<UUID, OAuthRealm> byVisitor = new LinkedHashMap<>(16, LOAD, true);
@@ -33,7 +34,9 @@ public final class OAuthRealmRegistry {
   private final Map<String, OAuthRealm> byId = new LinkedHashMap<>();
 
   /// @param server address of the authorization server; asked for with each new realm
-  public OAuthRealmRegistry(Supplier<URI> server, InstantSource clock) {
+  /// @param idPrefix starts every realm's id, so that a cluster can tell which node has it
+  public OAuthRealmRegistry(Supplier<URI> server, InstantSource clock, String idPrefix) {
+    this.idPrefix = idPrefix;
     this.server = server;
     this.clock = clock;
   }
@@ -59,7 +62,7 @@ public final class OAuthRealmRegistry {
       forget(realms.next());
       realms.remove();
     }
-    OAuthRealm realm = new OAuthRealm(server.get(), clock);
+    OAuthRealm realm = new OAuthRealm(server.get(), clock, idPrefix);
     byVisitor.put(visitor, realm);
     byId.put(realm.id(), realm);
     return realm;

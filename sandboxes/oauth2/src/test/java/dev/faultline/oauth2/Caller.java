@@ -23,7 +23,7 @@ public final class Caller {
 
   private Instant now = Instant.parse("2026-01-01T00:00:00Z");
   private final OAuthRealmRegistry realms =
-      new OAuthRealmRegistry(() -> URI.create("http://oauth2.localhost:8080"), () -> now);
+      new OAuthRealmRegistry(() -> URI.create("http://oauth2.localhost:8080"), () -> now, "");
   private final AuthorizationServer server = new AuthorizationServer(realms);
   private final OAuthRealm realm = realms.make(new UUID(0, 1));
 

@@ -26,6 +26,7 @@ public final class LowPriorityRunners implements AutoCloseable {
   private final JvmCommand command;
   private final Set<ChildProcess> working = new HashSet<>();
   private boolean isClosed;
+  private volatile boolean isUrgent;
 
   /// @param shadows the archive of the metered collections
   /// @param rehearsals which know when to stand still
@@ -70,6 +71,11 @@ public final class LowPriorityRunners implements AutoCloseable {
     }
   }
 
+  /// Sets whether jobs continue while a verdict is awaited.
+  public void setUrgent(boolean isUrgent) {
+    this.isUrgent = isUrgent;
+  }
+
   /// Whether they were ended on purpose: what fails then is no trouble.
   public synchronized boolean isClosed() {
     return isClosed;
@@ -100,7 +106,7 @@ public final class LowPriorityRunners implements AutoCloseable {
     @Override
     public NextRunnerInstruction next() {
       long before = System.nanoTime();
-      boolean _ = rehearsals.mayGoOn(LowPriorityRunners.this::isClosed, left);
+      boolean _ = rehearsals.mayGoOn(() -> isUrgent || isClosed(), left);
       left = left.minusNanos(System.nanoTime() - before);
       return NextRunnerInstruction.GO_ON;
     }

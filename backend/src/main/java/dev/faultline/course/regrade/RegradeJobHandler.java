@@ -1,0 +1,48 @@
+package dev.faultline.course.regrade;
+
+import dev.faultline.grader.GradingProgressListener;
+import dev.faultline.grader.Submission;
+import dev.faultline.grader.Verdict;
+/// Grades a submission again for a dry run.
+import dev.faultline.submission.StoredSubmission;
+import dev.faultline.submission.grading.GraderGateway;
+import dev.faultline.submission.grading.GradingJobHandler;
+import dev.faultline.submission.grading.GradingService;
+import dev.faultline.submission.job.GradingJobKind;
+import dev.faultline.web.content.ContentSnapshotHolder;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+@Component
+final class RegradeJobHandler implements GradingJobHandler {
+
+  private final RegradeDryRunTable dryRuns;
+  private final ContentSnapshotHolder content;
+  private final GraderGateway grader;
+
+  RegradeJobHandler(
+      RegradeDryRunTable dryRuns, ContentSnapshotHolder content, GraderGateway grader) {
+    this.dryRuns = dryRuns;
+    this.content = content;
+    this.grader = grader;
+  }
+
+  @Override
+  public GradingJobKind kind() {
+    return GradingJobKind.REGRADE;
+  }
+
+  @Override
+  public Optional<Runnable> grade(StoredSubmission stored) {
+    Optional<Verdict> verdict =
+        GradingService.settled(content, stored.exercise())
+            .catalogue()
+            .exercise(stored.exercise())
+            .map(it ->
+                grader.judge(
+                    new Submission(it.spec(), stored.files(), stored.mode()),
+                    GradingProgressListener.NONE))
+            .filter(it -> it.verdict() != Verdict.Kind.INCONCLUSIVE);
+    return Optional.of(() -> dryRuns.finish(stored.id(), verdict));
+  }
+}

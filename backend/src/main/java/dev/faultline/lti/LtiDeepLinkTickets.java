@@ -1,0 +1,41 @@
+package dev.faultline.lti;
+
+import dev.faultline.account.SecretTokens;
+import dev.faultline.sharedstate.SharedState;
+/// One-time tickets that sign an instructor in, in a new window, which does not share the cookie of
+/// the platform's frame.
+import dev.faultline.web.RequestRefusedException;
+import java.time.Duration;
+import java.util.Objects;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+import org.springframework.web.server.ServerWebExchange;
+
+@Component
+final class LtiDeepLinkTickets {
+
+  private static final Duration LIFE = Duration.ofMinutes(15);
+
+  private final LtiLaunchStore tickets;
+  private final LtiToolUrls urls;
+
+  LtiDeepLinkTickets(SharedState shared, LtiToolUrls urls) {
+    this.tickets = new LtiLaunchStore(shared, "lti-ticket", LIFE);
+    this.urls = urls;
+  }
+
+  String issue(LtiLaunchService.AcceptedLaunch launch) {
+    String ticket = SecretTokens.create();
+    tickets.put(ticket, launch);
+    return ticket;
+  }
+
+  /// The `Origin` check keeps another site from signing a browser in with a ticket of its own.
+  LtiLaunchService.AcceptedLaunch redeem(ServerWebExchange exchange) {
+    String origin = Objects.requireNonNullElse(exchange.getRequest().getHeaders().getOrigin(), "");
+    return tickets
+        .take(LtiRequests.parameters(exchange).getOrDefault("ticket", ""))
+        .filter(_ -> LtiPlatform.secureOrigin(urls.origin()).filter(origin::equals).isPresent())
+        .orElseThrow(() -> RequestRefusedException.of(HttpStatus.BAD_REQUEST, "lti-ticket"));
+  }
+}

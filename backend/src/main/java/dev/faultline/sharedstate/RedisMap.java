@@ -1,0 +1,44 @@
+package dev.faultline.sharedstate;
+
+import io.lettuce.core.SetArgs;
+/// An expiring map with one Redis key per entry.
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+
+record RedisMap(RedisState state, String prefix, Duration life, ExpiringMap fallback)
+    implements ExpiringMap {
+
+  @Override
+  public Optional<String> get(String key) {
+    return state
+        .call(redis -> Optional.ofNullable(redis.get(prefix + key)), Optional::<String>empty)
+        .or(() -> fallback.get(key));
+  }
+
+  @Override
+  public void put(String key, String value) {
+    if (!state.call(
+        redis -> redis.set(prefix + key, value, SetArgs.Builder.px(life)) != null, () -> false)) {
+      fallback.put(key, value);
+    }
+  }
+
+  @Override
+  public String putIfAbsent(String key, String value) {
+    return state.call(
+        redis ->
+            redis.set(prefix + key, value, SetArgs.Builder.nx().px(life)) != null
+                ? value
+                : Objects.requireNonNullElse(redis.get(prefix + key), value),
+        () -> fallback.putIfAbsent(key, value));
+  }
+
+  @Override
+  public Optional<String> take(String key) {
+    Optional<String> local = fallback.take(key);
+    return state
+        .call(redis -> Optional.ofNullable(redis.getdel(prefix + key)), Optional::<String>empty)
+        .or(() -> local);
+  }
+}

@@ -1,0 +1,176 @@
+package dev.faultline.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+/// Copies all rows between two databases with the same schema, H2 or PostgreSQL. It commits only
+/// after reading every table back and finding the same number of rows and the same checksum.
+
+import java.math.BigInteger;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+final class DatabaseCopier {
+
+  private static final int BATCH_ROWS = 200;
+
+  private final Connection from;
+  private final Connection to;
+
+  /// The checksum is a sum over rows, so it does not depend on their order.
+  private record TableDigest(long rows, BigInteger checksum) {
+
+    static final TableDigest EMPTY = new TableDigest(0, BigInteger.ZERO);
+
+    TableDigest plus(List<@Nullable Object> row) {
+      MessageDigest sha = sha256();
+      for (Object value : row) {
+        byte[] bytes =
+            value instanceof byte[] binary ? binary : String.valueOf(value).getBytes(UTF_8);
+        sha.update(((value == null ? -1 : bytes.length) + ":").getBytes(UTF_8));
+        sha.update(bytes);
+      }
+      return new TableDigest(rows + 1, checksum.add(new BigInteger(1, sha.digest())));
+    }
+  }
+
+  DatabaseCopier(Connection from, Connection to) {
+    this.from = from;
+    this.to = to;
+  }
+
+  /// Copies one snapshot of the source, and returns the number of rows of each table.
+  ///
+  /// @throws SQLException also if the target is not empty or the copy differs; then it is unchanged
+  Map<String, Long> copy() throws SQLException {
+    from.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+    from.setAutoCommit(false);
+    to.setAutoCommit(false);
+    List<String> tables = TableOrder.parentsFirst(to);
+    for (String table : tables) {
+      try (Statement statement = to.createStatement();
+          ResultSet rows = statement.executeQuery("select 1 from " + table + " limit 1")) {
+        if (rows.next()) {
+          throw new SQLException(
+              "its table "
+                  + table
+                  + " is not empty; create a new database, and start no node on it first");
+        }
+      }
+    }
+    Map<String, Long> counts = new TreeMap<>();
+    for (String table : tables) {
+      TableDigest written = copy(table);
+      if (!written.equals(digest(table))) {
+        throw new SQLException("the copy of the table " + table + " differs from the original");
+      }
+      counts.put(table, written.rows());
+    }
+    to.commit();
+    return counts;
+  }
+
+  private TableDigest copy(String table) throws SQLException {
+    TableDigest digest = TableDigest.EMPTY;
+    try (Statement statement = from.createStatement();
+        ResultSet rows = readAll(statement, table)) {
+      ResultSetMetaData columns = rows.getMetaData();
+      List<String> names = new ArrayList<>();
+      List<String> generated = new ArrayList<>();
+      for (int column = 1; column <= columns.getColumnCount(); column++) {
+        names.add(columns.getColumnName(column));
+        if (columns.isAutoIncrement(column)) {
+          generated.add(columns.getColumnName(column));
+        }
+      }
+      String marks = String.join(", ", Collections.nCopies(names.size(), "?"));
+      try (PreparedStatement insert =
+          to.prepareStatement(
+              "insert into "
+                  + table
+                  + " ("
+                  + String.join(", ", names)
+                  + ") values ("
+                  + marks
+                  + ")")) {
+        while (rows.next()) {
+          List<@Nullable Object> row = values(rows);
+          for (int index = 0; index < row.size(); index++) {
+            insert.setObject(index + 1, row.get(index));
+          }
+          insert.addBatch();
+          digest = digest.plus(row);
+          if (digest.rows() % BATCH_ROWS == 0) {
+            insert.executeBatch();
+          }
+        }
+        insert.executeBatch();
+      }
+      for (String column : generated) {
+        restartSequence(table, column);
+      }
+    }
+    return digest;
+  }
+
+  private TableDigest digest(String table) throws SQLException {
+    TableDigest digest = TableDigest.EMPTY;
+    try (Statement statement = to.createStatement();
+        ResultSet rows = readAll(statement, table)) {
+      while (rows.next()) {
+        digest = digest.plus(values(rows));
+      }
+    }
+    return digest;
+  }
+
+  private void restartSequence(String table, String column) throws SQLException {
+    try (Statement statement = to.createStatement();
+        ResultSet last = statement.executeQuery("select max(" + column + ") from " + table)) {
+      long next = last.next() ? last.getLong(1) + 1 : 1;
+      statement.execute(
+          "alter table " + table + " alter column " + column + " restart with " + next);
+    }
+  }
+
+  private static ResultSet readAll(Statement statement, String table) throws SQLException {
+    statement.setFetchSize(BATCH_ROWS);
+    return statement.executeQuery("select * from " + table);
+  }
+
+  /// The row in types that both drivers treat alike. PostgreSQL cannot store NUL in text.
+  private static List<@Nullable Object> values(ResultSet row) throws SQLException {
+    List<@Nullable Object> values = new ArrayList<>();
+    for (int column = 1; column <= row.getMetaData().getColumnCount(); column++) {
+      values.add(
+          switch (row.getObject(column)) {
+            case null -> null;
+            case String _, java.sql.Clob _ -> row.getString(column).replace('\0', '\uFFFD');
+            case java.sql.Timestamp _, OffsetDateTime _ ->
+                row.getObject(column, OffsetDateTime.class).withOffsetSameInstant(ZoneOffset.UTC);
+            case Object other -> other;
+          });
+    }
+    return values;
+  }
+
+  private static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("this JDK has no SHA-256", e);
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package dev.faultline.storage;
+
+import com.zaxxer.hikari.HikariDataSource;
+import java.time.Duration;
+import java.util.Objects;
+/// The database of a cluster.
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+public final class PostgresDatabase {
+
+  private static final Duration CONNECTION_WAIT = Duration.ofSeconds(5);
+
+  /// Ends the wait on a cut connection, and frees the locks of a node that has vanished.
+  private static final Duration SILENCE = Duration.ofSeconds(30);
+
+  private PostgresDatabase() {}
+
+  /// Migrates the schema, one node at a time and each step atomically, and opens a connection pool.
+  public static HikariDataSource open(PostgresUrl url, int maxConnections) {
+    migrate(url);
+    DriverManagerDataSource source = url.unpooled();
+    Objects.requireNonNull(source.getConnectionProperties())
+        .setProperty("socketTimeout", String.valueOf(SILENCE.toSeconds()));
+    HikariDataSource pool = new HikariDataSource();
+    pool.setDataSource(source);
+    pool.setMaximumPoolSize(maxConnections);
+    pool.setMinimumIdle(2);
+    pool.setConnectionTimeout(CONNECTION_WAIT.toMillis());
+    pool.setValidationTimeout(CONNECTION_WAIT.toMillis() / 2);
+    pool.setConnectionInitSql("set idle_in_transaction_session_timeout = " + SILENCE.toMillis());
+    return pool;
+  }
+
+  /// Creates the tables, or migrates them to the current schema.
+  public static void migrate(PostgresUrl url) {
+    EmbeddedDatabase.migrations(url.unpooled()).load().migrate();
+  }
+}

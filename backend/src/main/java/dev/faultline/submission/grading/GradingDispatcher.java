@@ -1,0 +1,184 @@
+package dev.faultline.submission.grading;
+
+import dev.faultline.cluster.NodeOptions;
+import dev.faultline.submission.job.GradingJobKind;
+import dev.faultline.submission.job.GradingJobLeases;
+import dev.faultline.submission.job.GradingJobSignal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+/// The thread that claims jobs, starts a thread for each, and renews their leases. At shutdown it
+/// drains: running jobs get some time to finish, and the rest return to the queue.
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.stereotype.Component;
+
+@Component
+final class GradingDispatcher implements SmartLifecycle {
+
+  private static final Logger LOG = LoggerFactory.getLogger(GradingDispatcher.class);
+  private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration EMBEDDED_DRAIN = Duration.ofSeconds(3);
+  private static final Duration CLUSTER_DRAIN = Duration.ofSeconds(15);
+  private static final Duration STORE_WAIT = Duration.ofSeconds(5);
+
+  private final GradingJobScheduler scheduler;
+  private final GradingJobProcessor processor;
+  private final GradingJobLeases leases;
+  private final GradingJobSignal signal;
+  private final NodeOptions node;
+  private final GradingStopSignal halt = new GradingStopSignal();
+
+  /// The claimed jobs. A suspect's thread starts only when it is the last one here.
+  private final Map<GradingJobScheduler.RunningJob, Thread> claimed = new ConcurrentHashMap<>();
+
+  private final Thread thread = Thread.ofPlatform().name("grading-dispatcher").unstarted(this::run);
+  private volatile boolean isRunning;
+  private long renewedNanos = System.nanoTime();
+  private boolean isFailing;
+
+  GradingDispatcher(
+      GradingJobScheduler scheduler,
+      GradingJobProcessor processor,
+      GradingJobLeases leases,
+      GradingJobSignal signal,
+      NodeOptions node) {
+    this.scheduler = scheduler;
+    this.processor = processor;
+    this.leases = leases;
+    this.signal = signal;
+    this.node = node;
+  }
+
+  @Override
+  public boolean isAutoStartup() {
+    return node.grades();
+  }
+
+  @Override
+  public void start() {
+    if (!node.isClustered()) {
+      logFailure(leases::expireAll);
+    }
+    isRunning = true;
+    thread.start();
+  }
+
+  @Override
+  public void stop() {
+    isRunning = false;
+    signal.wakeThisNode();
+    try {
+      thread.join(CLUSTER_DRAIN.plus(STORE_WAIT.multipliedBy(2)));
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return isRunning;
+  }
+
+  /// It starts before the site opens, and stops after the site has closed.
+  @Override
+  public int getPhase() {
+    return 0;
+  }
+
+  private void run() {
+    try {
+      while (isRunning) {
+        logFailure(this::dispatch);
+        signal.await(POLL);
+      }
+      drain();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void dispatch() {
+    while (isRunning) {
+      renewIfDue();
+      claimed.forEach((running, worker) -> {
+        if (worker.getState() == Thread.State.NEW
+            && (!running.isSuspect() || claimed.size() == 1)) {
+          worker.start();
+        }
+      });
+      Optional<GradingJobScheduler.RunningJob> next =
+          scheduler.claim(List.copyOf(claimed.keySet()));
+      if (next.isEmpty()) {
+        return;
+      }
+      claimed.put(
+          next.get(),
+          Thread.ofPlatform().daemon().name("grading").unstarted(() -> process(next.get())));
+      if (next.get().isSuspect() && claimed.size() == 1) {
+        signal.wakeThisNode();
+      }
+    }
+  }
+
+  private void process(GradingJobScheduler.RunningJob running) {
+    try {
+      processor.process(running.job(), halt);
+    } finally {
+      if (halt.letsWait(Duration.ZERO)) {
+        claimed.remove(running);
+      }
+      signal.wakeThisNode();
+    }
+  }
+
+  private void renewIfDue() {
+    if (System.nanoTime() - renewedNanos >= scheduler.renewalInterval().toNanos()) {
+      claimed.keySet().forEach(scheduler::renew);
+      renewedNanos = System.nanoTime();
+    }
+  }
+
+  /// It does not wait for extended checks, since no learner does.
+  private void drain() throws InterruptedException {
+    long deadline =
+        System.nanoTime() + (node.isClustered() ? CLUSTER_DRAIN : EMBEDDED_DRAIN).toNanos();
+    while (System.nanoTime() - deadline < 0
+        && claimed.entrySet().stream()
+            .anyMatch(it ->
+                it.getValue().isAlive() && it.getKey().job().kind() == GradingJobKind.VERDICT)) {
+      logFailure(this::renewIfDue);
+      signal.await(POLL);
+    }
+    Set<Thread> interrupted = halt.call();
+    for (Thread worker : claimed.values()) {
+      if (!interrupted.contains(worker)) {
+        worker.join(STORE_WAIT.toMillis());
+      }
+    }
+    logFailure(() -> claimed.keySet().forEach(it -> leases.release(it.job())));
+  }
+
+  /// A lasting failure is logged once, not at every poll.
+  private void logFailure(Runnable work) {
+    try {
+      work.run();
+      if (isFailing) {
+        LOG.info("Grading continues");
+      }
+      isFailing = false;
+    } catch (RuntimeException e) {
+      if (!isFailing) {
+        LOG.warn(
+            "Grading waits for the database: {}",
+            NestedExceptionUtils.getMostSpecificCause(e).getMessage());
+      }
+      isFailing = true;
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package dev.faultline.submission.grading;
+
+import dev.faultline.submission.StoredSubmission;
+/// Does one kind of job.
+import dev.faultline.submission.job.GradingJobKind;
+import java.util.Optional;
+
+public interface GradingJobHandler {
+
+  GradingJobKind kind();
+
+  /// Grades without writing anything. A shutdown may interrupt it.
+  ///
+  /// @return the writes that store the result; empty if the grader failed and a retry may help
+  Optional<Runnable> grade(StoredSubmission submission);
+
+  /// Called after the writes have been committed.
+  default void stored(StoredSubmission submission) {}
+}

@@ -1,0 +1,152 @@
+package dev.faultline.submission.grading;
+
+import dev.faultline.cluster.NodeOptions;
+import dev.faultline.storage.DatabaseUnavailableException;
+import dev.faultline.submission.LowerCaseEnumNames;
+import dev.faultline.submission.StoredSubmission;
+import dev.faultline.submission.SubmissionTable;
+import dev.faultline.submission.job.GradingJobKind;
+import dev.faultline.submission.job.GradingJobLeases;
+import dev.faultline.submission.job.LeasedJob;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
+
+/// Runs a claimed job, and stores its result or returns it to the queue.
+
+@Component
+final class GradingJobProcessor {
+
+  private static final Logger LOG = LoggerFactory.getLogger(GradingJobProcessor.class);
+  private static final Duration STORE_RETRY = Duration.ofSeconds(1);
+
+  /// The pauses before retries are 1, 8, 64 and 512 seconds.
+  private static final int PAUSE_GROWTH = 8;
+
+  private final Map<GradingJobKind, GradingJobHandler> handlers =
+      new EnumMap<>(GradingJobKind.class);
+  private final GradingJobLeases leases;
+  private final SubmissionTable submissions;
+  private final MeterRegistry metrics;
+  private final NodeOptions node;
+
+  GradingJobProcessor(
+      List<GradingJobHandler> handlers,
+      GradingJobLeases leases,
+      SubmissionTable submissions,
+      MeterRegistry metrics,
+      NodeOptions node) {
+    handlers.forEach(it -> this.handlers.put(it.kind(), it));
+    this.leases = leases;
+    this.submissions = submissions;
+    this.metrics = metrics;
+    this.node = node;
+  }
+
+  /// If even returning the job fails, its lease expires and another attempt follows.
+  void process(LeasedJob job, GradingStopSignal halt) {
+    try {
+      boolean isFinished = attempt(job, halt);
+      if (!isFinished && halt.letsWait(Duration.ZERO)) {
+        Duration pause = Duration.ofSeconds(Math.powExact(PAUSE_GROWTH, job.attempt() - 1));
+        LOG.warn(
+            "Attempt {} at the {} job of submission {} gave no result",
+            job.attempt(),
+            job.kind(),
+            job.submission());
+        leases.retryAfter(job, pause);
+      }
+    } catch (DataAccessException | TransactionException | DatabaseUnavailableException e) {
+      LOG.warn(
+          "The job of submission {} waits for its lease to expire: {}",
+          job.submission(),
+          e.getMessage());
+    }
+  }
+
+  /// Returns false if the job has to be retried.
+  private boolean attempt(LeasedJob job, GradingStopSignal halt) {
+    long start = System.nanoTime();
+    GradingJobHandler handler = Objects.requireNonNull(handlers.get(job.kind()));
+    try {
+      // Deleting a submission also deletes its jobs.
+      Optional<StoredSubmission> submission = submissions.find(job.submission());
+      if (submission.isEmpty()) {
+        return true;
+      }
+      Optional<Runnable> result =
+          halt.unlessCalled(() -> handler.grade(submission.get())).flatMap(it -> it);
+      if (result.isPresent() && store(job, result.get(), halt)) {
+        handler.stored(submission.get());
+        record(job, Duration.ofNanos(System.nanoTime() - start));
+      }
+      return result.isPresent();
+    } catch (RuntimeException e) {
+      if (!halt.letsWait(Duration.ZERO)) {
+        return false;
+      }
+      if (DatabaseUnavailableException.isCauseOf(e)) {
+        halt.letsWait(STORE_RETRY);
+        leases.release(job);
+        return true;
+      }
+      LOG.error("The {} job of submission {} failed", job.kind(), job.submission(), e);
+      return false;
+    }
+  }
+
+  /// Keeps the result until the database can take it, or the node stops.
+  private boolean store(LeasedJob job, Runnable writes, GradingStopSignal halt) {
+    for (boolean isFirst = true; ; isFirst = false) {
+      try {
+        return leases.complete(job, writes);
+      } catch (RuntimeException e) {
+        if (!DatabaseUnavailableException.isCauseOf(e) || !halt.letsWait(STORE_RETRY)) {
+          throw e;
+        }
+        if (isFirst) {
+          LOG.warn(
+              "The result of submission {} cannot be stored yet: {}",
+              job.submission(),
+              e.getMessage());
+        }
+      }
+    }
+  }
+
+  private void record(LeasedJob job, Duration running) {
+    String kind = LowerCaseEnumNames.of(job.kind());
+    timer("faultline.job.running", kind).record(running);
+    timer("faultline.job.total", kind).record(job.age().plus(running));
+    if (node.isClustered()) {
+      LOG.atInfo()
+          .addKeyValue("submission", job.submission())
+          .addKeyValue("kind", kind)
+          .addKeyValue("attempt", job.attempt())
+          .addKeyValue("queuedMillis", job.age().toMillis())
+          .addKeyValue("runningMillis", running.toMillis())
+          .log("Job finished");
+    }
+  }
+
+  private Timer timer(String name, String kind) {
+    return Timer.builder(name)
+        .tag("kind", kind)
+        .serviceLevelObjectives(
+            LongStream.of(250, 500, 1_000, 2_500, 5_000, 15_000, 60_000, 300_000)
+                .mapToObj(Duration::ofMillis)
+                .toArray(Duration[]::new))
+        .register(metrics);
+  }
+}

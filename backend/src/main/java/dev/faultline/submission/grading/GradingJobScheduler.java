@@ -1,0 +1,97 @@
+package dev.faultline.submission.grading;
+
+import dev.faultline.cluster.ClusterMembership;
+import dev.faultline.submission.job.GradingJobKind;
+import dev.faultline.submission.job.GradingJobLeases;
+import dev.faultline.submission.job.GradingSettings;
+import dev.faultline.submission.job.LeasedJob;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+/// Chooses the next job for this node, given those that it is running.
+///
+/// First verdicts get the slots. Extended checks run at a low priority while no learner waits. One
+/// that is overdue starts regardless and takes a slot, so that neither kind starves the other.
+/// Regrades use one slot that is left over.
+import org.springframework.stereotype.Component;
+
+@Component
+final class GradingJobScheduler {
+
+  /// From this attempt on, a job whose worker vanished runs alone, so that it cannot take innocent
+  /// jobs down with it.
+  private static final int SUSPECT_ATTEMPT = 3;
+
+  private final GradingJobLeases leases;
+  private final GradingSettings settings;
+  private final GraderGateway grader;
+  private final Optional<ClusterMembership> membership;
+  private final int maxExtendedChecks;
+
+  /// A job with the time of its claim.
+  record RunningJob(LeasedJob job, long claimedNanos) {
+
+    boolean isSuspect() {
+      return job.wasLost() && job.attempt() >= SUSPECT_ATTEMPT;
+    }
+  }
+
+  GradingJobScheduler(
+      GradingJobLeases leases,
+      GradingSettings settings,
+      GraderGateway grader,
+      Optional<ClusterMembership> membership) {
+    this.leases = leases;
+    this.settings = settings;
+    this.grader = grader;
+    this.membership = membership;
+    this.maxExtendedChecks = membership.isPresent() ? Math.max(1, settings.slots() / 2) : 1;
+  }
+
+  /// Claims a job, if this node has room for one and matches its cluster.
+  Optional<RunningJob> claim(List<RunningJob> running) {
+    long overdue = running.stream().filter(this::isOverdueCheck).count();
+    grader.setExtendedChecksUrgent(overdue > 0);
+    if (running.stream().anyMatch(RunningJob::isSuspect)
+        || !membership.map(ClusterMembership::matches).orElse(true)) {
+      return Optional.empty();
+    }
+    long checks = count(running, GradingJobKind.EXTENDED_CHECK);
+    boolean hasSlot = running.size() - checks + overdue < settings.slots();
+    Optional<LeasedJob> next =
+        hasSlot ? claim(GradingJobKind.VERDICT, Duration.ZERO) : Optional.empty();
+    if (next.isEmpty() && checks < maxExtendedChecks) {
+      // A free slot that found no submission means that no learner is waiting.
+      next = claim(GradingJobKind.EXTENDED_CHECK, hasSlot ? Duration.ZERO : settings.overdue());
+    }
+    if (next.isEmpty() && hasSlot && count(running, GradingJobKind.REGRADE) == 0) {
+      next = claim(GradingJobKind.REGRADE, Duration.ZERO);
+    }
+    return next.map(job -> new RunningJob(job, System.nanoTime()));
+  }
+
+  Duration renewalInterval() {
+    return settings.lease().dividedBy(5);
+  }
+
+  void renew(RunningJob running) {
+    leases.renew(running.job(), settings.lease());
+  }
+
+  private Optional<LeasedJob> claim(GradingJobKind kind, Duration minAge) {
+    return leases.claim(kind, minAge, settings.lease());
+  }
+
+  private boolean isOverdueCheck(RunningJob it) {
+    return it.job().kind() == GradingJobKind.EXTENDED_CHECK
+        && it.job()
+                .age()
+                .plusNanos(System.nanoTime() - it.claimedNanos())
+                .compareTo(settings.overdue())
+            >= 0;
+  }
+
+  private static long count(List<RunningJob> running, GradingJobKind kind) {
+    return running.stream().filter(it -> it.job().kind() == kind).count();
+  }
+}

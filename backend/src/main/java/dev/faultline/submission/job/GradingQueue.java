@@ -1,0 +1,128 @@
+package dev.faultline.submission.job;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+/// Adds jobs to the queue. Submissions that count for a grade go before the others, and within each
+/// class learners take turns.
+///
+/// A learner's first waiting job gets the turn after the one being served, and each further job a
+/// turn two later than that learner's last. So a burst waits behind other learners, and newcomers
+/// cannot starve it. Call the methods in the transaction that stores the reason for the job.
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+@Repository
+public final class GradingQueue {
+
+  static final String WAITING = "kind = 'VERDICT' and lease is null and not is_set_aside";
+
+  private static final int GRADED = 0;
+  private static final int PRACTICE = 1;
+
+  private final JdbcClient jdbc;
+  private final GradingJobSignal signal;
+
+  /// A submission that waits for its first verdict.
+  public record WaitingJob(
+      UUID submission, String exercise, int priority, long turn, boolean isReplaceable) {}
+
+  /// A submission to be queued.
+  ///
+  /// @param isGraded whether it may count for a grade; then no newer submission replaces it
+  public record NewJob(UUID submission, UUID visitor, boolean isGraded) {
+
+    private int priority() {
+      return isGraded ? GRADED : PRACTICE;
+    }
+  }
+
+  GradingQueue(JdbcClient jdbc, GradingJobSignal signal) {
+    this.jdbc = jdbc;
+    this.signal = signal;
+  }
+
+  /// The submissions of `visitor` that no worker has claimed.
+  public List<WaitingJob> waitingOf(UUID visitor) {
+    return jdbc.sql(
+            "select submission, exercise, priority, turn, is_replaceable from grading_job join submission s on s.id = submission where s.visitor = ? and "
+                + WAITING)
+        .param(visitor)
+        .query((row, _) ->
+            new WaitingJob(
+                row.getObject(1, UUID.class),
+                row.getString(2),
+                row.getInt(3),
+                row.getLong(4),
+                row.getBoolean(5)))
+        .list();
+  }
+
+  /// Queues a submission for its first verdict.
+  public void add(NewJob job) {
+    long turn =
+        waitingOf(job.visitor()).stream()
+            .filter(it -> it.priority() == job.priority())
+            .map(it -> it.turn() + 2)
+            .max(Comparator.naturalOrder())
+            .orElseGet(() ->
+                jdbc.sql(
+                        "select coalesce(min(turn) + 1, 0) from grading_job where priority = ? and available_at <= current_timestamp and "
+                            + WAITING)
+                    .param(job.priority())
+                    .query(Long.class)
+                    .single());
+    insert(job.submission(), GradingJobKind.VERDICT, job.priority(), turn, !job.isGraded());
+  }
+
+  /// Queues an extended check or a regrade, unless it is queued already.
+  public void add(UUID submission, GradingJobKind kind) {
+    jdbc.sql(
+            "delete from grading_job where submission = ? and kind = ? and (is_set_aside or lease is not null)")
+        .params(submission, kind.name())
+        .update();
+    insert(submission, kind, PRACTICE, 0, /* isReplaceable= */ false);
+  }
+
+  /// Gives `newer` the place of `older`, or a better one if only `newer` counts for a grade.
+  ///
+  /// @return false if a worker has claimed `older` in the meantime
+  public boolean replace(WaitingJob older, NewJob newer) {
+    String where = " where submission = :older and " + WAITING;
+    boolean isReplaced =
+        jdbc.sql(
+                    newer.isGraded()
+                        ? "delete from grading_job" + where
+                        : "update grading_job set submission = :newer, attempts = 0, available_at = current_timestamp"
+                            + where)
+                .param("older", older.submission())
+                .param("newer", newer.submission())
+                .update()
+            == 1;
+    if (isReplaced && newer.isGraded()) {
+      add(newer);
+    }
+    return isReplaced;
+  }
+
+  /// Gives a job that was set aside a new series of attempts.
+  public void retry(UUID submission) {
+    jdbc.sql(
+            "update grading_job set is_set_aside = false, attempts = 0, available_at = current_timestamp where submission = ? and is_set_aside")
+        .param(submission)
+        .update();
+    signal.sendAfterCommit();
+  }
+
+  private void insert(
+      UUID submission, GradingJobKind kind, int priority, long turn, boolean isReplaceable) {
+    jdbc.sql(
+            """
+            insert into grading_job (submission, kind, priority, turn, is_replaceable, created_at, available_at)
+            values (?, ?, ?, ?, ?, current_timestamp, current_timestamp) on conflict do nothing
+            """)
+        .params(submission, kind.name(), priority, turn, isReplaceable)
+        .update();
+    signal.sendAfterCommit();
+  }
+}

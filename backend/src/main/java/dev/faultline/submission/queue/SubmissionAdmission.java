@@ -1,0 +1,80 @@
+package dev.faultline.submission.queue;
+
+import dev.faultline.cluster.NodeOptions;
+import dev.faultline.storage.NamedLocks;
+import dev.faultline.submission.StoredSubmission;
+import dev.faultline.submission.SubmissionTables;
+import dev.faultline.submission.job.GradingJobKind;
+import dev.faultline.submission.job.GradingQueue;
+import dev.faultline.submission.job.GradingQueueReader;
+import dev.faultline.submission.job.GradingSettings;
+import dev.faultline.web.RequestRefusedException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+/// Stores a submission and queues it in one transaction, within the limits of the queue.
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+
+@Component
+final class SubmissionAdmission {
+
+  private static final int MAX_WAITING_PER_VISITOR = 5;
+  private static final Duration VISITOR_RETRY = Duration.ofSeconds(5);
+  private static final Duration QUEUE_RETRY = Duration.ofMinutes(1);
+
+  private final SubmissionTables records;
+  private final GradingQueueReader reader;
+  private final NamedLocks locks;
+  private final int maxWaiting;
+  private final HttpStatus whenFull;
+
+  SubmissionAdmission(
+      SubmissionTables records,
+      GradingQueueReader reader,
+      NamedLocks locks,
+      GradingSettings settings,
+      NodeOptions node) {
+    this.records = records;
+    this.reader = reader;
+    this.locks = locks;
+    this.maxWaiting = settings.queueLimit();
+    // Programs that were written for the embedded server expect 503.
+    this.whenFull =
+        node.isClustered() ? HttpStatus.TOO_MANY_REQUESTS : HttpStatus.SERVICE_UNAVAILABLE;
+  }
+
+  /// Admits `submission`, and returns the waiting one that it has replaced, if any.
+  ///
+  /// @param isGraded whether it may count for a grade
+  /// @throws RequestRefusedException if a limit is reached; then nothing is stored
+  Optional<UUID> admit(StoredSubmission submission, boolean isGraded) {
+    GradingQueue queue = records.queue();
+    GradingQueue.NewJob job =
+        new GradingQueue.NewJob(submission.id(), submission.visitor(), isGraded);
+    return locks.inTransaction(
+        "queue " + submission.visitor(),
+        () -> {
+          records.submissions().insert(submission);
+          List<GradingQueue.WaitingJob> waiting = queue.waitingOf(submission.visitor());
+          for (GradingQueue.WaitingJob older : waiting) {
+            if (older.isReplaceable()
+                && older.exercise().equals(submission.exercise())
+                && queue.replace(older, job)) {
+              records.submissions().supersede(older.submission(), submission.id());
+              return Optional.of(older.submission());
+            }
+          }
+          if (waiting.size() >= MAX_WAITING_PER_VISITOR) {
+            throw RequestRefusedException.of(HttpStatus.TOO_MANY_REQUESTS, "too-many-waiting")
+                .withRetryAfter(VISITOR_RETRY);
+          }
+          if (reader.counts(GradingJobKind.VERDICT).waiting() >= maxWaiting) {
+            throw RequestRefusedException.of(whenFull, "busy").withRetryAfter(QUEUE_RETRY);
+          }
+          queue.add(job);
+          return Optional.empty();
+        });
+  }
+}

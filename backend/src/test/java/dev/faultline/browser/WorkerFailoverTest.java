@@ -1,0 +1,85 @@
+package dev.faultline.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+/// A learner watches a verdict arrive through a round-robin proxy, although the worker process that
+/// claimed the submission is killed. Then the learner's code runs in a panel on both web nodes.
+
+import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Playwright;
+import dev.faultline.cluster.NodeOptions;
+import dev.faultline.server.RoundRobinProxy;
+import dev.faultline.server.ServedProcess;
+import dev.faultline.server.TestCluster;
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkerFailoverTest {
+
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+  @Test
+  void verdictArrivesAlthoughItsWorkerIsKilled(@TempDir Path folder) throws Exception {
+    Assumptions.assumeTrue(
+        Site.chromium().isPresent(), "no Chromium: install it, or set FAULTLINE_CHROMIUM");
+    try (Playwright playwright =
+            Playwright.create(
+                new Playwright.CreateOptions()
+                    .setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+        TestCluster cluster = new TestCluster(folder.resolve("data"));
+        RoundRobinProxy proxy = new RoundRobinProxy(List.of(web(cluster), web(cluster)))) {
+      Page page =
+          playwright
+              .chromium()
+              .launch(
+                  new BrowserType.LaunchOptions()
+                      .setExecutablePath(Site.chromium().orElseThrow())
+                      .setArgs(List.of("--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu")))
+              .newPage();
+      page.setDefaultTimeout((double) PATIENCE.toMillis());
+
+      // The lock keeps the worker from storing its verdict before it is killed.
+      try (Connection lock = cluster.database().unpooled().getConnection();
+          ServedProcess _ = cluster.process("worker")) {
+        lock.setAutoCommit(false);
+        lock.createStatement().execute("lock table verdict in exclusive mode");
+        page.navigate(proxy.address() + "en/exercises/hello-fault/coffee");
+        page.locator(".cm-editor").waitFor();
+        page.locator("button[value=submit]").click();
+        page.locator(".submission[data-state=running]").waitFor();
+      }
+      assertThat(
+              cluster
+                  .jdbc()
+                  .sql("select count(lease) from grading_job")
+                  .query(Integer.class)
+                  .single())
+          .isOne();
+      cluster.start(NodeOptions.NodeRole.WORKER, Optional.empty(), Map.of());
+
+      page.locator("[data-kind=failed]").waitFor();
+      assertThat(cluster.jdbc().sql("select count(*) from verdict").query(Integer.class).single())
+          .isOne();
+      String panel =
+          Objects.requireNonNull(
+              page.locator(".submission a[href*='/explore/']").first().getAttribute("href"));
+      for (int node = 0; node < 2; node++) {
+        assertThat(page.request().get(proxy.address().resolve(panel).toString()).text())
+            .contains("step-on");
+      }
+    }
+  }
+
+  private static URI web(TestCluster cluster) {
+    return cluster.start(NodeOptions.NodeRole.WEB, Optional.empty(), Map.of()).address();
+  }
+}

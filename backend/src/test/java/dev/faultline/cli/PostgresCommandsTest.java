@@ -1,0 +1,138 @@
+package dev.faultline.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+/// Moving a released data folder into PostgreSQL, backing it up, and restoring it.
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.cluster.NodeOptions;
+import dev.faultline.server.ScriptedGrader;
+import dev.faultline.server.TestServer;
+import dev.faultline.storage.EmbeddedDatabase;
+import dev.faultline.storage.PostgresUrl;
+import dev.faultline.storage.RealPostgres;
+import dev.faultline.storage.ReleasedFolder;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+class PostgresCommandsTest {
+
+  @TempDir private Path folder;
+
+  private record CommandResult(int code, String out, String err) {}
+
+  @Test
+  void releasedDataSurvivesMigrationBackupAndRestore() throws IOException {
+    Path data = Files.createDirectory(folder.resolve("data"));
+    ReleasedFolder.unpack(data);
+    try (EmbeddedDatabase database = EmbeddedDatabase.opening(data).join()) {
+      JdbcClient.create(database)
+          .sql("insert into course values (?, ?, 'UTC', 'code', current_timestamp)")
+          .params(new UUID(0, 1), "好\0")
+          .update();
+      audit(JdbcClient.create(database));
+    }
+    String first = RealPostgres.shared().createDatabase();
+    String second = RealPostgres.shared().createDatabase();
+    Path fresh = folder.resolve("fresh");
+
+    CommandResult migrated = run("migrate", "--db", first, "--data", data.toString());
+    CommandResult again = run("migrate", "--db", first, "--data", data.toString());
+    CommandResult backup = run("backup", "--db", first, "--data", data.toString());
+    CommandResult restored =
+        run("restore", "--db", second, "--data", fresh.toString(), "--copy", backup.out().strip());
+
+    assertThat(List.of(migrated, backup, restored)).allMatch(it -> it.code() == 0);
+    assertThat(migrated.out())
+        .contains(" " + ReleasedFolder.answers().path("submissions").size() + "  submission\n")
+        .doesNotContain("secret-of-a-test");
+    assertThat(again.code()).isOne();
+    assertThat(again.err()).contains("is not empty");
+    assertThat(fresh.resolve("server.key")).hasSameBinaryContentAs(data.resolve("server.key"));
+    assertThat(jdbc(second).sql("select title from course").query(String.class).single())
+        .isEqualTo("好\uFFFD");
+    audit(jdbc(second));
+    try (TestServer node =
+        TestServer.node(
+            fresh,
+            new NodeOptions(NodeOptions.NodeRole.WEB, Optional.empty(), "127.0.0.1"),
+            PostgresUrl.parse(second).orElseThrow(),
+            Optional.of(ScriptedGrader.willing()),
+            Map.of())) {
+      for (JsonNode told : ReleasedFolder.answers().path("submissions")) {
+        String body =
+            node.browser()
+                .with("visitor", told.path("visitor").stringValue())
+                .body("/api/submissions/" + told.at("/answer/id").stringValue());
+        assertThat(JsonMapper.shared().readTree(body).at("/verdict/digest"))
+            .isEqualTo(told.at("/answer/verdict/digest"));
+      }
+    }
+  }
+
+  @Test
+  void badOptionsAreNamedWithoutTheirPassword() {
+    assertThat(
+            List.of(
+                run("serve", "--db", "mysql://ann:hunter2@db/x", "--redis", "redis://cache"),
+                run("serve", "--db", "postgresql://ann:hunter2", "--redis", "redis://cache"),
+                run("worker", "--db", "postgresql://ann:hunter2@db/x"),
+                run(
+                    "worker",
+                    "--db",
+                    "postgresql://ann:x@db/x",
+                    "--redis",
+                    "http://:hunter2@cache"),
+                run("worker", "postgresql://ann:hunter2@db/x"),
+                run("serve", "--no-grading"),
+                run("migrate")))
+        .allSatisfy(result -> {
+          assertThat(result.code()).isEqualTo(ExitCode.USAGE);
+          assertThat(result.err())
+              .containsAnyOf("--db", "--redis", "takes no")
+              .doesNotContain("hunter2");
+        });
+  }
+
+  @Test
+  void passwordMayBeEncodedOrNot() {
+    assertThat(PostgresUrl.parse(" postgres://ann:a+b@c/%25:@[::1]:5433/x?sslmode=require\n"))
+        .contains(new PostgresUrl("ann", "a+b@c/%:", "[::1]:5433/x", "?sslmode=require"));
+    assertThat(PostgresUrl.parse("postgresql://ann:100%@db/x")).isEmpty();
+  }
+
+  /// It fails if the copy's sequence starts from 1 again.
+  private static void audit(JdbcClient jdbc) {
+    jdbc.sql(
+            "insert into course_audit (course, action, arguments, created_at) values (?, '', '', current_timestamp)")
+        .param(new UUID(0, 1))
+        .update();
+  }
+
+  private static JdbcClient jdbc(String url) {
+    return JdbcClient.create(PostgresUrl.parse(url).orElseThrow().unpooled());
+  }
+
+  private static CommandResult run(String... words) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    int code =
+        Main.run(
+                List.of(words),
+                new CommandOutput(
+                    new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8)))
+            .orElseThrow();
+    return new CommandResult(code, out.toString(UTF_8), err.toString(UTF_8));
+  }
+}
