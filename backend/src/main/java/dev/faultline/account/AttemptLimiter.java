@@ -2,14 +2,14 @@ package dev.faultline.account;
 
 import dev.faultline.sharedstate.RateLimiter;
 import dev.faultline.sharedstate.SharedState;
-/// Limits sign-in, sign-up and mail attempts in a sliding window of 15 minutes. Keys are hashed,
-/// because they contain addresses and cookies.
 import dev.faultline.web.RequestRefusedException;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
+/// Limits sign-in, sign-up and mail attempts in a sliding window of 15 minutes. Keys are hashed,
+/// because they contain addresses and cookies.
 @Component
 final class AttemptLimiter {
 

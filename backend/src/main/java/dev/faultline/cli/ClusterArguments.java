@@ -3,10 +3,10 @@ package dev.faultline.cli;
 import dev.faultline.cluster.NodeOptions;
 import dev.faultline.storage.PostgresUrl;
 import io.lettuce.core.RedisURI;
-/// The options that name a cluster's servers. Each can also be an environment variable, which keeps
-/// its password out of the process list. No message repeats a URL with its password.
 import java.util.Optional;
 
+/// The options that name a cluster's servers. Each can also be an environment variable, which keeps
+/// its password out of the process list. No message repeats a URL with its password.
 final class ClusterArguments {
 
   private ClusterArguments() {}

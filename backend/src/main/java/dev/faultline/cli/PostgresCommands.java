@@ -4,8 +4,6 @@ import dev.faultline.cluster.ClusterIdentity;
 import dev.faultline.cluster.ServerKeys;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.grader.UnusableFileException;
-/// The commands that work on a cluster's database: `migrate`, `promote`, and `backup` and `restore`
-/// with `--db`.
 import dev.faultline.storage.EmbeddedDatabase;
 import dev.faultline.storage.MigrationException;
 import dev.faultline.storage.PostgresDatabase;
@@ -23,6 +21,8 @@ import java.util.Set;
 import org.flywaydb.core.api.FlywayException;
 import org.springframework.dao.DataAccessException;
 
+/// The commands that work on a cluster's database: `migrate`, `promote`, and `backup` and `restore`
+/// with `--db`.
 final class PostgresCommands {
 
   private final CommandOutput console;

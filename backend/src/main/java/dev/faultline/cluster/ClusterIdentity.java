@@ -1,8 +1,6 @@
 package dev.faultline.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// The fingerprints of everything that a verdict depends on, which all nodes must match. The first
-/// node records them, and only `./faultline promote` changes them.
 
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Exercise;
@@ -23,6 +21,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
+/// The fingerprints of everything that a verdict depends on, which all nodes must match. The first
+/// node records them, and only `./faultline promote` changes them.
 public final class ClusterIdentity {
 
   private final JdbcClient jdbc;

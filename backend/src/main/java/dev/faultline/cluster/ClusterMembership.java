@@ -7,8 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-/// Decides whether this node may grade, and shows that on the health page. The cluster's identity
-/// and this node's content can both change while it runs.
 import java.util.concurrent.atomic.AtomicLong;
 import javax.sql.DataSource;
 import org.slf4j.Logger;
@@ -18,6 +16,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
+/// Decides whether this node may grade, and shows that on the health page. The cluster's identity
+/// and this node's content can both change while it runs.
 @Component("cluster")
 @Profile(NodeOptions.CLUSTER_PROFILE)
 public final class ClusterMembership implements HealthIndicator {

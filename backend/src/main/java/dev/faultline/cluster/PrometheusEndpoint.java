@@ -3,9 +3,9 @@ package dev.faultline.cluster;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
-/// Serves the metrics at `/actuator/prometheus` on the management port.
 import org.springframework.stereotype.Component;
 
+/// Serves the metrics at `/actuator/prometheus` on the management port.
 @Component
 @WebEndpoint(id = "prometheus")
 public final class PrometheusEndpoint {

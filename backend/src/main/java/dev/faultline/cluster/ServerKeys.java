@@ -1,8 +1,6 @@
 package dev.faultline.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// The two secrets that all nodes must share. Each comes from its environment variable if that is
-/// set, and otherwise from its file in the data folder.
 
 import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.UnusableFileException;
@@ -18,6 +16,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
+/// The two secrets that all nodes must share. Each comes from its environment variable if that is
+/// set, and otherwise from its file in the data folder.
 public record ServerKeys(GradingSecret grading, CookieSigningKey cookies) {
 
   private static final String GRADING_VARIABLE = "FAULTLINE_GRADING_SECRET";

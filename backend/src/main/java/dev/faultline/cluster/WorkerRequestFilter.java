@@ -8,9 +8,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
-/// Closes the site on a worker, whose only port is the management port.
 import reactor.core.publisher.Mono;
 
+/// Closes the site on a worker, whose only port is the management port.
 @Component
 @Profile(NodeOptions.CLUSTER_PROFILE)
 final class WorkerRequestFilter implements WebFilter, Ordered {

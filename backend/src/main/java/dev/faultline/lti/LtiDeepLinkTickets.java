@@ -2,8 +2,6 @@ package dev.faultline.lti;
 
 import dev.faultline.account.SecretTokens;
 import dev.faultline.sharedstate.SharedState;
-/// One-time tickets that sign an instructor in, in a new window, which does not share the cookie of
-/// the platform's frame.
 import dev.faultline.web.RequestRefusedException;
 import java.time.Duration;
 import java.util.Objects;
@@ -11,6 +9,8 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 
+/// One-time tickets that sign an instructor in, in a new window, which does not share the cookie of
+/// the platform's frame.
 @Component
 final class LtiDeepLinkTickets {
 

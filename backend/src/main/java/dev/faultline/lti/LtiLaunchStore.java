@@ -3,11 +3,11 @@ package dev.faultline.lti;
 import dev.faultline.account.SecretTokens;
 import dev.faultline.sharedstate.ExpiringMap;
 import dev.faultline.sharedstate.SharedState;
-/// Keeps accepted launches for a short time under a secret key, so that any node can continue one.
 import java.time.Duration;
 import java.util.Optional;
 import tools.jackson.databind.json.JsonMapper;
 
+/// Keeps accepted launches for a short time under a secret key, so that any node can continue one.
 final class LtiLaunchStore {
 
   private static final int MAX_IN_MEMORY = 5_000;

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
-/// The shared state of a single node, which has no other nodes to send messages to.
 import java.util.function.Consumer;
 
+/// The shared state of a single node, which has no other nodes to send messages to.
 public final class InMemoryState implements SharedState {
 
   private static final int MAX_LIMITED_KEYS = 100_000;

@@ -1,11 +1,11 @@
 package dev.faultline.sharedstate;
 
 import io.lettuce.core.SetArgs;
-/// An expiring map with one Redis key per entry.
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
+/// An expiring map with one Redis key per entry.
 record RedisMap(RedisState state, String prefix, Duration life, ExpiringMap fallback)
     implements ExpiringMap {
 

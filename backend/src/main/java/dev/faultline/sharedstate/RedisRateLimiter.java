@@ -4,9 +4,9 @@ import io.lettuce.core.ScriptOutputType;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-/// A rate limiter with one sorted set of attempts per key, timed by the clock of Redis.
 import java.util.stream.Stream;
 
+/// A rate limiter with one sorted set of attempts per key, timed by the clock of Redis.
 record RedisRateLimiter(RedisState state, String prefix, Duration window, RateLimiter fallback)
     implements RateLimiter {
 

@@ -1,9 +1,9 @@
 package dev.faultline.sharedstate;
 
 import java.time.Duration;
-/// The nodes' expiring maps, rate limits and messages. Its operations may block.
 import java.util.function.Consumer;
 
+/// The nodes' expiring maps, rate limits and messages. Its operations may block.
 public interface SharedState extends AutoCloseable {
 
   /// A map whose entries expire `life` after they were written. Call it once per name.

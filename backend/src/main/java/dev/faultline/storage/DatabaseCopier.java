@@ -1,8 +1,6 @@
 package dev.faultline.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// Copies all rows between two databases with the same schema, H2 or PostgreSQL. It commits only
-/// after reading every table back and finding the same number of rows and the same checksum.
 
 import java.math.BigInteger;
 import java.security.MessageDigest;
@@ -22,6 +20,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
+/// Copies all rows between two databases with the same schema, H2 or PostgreSQL. It commits only
+/// after reading every table back and finding the same number of rows and the same checksum.
 final class DatabaseCopier {
 
   private static final int BATCH_ROWS = 200;

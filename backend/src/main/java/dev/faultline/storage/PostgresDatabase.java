@@ -3,9 +3,9 @@ package dev.faultline.storage;
 import com.zaxxer.hikari.HikariDataSource;
 import java.time.Duration;
 import java.util.Objects;
-/// The database of a cluster.
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
+/// The database of a cluster.
 public final class PostgresDatabase {
 
   private static final Duration CONNECTION_WAIT = Duration.ofSeconds(5);

@@ -5,14 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-/// Moves data into and out of PostgreSQL. A backup has the same format as the embedded database's,
-/// so either kind of server can restore it.
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+/// Moves data into and out of PostgreSQL. A backup has the same format as the embedded database's,
+/// so either kind of server can restore it.
 public final class PostgresTransfer {
 
   private final PostgresUrl url;

@@ -1,11 +1,6 @@
 package dev.faultline.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// A PostgreSQL URL such as `postgresql://USER:PASSWORD@HOST:PORT/NAME?sslmode=require`. Its string
-/// form has no password.
-///
-/// @param location `HOST:PORT/NAME`
-/// @param parameters of the JDBC driver, with the leading `?`; may be empty
 
 import java.net.URLDecoder;
 import java.util.Objects;
@@ -15,6 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
+/// A PostgreSQL URL such as `postgresql://USER:PASSWORD@HOST:PORT/NAME?sslmode=require`. Its string
+/// form has no password.
+///
+/// @param location `HOST:PORT/NAME`
+/// @param parameters of the JDBC driver, with the leading `?`; may be empty
 public record PostgresUrl(String user, String password, String location, String parameters) {
 
   /// The password extends to the last `@`, so that most passwords need no percent-encoding.

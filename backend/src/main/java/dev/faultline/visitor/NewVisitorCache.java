@@ -5,11 +5,11 @@ import dev.faultline.sharedstate.SharedState;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.UUID;
+import org.springframework.stereotype.Component;
+
 /// The visitors who were created within the last minute. A browser may send its first draft and its
 /// first submission concurrently, both without a cookie. The CSRF token that both carry identifies
 /// them as one visitor's.
-import org.springframework.stereotype.Component;
-
 @Component
 final class NewVisitorCache {
 

@@ -1,8 +1,6 @@
 package dev.faultline.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// A learner watches a verdict arrive through a round-robin proxy, although the worker process that
-/// claimed the submission is killed. Then the learner's code runs in a panel on both web nodes.
 
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
@@ -23,6 +21,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// A learner watches a verdict arrive through a round-robin proxy, although the worker process that
+/// claimed the submission is killed. Then the learner's code runs in a panel on both web nodes.
 class WorkerFailoverTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);

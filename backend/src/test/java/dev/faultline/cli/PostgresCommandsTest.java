@@ -1,7 +1,6 @@
 package dev.faultline.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-/// Moving a released data folder into PostgreSQL, backing it up, and restoring it.
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.cluster.NodeOptions;
@@ -26,6 +25,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+/// Moving a released data folder into PostgreSQL, backing it up, and restoring it.
 class PostgresCommandsTest {
 
   @TempDir private Path folder;

@@ -37,6 +37,15 @@ class ImageTest {
   }
 
   @Test
+  void clusterComposeFileIsSound() throws IOException {
+    Compose cluster = Compose.parse(Files.readString(ROOT.resolve("docker/compose.cluster.yaml")));
+
+    assertThat(cluster.complaints()).isEmpty();
+    assertThat(cluster.services())
+        .containsOnlyKeys("postgres", "redis", "web1", "web2", "worker1", "worker2", "proxy");
+  }
+
+  @Test
   void composeFileTrustsOnlyItsOwnNetworkAsProxy() throws IOException {
     Matcher subnet =
         Pattern.compile("- subnet: (\\S+/2[4-9])\n")

@@ -99,8 +99,8 @@ class ClusterChaosSuite {
       counts.merge("slow and cut links", 1, Integer::sum);
     }
     pause(random.nextInt(300));
-    ProcessCluster.Member victim =
-        ProcessCluster.Member.values()[random.nextInt(ProcessCluster.Member.values().length)];
+    List<ProcessCluster.Member> members = List.of(ProcessCluster.Member.values());
+    ProcessCluster.Member victim = members.get(random.nextInt(members.size()));
     cluster.kill(victim);
     counts.merge("kills of " + victim, 1, Integer::sum);
     pause(random.nextInt(1_000));

@@ -2,8 +2,6 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-/// Two web nodes behind a round-robin proxy, on real PostgreSQL and Redis. Each test starts the
-/// workers that it needs.
 
 import dev.faultline.cluster.NodeOptions;
 import dev.faultline.storage.NamedLocks;
@@ -28,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
+/// Two web nodes behind a round-robin proxy, on real PostgreSQL and Redis. Each test starts the
+/// workers that it needs.
 class ClusterTest {
 
   private static final String EXERCISE = "paxos/acceptor";
@@ -210,10 +210,9 @@ class ClusterTest {
 
   @Test
   void nulInAQueryIsTheSendersMistake() {
-    Browser administrator =
-        TestAccounts.signedIn(first, "Root", AccountRole.ADMINISTRATOR).browser();
+    Browser learner = TestAccounts.signedIn(first, "Ann", AccountRole.LEARNER).browser();
 
-    EntityExchangeResult<String> page = administrator.get("/en/admin/accounts?q=a%00b");
+    EntityExchangeResult<String> page = learner.post("/en/account/sessions/a%00b/revocation");
 
     assertThat(page.getStatus().value()).isEqualTo(400);
     assertThat(page.getResponseBody()).contains("NUL");

@@ -2,7 +2,6 @@ package dev.faultline.server;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-/// A TCP proxy on loopback whose connections a test can slow down or cut.
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
+/// A TCP proxy on loopback whose connections a test can slow down or cut.
 final class FaultyLink implements AutoCloseable {
 
   private final ServerSocket listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());

@@ -1,7 +1,6 @@
 package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-/// How one node shares its slots, and what becomes of a job that keeps failing.
 
 import dev.faultline.visitor.AccountRole;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
+/// How one node shares its slots, and what becomes of a job that keeps failing.
 class GradingSchedulingTest {
 
   private static final String EXERCISE = "paxos/acceptor";

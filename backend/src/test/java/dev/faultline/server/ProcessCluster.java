@@ -5,8 +5,6 @@ import dev.faultline.storage.PostgresUrl;
 import dev.faultline.storage.RealPostgres;
 import java.io.IOException;
 import java.net.URI;
-/// PostgreSQL, Redis, two web nodes and two workers as local processes, behind a round-robin proxy.
-/// The nodes reach PostgreSQL and Redis through faulty links.
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -19,6 +17,8 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
+/// PostgreSQL, Redis, two web nodes and two workers as local processes, behind a round-robin proxy.
+/// The nodes reach PostgreSQL and Redis through faulty links.
 final class ProcessCluster implements AutoCloseable {
 
   enum Member {

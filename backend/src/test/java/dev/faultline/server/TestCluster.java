@@ -2,7 +2,6 @@ package dev.faultline.server;
 
 import dev.faultline.cluster.NodeOptions;
 import dev.faultline.redis.RealRedis;
-/// An empty PostgreSQL database and a Redis server, on which a test starts nodes.
 import dev.faultline.storage.PostgresUrl;
 import dev.faultline.storage.RealPostgres;
 import dev.faultline.submission.grading.GraderGateway;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
+/// An empty PostgreSQL database and a Redis server, on which a test starts nodes.
 public final class TestCluster implements AutoCloseable {
 
   private final String databaseUrl = RealPostgres.shared().createDatabase();

@@ -15,9 +15,9 @@ import org.testcontainers.containers.ContainerFetchException;
 import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.wait.strategy.Wait;
-/// A real PostgreSQL server: in a container where Docker answers, or else the embedded binaries.
 import org.testcontainers.utility.DockerImageName;
 
+/// A real PostgreSQL server: in a container where Docker answers, or else the embedded binaries.
 public final class RealPostgres implements AutoCloseable {
 
   private static final DockerImageName IMAGE = DockerImageName.parse("postgres:18-alpine");

@@ -41,9 +41,9 @@ final class BenchmarkRunner {
           "start");
 
   /// Those that are run only when they are named: two of a made-up job, `exercises` by another
-  /// name, its *Submit* half, and one that fills a large database.
+  /// name, its *Submit* half, one that fills a large database, and one that needs servers.
   static final List<String> OTHER_NAMES =
-      List.of("verdict", "throughput", "verdicts", "submit", "gradebook");
+      List.of("verdict", "throughput", "verdicts", "submit", "gradebook", "cluster");
 
   private static final String CHROMIUM = "FAULTLINE_CHROMIUM";
   private static final String PORCUPINE = "FAULTLINE_PORCUPINE";
@@ -70,6 +70,16 @@ final class BenchmarkRunner {
     if (name.equals("frames") && place(CHROMIUM).isEmpty()) {
       return Optional.of("Chromium: install it, or set " + CHROMIUM + " to one");
     }
+    if (name.equals("cluster")
+        && (System.getenv(ClusterBenchmark.DATABASE) == null
+            || System.getenv(ClusterBenchmark.REDIS) == null)) {
+      return Optional.of(
+          "servers: set "
+              + ClusterBenchmark.DATABASE
+              + " and "
+              + ClusterBenchmark.REDIS
+              + " to their URLs");
+    }
     if (name.equals("linear") && place(PORCUPINE).isEmpty()) {
       return Optional.of(
           "Go, and a checkout of anishathalye/porcupine: set " + PORCUPINE + " to it");
@@ -95,6 +105,8 @@ final class BenchmarkRunner {
         case "submit" ->
             figures.addAll(new ExerciseGradingBenchmark(home, chosen).run(List.of("submit")));
         case "gradebook" -> figures.addAll(new GradebookBenchmark(home, catalogue).run());
+        case "cluster" ->
+            figures.addAll(new ClusterBenchmark(home, exercise("paxos/acceptor")).run());
         case "rush" ->
             figures.addAll(new SubmissionBurstBenchmark(home, catalogue.exercises()).run());
         case "runner" -> figures.addAll(new RunnerStartupBenchmark(work).run());

@@ -3,7 +3,6 @@ package dev.faultline.course.regrade;
 import dev.faultline.content.Exercise;
 import dev.faultline.course.review.ClassSubmissionReader;
 import dev.faultline.grader.Verdict;
-/// Each course's dry run, which is kept for a day. Workers fill in its verdicts.
 import dev.faultline.storage.CompressedText;
 import dev.faultline.submission.job.GradingJobKind;
 import dev.faultline.submission.job.GradingQueue;
@@ -20,6 +19,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
+/// Each course's dry run, which is kept for a day. Workers fill in its verdicts.
 @Repository
 final class RegradeDryRunTable {
 

@@ -3,7 +3,6 @@ package dev.faultline.course.regrade;
 import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
-/// Grades a submission again for a dry run.
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.grading.GraderGateway;
 import dev.faultline.submission.grading.GradingJobHandler;
@@ -13,6 +12,7 @@ import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
 
+/// Grades a submission again for a dry run.
 @Component
 final class RegradeJobHandler implements GradingJobHandler {
 

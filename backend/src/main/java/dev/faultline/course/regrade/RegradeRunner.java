@@ -6,7 +6,6 @@ import dev.faultline.course.review.AssignedExercises;
 import dev.faultline.course.review.ClassSubmissionReader;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.Verdict;
-/// Finds a course's outdated verdicts, and starts and ends its dry run.
 import dev.faultline.sim.Engines;
 import dev.faultline.storage.NamedLocks;
 import java.util.ArrayList;
@@ -16,6 +15,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.springframework.stereotype.Component;
 
+/// Finds a course's outdated verdicts, and starts and ends its dry run.
 @Component
 final class RegradeRunner {
 

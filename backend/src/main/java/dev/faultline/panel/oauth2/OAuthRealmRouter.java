@@ -10,9 +10,6 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-/// Routes a request for a realm to the node that has the realm in memory. A realm's id starts with
-/// its node's id, and the panel's requests carry that id in a cookie. The request and its response
-/// travel through Redis, so nodes need not know each other's addresses.
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -24,6 +21,9 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import tools.jackson.databind.json.JsonMapper;
 
+/// Routes a request for a realm to the node that has the realm in memory. A realm's id starts with
+/// its node's id, and the panel's requests carry that id in a cookie. The request and its response
+/// travel through Redis, so nodes need not know each other's addresses.
 @Component
 final class OAuthRealmRouter {
 

@@ -2,12 +2,12 @@ package dev.faultline.panel.oauth2;
 
 import dev.faultline.sharedstate.RateLimiter;
 import dev.faultline.sharedstate.SharedState;
-/// Limits how many realms one IP address can create: enough for a class behind one address, too few
-/// to evict all other realms.
 import java.time.Duration;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
+/// Limits how many realms one IP address can create: enough for a class behind one address, too few
+/// to evict all other realms.
 @Component
 final class RealmCreationRateLimiter {
 

@@ -2,10 +2,6 @@ package dev.faultline.panel.oauth2;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
-/// An HTTP request or response on its way between two nodes.
-///
-/// @param start a request's method, or a response's status code
-/// @param target a request's path and query
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +12,10 @@ import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import reactor.core.publisher.Mono;
 
+/// An HTTP request or response on its way between two nodes.
+///
+/// @param start a request's method, or a response's status code
+/// @param target a request's path and query
 @SuppressWarnings("ArrayRecordComponent") // It is never changed or compared.
 record RelayedHttpMessage(
     String start, String target, Map<String, List<String>> headers, byte[] body) {

@@ -1,5 +1,6 @@
 package dev.faultline.panel.simulation;
 
+import dev.faultline.cluster.NodeOptions;
 import dev.faultline.content.ContentProblem;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.FigureValidator;
@@ -22,12 +23,19 @@ final class FigurePreloader implements SmartLifecycle {
 
   private final ContentSnapshotHolder contentHolder;
   private final FigureRunCache runs;
+  private final NodeOptions node;
   private final Semaphore news = new Semaphore(0);
   private volatile Optional<Thread> thread = Optional.empty();
 
-  FigurePreloader(ContentSnapshotHolder contentHolder, FigureRunCache runs) {
+  FigurePreloader(ContentSnapshotHolder contentHolder, FigureRunCache runs, NodeOptions node) {
+    this.node = node;
     this.contentHolder = contentHolder;
     this.runs = runs;
+  }
+
+  @Override
+  public boolean isAutoStartup() {
+    return node.servesSite();
   }
 
   @Override

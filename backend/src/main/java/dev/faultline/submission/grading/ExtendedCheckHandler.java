@@ -4,7 +4,6 @@ import dev.faultline.content.Exercise;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
-/// Runs the extended check of a pass, and revokes the pass if that fails.
 import dev.faultline.submission.ExtendedCheckState;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTables;
@@ -16,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.stereotype.Component;
 
+/// Runs the extended check of a pass, and revokes the pass if that fails.
 @Component
 final class ExtendedCheckHandler implements GradingJobHandler {
 

@@ -13,11 +13,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
-/// The thread that claims jobs, starts a thread for each, and renews their leases. At shutdown it
-/// drains: running jobs get some time to finish, and the rest return to the queue.
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.stereotype.Component;
 
+/// The thread that claims jobs, starts a thread for each, and renews their leases. At shutdown it
+/// drains: running jobs get some time to finish, and the rest return to the queue.
 @Component
 final class GradingDispatcher implements SmartLifecycle {
 

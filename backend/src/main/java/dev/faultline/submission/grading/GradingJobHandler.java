@@ -1,10 +1,10 @@
 package dev.faultline.submission.grading;
 
 import dev.faultline.submission.StoredSubmission;
-/// Does one kind of job.
 import dev.faultline.submission.job.GradingJobKind;
 import java.util.Optional;
 
+/// Does one kind of job.
 public interface GradingJobHandler {
 
   GradingJobKind kind();

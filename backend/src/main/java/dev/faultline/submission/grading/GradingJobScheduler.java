@@ -8,13 +8,13 @@ import dev.faultline.submission.job.LeasedJob;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.stereotype.Component;
+
 /// Chooses the next job for this node, given those that it is running.
 ///
 /// First verdicts get the slots. Extended checks run at a low priority while no learner waits. One
 /// that is overdue starts regardless and takes a slot, so that neither kind starves the other.
 /// Regrades use one slot that is left over.
-import org.springframework.stereotype.Component;
-
 @Component
 final class GradingJobScheduler {
 

@@ -5,14 +5,14 @@ import java.time.OffsetDateTime;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-/// The workers' side of the queue. A job may run more than once, but its result is stored once. All
-/// times are the database's, so the workers' clocks do not matter.
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.support.TransactionOperations;
 
+/// The workers' side of the queue. A job may run more than once, but its result is stored once. All
+/// times are the database's, so the workers' clocks do not matter.
 @Repository
 public final class GradingJobLeases {
 

@@ -3,15 +3,15 @@ package dev.faultline.submission.job;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
 /// Adds jobs to the queue. Submissions that count for a grade go before the others, and within each
 /// class learners take turns.
 ///
 /// A learner's first waiting job gets the turn after the one being served, and each further job a
 /// turn two later than that learner's last. So a burst waits behind other learners, and newcomers
 /// cannot starve it. Call the methods in the transaction that stores the reason for the job.
-import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.stereotype.Repository;
-
 @Repository
 public final class GradingQueue {
 

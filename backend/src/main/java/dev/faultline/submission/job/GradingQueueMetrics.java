@@ -2,12 +2,12 @@ package dev.faultline.submission.job;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-/// Publishes the length and age of the queue. The values are the cluster's, the same on each node.
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import org.springframework.stereotype.Component;
 
+/// Publishes the length and age of the queue. The values are the cluster's, the same on each node.
 @Component
 final class GradingQueueMetrics {
 

@@ -4,7 +4,6 @@ import dev.faultline.web.FormPageResponder;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
-/// The administrator's view of the queue, with the jobs that were set aside.
 import java.util.stream.Stream;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -13,6 +12,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
+/// The administrator's view of the queue, with the jobs that were set aside.
 @RestController
 final class GradingQueuePages {
 

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-/// Reads the state of the queue for learners, administrators and metrics.
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
+/// Reads the state of the queue for learners, administrators and metrics.
 @Repository
 public final class GradingQueueReader {
 

@@ -1,17 +1,17 @@
 package dev.faultline.submission.job;
 
 import dev.faultline.grader.UnusableFileException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /// The operator's settings for the queue and the workers.
 ///
 /// @param slots how many submissions this node grades concurrently
 /// @param queueLimit how many submissions may wait, in the whole cluster
 /// @param lease after this time without a renewal, another worker takes the job
 /// @param overdue an extended check that has waited this long goes ahead despite waiting learners
-import java.time.Duration;
-import java.util.Objects;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
-
 public record GradingSettings(int slots, int queueLimit, Duration lease, Duration overdue) {
 
   /// Reads the settings.

@@ -4,8 +4,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.Verdict;
-/// The latest progress of running submissions, on this node and on others. It is only a display:
-/// the database says whether a submission is waiting, running or done.
 import dev.faultline.sharedstate.SharedState;
 import dev.faultline.submission.SubmissionStatus;
 import java.time.Duration;
@@ -20,6 +18,8 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import tools.jackson.databind.json.JsonMapper;
 
+/// The latest progress of running submissions, on this node and on others. It is only a display:
+/// the database says whether a submission is waiting, running or done.
 @Component
 public final class GradingProgressTracker {
 

@@ -13,10 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-/// Stores a submission and queues it in one transaction, within the limits of the queue.
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
+/// Stores a submission and queues it in one transaction, within the limits of the queue.
 @Component
 final class SubmissionAdmission {
 

@@ -2,7 +2,6 @@ package dev.faultline.submission.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-/// The order of the queue and the rules of its leases, on both databases.
 
 import dev.faultline.sharedstate.InMemoryState;
 import dev.faultline.storage.TestDatabase;
@@ -23,6 +22,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
+/// The order of the queue and the rules of its leases, on both databases.
 @ParameterizedClass
 @EnumSource(TestDatabase.class)
 class GradingQueueTest {

@@ -1,0 +1,52 @@
+package dev.faultline.bench;
+
+import dev.faultline.content.Exercise;
+import dev.faultline.grader.GradingProgressListener;
+import dev.faultline.grader.Judge;
+import dev.faultline.grader.Submission;
+import dev.faultline.grader.Verdict;
+import dev.faultline.grader.process.JailStatus;
+import dev.faultline.submission.grading.GraderGateway;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/// A grader that takes a fixed time without using a processor, so that only the queue is measured.
+record FixedWaitGrader(Duration delay, Verdict verdict) implements GraderGateway {
+
+  @Override
+  public Verdict judge(Submission submission, GradingProgressListener progress) {
+    try {
+      Thread.sleep(delay);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return verdict;
+  }
+
+  @Override
+  public Optional<Verdict> confirm(Submission submission, UUID visitor, Verdict first) {
+    return Optional.of(first);
+  }
+
+  @Override
+  public Optional<Verdict> lookAgain(Submission submission, Verdict first) {
+    return Optional.of(first);
+  }
+
+  @Override
+  public Judge.Opening open(Submission submission) {
+    return new Judge.Opening.Failed();
+  }
+
+  @Override
+  public List<String> complaints(Exercise exercise) {
+    return List.of();
+  }
+
+  @Override
+  public JailStatus walls(Duration patience) {
+    return new JailStatus(false, List.of(), List.of());
+  }
+}

@@ -1,0 +1,106 @@
+# PostgreSQL, Redis, two web nodes, two workers and a proxy on one host. docker/README.md says how to
+# create the three secrets and start it. The site is then at http://127.0.0.1:8080.
+
+name: faultline-cluster
+
+x-restricted: &restricted
+  read_only: true
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+  pids_limit: 4096
+  restart: unless-stopped
+
+x-node: &node
+  <<: *restricted
+  image: faultline:0.1.0
+  pull_policy: never
+  environment:
+    FAULTLINE_DB: postgresql://faultline:${POSTGRES_PASSWORD:?see docker/README.md}@postgres:5432/faultline
+    FAULTLINE_REDIS: redis://redis:6379
+    FAULTLINE_GRADING_SECRET: ${FAULTLINE_GRADING_SECRET:?see docker/README.md}
+    FAULTLINE_SERVER_KEY: ${FAULTLINE_SERVER_KEY:?see docker/README.md}
+    FAULTLINE_GRADING_SLOTS: ${FAULTLINE_GRADING_SLOTS:-2}
+    FAULTLINE_LOG_FORMAT: json
+    FAULTLINE_PROXIES: 172.29.48.0/27
+    FAULTLINE_PUBLIC_URL: ${FAULTLINE_PUBLIC_URL:-http://127.0.0.1:8080}
+  tmpfs: ["/tmp:size=128m,mode=1777"]
+  mem_limit: 2500m
+  init: true
+  # Longer than a node takes to drain.
+  stop_grace_period: 40s
+  depends_on:
+    postgres: {condition: service_healthy}
+    redis: {condition: service_healthy}
+
+x-web: &web
+  <<: *node
+  command: ["serve", "--no-grading", "--host", "0.0.0.0", "--port", "8080", "--management-host", "0.0.0.0", "--data", "/data"]
+
+x-worker: &worker
+  <<: *node
+  command: ["worker", "--management-host", "0.0.0.0", "--management-port", "8081", "--data", "/data"]
+
+services:
+  web1:
+    <<: *web
+    # Only backups are written here.
+    volumes: ["backups:/data"]
+  web2: *web
+  worker1: *worker
+  worker2: *worker
+
+  postgres:
+    <<: *restricted
+    image: postgres:18.4
+    user: postgres
+    environment:
+      POSTGRES_USER: faultline
+      POSTGRES_PASSWORD: ${POSTGRES_PASSWORD:?see docker/README.md}
+    volumes: ["postgres:/var/lib/postgresql"]
+    tmpfs: ["/tmp:mode=1777", "/var/run/postgresql:mode=1777"]
+    shm_size: 256m
+    mem_limit: 2g
+    healthcheck:
+      test: ["CMD", "pg_isready", "--host", "127.0.0.1", "--username", "faultline"]
+      interval: 3s
+      retries: 20
+
+  redis:
+    <<: *restricted
+    image: redis:8.2
+    user: redis
+    command: ["redis-server", "--save", "", "--maxmemory", "200mb", "--maxmemory-policy", "volatile-ttl"]
+    mem_limit: 300m
+    healthcheck:
+      test: ["CMD", "redis-cli", "ping"]
+      interval: 3s
+      retries: 20
+
+  proxy:
+    <<: *restricted
+    image: nginx:1.28
+    user: nginx
+    entrypoint: ["nginx", "-g", "daemon off;"]
+    configs:
+      - source: nginx
+        target: /etc/nginx/nginx.conf
+    ports: ["127.0.0.1:8080:8080"]
+    tmpfs: ["/var/cache/nginx:mode=1777"]
+    mem_limit: 200m
+    depends_on:
+      web1: {condition: service_started, restart: true}
+      web2: {condition: service_started, restart: true}
+
+configs:
+  nginx:
+    file: ./nginx.conf
+
+networks:
+  default:
+    ipam:
+      config:
+        - subnet: 172.29.48.0/27
+
+volumes:
+  backups:
+  postgres:
