@@ -106,7 +106,9 @@ public final class RedisState implements SharedState {
   @Override
   public void listen(String channel, Consumer<String> listener) {
     listeners.put(prefix + channel, listener);
-    subscriptions.sync().subscribe(new String[] {prefix + channel});
+    // This is the Redis command SUBSCRIBE, which Lettuce repeats after each reconnection.
+    Consumer<String> command = subscriptions.sync()::subscribe;
+    command.accept(prefix + channel);
   }
 
   @Override

@@ -5,13 +5,11 @@ import dev.faultline.storage.DatabaseUnavailableException;
 import io.netty.channel.unix.Errors.NativeIoException;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
-import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.MessageSource;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.http.HttpHeaders;
@@ -37,9 +35,6 @@ final class HttpErrorHandler implements WebExceptionHandler {
   private static final Logger LOG = LoggerFactory.getLogger(HttpErrorHandler.class);
   private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
   private static final int MAX_CAUSES = 10;
-
-  /// PostgreSQL's SQLSTATE for a character that it cannot store.
-  private static final String NUL_IN_TEXT = "22021";
 
   private final HtmlTemplateRenderer renderer;
   private final MessageSource messages;
@@ -144,10 +139,7 @@ final class HttpErrorHandler implements WebExceptionHandler {
     if (thrown instanceof ErrorResponse response && response.getStatusCode().is4xxClientError()) {
       return ofStatus(HttpStatus.valueOf(response.getStatusCode().value()), exchange);
     }
-    if (NestedExceptionUtils.getMostSpecificCause(thrown) instanceof SQLException e
-        && NUL_IN_TEXT.equals(e.getSQLState())) {
-      return RequestRefusedException.of(HttpStatus.BAD_REQUEST, "nul");
-    }
+
     if (DatabaseUnavailableException.isCauseOf(thrown)) {
       return RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "not-saved");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.tidy.Shipped;
 import java.io.IOException;
 import java.net.http.HttpClient;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.util.FileSystemUtils;
 
 /// Kills random members of a cluster under load, and slows and cuts their connections. No
 /// acknowledged submission or draft may be lost, and no submission may get two verdicts.
@@ -41,6 +43,7 @@ class ClusterChaosSuite {
       create trigger audit before insert on verdict for each row execute function audit()
       """;
 
+  private final String reference = Shipped.strategy(HttpLearner.EXERCISE, "Reference");
   private final CountDownLatch stop = new CountDownLatch(1);
   private final Set<UUID> acknowledged = ConcurrentHashMap.newKeySet();
   private final Map<String, Integer> counts = new ConcurrentSkipListMap<>();
@@ -53,7 +56,7 @@ class ClusterChaosSuite {
   @Test
   void nothingAcknowledgedIsLostAndNothingIsGradedTwice(@TempDir Path folder) throws Exception {
     System.out.println("seed " + SEED);
-    try (ProcessCluster cluster = new ProcessCluster(folder);
+    try (ProcessCluster cluster = new ProcessCluster(folder, homeWithOneLesson(folder));
         HttpClient client = HttpLearner.client();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       cluster.jdbc().sql(AUDIT).update();
@@ -87,6 +90,15 @@ class ClusterChaosSuite {
     }
   }
 
+  /// Nodes restart much faster with one lesson to load.
+  private static Path homeWithOneLesson(Path folder) throws IOException {
+    Path content = Files.createDirectories(folder.resolve("home/content"));
+    Files.copy(TestServer.CONTENT.resolve("outline.yaml"), content.resolve("outline.yaml"));
+    FileSystemUtils.copyRecursively(
+        TestServer.CONTENT.resolve("lessons/0-start"), content.resolve("lessons/0-start"));
+    return folder.resolve("home");
+  }
+
   private void injectFaults(ProcessCluster cluster) throws IOException, InterruptedException {
     int before = acknowledged.size();
     Awaitility.await().atMost(Duration.ofMinutes(3)).until(() -> acknowledged.size() > before + 1);
@@ -109,7 +121,7 @@ class ClusterChaosSuite {
 
   /// Saves, submits and checks until the test ends. Returns the number of acknowledged drafts.
   private int work(HttpLearner learner) throws InterruptedException {
-    String reference = Shipped.strategy(HttpLearner.EXERCISE, "Reference");
+
     int edit = 0;
     while (!stop.await(1, TimeUnit.SECONDS)) {
       String source = reference + "// " + UUID.randomUUID() + " edit " + ++edit;

@@ -3,6 +3,7 @@ package dev.faultline.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.tidy.Shipped;
+import dev.faultline.tidy.Tree;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class ClusterLoadSuite {
 
   @Test
   void threeHundredLearnersMeetNoError(@TempDir Path folder) throws Exception {
-    try (ProcessCluster cluster = new ProcessCluster(folder);
+    try (ProcessCluster cluster = new ProcessCluster(folder, Tree.root());
         HttpClient client = HttpLearner.client()) {
       try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
         for (int seed = 0; seed < LEARNERS; seed++) {

@@ -208,16 +208,6 @@ class ClusterTest {
     assertThat(there.onOneNode("task", () -> true)).isTrue();
   }
 
-  @Test
-  void nulInAQueryIsTheSendersMistake() {
-    Browser learner = TestAccounts.signedIn(first, "Ann", AccountRole.LEARNER).browser();
-
-    EntityExchangeResult<String> page = learner.post("/en/account/sessions/a%00b/revocation");
-
-    assertThat(page.getStatus().value()).isEqualTo(400);
-    assertThat(page.getResponseBody()).contains("NUL");
-  }
-
   private static TestServer web() {
     return cluster.start(
         NodeOptions.NodeRole.WEB,

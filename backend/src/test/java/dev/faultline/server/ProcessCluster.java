@@ -33,14 +33,17 @@ final class ProcessCluster implements AutoCloseable {
   private final Map<Member, Integer> ports = new EnumMap<>(Member.class);
   private final Map<Member, ServedProcess> nodes = new ConcurrentHashMap<>();
   private final Path folder;
+  private final Path home;
   private final FaultyLink toPostgres;
   private final FaultyLink toRedis;
   private final RoundRobinProxy proxy;
   private RealPostgres postgres;
   private RealRedis redis;
 
-  ProcessCluster(Path folder) throws IOException {
+  /// @param home the folder that has `content`
+  ProcessCluster(Path folder, Path home) throws IOException {
     this.folder = folder;
+    this.home = home;
     for (Member member : Member.values()) {
       ports.put(member, RealRedis.freePort());
     }
@@ -131,7 +134,8 @@ final class ProcessCluster implements AutoCloseable {
                     Stream.of(command), Stream.of("--data", folder.resolve("data").toString()))
                 .toList(),
             "postgresql://postgres:secret-of-a-test@127.0.0.1:" + toPostgres.port() + "/postgres",
-            "redis://127.0.0.1:" + toRedis.port()));
+            "redis://127.0.0.1:" + toRedis.port(),
+            home));
   }
 
   private int port(Member member) {

@@ -49,7 +49,8 @@ public final class ServedProcess implements AutoCloseable {
   }
 
   /// Starts a node of a cluster, with one slot and without warm-up runs.
-  static ServedProcess node(Path reports, List<String> command, String database, String redis)
+  static ServedProcess node(
+      Path reports, List<String> command, String database, String redis, Path home)
       throws IOException {
     return start(
         reports,
@@ -64,7 +65,7 @@ public final class ServedProcess implements AutoCloseable {
             "FAULTLINE_REHEARSE",
             "false",
             "JAVA_TOOL_OPTIONS",
-            "-XX:+UseSerialGC -Dfaultline.home=.."));
+            "-XX:+UseSerialGC -Dfaultline.home=" + home));
   }
 
   private static ServedProcess start(

@@ -5,6 +5,7 @@ import dev.faultline.redis.RealRedis;
 import dev.faultline.storage.PostgresUrl;
 import dev.faultline.storage.RealPostgres;
 import dev.faultline.submission.grading.GraderGateway;
+import dev.faultline.tidy.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,8 @@ public final class TestCluster implements AutoCloseable {
         Files.createTempFile(data.getParent(), command, ".log"),
         List.of(command, "--data", data.toString()),
         databaseUrl,
-        redis.url());
+        redis.url(),
+        Tree.root());
   }
 
   public PostgresUrl database() {
@@ -59,10 +61,6 @@ public final class TestCluster implements AutoCloseable {
 
   public JdbcClient jdbc() {
     return JdbcClient.create(database().unpooled());
-  }
-
-  String databaseUrl() {
-    return databaseUrl;
   }
 
   @Override

@@ -143,7 +143,8 @@ final class ClusterBenchmark {
                 Map.of("FAULTLINE_GRADING_SLOTS", 1),
                 context -> context.registerBean(GraderGateway.class, () -> grader));
     ConfigurableApplicationContext first = startWorker.get();
-    double one = Math.max(rate(first, JOBS_PER_WORKER), rate(first, JOBS_PER_WORKER));
+    double cold = rate(first, JOBS_PER_WORKER);
+    double one = Math.max(cold, rate(first, JOBS_PER_WORKER));
     while (nodes.size() < WORKERS) {
       var _ = startWorker.get();
     }

@@ -83,7 +83,7 @@ public final class SubmissionStatusService {
   /// stops first, and it stays open through an outage of the database.
   public Flux<SubmissionStatus> from(StoredSubmission submission) {
     Flux<SubmissionStatus> statuses =
-        Flux.merge(
+        Flux.<Object>merge(
                 board.changesOf(submission.id()),
                 Flux.just(submission.id()),
                 Flux.interval(GLANCE).onBackpressureDrop())
