@@ -1,5 +1,7 @@
 package dev.faultline.course;
 
+import dev.faultline.content.ContentNamespace;
+import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
@@ -9,6 +11,8 @@ import dev.faultline.visitor.progress.ProgressViewFactory;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import org.springframework.web.util.HtmlUtils;
 
@@ -31,9 +35,20 @@ public final class ItemCatalogue {
     this.content = content;
   }
 
-  /// The items of each lesson that has any, in the order of the outline.
-  public List<List<ItemLabel>> byLesson(Language language) {
-    return content.current().catalogue().lessons().stream()
+  /// The lessons that `course` has published, in the order of its outline.
+  public List<Lesson> ownLessons(UUID course) {
+    return content.current().catalogue().course(ContentNamespace.published(course)).map(CourseCatalogue::lessons).orElse(List.of());
+  }
+
+  /// Whether `item` exists, and is public or published by `course`.
+  public boolean isAssignable(AssignmentItem item, UUID course) {
+    return ContentNamespace.of(item.id()).map(ContentNamespace.published(course)::equals).orElse(true)
+        && !label(item, Language.EN).url().isEmpty();
+  }
+
+  /// The items of each lesson that has any: first the course's own, then the site's.
+  public List<List<ItemLabel>> byLesson(UUID course, Language language) {
+    return Stream.concat(ownLessons(course).stream(), content.current().catalogue().lessons().stream())
         .map(lesson -> labels(lesson, language))
         .filter(it -> !it.isEmpty())
         .toList();

@@ -1,5 +1,6 @@
 package dev.faultline.lesson;
 
+import dev.faultline.content.ContentNamespace;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
@@ -14,8 +15,10 @@ import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.content.ContentSnapshot;
 import dev.faultline.web.content.ContentSnapshotHolder;
+import dev.faultline.web.content.CourseOfRequest;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.http.CacheControl;
@@ -84,12 +87,16 @@ final class LessonPages {
   ResponseEntity<byte[]> lesson(
       @PathVariable String language, @PathVariable String lesson, ServerWebExchange exchange) {
     Language chosen = RequestLanguageResolver.named(language);
-    ContentSnapshot snapshot = contentHolder.current();
-    Lesson found =
+    ContentSnapshot snapshot = contentHolder.current().holding(lesson);
+Lesson found =
         snapshot.catalogue().lesson(lesson).orElseThrow(RequestRefusedException::notFound);
     String path = "/" + chosen.code() + "/lessons/" + found.id();
-    return pages
-        .completeAt(snapshot, path, () -> lessonPage(snapshot, found, chosen, path))
+    if (ContentNamespace.of(lesson).isPresent()) {
+      // A course's lesson changes independently of the snapshot, so its page is not cached.
+      byte[] page = lessonPage(snapshot, found, chosen, exchange).page();
+      return CachedResponseBody.fleeting(page).answer(exchange.getRequest(), PAGE, CacheControl.noCache().cachePrivate());
+    }
+    return pages.completeAt(snapshot, path, () -> lessonPage(snapshot, found, chosen, exchange).cached())
         .answer(exchange.getRequest(), PAGE, REVALIDATED);
   }
 
@@ -100,8 +107,8 @@ final class LessonPages {
       @PathVariable String exercise,
       ServerWebExchange exchange) {
     Language chosen = RequestLanguageResolver.named(language);
-    ContentSnapshot snapshot = contentHolder.current();
-    String id = lesson + "/" + exercise;
+    ContentSnapshot snapshot = contentHolder.current().holding(lesson);
+String id = lesson + "/" + exercise;
     Optional<Puzzle> puzzle = snapshot.catalogue().puzzle(id);
     if (puzzle.isPresent()) {
       return ResponseEntity.status(HttpStatus.FOUND)
@@ -128,17 +135,23 @@ final class LessonPages {
     return ResponseEntity.ok().contentType(PAGE).body(page);
   }
 
-  private RenderedPageCache.Rendered lessonPage(
-      ContentSnapshot snapshot, Lesson lesson, Language language, String path) {
+  @SuppressWarnings("ArrayRecordComponent") // It is never changed or compared.
+  private record RenderedLesson(byte[] page, boolean isComplete) {
+
+    RenderedPageCache.Rendered cached() {
+      return new RenderedPageCache.Rendered(new CachedResponseBody(page), isComplete);
+    }
+  }
+
+  private RenderedLesson lessonPage(
+      ContentSnapshot snapshot, Lesson lesson, Language language, ServerWebExchange exchange) {
     LessonViewFactory views = new LessonViewFactory(snapshot);
     LessonView view = views.lesson(lesson, language, pictures);
-    byte[] page =
-        renderer.page(
-            "lesson",
-            language,
-            path,
-            lesson.text(language).title(),
-            Map.of("edition", snapshot.number(), "lesson", view, "parts", views.parts(language)));
-    return new RenderedPageCache.Rendered(new CachedResponseBody(page), view.isComplete());
+    Map<String, Object> model =
+        new HashMap<>(Map.of("edition", snapshot.number(), "lesson", view, "parts", views.parts(language)));
+    CourseOfRequest.of(exchange).ifPresent(course -> model.put("ownCourse", course));
+    String path = "/" + language.code() + "/lessons/" + lesson.id();
+    byte[] page = renderer.page("lesson", language, path, lesson.text(language).title(), model);
+    return new RenderedLesson(page, view.isComplete());
   }
 }

@@ -54,6 +54,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
   "dev.faultline.visitor",
   "dev.faultline.account",
   "dev.faultline.course",
+  "dev.faultline.authoring",
   "dev.faultline.lti",
   "dev.faultline.lesson",
   "dev.faultline.quiz",

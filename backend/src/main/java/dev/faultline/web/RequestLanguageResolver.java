@@ -22,7 +22,7 @@ public final class RequestLanguageResolver {
 
   /// The language of the address, or else the first of ours that the browser asks for, or else
   /// English.
-  static Language of(ServerHttpRequest request) {
+  public static Language of(ServerHttpRequest request) {
     return ofPath(request.getPath().value()).orElseGet(() -> preferred(request));
   }
 

@@ -13,6 +13,7 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 
 /// An image or a linked file that an instructor's text refers to. Only its location is kept: {@link
@@ -21,7 +22,8 @@ import java.util.UUID;
 ///
 /// @param lessons the folder `lessons` of the content folder
 /// @param path below `lessons`, spelt as on the disk
-public record Attachment(Path lessons, Path path) {
+/// @param namespace of the course that it belongs to, if any
+public record Attachment(Path lessons, Path path, Optional<ContentNamespace> namespace) {
 
   private static final List<String> EXERCISE_FILES =
       List.of(ExerciseFolder.FILE, "Reference.java", "Flawed.java");
@@ -51,7 +53,8 @@ public record Attachment(Path lessons, Path path) {
   /// Identifies it in its URL, and stays the same while the file keeps its place.
   public String id() {
     String slashed = path.toString().replace('\\', '/');
-    return UUID.nameUUIDFromBytes(slashed.getBytes(StandardCharsets.UTF_8)).toString();
+    String id = UUID.nameUUIDFromBytes(slashed.getBytes(StandardCharsets.UTF_8)).toString();
+return namespace.map(it -> it.qualify(id)).orElse(id);
   }
 
   /// The name to save it under.

@@ -31,6 +31,7 @@ final class AttachmentFinder {
 
   private final List<Path> startFolders;
   private final Set<Path> sharedFiles;
+  private final Optional<ContentNamespace> namespace;
 
   /// @param startFolder below the content folder; paths are relative to it, or else to the lesson
   /// @param sharedFiles takes the files outside the lesson's folder that were looked for
@@ -40,6 +41,7 @@ final class AttachmentFinder {
     this.lesson = prefix.relativize(Path.of(lesson.path()));
     this.startFolders = Stream.of(prefix.relativize(startFolder), this.lesson).distinct().toList();
     this.sharedFiles = sharedFiles;
+this.namespace = ContentNamespace.of(lesson.id());
   }
 
   /// The file that `written` means, which may yet be one that must not be served.
@@ -50,7 +52,7 @@ final class AttachmentFinder {
         Optional<Path> found =
             ABSOLUTE.matcher(spelling).matches() ? Optional.empty() : locate(spelling);
         if (found.isPresent()) {
-          return new Attachment(lessons, found.get());
+          return new Attachment(lessons, found.get(), namespace);
         }
       }
       String plain = spellings.getLast();

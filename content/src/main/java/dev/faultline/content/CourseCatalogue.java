@@ -8,6 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /// All lessons and exercises, read and checked. Immutable.
+///
+/// The site's catalogue also finds courses' content by its [namespaced id][ContentNamespace], but
+/// never lists it. The caller must have checked that the requester may see such an id.
 public final class CourseCatalogue {
 
   private final List<CourseOutlinePart> parts;
@@ -19,6 +22,15 @@ public final class CourseCatalogue {
   private final Map<String, Attachment> attachments = new HashMap<>();
   private final Glossary glossary;
   private final List<ContentProblem> warnings;
+  private final CourseLookup courses;
+
+  /// Finds the catalogue of a course. It may block.
+  @FunctionalInterface
+  public interface CourseLookup {
+
+    /// @param site the catalogue that the course builds on
+    Optional<CourseCatalogue> find(CourseCatalogue site, ContentNamespace namespace);
+  }
 
   /// @param folders those of lessons by id
   CourseCatalogue(
@@ -27,7 +39,8 @@ public final class CourseCatalogue {
       Map<String, Path> folders,
       Glossary glossary,
       List<ContentProblem> warnings) {
-    this.glossary = glossary;
+    this.courses = (_, _) -> Optional.empty();
+this.glossary = glossary;
     this.warnings = List.copyOf(warnings);
     this.folders = Map.copyOf(folders);
     this.parts = List.copyOf(parts);
@@ -44,6 +57,19 @@ public final class CourseCatalogue {
           .flatMap(trace -> trace.strategies().values().stream())
           .forEach(strategy -> this.shown.put(strategy.id(), strategy));
     }
+  }
+
+  private CourseCatalogue(CourseCatalogue site, CourseLookup courses) {
+    this.parts = site.parts;
+    this.lessons = site.lessons;
+    this.exercises = site.exercises;
+    this.puzzles = site.puzzles;
+    this.shown = site.shown;
+    this.folders = site.folders;
+    this.attachments.putAll(site.attachments);
+    this.glossary = site.glossary;
+    this.warnings = site.warnings;
+    this.courses = courses;
   }
 
   /// Reads `outline.yaml` and `lessons` below `contentRoot`.
@@ -73,6 +99,21 @@ public final class CourseCatalogue {
         warnings);
   }
 
+  /// The same, which finds namespaced ids through `lookup`.
+  public CourseCatalogue withCourses(CourseLookup lookup) {
+    return new CourseCatalogue(this, lookup);
+  }
+
+  /// The catalogue of the course that `id` belongs to, or else this one.
+  public CourseCatalogue holding(String id) {
+    return ContentNamespace.of(id).flatMap(this::course).orElse(this);
+  }
+
+  /// The catalogue of a course's own lessons.
+  public Optional<CourseCatalogue> course(ContentNamespace namespace) {
+    return courses.find(this, namespace);
+  }
+
   /// The outline, in order.
   public List<CourseOutlinePart> parts() {
     return parts;
@@ -90,7 +131,7 @@ public final class CourseCatalogue {
 
   /// The written lesson with this id.
   public Optional<Lesson> lesson(String id) {
-    return Optional.ofNullable(lessons.get(id));
+    return Optional.ofNullable(holding(id).lessons.get(id));
   }
 
   /// All written lessons, in the outline's order.
@@ -107,15 +148,14 @@ public final class CourseCatalogue {
         .flatMap(next -> lesson(next).stream())
         .findFirst()
         .or(() ->
-            lessons.values().stream()
-                .dropWhile(lesson -> !lesson.id().equals(id))
+            holding(id).lessons.values().stream().dropWhile(lesson -> !lesson.id().equals(id))
                 .skip(1)
                 .findFirst());
   }
 
   /// The exercise with this id, such as `paxos/acceptor`.
   public Optional<Exercise> exercise(String id) {
-    return Optional.ofNullable(exercises.get(id));
+    return Optional.ofNullable(holding(id).exercises.get(id));
   }
 
   /// All exercises, in the order of their lessons.
@@ -125,7 +165,7 @@ public final class CourseCatalogue {
 
   /// The puzzle with this id, such as `paxos/short-memory`.
   public Optional<Puzzle> puzzle(String id) {
-    return Optional.ofNullable(puzzles.get(id));
+    return Optional.ofNullable(holding(id).puzzles.get(id));
   }
 
   /// All puzzles, in the order of their lessons.
@@ -136,12 +176,21 @@ public final class CourseCatalogue {
   /// The author's strategy with this id, such as `paxos/short-memory` of a puzzle or
   /// `paxos/Forgetful` of a figure.
   public Optional<AuthorDemoStrategy> authored(String id) {
-    return puzzle(id).map(Puzzle::strategy).or(() -> Optional.ofNullable(shown.get(id)));
+    return puzzle(id).map(Puzzle::strategy).or(() -> Optional.ofNullable(holding(id).shown.get(id))).or(() -> wrongOfDraft(id));
+  }
+
+  private Optional<AuthorDemoStrategy> wrongOfDraft(String id) {
+    return ContentNamespace.of(id).filter(ContentNamespace::isDraft)
+        .flatMap(_ -> lesson(id.split("/", 2)[0])).stream()
+        .flatMap(lesson -> PlayableWrongStrategy.of(lesson).stream())
+        .map(PlayableWrongStrategy::strategy)
+        .filter(strategy -> strategy.id().equals(id))
+        .findFirst();
   }
 
   /// The image or linked file with this id, if a lesson refers to it.
   public Optional<Attachment> attachment(String id) {
-    return Optional.ofNullable(attachments.get(id));
+    return Optional.ofNullable(holding(id).attachments.get(id));
   }
 
   /// The folder of a lesson, which may be yet to come.

@@ -47,7 +47,7 @@ final class CourseCatalogueReader {
 
   private CourseCatalogue read(CourseOutline outline, LinkTargets site) throws ContentException {
     List<ParsedLesson> lessons = lessons(outline, site);
-    checkAnchors(lessons);
+    checkAnchors(lessons.stream().map(ParsedLesson::lesson).toList());
     PrerequisiteValidator.check(lessons, site);
     List<ContentProblem> problems = problems();
     if (!problems.stream().allMatch(ContentProblem::isWarning)) {
@@ -64,7 +64,7 @@ final class CourseCatalogueReader {
         problems);
   }
 
-  private List<ParsedLesson> lessons(CourseOutline outline, LinkTargets site) {
+  List<ParsedLesson> lessons(CourseOutline outline, LinkTargets site) {
     List<LinkTargets.LessonFolder> written =
         outline.parts().stream()
             .flatMap(part -> part.lessons().stream())
@@ -88,13 +88,13 @@ final class CourseCatalogueReader {
         all.stream().filter(ContentProblem::isWarning).toList());
   }
 
-  private ContentProblemCollector findingsIn(Path root) {
+  ContentProblemCollector findingsIn(Path root) {
     ContentProblemCollector findings = ContentProblemCollector.none();
     found.add(new InFolder(root, findings));
     return findings;
   }
 
-  private List<ContentProblem> problems() {
+  List<ContentProblem> problems() {
     Map<Path, Language> languages = new HashMap<>();
     return found.stream()
         .flatMap(each ->
@@ -119,9 +119,9 @@ final class CourseCatalogueReader {
     return new CourseOutlinePart(part.id(), part.title(), entries);
   }
 
-  private void checkAnchors(List<ParsedLesson> lessons) {
+  void checkAnchors(List<Lesson> lessons) {
     Map<String, Lesson> byId = new HashMap<>();
-    lessons.forEach(lesson -> byId.put(lesson.lesson().id(), lesson.lesson()));
+    lessons.forEach(lesson -> byId.put(lesson.id(), lesson));
     List<LessonAnchorLink> anchors =
         found.stream().flatMap(each -> each.findings().anchors().stream()).toList();
     for (LessonAnchorLink anchor : anchors) {

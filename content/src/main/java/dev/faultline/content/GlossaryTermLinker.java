@@ -55,7 +55,7 @@ final class GlossaryTermLinker {
 
   /// @param prose all in which names are looked for
   private GlossaryTermLinker(LinkResolver context, String prose) {
-    String lesson = context.lesson().id();
+    String lesson = ContentNamespace.local(context.lesson().id());
     Glossary glossary = context.site().glossary();
     this.language = context.language();
     this.asked = Pattern.compile("<a href=\"" + Glossary.url(language) + "#([a-z0-9-]+)\">");

@@ -33,7 +33,7 @@ final class LessonCache {
       return files.equals(now)
           && shared.equals(FolderFingerprint.ofAll(sharedFiles, shared))
           && glossary.equals(site.glossary())
-          && linked.stream().allMatch(other -> other.equals(site.lessons().get(other.id())));
+          && linked.stream().allMatch(other -> other.equals(site.lessons().get(ContentNamespace.local(other.id()))));
     }
 
     /// The lesson, of which what is found out later is told to `findings`.

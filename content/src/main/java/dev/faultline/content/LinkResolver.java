@@ -176,11 +176,9 @@ record LinkResolver(
   }
 
   private LinkDestination toExercise(String link, String lessonId, String name, int line) {
-    boolean there =
-        site.lesson(lessonId).map(found -> found.exercises().contains(name)).orElse(false);
-    return there
-        ? new LinkDestination.Address(exercisePath(lessonId, name))
-        : broken(link, line, "link.no-exercise", lessonId, name);
+    return site.lesson(lessonId).filter(found -> found.exercises().contains(name))
+ .<LinkDestination>map(found -> new LinkDestination.Address(exercisePath(found.id(), name)))
+ .orElseGet(() -> broken(link, line, "link.no-exercise", lessonId, name));
   }
 
   private LinkDestination toFile(

@@ -21,11 +21,15 @@ final class PrerequisiteValidator {
   /// Takes down what is wrong with the prerequisites of `lessons`, which all have been read.
   static void check(List<ParsedLesson> lessons, LinkTargets site) {
     PrerequisiteValidator all = new PrerequisiteValidator(site);
-    lessons.forEach(lesson -> all.lessons.put(lesson.lesson().id(), lesson));
+    lessons.forEach(lesson -> all.lessons.put(idOf(lesson), lesson));
     for (ParsedLesson lesson : lessons) {
       lesson.after().forEach(id -> all.checkKnown(lesson, id));
       all.walk(lesson, new ArrayList<>());
     }
+  }
+
+  private static String idOf(ParsedLesson parsed) {
+    return ContentNamespace.local(parsed.lesson().id());
   }
 
   private void checkKnown(ParsedLesson lesson, YamlScalar id) {
@@ -36,10 +40,10 @@ final class PrerequisiteValidator {
 
   /// @param path the lessons that led here, each built on the next
   private void walk(ParsedLesson lesson, List<String> path) {
-    if (!done.add(lesson.lesson().id())) {
+    if (!done.add(idOf(lesson))) {
       return;
     }
-    path.add(lesson.lesson().id());
+    path.add(idOf(lesson));
     for (YamlScalar id : lesson.after()) {
       int start = path.indexOf(id.value());
       if (start >= 0) {

@@ -55,8 +55,13 @@ public final class PuzzleValidator {
   /// The same; without the search for a shorter way it takes a fraction of the time.
   static List<String> complaints(Puzzle puzzle, Judge judge, boolean seeksShorter)
       throws InterruptedException {
+    return complaints(puzzle, judge.open(puzzle.strategy().submission()), seeksShorter);
+  }
+
+  /// The same for a puzzle whose strategy the caller has opened. This closes it.
+  public static List<String> complaints(Puzzle puzzle, Judge.Opening opening, boolean seeksShorter) {
     try {
-      return switch (judge.open(puzzle.strategy().submission())) {
+      return switch (opening) {
         case Judge.Opening.Opened(InteractiveRunner player) -> {
           try (player) {
             PuzzleValidator check = new PuzzleValidator(puzzle, player);

@@ -109,7 +109,7 @@ public final class OutlineYamlEditor {
   }
 
   /// The text with `lesson` at the end of the part `partId`.
-  String with(String partId, Title lesson) throws ScaffoldException {
+  public String with(String partId, Title lesson) throws ScaffoldException {
     Part part =
         part(partId).orElseThrow(() -> new ScaffoldException("there is no part '" + partId + "'"));
     SequenceNode listed = part.listed();

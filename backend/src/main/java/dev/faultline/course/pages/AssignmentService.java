@@ -145,11 +145,11 @@ final class AssignmentService {
             CourseFields.number("latePercent", form.latePercent(), 0, 100)),
         CourseFields.number("weight", form.weight(), 1, MAX_POINTS),
         Boolean.TRUE.equals(form.withholds()),
-        items(form.chosen(), existing.map(Assignment::items).orElse(List.of())));
+        items(course, form.chosen(), existing.map(Assignment::items).orElse(List.of())));
   }
 
   /// @param before may stay, even if they have been removed from the site
-  private List<AssignmentItem> items(
+  private List<AssignmentItem> items(Course course, 
       List<AssignmentForm.AssignmentItemForm> chosen, List<AssignmentItem> before) {
     if (chosen.isEmpty() || chosen.size() > MAX_ITEMS) {
       throw RequestRefusedException.field("items", "assignment-items", chosen.size(), MAX_ITEMS);
@@ -157,7 +157,7 @@ final class AssignmentService {
     Map<String, AssignmentItem> items = new LinkedHashMap<>();
     for (AssignmentForm.AssignmentItemForm typed : chosen) {
       AssignmentItem item = item(typed);
-      if (catalogue.label(item, Language.EN).url().isEmpty()
+      if (!catalogue.isAssignable(item, course.id())
           && before.stream()
               .noneMatch(it -> it.kind() == item.kind() && it.id().equals(item.id()))) {
         throw RequestRefusedException.field(

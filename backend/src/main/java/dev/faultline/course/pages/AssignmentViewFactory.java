@@ -1,5 +1,6 @@
 package dev.faultline.course.pages;
 
+import dev.faultline.content.ContentNamespace;
 import dev.faultline.content.Language;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.AssignmentTable;
@@ -30,7 +31,13 @@ final class AssignmentViewFactory {
   record ItemChoice(ItemCatalogue.ItemLabel label, String key, boolean isChosen, String points) {}
 
   /// @param title empty for items that are no longer on the site
-  record LessonChoices(String title, long chosen, List<ItemChoice> items) {}
+  record LessonChoices(String title, long chosen, List<ItemChoice> items) {
+
+    /// The course's own lessons start unfolded.
+    public boolean isUnfolded() {
+      return chosen > 0 || ContentNamespace.of(items.getFirst().label().id()).isPresent();
+    }
+  }
 
   record ExtensionView(CourseMember learner, Instant dueAt) {}
 
@@ -56,7 +63,7 @@ final class AssignmentViewFactory {
     List<LessonChoices> lessons =
         Stream.concat(
                 Stream.of(removed).filter(it -> !it.isEmpty()),
-                catalogue.byLesson(language).stream())
+                catalogue.byLesson(course.id(), language).stream())
             .map(labels -> choices(labels, points))
             .toList();
     Map<String, Object> model =

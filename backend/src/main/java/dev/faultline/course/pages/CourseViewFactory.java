@@ -1,6 +1,7 @@
 package dev.faultline.course.pages;
 
 import dev.faultline.content.Language;
+import dev.faultline.content.LessonBacklinks;
 import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
@@ -70,7 +71,11 @@ final class CourseViewFactory {
             .map(it -> view(it, now, language))
             .sorted(Comparator.comparing(it -> it.state().equals("closed")))
             .toList();
-    return Map.of("course", learner.course(), "assignments", opened, "total", own.total(now));
+    List<LessonBacklinks.Way> lessons =
+        items.ownLessons(learner.course().id()).stream()
+            .map(it -> new LessonBacklinks.Way("/" + language.code() + "/lessons/" + it.id(), it.text(language).title()))
+            .toList();
+    return Map.of("course", learner.course(), "assignments", opened, "total", own.total(now), "ownLessons", lessons);
   }
 
   private LearnerAssignmentView view(AssignmentGrade grade, Instant now, Language language) {

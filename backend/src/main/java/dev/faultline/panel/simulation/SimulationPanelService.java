@@ -110,6 +110,12 @@ public final class SimulationPanelService {
     return SimulationPanelViewFactory.of(run, run.opening(), false, language);
   }
 
+  /// The panel that `panel` describes, as it opens.
+  public SimulationPanelView opened(ShareLinkToken.Panel panel, Language language) {
+    SimulationPanelRun run = run(panel);
+    return SimulationPanelViewFactory.of(run, run.opening(), false, language);
+  }
+
   /// The run that `panel` says.
   ///
   /// @throws RequestRefusedException when what it begins with is not there any more
@@ -130,7 +136,7 @@ public final class SimulationPanelService {
           runs.exerciseOf(hash).map(ways::fromExercise).orElseGet(List::of);
       case ShareLinkToken.Base.Preset(String preset) ->
           panel.whose() instanceof ShareLinkToken.Whose.Author(String id, _)
-              ? ways.fromStrategy(id)
+              ? new LessonBacklinks(ways.catalogue().holding(id), language).fromStrategy(id)
               : ways.fromPanel(panel.engine(), preset);
     };
   }

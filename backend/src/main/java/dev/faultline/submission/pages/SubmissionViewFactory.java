@@ -116,7 +116,7 @@ final class SubmissionViewFactory {
 
   /// To the exercise in its lesson, while it is there.
   List<LessonBacklinks.Way> waysBack(StoredSubmission submission, Language language) {
-    return new LessonBacklinks(contentHolder.current().catalogue(), language)
+    return new LessonBacklinks(contentHolder.current().catalogue().holding(submission.exercise()), language)
         .fromExercise(submission.exercise());
   }
 

@@ -28,7 +28,11 @@ public final class LearnerProgress {
   /// @param at when that was last
   record Touch(boolean done, Instant at) {}
 
-  boolean isDone(String step) {
+  Set<String> touchedSteps() {
+return touched.keySet();
+}
+
+boolean isDone(String step) {
     Touch touch = touched.get(step);
     return touch != null && touch.done();
   }

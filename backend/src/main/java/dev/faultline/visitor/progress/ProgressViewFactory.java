@@ -1,5 +1,6 @@
 package dev.faultline.visitor.progress;
 
+import dev.faultline.content.ContentNamespace;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
@@ -12,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
@@ -47,19 +49,20 @@ public final class ProgressViewFactory {
     Map<String, ExerciseProgress> byExercise =
         reached.stream().collect(Collectors.toMap(ExerciseProgress::exercise, Function.identity()));
     Set<String> solved = quizzes.of(visitor).keySet();
+List<Lesson> lessons = lessonsWith(Stream.concat(standing.touchedSteps().stream(), solved.stream()));
     return new ProgressView(
         language.code(),
         standing.next().map(next -> goOn(next, standing, catalogue, language)).orElse(null),
-        catalogue.lessons().stream()
+        lessons.stream()
             .filter(lesson -> isTouched(lesson, standing) || countSolved(lesson, solved) > 0)
             .map(lesson -> lesson(lesson, standing, solved, language))
             .toList(),
-        catalogue.lessons().stream()
+        lessons.stream()
             .flatMap(lesson -> lesson.steps().stream())
             .filter(step -> standing.isDone(step) || standing.isBegun(step))
             .map(step -> step(step, standing.isDone(step), byExercise.get(step), language))
             .toList(),
-        catalogue.lessons().stream()
+        lessons.stream()
             .flatMap(lesson -> lesson.quizIds().stream())
             .filter(solved::contains)
             .map(id -> new ProgressView.SolvedQuiz(id, say("progress.quiz", language)))
@@ -70,10 +73,18 @@ public final class ProgressViewFactory {
   public List<QuizScore> quizScores(ProgressView progress, Language language) {
     Set<String> solved =
         progress.quizzes().stream().map(ProgressView.SolvedQuiz::id).collect(Collectors.toSet());
-    return contentHolder.current().catalogue().lessons().stream()
+    return lessonsWith(solved.stream()).stream()
         .filter(lesson -> countSolved(lesson, solved) > 0)
         .map(lesson -> quizScore(lesson, countSolved(lesson, solved), language))
         .toList();
+  }
+
+  /// The site's lessons, and those of each course that one of `ids` belongs to.
+  private List<Lesson> lessonsWith(Stream<String> ids) {
+    CourseCatalogue site = contentHolder.current().catalogue();
+    Stream<CourseCatalogue> courses =
+        ids.sorted().flatMap(id -> ContentNamespace.of(id).stream()).distinct().flatMap(namespace -> site.course(namespace).stream());
+    return Stream.concat(Stream.of(site), courses).flatMap(it -> it.lessons().stream()).toList();
   }
 
   /// A visitor's result in the quizzes of one lesson.

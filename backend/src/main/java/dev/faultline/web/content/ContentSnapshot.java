@@ -35,6 +35,11 @@ public record ContentSnapshot(
     UNSOUND
   }
 
+  /// The snapshot whose catalogue lists `id`: that of its course, or else this one.
+  public ContentSnapshot holding(String id) {
+    return new ContentSnapshot(number, catalogue.holding(id), closed, edited, problems);
+  }
+
   /// Whether `exercise` can be answered.
   public boolean isOpen(Exercise exercise) {
     return !closed.containsKey(exercise.id());

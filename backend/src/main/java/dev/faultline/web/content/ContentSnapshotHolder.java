@@ -34,6 +34,7 @@ public final class ContentSnapshotHolder {
   private volatile ContentSnapshot current;
   private List<ContentProblem> figureProblems = List.of();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private volatile CourseCatalogue.CourseLookup courses = (_, _) -> Optional.empty();
 
   /// With what is in `loader`.
   public ContentSnapshotHolder(ContentLoader loader) {
@@ -47,12 +48,22 @@ public final class ContentSnapshotHolder {
     // So that a page of the last run of this server shows an edition that is not this one.
     this.current =
         new ContentSnapshot(
-            System.currentTimeMillis(), read, proofs.closed(read), List.of(), problems());
+            System.currentTimeMillis(), withCourses(read), proofs.closed(read), List.of(), problems());
   }
 
   /// What is shown now.
   public ContentSnapshot current() {
     return current;
+  }
+
+  /// Lets every snapshot find courses' content through `lookup`. It is asked each time, so a
+  /// version that another node has published is used immediately.
+  public void serveCourses(CourseCatalogue.CourseLookup lookup) {
+    courses = lookup;
+  }
+
+  private CourseCatalogue withCourses(CourseCatalogue catalogue) {
+    return catalogue.withCourses((site, namespace) -> courses.find(site, namespace));
   }
 
   /// Calls `then` after every change, on the thread that made it.
@@ -119,7 +130,7 @@ public final class ContentSnapshotHolder {
     Map<String, Exercise> earlier = proofs.inPlaceOfEdits(read);
     boolean keeps = isSame && earlier.equals(inPlaceOfEdits);
     inPlaceOfEdits = earlier;
-    CourseCatalogue shown = keeps ? current.catalogue() : read.with(earlier);
+    CourseCatalogue shown = keeps ? current.catalogue() : withCourses(read.with(earlier));
     Map<String, Closed> closed = proofs.closed(shown);
     boolean looksSame = keeps && current.closed().equals(closed);
     long number = looksSame ? current.number() : current.number() + 1;

@@ -1,0 +1,115 @@
+package dev.faultline.authoring;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.faultline.authoring.store.ContentCheckout;
+import dev.faultline.authoring.store.ContentTree;
+import dev.faultline.authoring.store.CourseContentStore;
+import dev.faultline.authoring.store.CourseFileTable;
+import dev.faultline.content.ContentNamespace;
+import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.CourseContent;
+import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.content.ContentSnapshotHolder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+
+/// Reads a course's content when it is first needed, and again when its hash in the database has
+/// changed. That hash is read for every use, so all nodes serve the same version. Nothing is read
+/// at startup.
+@Component
+public final class CourseContentCache implements AutoCloseable {
+
+  private static final int MAX_NAMESPACES = 100;
+  private static final int MAX_ATTEMPTS = 5;
+
+  private final CourseContentStore store;
+  private final CourseFileTable files;
+  private final ContentSnapshotHolder holder;
+  private final Cache<ContentNamespace, CachedCourse> cache =
+      Caffeine.newBuilder()
+          .maximumSize(MAX_NAMESPACES)
+          .expireAfterAccess(Duration.ofHours(12))
+          .executor(Runnable::run)
+          .<ContentNamespace, CachedCourse>removalListener((_, cached, _) -> Objects.requireNonNull(cached).close())
+          .build();
+
+  CourseContentCache(CourseContentStore store, CourseFileTable files, ContentSnapshotHolder holder) {
+    this.store = store;
+    this.files = files;
+    this.holder = holder;
+    holder.serveCourses((site, namespace) -> find(site, namespace).map(CourseContent::catalogue));
+  }
+
+  public CourseContent draft(UUID course) {
+    return of(ContentNamespace.draft(course));
+  }
+
+  public CourseContent of(ContentNamespace namespace) {
+    return find(holder.current().catalogue(), namespace).orElseGet(() -> CourseContent.empty(List.of()));
+  }
+
+  @Override
+  public void close() {
+    cache.invalidateAll();
+  }
+
+  private Optional<CourseContent> find(CourseCatalogue site, ContentNamespace namespace) {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      Optional<CourseContentStore.ContentHead> head = store.head(namespace);
+      if (head.isEmpty()) {
+        return Optional.empty();
+      }
+      Optional<CourseContent> content = cache.get(namespace, CachedCourse::new).at(head.get(), site);
+      if (content.isPresent()) {
+        return content;
+      }
+    }
+    throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "busy");
+  }
+
+  /// The lock protects only this node's copy of the files.
+  private final class CachedCourse {
+
+    private final ContentNamespace namespace;
+    private final ContentCheckout checkout = new ContentCheckout();
+    private CourseContent content = CourseContent.empty(List.of());
+    private @Nullable CourseCatalogue builtOn;
+    private String hash = "";
+    private boolean isClosed;
+
+    CachedCourse(ContentNamespace namespace) {
+      this.namespace = namespace;
+    }
+
+    /// Empty if the draft changed, or this entry was evicted, in the meantime.
+    @SuppressWarnings("ReferenceEquality") // Each change of the site makes a new catalogue.
+    synchronized Optional<CourseContent> at(CourseContentStore.ContentHead head, CourseCatalogue site) {
+      if (isClosed) {
+        return Optional.empty();
+      }
+      if (!hash.equals(head.hash()) || builtOn != site) {
+        ContentTree tree = store.tree(namespace);
+        hash = "";
+        if (!checkout.update(head.course(), tree, files)) {
+          return Optional.empty();
+        }
+        content = checkout.read(site, namespace);
+        hash = tree.hash();
+        builtOn = site;
+      }
+      return Optional.of(content);
+    }
+
+    synchronized void close() {
+      isClosed = true;
+      checkout.close();
+    }
+  }
+}

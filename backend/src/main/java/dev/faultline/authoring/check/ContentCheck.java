@@ -1,0 +1,61 @@
+package dev.faultline.authoring.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/// The progress or the result of checking one draft. It is stored as JSON.
+///
+/// @param treeHash of the draft
+/// @param scores the new score of each submission that was graded with the draft's exercises
+/// @param affected how many submissions belong to exercises whose grading has changed
+public record ContentCheck(
+    UUID id, String treeHash, CheckState state, List<CheckStep> steps, Map<UUID, Integer> scores, int affected) {
+
+  public ContentCheck {
+    steps = List.copyOf(steps);
+    scores = Map.copyOf(scores);
+  }
+
+  /// The state of a check or of one step.
+  public enum CheckState {
+    WAITING,
+    RUNNING,
+    PASSED,
+    FAILED,
+    /// It ran out of time, its server stopped, or the grader failed.
+    STOPPED
+  }
+
+  /// The validation of one exercise, one puzzle, or one lesson's figures.
+  ///
+  /// @param file where its problems are fixed
+  /// @param key a hash of everything that its result depends on
+  /// @param strategies the names of the strategies that it runs
+  public record CheckStep(String title, String file, String key, List<String> strategies, CheckState state, List<String> problems) {
+
+    public CheckStep {
+      strategies = List.copyOf(strategies);
+      problems = List.copyOf(problems);
+    }
+
+    CheckStep with(CheckState next, List<String> found) {
+      return new CheckStep(title, file, key, strategies, next, found);
+    }
+  }
+
+  ContentCheck with(CheckState next) {
+    return new ContentCheck(id, treeHash, next, steps, scores, affected);
+  }
+
+  ContentCheck withStep(int index, CheckState next, List<String> problems) {
+    List<CheckStep> changed = new ArrayList<>(steps);
+    changed.set(index, steps.get(index).with(next, problems));
+    return new ContentCheck(id, treeHash, state, changed, scores, affected);
+  }
+
+  ContentCheck withScores(Map<UUID, Integer> graded, int of) {
+    return new ContentCheck(id, treeHash, state, steps, graded, of);
+  }
+}

@@ -1,0 +1,64 @@
+package dev.faultline.authoring.check;
+
+import dev.faultline.authoring.check.ContentCheck.CheckState;
+import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.Language;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Service;
+
+/// Starts checks of drafts. A node validates one exercise at a time, for all courses together.
+@Service
+public final class ContentCheckService implements AutoCloseable {
+
+  private static final Duration LIMIT = Duration.ofMinutes(10);
+
+  private final DraftSnapshotReader drafts;
+  private final ContentCheckTable table;
+  private final ValidationPlanner planner;
+  private final GradePreview preview;
+  private final ExecutorService worker =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("course-check").factory());
+
+  ContentCheckService(DraftSnapshotReader drafts, ContentCheckTable table, ValidationPlanner planner, GradePreview preview) {
+    this.drafts = drafts;
+    this.table = table;
+    this.planner = planner;
+    this.preview = preview;
+  }
+
+  /// Checks the course's draft in the background. What passed the last check unchanged is skipped.
+  public void start(UUID course, Language language) {
+    Optional<ContentCheck> last = table.latest(course);
+    Set<String> passed =
+        last.stream().flatMap(it -> it.steps().stream()).filter(it -> it.state() == CheckState.PASSED).map(ContentCheck.CheckStep::key).collect(Collectors.toSet());
+    DraftSnapshotReader.DraftSnapshot draft = drafts.read(course);
+    if (last.filter(it -> it.state() == CheckState.RUNNING && it.treeHash().equals(draft.hash())).isPresent()) {
+      return;
+    }
+    CourseCatalogue catalogue = draft.content().catalogue();
+    List<ValidationPlanner.Validation> plan = planner.plan(catalogue, draft.root(), language);
+    List<ContentCheck.CheckStep> steps =
+        plan.stream().map(ValidationPlanner.Validation::step).map(it -> passed.contains(it.key()) ? it.with(CheckState.PASSED, List.of()) : it).toList();
+    boolean isReadable = draft.content().errors().isEmpty();
+    ContentCheck check =
+        new ContentCheck(UUID.randomUUID(), draft.hash(), isReadable ? CheckState.RUNNING : CheckState.FAILED, steps, Map.of(), 0);
+    table.begin(course, check);
+    if (isReadable) {
+      ContentCheckRun run = new ContentCheckRun(course, check, table, worker, LIMIT);
+      Thread.ofVirtual().name("course-check-run").start(() -> run.run(plan, preview, catalogue));
+    }
+  }
+
+  @Override
+  public void close() {
+    worker.shutdownNow();
+  }
+}

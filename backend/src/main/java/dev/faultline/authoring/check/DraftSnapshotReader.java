@@ -1,0 +1,34 @@
+package dev.faultline.authoring.check;
+
+import dev.faultline.authoring.store.ContentCheckout;
+import dev.faultline.authoring.store.ContentTree;
+import dev.faultline.authoring.store.CourseContentStore;
+import dev.faultline.authoring.store.CourseFileTable;
+import dev.faultline.content.ContentNamespace;
+import dev.faultline.content.CourseContent;
+import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.content.ContentSnapshotHolder;
+import java.nio.file.Path;
+import java.util.UUID;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+
+/// Reads a draft under the ids that it will have when it is published, since verdicts depend on
+/// those.
+@Component
+record DraftSnapshotReader(CourseContentStore store, CourseFileTable files, ContentSnapshotHolder holder) {
+
+  /// @param root where its files were while they were read
+  record DraftSnapshot(CourseContent content, Path root, String hash) {}
+
+  DraftSnapshot read(UUID course) {
+    ContentTree tree = store.draft(course);
+    try (ContentCheckout checkout = new ContentCheckout()) {
+      if (!checkout.update(course, tree, files)) {
+        throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-unchecked");
+      }
+      CourseContent content = checkout.read(holder.current().catalogue(), ContentNamespace.published(course));
+      return new DraftSnapshot(content, checkout.root(), tree.hash());
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package dev.faultline.authoring.check;
+
+import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.Exercise;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.MemberAssignment;
+import dev.faultline.course.grade.AssignmentGrade;
+import dev.faultline.course.grade.GradeService;
+import dev.faultline.course.grade.LearnerGrades;
+import dev.faultline.course.review.AssignedExercises;
+import dev.faultline.course.review.ClassSubmissionReader;
+import dev.faultline.grader.GradingProgressListener;
+import dev.faultline.grader.Submission;
+import dev.faultline.grader.Verdict;
+import dev.faultline.submission.SubmissionTable;
+import dev.faultline.submission.grading.GraderGateway;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import org.springframework.stereotype.Component;
+
+/// Predicts how a draft changes existing grades, by grading the learners' submissions with it.
+@Component
+public final class GradePreview {
+
+  private final AssignedExercises assigned;
+  private final ClassSubmissionReader reader;
+  private final SubmissionTable submissions;
+  private final GraderGateway grader;
+  private final GradeService grades;
+
+  /// A learner's grade for an assignment, in percent.
+  public record PredictedGrade(String learner, String assignment, String before, String after) {}
+
+  /// A *Submit*, and the changed exercise that it is to be graded with.
+  record AffectedSubmission(UUID id, Exercise exercise) {}
+
+  GradePreview(AssignedExercises assigned, ClassSubmissionReader reader, SubmissionTable submissions, GraderGateway grader, GradeService grades) {
+    this.assigned = assigned;
+    this.reader = reader;
+    this.submissions = submissions;
+    this.grader = grader;
+    this.grades = grades;
+  }
+
+  /// The grades that differ if the submissions in `scores` get those scores.
+  public List<PredictedGrade> changes(UUID course, Map<UUID, Integer> scores) {
+    if (scores.isEmpty()) {
+      return List.of();
+    }
+    Map<MemberAssignment, Double> current = new HashMap<>();
+    for (LearnerGrades row : grades.gradebook(course)) {
+      row.assignments().forEach(it -> current.put(new MemberAssignment(row.member().id(), it.assignment().id()), it.percent()));
+    }
+    List<PredictedGrade> changes = new ArrayList<>();
+    for (LearnerGrades row : grades.gradebookWith(course, scores)) {
+      for (AssignmentGrade it : row.assignments()) {
+        double before = current.getOrDefault(new MemberAssignment(row.member().id(), it.assignment().id()), it.percent());
+        if (before != it.percent()) {
+          changes.add(new PredictedGrade(row.member().name(), it.assignment().title(), AssignmentGrade.format(before), AssignmentGrade.format(it.percent())));
+        }
+      }
+    }
+    return changes;
+  }
+
+  /// The graded submissions to assigned exercises that `next` grades differently.
+  List<AffectedSubmission> affected(UUID course, CourseCatalogue next) {
+    List<AffectedSubmission> affected = new ArrayList<>();
+    List<CourseMember> learners = assigned.learners(course);
+    for (Exercise published : assigned.of(course)) {
+      next.exercise(published.id())
+          .filter(it -> !it.spec().version().equals(published.spec().version()))
+          .ifPresent(exercise ->
+              learners.stream()
+                  .flatMap(learner -> reader.of(learner, exercise.id()).stream())
+                  .filter(it -> it.isSubmit() && it.verdict().isPresent())
+                  .forEach(it -> affected.add(new AffectedSubmission(it.id(), exercise))));
+    }
+    return affected;
+  }
+
+  /// Reads the submission now, and returns the work that grades it. That work returns no score if
+  /// the grader fails.
+  Callable<Optional<Integer>> grading(AffectedSubmission affected) {
+    Optional<Submission> submission = submissions.find(affected.id()).map(it -> new Submission(affected.exercise().spec(), it.files(), it.mode()));
+    return () ->
+        submission
+            .map(it -> grader.judge(it, GradingProgressListener.NONE))
+            .filter(it -> it.verdict() != Verdict.Kind.INCONCLUSIVE)
+            .map(Verdict::score);
+  }
+}

@@ -1,0 +1,42 @@
+package dev.faultline.authoring.check;
+
+import dev.faultline.authoring.store.CourseContentStore;
+import dev.faultline.course.CourseAuditLog;
+import dev.faultline.course.CourseMember;
+import dev.faultline.web.RequestRefusedException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Service;
+
+/// Publishes a draft that has passed its check.
+@Service
+public final class PublishService {
+
+  private final CourseContentStore store;
+  private final ContentCheckTable checks;
+  private final CourseAuditLog audit;
+
+  PublishService(CourseContentStore store, ContentCheckTable checks, CourseAuditLog audit) {
+    this.store = store;
+    this.checks = checks;
+    this.audit = audit;
+  }
+
+  /// The check of the present draft, if there is one.
+  public Optional<ContentCheck> currentCheck(UUID course) {
+    return checks.latest(course).filter(it -> it.treeHash().equals(store.draft(course).hash()));
+  }
+
+  /// @param check the id of the check whose result the instructor has seen
+  /// @throws RequestRefusedException with 409 unless that check has passed the present draft
+  public void publish(CourseMember instructor, String check) {
+    ContentCheck passed =
+        checks
+            .latest(instructor.course())
+            .filter(it -> it.id().toString().equals(check) && it.state() == ContentCheck.CheckState.PASSED)
+            .orElseThrow(() -> RequestRefusedException.of(HttpStatus.CONFLICT, "content-unchecked"));
+    store.publish(instructor, passed.treeHash(), () -> audit.append(instructor, Optional.empty(), "content-published", List.of()));
+  }
+}

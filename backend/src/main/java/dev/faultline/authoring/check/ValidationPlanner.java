@@ -1,0 +1,86 @@
+package dev.faultline.authoring.check;
+
+import dev.faultline.authoring.store.ContentTree;
+import dev.faultline.content.AuthorDemoStrategy;
+import dev.faultline.content.ContentFolders;
+import dev.faultline.content.ContentProblem;
+import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.Exercise;
+import dev.faultline.content.FigureValidator;
+import dev.faultline.content.Language;
+import dev.faultline.content.Lesson;
+import dev.faultline.content.LessonBlock;
+import dev.faultline.content.LessonText;
+import dev.faultline.content.Puzzle;
+import dev.faultline.content.PuzzleValidator;
+import dev.faultline.grader.Judge;
+import dev.faultline.grader.SourceFile;
+import dev.faultline.panel.simulation.AuthorStrategyRunner;
+import dev.faultline.submission.grading.GraderGateway;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/// Lists the validations that a course's content needs. They run in the grader's jailed processes.
+@Component
+final class ValidationPlanner {
+
+  private final GraderGateway grader;
+
+  /// A step, and the work that returns its problems.
+  record Validation(ContentCheck.CheckStep step, Callable<List<String>> work) {}
+
+  ValidationPlanner(GraderGateway grader) {
+    this.grader = grader;
+  }
+
+  List<Validation> plan(CourseCatalogue catalogue, Path root, Language language) {
+    List<Validation> plan = new ArrayList<>();
+    for (Exercise it : catalogue.exercises()) {
+      List<SourceFile> sources = Stream.concat(it.strategies().stream(), it.solutions().keySet().stream()).toList();
+      String key = it.spec().version() + it.wrong() + it.solutions();
+      Path file = root.relativize(catalogue.folderOf(it).resolve("exercise.yaml"));
+      plan.add(new Validation(step(it.title().in(language), file, key, sources), () -> grader.complaints(it)));
+    }
+    for (Puzzle it : catalogue.puzzles()) {
+      Path file = root.relativize(catalogue.folderOf(it).resolve("exercise.yaml"));
+      plan.add(
+          new Validation(
+              step(it.title().in(language), file, it.version() + it.shortest(), List.of(it.strategy().source())),
+              () -> PuzzleValidator.complaints(it, grader.open(it.strategy().submission()), /* seeksShorter= */ false)));
+    }
+    FigureValidator figures = new FigureValidator(catalogue, ContentFolders.only(root), new AuthorStrategyRunner(grader::open));
+    for (Lesson it : catalogue.lessons()) {
+      List<LessonBlock.Trace> traces = it.traces(language);
+      List<SourceFile> sources = traces.stream().flatMap(trace -> trace.strategies().values().stream()).map(AuthorDemoStrategy::source).distinct().toList();
+      if (!sources.isEmpty()) {
+        LessonText text = it.text(language);
+        Path file = root.relativize(catalogue.folderOfLesson(it.id()).orElseThrow().resolve("lesson." + text.language().code() + ".md"));
+        plan.add(
+            new Validation(
+                step(text.title(), file, traces.stream().map(trace -> trace.figure().script()).toList().toString(), sources),
+                () -> figures.check(List.of(it)).stream().map(problem -> describe(problem, language)).toList()));
+      }
+    }
+    return plan;
+  }
+
+  private static String describe(ContentProblem problem, Language language) {
+    return Path.of(problem.file()).getFileName() + ":" + problem.line() + ": " + problem.what(language) + " — " + problem.fix(language);
+  }
+
+  private static ContentCheck.CheckStep step(String title, Path file, String key, List<SourceFile> sources) {
+    String all = Judge.VERSION + " " + file + key + sources;
+    return new ContentCheck.CheckStep(
+        title,
+        file.toString().replace('\\', '/'),
+        ContentTree.hashOf(all.getBytes(StandardCharsets.UTF_8)),
+        sources.stream().map(it -> it.name().replace(".java", "")).toList(),
+        ContentCheck.CheckState.WAITING,
+        List.of());
+  }
+}

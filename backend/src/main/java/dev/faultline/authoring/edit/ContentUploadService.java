@@ -1,0 +1,91 @@
+package dev.faultline.authoring.edit;
+
+import dev.faultline.authoring.store.ContentCheckout;
+import dev.faultline.authoring.store.ContentTree;
+import dev.faultline.authoring.store.CourseContentStore;
+import dev.faultline.authoring.store.DraftFolder;
+import dev.faultline.content.Language;
+import dev.faultline.course.CourseMember;
+import dev.faultline.importer.ImportException;
+import dev.faultline.importer.ImportOptions;
+import dev.faultline.importer.ImportReport;
+import dev.faultline.importer.NotesImporter;
+import dev.faultline.web.RequestRefusedException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Service;
+
+/// Takes an uploaded file: a content folder replaces the draft, and notes are imported into it.
+@Service
+public final class ContentUploadService {
+
+  private final CourseContentStore store;
+  private final BuiltInContent builtIn;
+
+  ContentUploadService(CourseContentStore store, BuiltInContent builtIn) {
+    this.store = store;
+    this.builtIn = builtIn;
+  }
+
+  /// @param name of a Markdown file or a zip file
+  /// @return what the import wants the author to look at
+  public List<String> upload(CourseMember author, String name, byte[] content, Language language) {
+    if (!name.matches("(?i)[^/]+\\.(zip|md|markdown)")) {
+      throw RequestRefusedException.field("file", "content-upload-type", RequestRefusedException.shown(name));
+    }
+    boolean isZip = name.toLowerCase(Locale.ROOT).endsWith(".zip");
+    Map<String, byte[]> files = isZip ? CourseArchive.read(name, content) : Map.of(name, content);
+    if (files.containsKey(CourseOutlineEditor.FILE)) {
+      return store.edit(author, draft -> {
+        draft.reset(ContentTree.EMPTY);
+        files.forEach(draft::write);
+        return List.of();
+      });
+    }
+    Set<String> tops = files.keySet().stream().map(path -> path.split("/", 2)[0]).collect(Collectors.toSet());
+    String folder = tops.size() == 1 ? "" : name.substring(0, name.lastIndexOf('.')) + "/";
+    try (ContentCheckout notes = new ContentCheckout()) {
+      for (Map.Entry<String, byte[]> file : files.entrySet()) {
+        notes.write(folder + file.getKey(), file.getValue());
+      }
+      Path source = notes.root().resolve(folder.isEmpty() ? tops.iterator().next() : folder);
+      return store.edit(author, draft -> importInto(draft, source, language));
+    } catch (FileSystemException | InvalidPathException _) {
+      throw RequestRefusedException.field("file", "content-zip", name);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private List<String> importInto(DraftFolder draft, Path source, Language language) {
+    try (ContentCheckout target = new ContentCheckout()) {
+      if (draft.has(CourseOutlineEditor.FILE)) {
+        Files.writeString(target.root().resolve(CourseOutlineEditor.FILE), draft.text(CourseOutlineEditor.FILE));
+      }
+      try {
+        ImportReport report = new NotesImporter(builtIn.root(), ImportOptions.defaults()).importInto(source, target.root());
+        BuiltInContent.filesOf(target.root()).forEach((path, content) -> {
+          if (draft.has(path) && !path.equals(CourseOutlineEditor.FILE)) {
+            throw RequestRefusedException.field("file", "content-clash", path, path);
+          }
+          draft.write(path, content);
+        });
+        return report.notices().stream().map(it -> it.file() + ":" + it.line() + ": " + it.message().text(language)).toList();
+      } catch (ImportException e) {
+        String reason = e.text(language).replace(target.root().toString(), CourseOutlineEditor.FILE).replace(source.getParent() + "/", "");
+        throw RequestRefusedException.field("file", "content-import", reason);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

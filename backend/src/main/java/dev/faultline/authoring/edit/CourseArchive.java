@@ -1,0 +1,96 @@
+package dev.faultline.authoring.edit;
+
+import dev.faultline.authoring.store.ContentLimits;
+import dev.faultline.authoring.store.ContentTree;
+import dev.faultline.authoring.store.CourseFileTable;
+import dev.faultline.web.RequestRefusedException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+import org.springframework.http.HttpStatus;
+
+/// Reads and writes a content folder as a zip file.
+public final class CourseArchive {
+
+  /// Counts folders and hidden files too, such as those of git.
+  private static final int MAX_ENTRIES = 20_000;
+
+  private CourseArchive() {}
+
+  /// The same files always make the same bytes.
+  public static byte[] write(UUID course, ContentTree tree, CourseFileTable files) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipOutputStream zip = new ZipOutputStream(bytes, StandardCharsets.UTF_8)) {
+      for (String path : tree.files().keySet()) {
+        ZipEntry entry = new ZipEntry(path);
+        entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
+        zip.putNextEntry(entry);
+        zip.write(files.read(course, tree.hashAt(path)).orElseThrow(() -> RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "busy")));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return bytes.toByteArray();
+  }
+
+  /// The files by path, without hidden ones and without a folder that contains them all. A symbolic
+  /// link becomes an ordinary file that contains its target's name.
+  static Map<String, byte[]> read(String name, byte[] zip) {
+    for (Charset names : List.of(StandardCharsets.UTF_8, Charset.forName("GB18030"), Charset.forName("IBM437"))) {
+      try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(zip), names)) {
+        Map<String, byte[]> files = entries(in);
+        if (!files.isEmpty()) {
+          return withoutCommonFolder(files);
+        }
+      } catch (IOException | IllegalArgumentException _) {
+        // The names may be in the next encoding.
+      }
+    }
+    throw RequestRefusedException.field("file", "content-zip", name);
+  }
+
+  static boolean isHidden(String path) {
+    return Stream.of(path.split("/", -1)).anyMatch(name -> name.equals("__MACOSX") || name.matches("\\.(?!\\.?$).*"));
+  }
+
+  private static Map<String, byte[]> entries(ZipInputStream in) throws IOException {
+    Map<String, byte[]> files = new TreeMap<>();
+    int room = ContentLimits.MAX_TOTAL_MEBIBYTES << 20;
+    int count = 0;
+    for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+      byte[] content = in.readNBytes(room + 1);
+      room -= content.length;
+      String path = entry.getName().replace('\\', '/').replaceFirst("^\\./", "");
+      if (!path.isEmpty() && !path.endsWith("/") && !isHidden(path) && files.put(ContentLimits.checkedPath(path), content) != null) {
+        throw RequestRefusedException.field("file", "content-clash", path, path);
+      }
+      if (room < 0 || ++count > MAX_ENTRIES || files.size() > ContentLimits.MAX_FILES) {
+        throw ContentLimits.tooLarge();
+      }
+    }
+    return files;
+  }
+
+  /// Notes keep their folder, whose name becomes the title of their part.
+  private static Map<String, byte[]> withoutCommonFolder(Map<String, byte[]> files) {
+    String prefix = files.keySet().iterator().next().split("/", 2)[0] + "/";
+    if (!files.containsKey(prefix + CourseOutlineEditor.FILE) || !files.keySet().stream().allMatch(path -> path.startsWith(prefix))) {
+      return files;
+    }
+    Map<String, byte[]> inner = new TreeMap<>();
+    files.forEach((path, content) -> inner.put(path.substring(prefix.length()), content));
+    return inner;
+  }
+}

@@ -1,0 +1,58 @@
+package dev.faultline.authoring.edit;
+
+import dev.faultline.authoring.store.DraftFolder;
+import dev.faultline.cli.scaffold.OutlineYamlEditor;
+import dev.faultline.cli.scaffold.ScaffoldException;
+import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.Language;
+import dev.faultline.web.RequestRefusedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.springframework.http.HttpStatus;
+
+/// Adds lessons to a draft's `outline.yaml`, and removes them.
+final class CourseOutlineEditor {
+
+  static final String FILE = "outline.yaml";
+  private static final String PART = "my-lessons";
+
+  private CourseOutlineEditor() {}
+
+  /// Lists a new lesson whose id starts with `wanted`, and returns its place.
+  static LessonLocation add(DraftFolder draft, String wanted, String title, Language language, CourseCatalogue site) {
+    try {
+      OutlineYamlEditor outline = OutlineYamlEditor.read(draft.has(FILE) ? draft.text(FILE) : "parts:\n");
+      List<String> taken = new ArrayList<>(outline.lessonIds());
+      LessonLocation.all(draft.tree()).forEach(it -> taken.add(it.id()));
+      site.parts().forEach(part -> part.entries().forEach(it -> taken.add(it.id())));
+      String id = LessonLocation.unique(wanted, taken::contains);
+      OutlineYamlEditor.Title entry = new OutlineYamlEditor.Title(id, language == Language.ZH ? title : "", language == Language.EN ? title : "");
+      draft.write(
+          FILE,
+          outline.partIds().contains(PART)
+              ? outline.with(PART, entry)
+              : outline.withParts(Map.of(new OutlineYamlEditor.Title(PART, "本课程", "This course"), List.of(entry))));
+      String part =
+          draft.tree().below("lessons").stream().map(path -> path.split("/", -1)[1]).filter(name -> name.matches("([0-9]+-)?" + PART)).findFirst().orElse(PART);
+      return new LessonLocation("lessons/" + part + "/" + id);
+    } catch (ScaffoldException e) {
+      throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-outline", String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// Removes the lesson's line, and its part if that is then empty. An entry that an author has
+  /// spread over several lines stays, as a planned lesson.
+  static void remove(DraftFolder draft, LessonLocation lesson) {
+    String outline =
+        draft.text(FILE).replace("\r\n", "\n")
+            .replaceFirst("(?m)^ *- \\{ *id: " + Pattern.quote(lesson.id()) + ",.*\\} *\\n", "")
+            .replaceFirst("(?m)^( *)- id: .*\\n(?: +(?:zh|en): .*\\n){0,2} +lessons: *\\n(?=\\s*\\z|\\n*\\1- id: )", "");
+    if (outline.strip().equals("parts:")) {
+      draft.delete(FILE);
+    } else {
+      draft.write(FILE, outline);
+    }
+  }
+}

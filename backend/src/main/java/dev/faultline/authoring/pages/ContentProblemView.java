@@ -1,0 +1,27 @@
+package dev.faultline.authoring.pages;
+
+import dev.faultline.authoring.store.ContentLimits;
+import dev.faultline.content.ContentProblem;
+import dev.faultline.content.CourseContent;
+import java.util.Comparator;
+import java.util.List;
+
+/// A problem in a draft, with the link to its line.
+record ContentProblemView(String file, int line, boolean warning, String place, String text, String url) {
+
+  private static final int MAX_SHOWN = 100;
+
+  /// Errors first.
+  static List<ContentProblemView> of(CourseContent content, ContentUrls urls) {
+    return content.problems().stream()
+        .sorted(Comparator.comparing(ContentProblem::isWarning))
+        .limit(MAX_SHOWN)
+        .map(it ->
+            new ContentProblemView(
+                it.file(), it.line(), it.isWarning(),
+                it.file().replaceFirst("^lessons/[^/]+/", "") + ":" + it.line(),
+                (it.what(urls.language()) + " — " + it.fix(urls.language())).replace(it.folder() + "/", ""),
+                ContentLimits.isText(it.file()) ? urls.editor(it.file()) + "#L" + it.line() : urls.editor("outline.yaml")))
+        .toList();
+  }
+}

@@ -1,0 +1,41 @@
+package dev.faultline.authoring.pages;
+
+import dev.faultline.authoring.edit.LessonLocation;
+import dev.faultline.content.ContentNamespace;
+import dev.faultline.content.Language;
+import dev.faultline.course.Course;
+import dev.faultline.web.RequestLanguageResolver;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.springframework.web.server.ServerWebExchange;
+
+/// The addresses of a course's authoring pages.
+record ContentUrls(UUID course, Language language) {
+
+  static final String ROUTE = "/{language:zh|en}/courses/{course}/content";
+
+  static ContentUrls of(UUID course, ServerWebExchange exchange) {
+    return new ContentUrls(course, RequestLanguageResolver.of(exchange.getRequest()));
+  }
+
+  String base() {
+    return "/" + language.code() + "/courses/" + course + "/content";
+  }
+
+  String editor(String path) {
+    return base() + "/edit?file=" + URLEncoder.encode(path, StandardCharsets.UTF_8);
+  }
+
+  /// The learner's page for the draft of `lesson`.
+  String preview(LessonLocation lesson) {
+    return "/" + language.code() + "/lessons/" + ContentNamespace.draft(course).qualify(lesson.id());
+  }
+
+  /// The model that every authoring page starts with.
+  Map<String, Object> model(Course of) {
+    return new HashMap<>(Map.of("course", of, "base", base()));
+  }
+}

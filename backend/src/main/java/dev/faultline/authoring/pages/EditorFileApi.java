@@ -1,0 +1,104 @@
+package dev.faultline.authoring.pages;
+
+import dev.faultline.authoring.CourseContentCache;
+import dev.faultline.authoring.edit.ContentUploadService;
+import dev.faultline.authoring.edit.LessonEditService;
+import dev.faultline.authoring.store.ContentLimits;
+import dev.faultline.course.CourseAccess;
+import dev.faultline.course.CourseMember;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.RequestRefusedException;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import org.springframework.core.io.buffer.DataBufferLimitException;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Mono;
+
+/// The requests with which the editor's script reads and stores files. Parameters are in the
+/// query, and a request's body is the file.
+@RestController
+final class EditorFileApi {
+
+  /// Uploads are held in memory, so each node takes only a few at a time.
+  private static final int MAX_CONCURRENT_UPLOADS = 2;
+
+  private static final Duration MAX_UPLOAD_TIME = Duration.ofMinutes(2);
+
+  private final CourseAccess access;
+  private final LessonEditService lessons;
+  private final ContentUploadService uploads;
+  private final CourseContentCache contents;
+  private final Semaphore uploading = new Semaphore(MAX_CONCURRENT_UPLOADS);
+
+  record SavedFile(String hash, List<ContentProblemView> problems) {}
+
+  record UploadNotices(List<String> notices) {}
+
+  EditorFileApi(CourseAccess access, LessonEditService lessons, ContentUploadService uploads, CourseContentCache contents) {
+    this.access = access;
+    this.lessons = lessons;
+    this.uploads = uploads;
+    this.contents = contents;
+  }
+
+  @GetMapping(ContentUrls.ROUTE + "/problems")
+  List<ContentProblemView> problems(@PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
+    access.instructor(course, requester);
+    return ContentProblemView.of(contents.draft(course), ContentUrls.of(course, exchange));
+  }
+
+  @PostMapping(ContentUrls.ROUTE + "/file")
+  SavedFile save(@PathVariable UUID course, @RequestParam(defaultValue = "") String file, @RequestParam(defaultValue = "") String base, Requester requester, ServerWebExchange exchange) {
+    CourseMember author = access.instructor(course, requester).member();
+    String hash = lessons.save(author, ContentLimits.checkedPath(file), base, body(exchange, ContentLimits.MAX_FILE_MEBIBYTES));
+    return new SavedFile(hash, ContentProblemView.of(contents.draft(course), ContentUrls.of(course, exchange)));
+  }
+
+  @PostMapping(ContentUrls.ROUTE + "/image")
+  EditorInsertApi.Insertion image(@PathVariable UUID course, @RequestParam(defaultValue = "") String file, @RequestParam(defaultValue = "") String type, Requester requester, ServerWebExchange exchange) {
+    CourseMember author = access.instructor(course, requester).member();
+    return new EditorInsertApi.Insertion(lessons.addImage(author, file, type, body(exchange, ContentLimits.MAX_FILE_MEBIBYTES)));
+  }
+
+  @PostMapping(ContentUrls.ROUTE + "/upload")
+  UploadNotices upload(@PathVariable UUID course, @RequestParam(defaultValue = "") String name, Requester requester, ServerWebExchange exchange) {
+    CourseMember author = access.instructor(course, requester).member();
+    if (!uploading.tryAcquire()) {
+      throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "busy");
+    }
+    try {
+      byte[] body = body(exchange, ContentLimits.MAX_TOTAL_MEBIBYTES + 1);
+      return new UploadNotices(uploads.upload(author, name, body, RequestLanguageResolver.of(exchange.getRequest())));
+    } finally {
+      uploading.release();
+    }
+  }
+
+  private static byte[] body(ServerWebExchange exchange, int maxMebibytes) {
+    if (!MediaType.APPLICATION_OCTET_STREAM.equals(exchange.getRequest().getHeaders().getContentType())) {
+      throw RequestRefusedException.of(HttpStatus.UNSUPPORTED_MEDIA_TYPE, "media-type");
+    }
+    return DataBufferUtils.join(exchange.getRequest().getBody(), maxMebibytes << 20)
+        .timeout(MAX_UPLOAD_TIME, Mono.error(RequestRefusedException.of(HttpStatus.REQUEST_TIMEOUT, "content-upload-time")))
+        .onErrorMap(DataBufferLimitException.class, _ -> RequestRefusedException.of(HttpStatus.CONTENT_TOO_LARGE, "content-upload-size", maxMebibytes))
+        .map(buffer -> {
+          byte[] bytes = new byte[buffer.readableByteCount()];
+          buffer.read(bytes);
+          DataBufferUtils.release(buffer);
+          return bytes;
+        })
+        .blockOptional()
+        .orElse(new byte[0]);
+  }
+}

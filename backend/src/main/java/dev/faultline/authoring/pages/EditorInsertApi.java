@@ -1,0 +1,45 @@
+package dev.faultline.authoring.pages;
+
+import dev.faultline.authoring.edit.ExerciseEditService;
+import dev.faultline.authoring.edit.RecordedRunService;
+import dev.faultline.course.CourseAccess;
+import dev.faultline.visitor.Requester;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/// The requests behind the editor's *Insert* menu. Each stores the files that its directive needs,
+/// and the script inserts the directive at the cursor.
+@RestController
+final class EditorInsertApi {
+
+  private final CourseAccess access;
+  private final ExerciseEditService exercises;
+  private final RecordedRunService recorded;
+
+  /// Markdown for the editor.
+  record Insertion(String text) {}
+
+  EditorInsertApi(CourseAccess access, ExerciseEditService exercises, RecordedRunService recorded) {
+    this.access = access;
+    this.exercises = exercises;
+    this.recorded = recorded;
+  }
+
+  @PostMapping(ContentUrls.ROUTE + "/exercise")
+  Insertion exercise(@PathVariable UUID course, @RequestParam(defaultValue = "") String file, @RequestParam(defaultValue = "") String template, Requester requester) {
+    return new Insertion(exercises.add(access.instructor(course, requester).member(), file, template));
+  }
+
+  @PostMapping(ContentUrls.ROUTE + "/figure")
+  Insertion figure(@PathVariable UUID course, @RequestParam(defaultValue = "") String file, @RequestParam(defaultValue = "") String token, Requester requester) {
+    return new Insertion(recorded.figure(access.instructor(course, requester).member(), file, token));
+  }
+
+  @PostMapping(ContentUrls.ROUTE + "/puzzle")
+  Insertion puzzle(@PathVariable UUID course, @RequestParam(defaultValue = "") String file, @RequestParam(defaultValue = "") String token, Requester requester) {
+    return new Insertion(recorded.puzzle(access.instructor(course, requester).member(), file, token));
+  }
+}

@@ -1,0 +1,78 @@
+package dev.faultline.authoring.pages;
+
+import dev.faultline.authoring.CourseContentCache;
+import dev.faultline.authoring.store.ContentLimits;
+import dev.faultline.content.flow.TrafficFlowPreset;
+import dev.faultline.course.Course;
+import dev.faultline.course.CourseAccess;
+import dev.faultline.panel.simulation.SimulationPanelService;
+import dev.faultline.sim.Engine;
+import dev.faultline.sim.Engines;
+import dev.faultline.sim.Preset;
+import dev.faultline.sim.replay.ShareLinkToken;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.ContentSecurityPolicy;
+import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.RequestRefusedException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ServerWebExchange;
+
+/// The editor, and the panel that it shows in a frame.
+@RestController
+final class EditorPages {
+
+  private final CourseAccess access;
+  private final EditorViewFactory views;
+  private final CourseContentCache contents;
+  private final SimulationPanelService panels;
+  private final FormPageResponder pages;
+
+  /// @param strategy the id of a wrong solution of the draft; absent for the engine's own strategy
+  record ScenarioQuery(@Nullable String engine, @Nullable String preset, @Nullable String strategy) {}
+
+  EditorPages(CourseAccess access, EditorViewFactory views, CourseContentCache contents, SimulationPanelService panels, FormPageResponder pages) {
+    this.access = access;
+    this.views = views;
+    this.contents = contents;
+    this.panels = panels;
+    this.pages = pages;
+  }
+
+  @GetMapping(ContentUrls.ROUTE + "/edit")
+  ResponseEntity<byte[]> editor(@PathVariable UUID course, @RequestParam(defaultValue = "") String file, Requester requester, ServerWebExchange exchange) {
+    Course found = access.instructor(course, requester).course();
+    Map<String, Object> model = views.model(found, ContentLimits.checkedPath(file), ContentUrls.of(course, exchange));
+    ContentSecurityPolicy.allowFrames(exchange.getResponse().getHeaders());
+    return pages.show("authoring/editor", model, exchange);
+  }
+
+  @GetMapping(ContentUrls.ROUTE + "/panel")
+  ResponseEntity<byte[]> panel(@PathVariable UUID course, @ModelAttribute ScenarioQuery query, Requester requester, ServerWebExchange exchange) {
+    access.instructor(course, requester);
+    ContentSecurityPolicy.allowFraming(exchange.getResponse().getHeaders());
+    Engine engine = Optional.ofNullable(query.engine()).flatMap(Engines::find).orElseThrow(RequestRefusedException::notFound);
+    Preset preset =
+        Optional.ofNullable(query.preset()).flatMap(engine::preset)
+            .filter(it -> TrafficFlowPreset.find(engine.name(), it.name()).isEmpty())
+            .orElseThrow(RequestRefusedException::notFound);
+    ShareLinkToken.Whose whose =
+        query.strategy() == null
+            ? new ShareLinkToken.Whose.Engine()
+            : contents.draft(course).catalogue().authored(query.strategy())
+                .map(it -> new ShareLinkToken.Whose.Author(it.id(), it.print()))
+                .orElseThrow(RequestRefusedException::notFound);
+    ShareLinkToken.Panel panel = new ShareLinkToken.Panel(engine.name(), engine.version(), new ShareLinkToken.Base.Preset(preset.name()), whose, List.of());
+    return pages.show("authoring/panel", Map.of("panel", panels.opened(panel, RequestLanguageResolver.of(exchange.getRequest()))), exchange);
+  }
+}

@@ -1,0 +1,93 @@
+package dev.faultline.authoring.pages;
+
+import dev.faultline.authoring.edit.BuiltInContent;
+import dev.faultline.authoring.edit.ExerciseEditService;
+import dev.faultline.authoring.edit.LessonLocation;
+import dev.faultline.authoring.edit.RecordedRunService;
+import dev.faultline.authoring.store.ContentLimits;
+import dev.faultline.authoring.store.ContentTree;
+import dev.faultline.authoring.store.CourseContentStore;
+import dev.faultline.authoring.store.CourseFileTable;
+import dev.faultline.content.Language;
+import dev.faultline.content.PlayableWrongStrategy;
+import dev.faultline.content.flow.TrafficFlowPreset;
+import dev.faultline.course.Course;
+import dev.faultline.grader.ExerciseSpec;
+import dev.faultline.sim.Engine;
+import dev.faultline.sim.Engines;
+import dev.faultline.sim.Preset;
+import dev.faultline.sim.SentenceRenderer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.springframework.stereotype.Component;
+
+/// Builds the model of the editor for one file of a draft.
+@Component
+record EditorViewFactory(
+    CourseContentStore store, CourseFileTable files, BuiltInContent builtIn, ExerciseEditService exercises, RecordedRunService recorded) {
+
+  Map<String, Object> model(Course course, String path, ContentUrls urls) {
+    ContentTree draft = store.draft(course.id());
+    Optional<LessonLocation> lesson = LessonLocation.of(path, draft);
+    Map<String, Object> model = urls.model(course);
+    model.put("file", path);
+    model.put("self", urls.editor(path));
+    model.put("hash", draft.hashAt(path));
+    model.put("isEditable", ContentLimits.isText(path));
+    model.put("text", ContentLimits.isText(path) ? files.text(course.id(), draft.hashAt(path)) : "");
+    model.put("isLessonText", LessonLocation.isText(path) && lesson.isPresent());
+    model.put("tabs", lesson.map(it -> tabs(it, draft, urls)).orElse(List.of()));
+    Language shown = path.endsWith(".zh.md") ? Language.ZH : path.endsWith(".en.md") ? Language.EN : urls.language();
+    lesson.ifPresent(it -> model.put("previewUrl", new ContentUrls(course.id(), shown).preview(it)));
+    
+    exercises.exerciseAt(course.id(), path).ifPresent(it -> {
+      model.put("properties", ExerciseEditService.properties(it));
+      model.put("anchor", "exercise-" + it.id().replace('/', '-'));
+    });
+    if (LessonLocation.isText(path)) {
+      model.put("roles", builtIn.exercises().stream().map(it -> new ChoiceView(it.id(), it.title().in(urls.language()) + " · " + it.spec().engine() + "/" + it.spec().role())).toList());
+      model.put("scenarios", scenarios(recorded.wrongStrategies(course.id(), path), urls.language()));
+    }
+    return model;
+  }
+
+  /// The lesson's texts, then the files of each exercise in the order in which they are written.
+  private static List<ChoiceView.ChoiceGroup> tabs(LessonLocation lesson, ContentTree draft, ContentUrls urls) {
+    Map<String, List<ChoiceView>> groups = new TreeMap<>();
+    List<String> first = List.of("Reference.java", "Starter.java", "exercise.yaml");
+    for (String path : draft.below(lesson.folder()).stream().filter(ContentLimits::isText).toList()) {
+      String[] names = path.substring(lesson.folder().length() + 1).split("/", 2);
+      groups.computeIfAbsent(names.length == 1 ? "" : names[0], _ -> new ArrayList<>()).add(new ChoiceView(urls.editor(path), names[names.length - 1]));
+    }
+    return groups.entrySet().stream()
+        .map(it -> new ChoiceView.ChoiceGroup(it.getKey(), it.getValue().stream().sorted(Comparator.comparing(tab -> -first.indexOf(tab.label()))).toList()))
+        .toList();
+  }
+
+  /// The presets for each wrong solution of the lesson, then those of each engine. A value is the
+  /// query of the panel's page.
+  private List<ChoiceView.ChoiceGroup> scenarios(List<PlayableWrongStrategy> wrongs, Language language) {
+    List<ChoiceView.ChoiceGroup> groups = new ArrayList<>();
+    for (PlayableWrongStrategy it : wrongs) {
+      ExerciseSpec spec = it.exercise().spec();
+      Engine engine = Engines.named(spec.engine());
+      groups.add(group("wrong/" + it.name(), engine, engine.presets(spec.role()), "&strategy=" + it.strategy().id(), language));
+    }
+    builtIn.exercises().stream().map(it -> it.spec().engine()).distinct().map(Engines::named).forEach(engine -> groups.add(group(engine.name(), engine, engine.presets(), "", language)));
+    return groups.stream().filter(it -> !it.choices().isEmpty()).toList();
+  }
+
+  private static ChoiceView.ChoiceGroup group(String label, Engine engine, List<Preset> presets, String query, Language language) {
+    SentenceRenderer texts = SentenceRenderer.of(engine.name(), language.locale());
+    return new ChoiceView.ChoiceGroup(
+        label,
+        presets.stream()
+            .filter(it -> TrafficFlowPreset.find(engine.name(), it.name()).isEmpty())
+            .map(it -> new ChoiceView("engine=" + engine.name() + "&preset=" + it.name() + query, label + " · " + texts.text("preset." + it.name())))
+            .toList());
+  }
+}

@@ -1,0 +1,53 @@
+package dev.faultline.authoring.pages;
+
+import dev.faultline.authoring.CourseContentCache;
+import dev.faultline.authoring.edit.BuiltInContent;
+import dev.faultline.authoring.edit.LessonLocation;
+import dev.faultline.authoring.store.ContentTree;
+import dev.faultline.authoring.store.CourseContentStore;
+import dev.faultline.content.ContentNamespace;
+import dev.faultline.content.CourseContent;
+import dev.faultline.content.Lesson;
+import dev.faultline.course.Course;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/// Builds the model of the list of a course's lessons.
+@Component
+record LessonListViewFactory(CourseContentStore store, CourseContentCache contents, BuiltInContent builtIn) {
+
+  /// @param state `new`, `changed` or `published`
+  /// @param previewUrl null while it has an error
+  record LessonRow(String title, String state, String editorUrl, @Nullable String previewUrl) {}
+
+  Map<String, Object> model(Course course, ContentUrls urls) {
+    ContentTree draft = store.draft(course.id());
+    ContentTree published = store.published(course.id());
+    CourseContent content = contents.draft(course.id());
+    List<String> changes = draft.changesFrom(published);
+    List<String> order = content.catalogue().parts().stream().flatMap(it -> it.entries().stream()).map(it -> ContentNamespace.local(it.id())).toList();
+    List<LessonRow> rows = new ArrayList<>();
+    for (LessonLocation it : LessonLocation.all(draft).stream().sorted(Comparator.comparing(lesson -> order.indexOf(lesson.id()))).toList()) {
+      Optional<Lesson> lesson = content.catalogue().lesson(ContentNamespace.draft(course.id()).qualify(it.id()));
+      String state = changes.stream().anyMatch(path -> path.startsWith(it.folder() + "/")) ? "changed" : "published";
+      rows.add(
+          new LessonRow(
+              lesson.map(found -> found.text(urls.language()).title()).orElse(it.id()),
+              published.below(it.folder()).isEmpty() ? "new" : state,
+              urls.editor(it.text(draft, urls.language())),
+              lesson.isPresent() ? urls.preview(it) : null));
+    }
+    Map<String, Object> model = urls.model(course);
+    model.put("rows", rows);
+    model.put("hasChanges", !changes.isEmpty());
+    model.put("problems", ContentProblemView.of(content, urls));
+    model.put("originals", builtIn.lessons().stream().map(it -> new ChoiceView(it.id(), it.text(urls.language()).title())).toList());
+    model.put("files", draft.files().keySet().stream().map(it -> new ChoiceView(urls.editor(it), it)).toList());
+    return model;
+  }
+}

@@ -1,0 +1,62 @@
+package dev.faultline.authoring.pages;
+
+import dev.faultline.authoring.CourseContentCache;
+import dev.faultline.authoring.check.ContentCheck;
+import dev.faultline.authoring.check.GradePreview;
+import dev.faultline.authoring.check.PublishService;
+import dev.faultline.authoring.store.ContentTree;
+import dev.faultline.authoring.store.CourseContentStore;
+import dev.faultline.content.ContentNamespace;
+import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.CourseContent;
+import dev.faultline.course.Assignment;
+import dev.faultline.course.AssignmentItem;
+import dev.faultline.course.AssignmentTable;
+import dev.faultline.course.Course;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Component;
+
+/// Builds the model of the page that checks and publishes a draft.
+@Component
+record PublishViewFactory(
+    CourseContentStore store, CourseContentCache contents, PublishService publishing, GradePreview preview, AssignmentTable assignments) {
+
+  Map<String, Object> model(Course course, ContentUrls urls) {
+    Map<String, Object> model = urls.model(course);
+    CourseContent draft = contents.draft(course.id());
+    ContentTree published = store.published(course.id());
+    model.put("changes", store.draft(course.id()).changesFrom(published).size());
+    model.put("hasPublished", !published.files().isEmpty());
+    model.put("problems", ContentProblemView.of(draft, urls));
+    publishing.currentCheck(course.id()).ifPresent(check -> {
+      model.put("check", check);
+      if (check.state() == ContentCheck.CheckState.PASSED) {
+        model.put("grades", preview.changes(course.id(), check.scores()));
+        model.put("removed", removed(course.id(), draft.catalogue()));
+      }
+    });
+    return model;
+  }
+
+  /// The course's assigned items that the draft does not have, by their assignment's title.
+  private List<ChoiceView> removed(UUID course, CourseCatalogue draft) {
+    Set<String> kept =
+        draft.lessons().stream().flatMap(it -> Stream.concat(it.steps().stream(), it.quizIds().stream())).map(ContentNamespace::local).collect(Collectors.toSet());
+    List<ChoiceView> removed = new ArrayList<>();
+    for (Assignment assignment : assignments.of(course)) {
+      assignment.items().stream()
+          .map(AssignmentItem::id)
+          .filter(id -> ContentNamespace.of(id).isPresent())
+          .map(ContentNamespace::local)
+          .filter(id -> !kept.contains(id))
+          .forEach(id -> removed.add(new ChoiceView(id, assignment.title())));
+    }
+    return removed;
+  }
+}

@@ -1,0 +1,77 @@
+package dev.faultline.authoring.store;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The files of a content folder at one moment, by path. Their contents are in [CourseFileTable].
+public record ContentTree(SortedMap<String, StoredFile> files) {
+
+  public static final ContentTree EMPTY = new ContentTree(new TreeMap<>());
+
+  /// @param hash the SHA-256 of its content
+  public record StoredFile(String hash, long size) {}
+
+  public ContentTree {
+    files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
+  }
+
+  static ContentTree parse(String text) {
+    SortedMap<String, StoredFile> files = new TreeMap<>();
+    for (String line : text.lines().toList()) {
+      String[] fields = line.split(" ", 3);
+      files.put(fields[2], new StoredFile(fields[0], Long.parseLong(fields[1])));
+    }
+    return new ContentTree(files);
+  }
+
+  /// The SHA-256 of `content`, in hexadecimal.
+  public static String hashOf(byte[] content) {
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
+  }
+
+  /// Equal for equal folders.
+  public String hash() {
+    return hashOf(text().getBytes(StandardCharsets.UTF_8));
+  }
+
+  /// The hash of the file at `path`; empty if there is none.
+  public String hashAt(String path) {
+    StoredFile file = files.get(path);
+    return file == null ? "" : file.hash();
+  }
+
+  /// The paths below `folder`, sorted.
+  public List<String> below(String folder) {
+    return List.copyOf(files.subMap(folder + "/", folder + "0").keySet());
+  }
+
+  /// The paths that are in only one of the two trees, or differ, sorted.
+  public List<String> changesFrom(ContentTree other) {
+    return Stream.concat(files.keySet().stream(), other.files.keySet().stream())
+        .filter(path -> !hashAt(path).equals(other.hashAt(path)))
+        .distinct().sorted().toList();
+  }
+
+  Set<String> hashes() {
+    return files.values().stream().map(StoredFile::hash).collect(Collectors.toSet());
+  }
+
+  String text() {
+    StringBuilder text = new StringBuilder();
+    files.forEach((path, file) -> text.append(file.hash() + " " + file.size() + " " + path + "\n"));
+    return text.toString();
+  }
+}

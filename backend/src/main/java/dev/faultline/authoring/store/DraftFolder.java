@@ -1,0 +1,62 @@
+package dev.faultline.authoring.store;
+
+import java.nio.charset.StandardCharsets;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/// A course's draft during one transaction of [CourseContentStore#edit].
+public final class DraftFolder {
+
+  private final UUID course;
+  private final CourseFileTable table;
+  private final SortedMap<String, ContentTree.StoredFile> files;
+  private boolean needsBackup;
+
+  DraftFolder(UUID course, ContentTree tree, CourseFileTable table) {
+    this.course = course;
+    this.table = table;
+    this.files = new TreeMap<>(tree.files());
+  }
+
+  public ContentTree tree() {
+    return new ContentTree(files);
+  }
+
+  public boolean has(String path) {
+    return files.containsKey(path) || !files.subMap(path + "/", path + "0").isEmpty();
+  }
+
+  /// The empty string if there is no such file.
+  public String text(String path) {
+    return table.text(course, tree().hashAt(path));
+  }
+
+  public void write(String path, String text) {
+    write(path, text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  public void write(String path, byte[] content) {
+    String hash = ContentTree.hashOf(content);
+    files.put(ContentLimits.checkedPath(path), new ContentTree.StoredFile(hash, content.length));
+    table.insert(course, hash, content);
+  }
+
+  /// Deletes a file or a folder. The draft as it was becomes a version.
+  public void delete(String path) {
+    files.remove(path);
+    files.subMap(path + "/", path + "0").clear();
+    needsBackup = true;
+  }
+
+  /// Replaces all files with those of a version. The draft as it was becomes a version.
+  public void reset(ContentTree tree) {
+    files.clear();
+    files.putAll(tree.files());
+    needsBackup = true;
+  }
+
+  boolean needsBackup() {
+    return needsBackup;
+  }
+}

@@ -1,0 +1,59 @@
+package dev.faultline.submission.diff;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The changed lines of a text in one column, with a few unchanged lines around them.
+public final class UnifiedDiff {
+
+  private static final int CONTEXT_LINES = 2;
+
+  private UnifiedDiff() {}
+
+  /// @param kind `removed`, `added`, `same`, or `skipped` for omitted lines
+  public record DiffLine(String kind, String text) {}
+
+  public static List<DiffLine> of(String before, String after) {
+    List<DiffLine> all = lines(before.lines().toList(), after.lines().toList());
+    List<DiffLine> shown = new ArrayList<>();
+    DiffLine skipped = new DiffLine("skipped", "");
+    for (int i = 0; i < all.size(); i++) {
+      List<DiffLine> around = all.subList(Math.max(0, i - CONTEXT_LINES), Math.min(all.size(), i + CONTEXT_LINES + 1));
+      if (around.stream().anyMatch(it -> !it.kind().equals("same"))) {
+        shown.add(all.get(i));
+      } else if (shown.isEmpty() || !shown.getLast().equals(skipped)) {
+        shown.add(skipped);
+      }
+    }
+    return shown;
+  }
+
+  /// Only the first lines of a very long text are compared.
+  private static List<DiffLine> lines(List<String> before, List<String> after) {
+    SideBySideDiff diff =
+        SideBySideDiff.of(before.subList(0, Math.min(before.size(), SideBySideDiff.MAX_LINES)), after.subList(0, Math.min(after.size(), SideBySideDiff.MAX_LINES)));
+    List<DiffLine> lines = new ArrayList<>();
+    List<DiffLine> added = new ArrayList<>();
+    for (int row = 0; row < diff.left().size(); row++) {
+      int left = diff.left().get(row).index();
+      int right = diff.right().get(row).index();
+      if (left >= 0 && right >= 0 && before.get(left).equals(after.get(right))) {
+        lines.addAll(added);
+        added.clear();
+        lines.add(new DiffLine("same", after.get(right)));
+        continue;
+      }
+      if (left >= 0) {
+        lines.add(new DiffLine("removed", before.get(left)));
+      }
+      if (right >= 0) {
+        added.add(new DiffLine("added", after.get(right)));
+      }
+    }
+    lines.addAll(added);
+    if (Math.max(before.size(), after.size()) > SideBySideDiff.MAX_LINES) {
+      lines.add(new DiffLine("skipped", ""));
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,222 @@
+package dev.faultline.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.FrameLocator;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+import com.microsoft.playwright.options.AriaRole;
+import dev.faultline.account.AccountTable;
+import dev.faultline.account.SignInService;
+import dev.faultline.visitor.Account;
+import dev.faultline.visitor.AccountRole;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
+import org.springframework.mock.web.server.MockServerWebExchange;
+
+/// An instructor writes, checks, publishes and assigns a lesson, and a learner passes it.
+@ExtendWith(InBrowser.class)
+class AuthoringTest {
+
+  private static final LocatorAssertions.HasAttributeOptions PATIENTLY = new LocatorAssertions.HasAttributeOptions().setTimeout(240_000);
+  private static final String PIXEL = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==";
+
+  @Test
+  void emptyCourseGetsALessonThatALearnerPasses(Visitor teacher) {
+    String joinLink = createLesson(teacher);
+    Page page = teacher.page();
+
+    append(teacher, "\nA retry needs a request id.\n");
+    assertThat(preview(teacher).locator("article")).containsText("A retry needs a request id.");
+    append(teacher, "\n:::exercise missing\n");
+    assertThat(page.locator(".cm-lint-marker-error")).hasCount(1);
+    assertThat(page.locator("#problems")).containsText("missing");
+    look(teacher, "problem");
+    page.keyboard().press("ControlOrMeta+z");
+    assertThat(page.locator("#problems li")).hasCount(0);
+    pasteImage(teacher);
+    assertThat(preview(teacher).locator("article img")).hasCount(1);
+    look(teacher, "editor");
+
+    follow(teacher, "Task");
+    page.locator("#source .cm-line", new Page.LocatorOptions().setHasText("One coffee machine")).click();
+    page.keyboard().press("End");
+    page.keyboard().type(" for us");
+    assertThat(preview(teacher).locator("article")).containsText("One coffee machine for us");
+    look(teacher, "task");
+    follow(teacher, "Reference");
+    String reference = Objects.requireNonNull(page.locator("#source").getAttribute("data-text"));
+
+    checkAndPublish(teacher);
+    follow(teacher, "Add an assignment");
+    page.getByLabel("Title", new Page.GetByLabelOptions().setExact(true)).fill("Week 1");
+    page.locator("[name=due]").fill("2199-03-01T23:59");
+    page.locator("[value^='EXERCISE:my-retries']").check();
+    page.locator("[value^='QUIZ:my-retries']").check();
+    press(teacher, "Save assignment");
+
+    pass(teacher.stranger(), joinLink, reference);
+  }
+
+  @Test
+  void playedRunBecomesAFigureAndAPuzzle(Visitor teacher) {
+    createLesson(teacher);
+    Page page = teacher.page();
+
+    play(teacher, "option:not([value*=strategy])[value$='remote&preset=calm']", "drop");
+    look(teacher, "scenario");
+    press(teacher, "Insert as puzzle");
+    assertThat(page.locator("#scenario-dialog [role=alert]")).containsText("wrong/");
+    press(teacher, "Insert as figure");
+    assertThat(page.locator("#source .cm-content")).containsText(Pattern.compile("do: \\d+ drop"));
+    assertThat(preview(teacher).locator("#figure-run")).isVisible();
+    look(teacher, "figure");
+
+    play(teacher, "option[value*='preset=calm&strategy']", "duplicate");
+    press(teacher, "Insert as puzzle");
+    assertThat(page.locator(".authoring-tabs")).containsText("Flawed code");
+    assertThat(preview(teacher).locator("article")).containsText("Break this implementation");
+
+    checkAndPublish(teacher);
+    follow(teacher, "Back to the course’s draft");
+    look(teacher, "lessons");
+    follow(teacher, "Versions");
+    look(teacher, "versions");
+  }
+
+  @Test
+  void secondEditorIsToldOfTheConflictAndKeepsTheirText(Visitor teacher) {
+    createLesson(teacher);
+    Page second = teacher.page().context().newPage();
+    second.navigate(teacher.page().url());
+
+    append(teacher, "\nFirst.");
+    assertThat(teacher.page().locator("#save-state")).hasText("Draft saved.");
+    second.locator("#source .cm-content").click();
+    second.keyboard().press("ControlOrMeta+End");
+    second.keyboard().insertText("\nSecond.");
+
+    assertThat(second.locator("#save-problem")).containsText("your changes are not saved");
+    second.locator("#keep-mine").click();
+    assertThat(second.frameLocator("#preview iframe:not(.loading)").locator("article")).containsText("Second.");
+  }
+
+  /// Returns the course's join link, and leaves the editor open.
+  private static String createLesson(Visitor teacher) {
+    signIn(teacher, "Ida", AccountRole.INSTRUCTOR);
+    Page page = teacher.page();
+    teacher.open("/en/courses");
+    page.getByLabel("Title").fill("Distributed Systems");
+    page.getByLabel("Time zone").fill("Europe/Berlin");
+    press(teacher, "Create course");
+    String joinLink = page.locator("output").textContent();
+    follow(teacher, "Write a lesson");
+    look(teacher, "empty");
+    page.getByLabel("Title").fill("Retries");
+    press(teacher, "Create lesson");
+    assertThat(preview(teacher).locator("h1")).hasText("Retries");
+    return joinLink;
+  }
+
+  private static void play(Visitor teacher, String option, String action) {
+    Page page = teacher.page();
+    press(teacher, "Panel, figure or puzzle");
+    FrameLocator panel = page.frameLocator("#scenario-dialog iframe");
+    assertThat(panel.locator(".explore")).isVisible();
+    String scenario = page.locator("#scenario-dialog " + option).getAttribute("value");
+    page.waitForResponse(response -> response.url().endsWith(scenario), () -> page.locator("#scenario-dialog select").selectOption(scenario));
+    page.waitForFunction("q => document.querySelector('#scenario-dialog iframe').contentWindow.location.search === '?' + q", scenario);
+    assertThat(panel.locator(".explore[data-scripted]")).isVisible();
+    Locator button = panel.locator(".message:not([hidden]) button[value^=" + action + "]").first();
+    if (button.count() == 0) {
+      panel.locator(".stepper .next").click();
+    }
+    button.dispatchEvent("click");
+    assertThat(panel.locator(".undo")).hasCount(1);
+  }
+
+  private static void checkAndPublish(Visitor teacher) {
+    press(teacher, "Check and publish");
+    assertThat(teacher.page().locator("#check")).hasAttribute("data-state", Pattern.compile("PASSED|FAILED|STOPPED"), PATIENTLY);
+    look(teacher, "check");
+    assertThat(teacher.page().locator("#check")).containsText("No existing grade would change");
+    press(teacher, "Publish to the course");
+    assertThat(teacher.page().locator("main")).containsText("Published.");
+  }
+
+  private static void pass(Visitor learner, String joinLink, String solution) {
+    signIn(learner, "Ann", AccountRole.LEARNER);
+    Page page = learner.page();
+    learner.open(joinLink);
+    press(learner, "Join the course");
+    follow(learner, "Retries");
+    page.getByLabel("The client cannot tell.").check();
+    page.locator(".quiz-check button").click();
+    assertThat(page.locator(".quiz .so-far")).containsText("answered correctly");
+    page.locator(".panel .cm-content").click();
+    page.keyboard().press("ControlOrMeta+a");
+    learner.paste(solution);
+    page.locator(".actions [value=submit]").click();
+    assertThat(page.locator(".submission [data-kind], .submission[data-kind]").first()).hasAttribute("data-kind", "passed", PATIENTLY);
+    follow(learner, "Back to the course");
+    assertThat(page.locator("main")).containsText("Total so far: 100%");
+    look(learner, "learner");
+  }
+
+  private static void signIn(Visitor visitor, String name, AccountRole role) {
+    Account account = visitor.bean(AccountTable.class).create(UUID.randomUUID() + "@example.edu", name, role).orElseThrow();
+    MockServerWebExchange exchange = MockServerWebExchange.from(MockServerHttpRequest.get("/"));
+    visitor.bean(SignInService.class).signIn(account, /* keepWork= */ false, exchange);
+    String session = Objects.requireNonNull(exchange.getResponse().getCookies().getFirst("session")).getValue();
+    visitor.open("/en/");
+    visitor.page().context().addCookies(List.of(new com.microsoft.playwright.options.Cookie("session", session).setUrl(visitor.page().url().replace("/en/", "/"))));
+  }
+
+  private static void append(Visitor teacher, String text) {
+    teacher.page().locator("#source .cm-content").click();
+    teacher.page().keyboard().press("ControlOrMeta+End");
+    teacher.page().keyboard().insertText(text);
+  }
+
+  private static void pasteImage(Visitor teacher) {
+    teacher.page().locator("#source .cm-content").evaluate(
+        """
+        (editor, png) => {
+          const clipboardData = new DataTransfer();
+          clipboardData.items.add(new File([Uint8Array.from(atob(png), c => c.charCodeAt(0))], "a.png", {type: "image/png"}));
+          editor.dispatchEvent(new ClipboardEvent("paste", {clipboardData, bubbles: true, composed: true, cancelable: true}));
+        }""", PIXEL);
+  }
+
+  private static FrameLocator preview(Visitor teacher) {
+    return teacher.page().frameLocator("#preview iframe:not(.loading)");
+  }
+
+  private static void press(Visitor visitor, String button) {
+    visitor.page().getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)).click();
+  }
+
+  private static void follow(Visitor visitor, String link) {
+    visitor.page().locator("main").getByRole(AriaRole.LINK, new Locator.GetByRoleOptions().setName(link)).first().click();
+  }
+
+  /// Checks that the open page is accessible, and fits a wide screen and a phone.
+  private static void look(Visitor visitor, String name) {
+    Page page = visitor.page();
+    page.waitForLoadState();
+    for (int width : new int[] {390, 1280}) {
+      page.setViewportSize(width, 800);
+      page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("/tmp/author-shots", name + width + ".png"))); // SHOT
+      Assertions.assertThat(page.evaluate("document.documentElement.scrollWidth <= innerWidth")).as(name).isEqualTo(true);
+    }
+    Assertions.assertThat(AccessibilityTest.violations(visitor)).as(name).isEmpty();
+  }
+}

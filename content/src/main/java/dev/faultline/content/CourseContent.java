@@ -1,0 +1,32 @@
+package dev.faultline.content;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/// One course's content folder, read on top of the site's lessons.
+///
+/// @param catalogue only the course's own lessons, without those that have an error
+/// @param problems errors and warnings
+public record CourseContent(CourseCatalogue catalogue, List<ContentProblem> problems) {
+
+  public CourseContent {
+    problems = List.copyOf(problems);
+  }
+
+  /// Reads the folder `root`, which may link to the lessons and terms of `site`.
+  public static CourseContent read(Path root, CourseCatalogue site, ContentNamespace namespace) {
+    return new CourseContentReader(root, site, namespace).read();
+  }
+
+  /// Content without lessons.
+  public static CourseContent empty(List<ContentProblem> problems) {
+    return new CourseContent(
+        new CourseCatalogue(List.of(), List.of(), Map.of(), Glossary.EMPTY, List.of()), problems);
+  }
+
+  /// The problems that keep it from being published.
+  public List<ContentProblem> errors() {
+    return problems.stream().filter(problem -> !problem.isWarning()).toList();
+  }
+}

@@ -1,0 +1,132 @@
+package dev.faultline.content;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Reads a course's folder into its [ContentNamespace], without reading the site's lessons again.
+/// An error removes only the lesson that contains it.
+final class CourseContentReader {
+
+  /// With its namespace, an id must fit into a panel's link.
+  private static final int MAX_ID_CHARACTERS = 64;
+
+  private final Path root;
+  private final CourseCatalogue site;
+  private final ContentNamespace namespace;
+  private final CourseCatalogueReader reader;
+  private final List<ContentProblem> problems;
+
+  CourseContentReader(Path root, CourseCatalogue site, ContentNamespace namespace) {
+    this.root = root;
+    this.site = site;
+    this.namespace = namespace;
+    this.reader = new CourseCatalogueReader(List.of(root));
+    this.problems = reader.findingsIn(root).problems();
+  }
+
+  CourseContent read() {
+    CourseOutline before = siteOutline();
+    Optional<CourseOutline> read = CourseOutline.read(root, before, problems);
+    if (read.isEmpty()) {
+      return CourseContent.empty(reader.problems());
+    }
+    CourseOutline outline = read.get();
+    Map<String, LinkTargets.LessonFolder> folders = siteFolders();
+    new LinkTargetsReader(root, problems)
+        .read(outline)
+        .forEach((id, folder) -> folders.put(id, qualified(folder)));
+    Glossary glossary =
+        site.glossary().with(Glossary.read(root, before.with(outline), false, problems));
+    LinkTargets targets = new LinkTargets(folders, glossary, _ -> {});
+
+    List<ParsedLesson> parsed = reader.lessons(outline, targets);
+    List<Lesson> lessons = parsed.stream().map(ParsedLesson::lesson).toList();
+    reader.checkAnchors(Stream.concat(site.lessons().stream(), lessons.stream()).toList());
+    PrerequisiteValidator.check(parsed, targets);
+    parsed.forEach(CourseContentReader::checkIdLengths);
+
+    List<ContentProblem> all = reader.problems();
+    Map<String, Lesson> valid = new LinkedHashMap<>();
+    Map<String, Path> places = new HashMap<>();
+    for (Lesson lesson : lessons) {
+      String id = ContentNamespace.local(lesson.id());
+      String path = targets.lesson(id).orElseThrow().path();
+      if (all.stream().noneMatch(it -> !it.isWarning() && it.file().startsWith(path + "/"))) {
+        valid.put(id, lesson);
+        places.put(lesson.id(), root.resolve(path));
+      }
+    }
+    List<CourseOutlinePart> parts = outline.parts().stream().map(it -> part(it, valid)).toList();
+    return new CourseContent(
+        new CourseCatalogue(parts, List.copyOf(valid.values()), places, glossary, List.of()), all);
+  }
+
+  private CourseOutline siteOutline() {
+    List<CourseOutline.PartOutline> parts = new ArrayList<>();
+    for (CourseOutlinePart part : site.parts()) {
+      List<CourseOutline.LessonOutline> lessons =
+          part.entries().stream()
+              .map(it -> new CourseOutline.LessonOutline(it.id(), it.title(), "Faultline"))
+              .toList();
+      parts.add(new CourseOutline.PartOutline(part.id(), part.title(), lessons));
+    }
+    return new CourseOutline(parts, false, true);
+  }
+
+  /// The site's lessons as link targets. They have no path, so only links by id reach them.
+  private Map<String, LinkTargets.LessonFolder> siteFolders() {
+    Map<String, LinkTargets.LessonFolder> folders = new HashMap<>();
+    for (CourseOutlinePart part : site.parts()) {
+      for (CourseOutlineEntry entry : part.entries()) {
+        Set<String> exercises =
+            site.lesson(entry.id()).stream()
+                .flatMap(lesson -> lesson.steps().stream())
+                .map(step -> step.substring(step.indexOf('/') + 1))
+                .collect(Collectors.toSet());
+        folders.put(
+            entry.id(),
+            new LinkTargets.LessonFolder(
+                entry.id(), part.id(), Path.of(""), "", !entry.planned(), exercises, entry.title(), true));
+      }
+    }
+    return folders;
+  }
+
+  private LinkTargets.LessonFolder qualified(LinkTargets.LessonFolder it) {
+    return new LinkTargets.LessonFolder(
+        namespace.qualify(it.id()), it.partId(), root, it.path(), it.written(), it.exercises(), it.title(), false);
+  }
+
+  private static void checkIdLengths(ParsedLesson parsed) {
+    Lesson lesson = parsed.lesson();
+    List<String> ids = new ArrayList<>(lesson.steps());
+    ids.addAll(lesson.quizIds());
+    lesson.traces(Language.ZH).forEach(it -> it.strategies().values().forEach(run -> ids.add(run.id())));
+    ids.stream()
+        .map(ContentNamespace::local)
+        .filter(id -> id.length() > MAX_ID_CHARACTERS)
+        .forEach(id -> parsed.problems().at(1, "id.long", id, MAX_ID_CHARACTERS));
+  }
+
+  /// A written lesson is listed under its own title, so that an author changes it in one place.
+  private CourseOutlinePart part(CourseOutline.PartOutline part, Map<String, Lesson> valid) {
+    List<CourseOutlineEntry> entries = new ArrayList<>();
+    for (CourseOutline.LessonOutline listed : part.lessons()) {
+      Lesson lesson = valid.get(listed.id());
+      BilingualText title =
+          lesson == null
+              ? listed.title()
+              : new BilingualText(lesson.text(Language.ZH).title(), lesson.text(Language.EN).title());
+      entries.add(new CourseOutlineEntry(namespace.qualify(listed.id()), title, lesson == null));
+    }
+    return new CourseOutlinePart(part.id(), part.title(), entries);
+  }
+}

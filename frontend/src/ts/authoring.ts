@@ -1,0 +1,76 @@
+import { EditorState } from "@codemirror/state";
+import { EditorView, keymap } from "@codemirror/view";
+import { Autosave } from "./authoring/autosave";
+import { InsertMenu } from "./authoring/insert";
+import { Preview } from "./authoring/preview";
+import { goToLine, type Problem, showProblems } from "./authoring/problems";
+import { element, page, request } from "./authoring/server";
+import { basics } from "./basics";
+import { java } from "./dress";
+
+const file = page.dataset.file ?? "";
+const host = element("#source");
+const root = host.attachShadow({ mode: "open" });
+const pane = page.querySelector<HTMLElement>("#preview");
+const preview = pane ? new Preview(pane) : undefined;
+const isMarkdown = file.endsWith(".md");
+const text = host.dataset.text ?? "";
+
+const view = new EditorView({
+  root,
+  parent: root,
+  state: EditorState.create({
+    doc: text,
+    extensions: [
+      basics.filter((extension) => extension !== java || file.endsWith(".java")),
+      EditorView.lineWrapping,
+      EditorView.contentAttributes.of({ "aria-label": file, spellcheck: String(isMarkdown), tabindex: "0" }),
+      keymap.of([{ key: "Mod-s", run: () => Boolean(autosave.flush()) }]),
+      EditorView.updateListener.of((update) => {
+        if (update.docChanged) {
+          autosave.changed();
+        } else if (update.selectionSet && isMarkdown) {
+          preview?.follow(headingAbove(update.state));
+        }
+      }),
+    ],
+  }),
+});
+const autosave: Autosave = new Autosave(() => view.state.doc.toString(), show);
+
+function headingAbove(state: EditorState): string {
+  const above = state.doc.sliceString(0, state.doc.lineAt(state.selection.main.head).to);
+  return [...above.matchAll(/^#{1,4} +(.*?) *(?:\{#.*\})?$/gm)].at(-1)?.[1] ?? "";
+}
+
+function show(problems: Problem[]): void {
+  showProblems(view, problems);
+  const lesson = `${file.split("/", 3).join("/")}/`;
+  preview?.refresh(problems.some((problem) => !problem.warning && problem.file.startsWith(lesson)));
+}
+
+/** A link or a form that leaves the page waits until the last words are saved. */
+function saveBeforeLeaving(): void {
+  page.addEventListener("click", (event) => {
+    const link = (event.target as Element).closest<HTMLAnchorElement>("a[href]:not([target])");
+    if (link && autosave.isDirty()) {
+      event.preventDefault();
+      void autosave.flush().then((isSaved) => isSaved && location.assign(link.href));
+    }
+  });
+  page.addEventListener("submit", (event) => {
+    if (autosave.isDirty()) {
+      event.preventDefault();
+      void autosave.flush().then((isSaved) => isSaved && (event.target as HTMLFormElement).submit());
+    }
+  });
+}
+
+if (preview && page.querySelector("#insert-quiz")) {
+  // Until the author has placed the cursor, the menu inserts at the end.
+  view.dispatch({ selection: { anchor: view.state.doc.length } });
+  new InsertMenu(view, autosave, preview).start();
+}
+saveBeforeLeaving();
+goToLine(view, location.hash);
+request<Problem[]>("problems", {}).then(show, (error: Error) => autosave.showError(error.message));
