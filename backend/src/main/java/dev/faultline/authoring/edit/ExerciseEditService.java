@@ -101,7 +101,7 @@ public final class ExerciseEditService {
             .replaceAll("(?m)^(?: {4}solution: \\w+|# yaml-language-server.*)\\n", "")
             .replace("](#", "](lesson:" + original.lessonId() + "#");
     WrongStrategy wrong = sampleWrong(original);
-    draft.write(folder + "/exercise.yaml", "%s\nwrong:\n  %s: %s\n".formatted(settings.strip(), wrong.source().name().replace(".java", ""), wrong.property()));
+    draft.write(folder + "/exercise.yaml", "%s\nwrong:\n  %s: %s\nright: []\n".formatted(settings.strip(), wrong.source().name().replace(".java", ""), wrong.property()));
     draft.write(folder + "/Starter.java", original.starter());
     draft.write(folder + "/Reference.java", original.reference().text());
     draft.write(folder + "/wrong/" + wrong.source().name(), wrong.source().text());

@@ -5,6 +5,7 @@ import dev.faultline.authoring.store.CourseContentStore;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
+import dev.faultline.content.markdown.MarkdownEscaper;
 import dev.faultline.course.CourseMember;
 import dev.faultline.importer.ImportOptions;
 import dev.faultline.web.RequestRefusedException;
@@ -43,7 +44,7 @@ public final class LessonEditService {
     return store.edit(author, draft -> {
       LessonLocation lesson = CourseOutlineEditor.add(draft, idFor(title), title, language, builtIn.site());
       String exercise = builtIn.exercises().stream().findFirst().map(it -> ExerciseEditService.copy(it, builtIn.site(), lesson, draft)).orElse("");
-      Object[] parts = {title.replaceAll("[\\\\`*_\\[\\]<>$~%&{#=]", "\\\\$0"), text("authoring.quiz.template", language, "first"), exercise};
+      Object[] parts = {MarkdownEscaper.text(title), text("authoring.quiz.template", language, "first"), exercise};
       draft.write(lesson.textIn(language), text("authoring.lesson.template", language, parts));
       return lesson.textIn(language);
     });

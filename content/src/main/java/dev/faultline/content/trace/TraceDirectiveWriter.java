@@ -1,5 +1,6 @@
 package dev.faultline.content.trace;
 
+import dev.faultline.content.markdown.MarkdownEscaper;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.RunOutcome;
@@ -108,7 +109,7 @@ public final class TraceDirectiveWriter {
   private String step(List<View.Row> rows) {
     String patterns = rows.stream().map(this::pattern).collect(Collectors.joining(", "));
     String sentence = sentences.render(rows.getFirst().says()).replaceAll("\\s+", " ");
-    return "step: %s \"%s\"".formatted(patterns, sentence.replaceAll("[\\\\`*_\\[\\]<>$~%&]", "\\\\$0"));
+    return "step: %s \"%s\"".formatted(patterns, MarkdownEscaper.text(sentence));
   }
 
   /// With the event's label, unless the syntax of a step could misread that.

@@ -24,7 +24,7 @@ import org.springframework.mock.web.server.MockServerWebExchange;
 
 /// An instructor writes, checks, publishes and assigns a lesson, and a learner passes it.
 @ExtendWith(InBrowser.class)
-class AuthoringTest {
+class LessonEditorTest {
 
   private static final LocatorAssertions.HasAttributeOptions PATIENTLY = new LocatorAssertions.HasAttributeOptions().setTimeout(240_000);
   private static final String PIXEL = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==";
@@ -75,6 +75,7 @@ class AuthoringTest {
     look(teacher, "scenario");
     press(teacher, "Insert as puzzle");
     assertThat(page.locator("#scenario-dialog [role=alert]")).containsText("wrong/");
+Assertions.assertThat(teacher.takeComplaints()).singleElement().asString().contains("400");
     press(teacher, "Insert as figure");
     assertThat(page.locator("#source .cm-content")).containsText(Pattern.compile("do: \\d+ drop"));
     assertThat(preview(teacher).locator("#figure-run")).isVisible();
@@ -137,7 +138,7 @@ class AuthoringTest {
     assertThat(panel.locator(".explore[data-scripted]")).isVisible();
     Locator button = panel.locator(".message:not([hidden]) button[value^=" + action + "]").first();
     if (button.count() == 0) {
-      panel.locator(".stepper .next").click();
+      panel.locator(".stepper .step-on").click();
     }
     button.dispatchEvent("click");
     assertThat(panel.locator(".undo")).hasCount(1);
@@ -165,7 +166,7 @@ class AuthoringTest {
     page.keyboard().press("ControlOrMeta+a");
     learner.paste(solution);
     page.locator(".actions [value=submit]").click();
-    assertThat(page.locator(".submission [data-kind], .submission[data-kind]").first()).hasAttribute("data-kind", "passed", PATIENTLY);
+    assertThat(page.locator(".verdict .outcome")).hasAttribute("data-kind", "passed", PATIENTLY);
     follow(learner, "Back to the course");
     assertThat(page.locator("main")).containsText("Total so far: 100%");
     look(learner, "learner");
