@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import com.microsoft.playwright.options.Cookie;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -178,7 +179,7 @@ Assertions.assertThat(teacher.takeComplaints()).singleElement().asString().conta
     visitor.bean(SignInService.class).signIn(account, /* keepWork= */ false, exchange);
     String session = Objects.requireNonNull(exchange.getResponse().getCookies().getFirst("session")).getValue();
     visitor.open("/en/");
-    visitor.page().context().addCookies(List.of(new com.microsoft.playwright.options.Cookie("session", session).setUrl(visitor.page().url().replace("/en/", "/"))));
+    visitor.page().context().addCookies(List.of(new Cookie("session", session).setUrl(visitor.page().url().replace("/en/", "/"))));
   }
 
   private static void append(Visitor teacher, String text) {
@@ -215,7 +216,6 @@ Assertions.assertThat(teacher.takeComplaints()).singleElement().asString().conta
     page.waitForLoadState();
     for (int width : new int[] {390, 1280}) {
       page.setViewportSize(width, 800);
-      page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("/tmp/author-shots", name + width + ".png"))); // SHOT
       Assertions.assertThat(page.evaluate("document.documentElement.scrollWidth <= innerWidth")).as(name).isEqualTo(true);
     }
     Assertions.assertThat(AccessibilityTest.violations(visitor)).as(name).isEmpty();

@@ -38,7 +38,8 @@ final class BenchmarkRunner {
           "store",
           "room",
           "lessons",
-          "start");
+"preview",
+"start");
 
   /// Those that are run only when they are named: two of a made-up job, `exercises` by another
   /// name, its *Submit* half, one that fills a large database, and one that needs servers.
@@ -107,6 +108,7 @@ final class BenchmarkRunner {
         case "gradebook" -> figures.addAll(new GradebookBenchmark(home, catalogue).run());
         case "cluster" ->
             figures.addAll(new ClusterBenchmark(home, exercise("paxos/acceptor")).run());
+        case "preview" -> figures.addAll(new LessonPreviewBenchmark(home).run());
         case "rush" ->
             figures.addAll(new SubmissionBurstBenchmark(home, catalogue.exercises()).run());
         case "runner" -> figures.addAll(new RunnerStartupBenchmark(work).run());
