@@ -29,19 +29,15 @@ const view = new EditorView({
       EditorView.updateListener.of((update) => {
         if (update.docChanged) {
           autosave.changed();
-        } else if (update.selectionSet && isMarkdown) {
-          preview?.follow(headingAbove(update.state));
+        }
+        if (update.selectionSet && isMarkdown) {
+          preview?.follow(update.state.doc.lineAt(update.state.selection.main.head).text);
         }
       }),
     ],
   }),
 });
 const autosave: Autosave = new Autosave(() => view.state.doc.toString(), show);
-
-function headingAbove(state: EditorState): string {
-  const above = state.doc.sliceString(0, state.doc.lineAt(state.selection.main.head).to);
-  return [...above.matchAll(/^#{1,4} +(.*?) *(?:\{#.*\})?$/gm)].at(-1)?.[1] ?? "";
-}
 
 function show(problems: Problem[]): void {
   showProblems(view, problems);

@@ -1,5 +1,7 @@
 import { element, page } from "./server";
 
+const MATCHED_LETTERS = 24;
+
 /** Removes the site's frame from a page in an iframe, and makes its links open in a new tab. */
 export function trim(framed: Document): void {
   for (const part of framed.querySelectorAll(".site-header, .site-footer, .skip, .lesson-bar, .lesson-head .back")) {
@@ -15,7 +17,7 @@ export class Preview {
   private shown: HTMLIFrameElement | undefined;
   private loading: HTMLIFrameElement | undefined;
   private anchor = page.dataset.anchor;
-  private heading = "";
+  private words = "";
 
   constructor(private readonly pane: HTMLElement) {}
 
@@ -40,12 +42,18 @@ export class Preview {
     this.anchor = suffix;
   }
 
-  /** Scrolls to the section with this heading when the cursor enters it. */
-  follow(heading: string): void {
-    if (heading !== this.heading) {
-      this.heading = heading;
-      const headings = this.shown?.contentDocument?.querySelectorAll("article :is(h1, h2, h3, h4)") ?? [];
-      scrollTo([...headings].find((it) => it.textContent?.trim() === heading));
+  /** Scrolls to the paragraph that a line of Markdown became, unless it is in view. */
+  follow(line: string): void {
+    this.words = letters(line.replace(/\]\(.*?\)|\{#.*\}|^\W*(?:\[.\]|\d+\.)/g, "")).slice(0, MATCHED_LETTERS);
+    this.showWords();
+  }
+
+  private showWords(): void {
+    const blocks = this.shown?.contentDocument?.querySelectorAll("article :is(h1, h2, h3, h4, p, li, label)") ?? [];
+    const block = [...blocks].find((it) => this.words.length > 3 && letters(it.textContent ?? "").includes(this.words));
+    const box = block?.getBoundingClientRect();
+    if (box && box.height > 0 && (box.bottom < 0 || box.top > this.pane.clientHeight - 40)) {
+      scrollTo(block);
     }
   }
 
@@ -66,10 +74,15 @@ export class Preview {
     this.shown = frame;
     this.loading = undefined;
     frame.className = "";
+    this.showWords();
   }
 }
 
 /** Unlike `scrollIntoView`, this leaves the editor's own page where it is. */
 function scrollTo(target: Element | null | undefined): void {
   target?.ownerDocument.defaultView?.scrollBy({ top: target.getBoundingClientRect().top - 16, behavior: "instant" });
+}
+
+function letters(text: string): string {
+  return text.replace(/[^\p{L}\p{N}]/gu, "");
 }

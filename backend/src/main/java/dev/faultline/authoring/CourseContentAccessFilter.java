@@ -40,7 +40,12 @@ final class CourseContentAccessFilter implements WebFilter {
   private final SharedExerciseFinder shared;
   private final Scheduler virtualThreads;
 
-  CourseContentAccessFilter(CourseContentStore store, CourseMemberTable members, RequesterResolver requesters, SharedExerciseFinder shared, Scheduler virtualThreads) {
+  CourseContentAccessFilter(
+      CourseContentStore store,
+      CourseMemberTable members,
+      RequesterResolver requesters,
+      SharedExerciseFinder shared,
+      Scheduler virtualThreads) {
     this.store = store;
     this.members = members;
     this.requesters = requesters;
@@ -63,12 +68,13 @@ final class CourseContentAccessFilter implements WebFilter {
     if (!route.equals("shared") && namespaces(ids).isEmpty()) {
       return chain.filter(exchange);
     }
-    return Mono.fromCallable(() -> {
-          if (route.equals("shared")) {
-            shared.exerciseOf(path.get(2)).ifPresent(ids::add);
-          }
-          return namespaces(ids).stream().allMatch(it -> admit(it, route, exchange));
-        })
+    return Mono.fromCallable(
+            () -> {
+              if (route.equals("shared")) {
+                shared.exerciseOf(path.get(2)).ifPresent(ids::add);
+              }
+              return namespaces(ids).stream().allMatch(it -> admit(it, route, exchange));
+            })
         .subscribeOn(virtualThreads)
         .flatMap(isAdmitted -> isAdmitted ? chain.filter(exchange) : askToSignIn(exchange));
   }
@@ -97,7 +103,8 @@ final class CourseContentAccessFilter implements WebFilter {
     }
     CourseMember member =
         account
-            .flatMap(it -> store.head(namespace).flatMap(head -> members.withAccount(head.course(), it.id())))
+            .flatMap(it ->
+                store.head(namespace).flatMap(head -> members.withAccount(head.course(), it.id())))
             .filter(it -> it.isInstructor() || !namespace.isDraft())
             .orElseThrow(RequestRefusedException::notFound);
     new CourseOfRequest(member.course(), namespace.isDraft()).attachTo(exchange);
@@ -105,7 +112,8 @@ final class CourseContentAccessFilter implements WebFilter {
     if (namespace.isDraft() && route.equals("lessons")) {
       ContentSecurityPolicy.allowFraming(response.getHeaders());
     }
-    response.beforeCommit(() -> Mono.fromRunnable(() -> keepOutOfSharedCaches(response.getHeaders())));
+    response.beforeCommit(
+        () -> Mono.fromRunnable(() -> keepOutOfSharedCaches(response.getHeaders())));
     return true;
   }
 
@@ -116,10 +124,14 @@ final class CourseContentAccessFilter implements WebFilter {
   }
 
   private static Mono<Void> askToSignIn(ServerWebExchange exchange) {
-String language = RequestLanguageResolver.of(exchange.getRequest()).code();
-    String next = URLEncoder.encode(exchange.getRequest().getPath().value(), StandardCharsets.UTF_8);
+    String language = RequestLanguageResolver.of(exchange.getRequest()).code();
+    String next =
+        URLEncoder.encode(exchange.getRequest().getPath().value(), StandardCharsets.UTF_8);
     exchange.getResponse().setStatusCode(HttpStatus.SEE_OTHER);
-    exchange.getResponse().getHeaders().setLocation(URI.create("/" + language + "/sign-in?next=" + next));
+    exchange
+        .getResponse()
+        .getHeaders()
+        .setLocation(URI.create("/" + language + "/sign-in?next=" + next));
     return exchange.getResponse().setComplete();
   }
 }

@@ -11,6 +11,7 @@ import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.CourseContent;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.content.ContentSnapshotHolder;
+import java.lang.ref.SoftReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -37,10 +38,12 @@ public final class CourseContentCache implements AutoCloseable {
           .maximumSize(MAX_NAMESPACES)
           .expireAfterAccess(Duration.ofHours(12))
           .executor(Runnable::run)
-          .<ContentNamespace, CachedCourse>removalListener((_, cached, _) -> Objects.requireNonNull(cached).close())
+          .<ContentNamespace, CachedCourse>removalListener(
+              (_, cached, _) -> Objects.requireNonNull(cached).close())
           .build();
 
-  CourseContentCache(CourseContentStore store, CourseFileTable files, ContentSnapshotHolder holder) {
+  CourseContentCache(
+      CourseContentStore store, CourseFileTable files, ContentSnapshotHolder holder) {
     this.store = store;
     this.files = files;
     this.holder = holder;
@@ -52,7 +55,8 @@ public final class CourseContentCache implements AutoCloseable {
   }
 
   public CourseContent of(ContentNamespace namespace) {
-    return find(holder.current().catalogue(), namespace).orElseGet(() -> CourseContent.empty(List.of()));
+    return find(holder.current().catalogue(), namespace)
+        .orElseGet(() -> CourseContent.empty(List.of()));
   }
 
   @Override
@@ -66,7 +70,8 @@ public final class CourseContentCache implements AutoCloseable {
       if (head.isEmpty()) {
         return Optional.empty();
       }
-      Optional<CourseContent> content = cache.get(namespace, CachedCourse::new).at(head.get(), site);
+      Optional<CourseContent> content =
+          cache.get(namespace, CachedCourse::new).at(head.get(), site);
       if (content.isPresent()) {
         return content;
       }
@@ -79,7 +84,7 @@ public final class CourseContentCache implements AutoCloseable {
 
     private final ContentNamespace namespace;
     private final ContentCheckout checkout = new ContentCheckout();
-    private CourseContent content = CourseContent.empty(List.of());
+    private SoftReference<CourseContent> content = new SoftReference<>(CourseContent.empty(List.of()));
     private @Nullable CourseCatalogue builtOn;
     private String hash = "";
     private boolean isClosed;
@@ -90,21 +95,22 @@ public final class CourseContentCache implements AutoCloseable {
 
     /// Empty if the draft changed, or this entry was evicted, in the meantime.
     @SuppressWarnings("ReferenceEquality") // Each change of the site makes a new catalogue.
-    synchronized Optional<CourseContent> at(CourseContentStore.ContentHead head, CourseCatalogue site) {
+    synchronized Optional<CourseContent> at(
+        CourseContentStore.ContentHead head, CourseCatalogue site) {
       if (isClosed) {
         return Optional.empty();
       }
-      if (!hash.equals(head.hash()) || builtOn != site) {
-        ContentTree tree = store.tree(namespace);
-        hash = "";
-        if (!checkout.update(head.course(), tree, files)) {
-          return Optional.empty();
-        }
-        content = checkout.read(site, namespace);
-        hash = tree.hash();
-        builtOn = site;
+      CourseContent cached = content.get();
+      if (cached != null && hash.equals(head.hash()) && builtOn == site) {
+        return Optional.of(cached);
       }
-      return Optional.of(content);
+      ContentTree tree = store.tree(namespace);
+      content.clear();
+      Optional<CourseContent> read = checkout.read(head.course(), tree, files, root -> CourseContent.read(root, site, namespace));
+      read.ifPresent(it -> content = new SoftReference<>(it));
+      hash = tree.hash();
+      builtOn = site;
+      return read;
     }
 
     synchronized void close() {

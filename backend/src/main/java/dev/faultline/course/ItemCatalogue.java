@@ -37,18 +37,26 @@ public final class ItemCatalogue {
 
   /// The lessons that `course` has published, in the order of its outline.
   public List<Lesson> ownLessons(UUID course) {
-    return content.current().catalogue().course(ContentNamespace.published(course)).map(CourseCatalogue::lessons).orElse(List.of());
+    return content
+        .current()
+        .catalogue()
+        .course(ContentNamespace.published(course))
+        .map(CourseCatalogue::lessons)
+        .orElse(List.of());
   }
 
   /// Whether `item` exists, and is public or published by `course`.
   public boolean isAssignable(AssignmentItem item, UUID course) {
-    return ContentNamespace.of(item.id()).map(ContentNamespace.published(course)::equals).orElse(true)
+    return ContentNamespace.of(item.id())
+            .map(ContentNamespace.published(course)::equals)
+            .orElse(true)
         && !label(item, Language.EN).url().isEmpty();
   }
 
   /// The items of each lesson that has any: first the course's own, then the site's.
   public List<List<ItemLabel>> byLesson(UUID course, Language language) {
-    return Stream.concat(ownLessons(course).stream(), content.current().catalogue().lessons().stream())
+    return Stream.concat(
+            ownLessons(course).stream(), content.current().catalogue().lessons().stream())
         .map(lesson -> labels(lesson, language))
         .filter(it -> !it.isEmpty())
         .toList();

@@ -88,15 +88,17 @@ final class LessonPages {
       @PathVariable String language, @PathVariable String lesson, ServerWebExchange exchange) {
     Language chosen = RequestLanguageResolver.named(language);
     ContentSnapshot snapshot = contentHolder.current().holding(lesson);
-Lesson found =
+    Lesson found =
         snapshot.catalogue().lesson(lesson).orElseThrow(RequestRefusedException::notFound);
     String path = "/" + chosen.code() + "/lessons/" + found.id();
     if (ContentNamespace.of(lesson).isPresent()) {
       // A course's lesson changes independently of the snapshot, so its page is not cached.
       byte[] page = lessonPage(snapshot, found, chosen, exchange).page();
-      return CachedResponseBody.fleeting(page).answer(exchange.getRequest(), PAGE, CacheControl.noCache().cachePrivate());
+      return CachedResponseBody.fleeting(page)
+          .answer(exchange.getRequest(), PAGE, CacheControl.noCache().cachePrivate());
     }
-    return pages.completeAt(snapshot, path, () -> lessonPage(snapshot, found, chosen, exchange).cached())
+    return pages
+        .completeAt(snapshot, path, () -> lessonPage(snapshot, found, chosen, exchange).cached())
         .answer(exchange.getRequest(), PAGE, REVALIDATED);
   }
 
@@ -108,7 +110,7 @@ Lesson found =
       ServerWebExchange exchange) {
     Language chosen = RequestLanguageResolver.named(language);
     ContentSnapshot snapshot = contentHolder.current().holding(lesson);
-String id = lesson + "/" + exercise;
+    String id = lesson + "/" + exercise;
     Optional<Puzzle> puzzle = snapshot.catalogue().puzzle(id);
     if (puzzle.isPresent()) {
       return ResponseEntity.status(HttpStatus.FOUND)
@@ -148,7 +150,8 @@ String id = lesson + "/" + exercise;
     LessonViewFactory views = new LessonViewFactory(snapshot);
     LessonView view = views.lesson(lesson, language, pictures);
     Map<String, Object> model =
-        new HashMap<>(Map.of("edition", snapshot.number(), "lesson", view, "parts", views.parts(language)));
+        new HashMap<>(
+            Map.of("edition", snapshot.number(), "lesson", view, "parts", views.parts(language)));
     CourseOfRequest.of(exchange).ifPresent(course -> model.put("ownCourse", course));
     String path = "/" + language.code() + "/lessons/" + lesson.id();
     byte[] page = renderer.page("lesson", language, path, lesson.text(language).title(), model);

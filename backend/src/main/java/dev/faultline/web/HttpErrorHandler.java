@@ -126,8 +126,11 @@ final class HttpErrorHandler implements WebExceptionHandler {
 
   private static boolean isForPrograms(ServerWebExchange exchange) {
     String path = exchange.getRequest().getPath().value();
-    return path.startsWith("/api/") || path.startsWith("/drafts/") || path.startsWith("/actuator")
-|| exchange.getRequest().getHeaders().getOrEmpty(HttpHeaders.ACCEPT).stream().anyMatch(it -> it.contains(MediaType.APPLICATION_PROBLEM_JSON_VALUE));
+    return path.startsWith("/api/")
+        || path.startsWith("/drafts/")
+        || path.startsWith("/actuator")
+        || exchange.getRequest().getHeaders().getOrEmpty(HttpHeaders.ACCEPT).stream()
+            .anyMatch(it -> it.contains(MediaType.APPLICATION_PROBLEM_JSON_VALUE));
   }
 
   private static RequestRefusedException refusalOf(Throwable thrown, ServerWebExchange exchange) {

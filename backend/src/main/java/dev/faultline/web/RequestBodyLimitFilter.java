@@ -28,11 +28,13 @@ final class RequestBodyLimitFilter implements WebFilter {
   /// handler's parameters takes time and memory for each.
   private static final int MAX_FORM_FIELDS = 1_000;
 
-  private static final Pattern COURSE_UPLOAD = Pattern.compile("/(zh|en)/courses/[0-9a-f-]{36}/content/(upload|file|image)");
+  private static final Pattern COURSE_UPLOAD =
+      Pattern.compile("/(zh|en)/courses/[0-9a-f-]{36}/content/(upload|file|image)");
 
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-    return exchange.getRequest().getHeaders().getContentLength() > WebConfiguration.MAX_BODY_BYTES && !isCourseUpload(exchange)
+    return exchange.getRequest().getHeaders().getContentLength() > WebConfiguration.MAX_BODY_BYTES
+            && !isCourseUpload(exchange)
         ? Mono.error(RequestRefusedException.of(HttpStatus.CONTENT_TOO_LARGE, "too-large"))
         : chain.filter(new FormDecoding(exchange));
   }
@@ -40,7 +42,11 @@ final class RequestBodyLimitFilter implements WebFilter {
   /// Its handler applies a larger limit, and reads the body only after it has checked the sender.
   private static boolean isCourseUpload(ServerWebExchange exchange) {
     return COURSE_UPLOAD.matcher(exchange.getRequest().getPath().value()).matches()
-        && exchange.getRequest().getHeaders().getOrEmpty(HttpHeaders.CONTENT_TYPE).equals(List.of(MediaType.APPLICATION_OCTET_STREAM_VALUE));
+        && exchange
+            .getRequest()
+            .getHeaders()
+            .getOrEmpty(HttpHeaders.CONTENT_TYPE)
+            .equals(List.of(MediaType.APPLICATION_OCTET_STREAM_VALUE));
   }
 
   private static final class FormDecoding extends ServerWebExchangeDecorator {

@@ -7,16 +7,15 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.Cookie;
 import dev.faultline.account.AccountTable;
 import dev.faultline.account.SignInService;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.AccountRole;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import com.microsoft.playwright.options.Cookie;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,8 +26,10 @@ import org.springframework.mock.web.server.MockServerWebExchange;
 @ExtendWith(InBrowser.class)
 class LessonEditorTest {
 
-  private static final LocatorAssertions.HasAttributeOptions PATIENTLY = new LocatorAssertions.HasAttributeOptions().setTimeout(240_000);
-  private static final String PIXEL = "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==";
+  private static final LocatorAssertions.HasAttributeOptions PATIENTLY =
+      new LocatorAssertions.HasAttributeOptions().setTimeout(240_000);
+  private static final String PIXEL =
+      "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==";
 
   @Test
   void emptyCourseGetsALessonThatALearnerPasses(Visitor teacher) {
@@ -48,13 +49,26 @@ class LessonEditorTest {
     look(teacher, "editor");
 
     follow(teacher, "Task");
-    page.locator("#source .cm-line", new Page.LocatorOptions().setHasText("One coffee machine")).click();
+    page.locator("#source .cm-line", new Page.LocatorOptions().setHasText("One coffee machine"))
+        .click();
     page.keyboard().press("End");
     page.keyboard().type(" for us");
     assertThat(preview(teacher).locator("article")).containsText("One coffee machine for us");
     look(teacher, "task");
     follow(teacher, "Reference");
-    String reference = Objects.requireNonNull(page.locator("#source").getAttribute("data-text"));
+    assertThat(page.locator("main")).containsText("Your solution. It must pass.");
+String reference = Objects.requireNonNull(page.locator("#source").getAttribute("data-text"));
+
+    append(teacher, "oops");
+    press(teacher, "Check and publish");
+    assertThat(page.locator("#check")).hasAttribute("data-state", "FAILED", PATIENTLY);
+    assertThat(page.locator("#check")).containsText(Pattern.compile("Reference.java:\\d+: "));
+    System.out.println(page.locator("#check").innerText()); // SHOT
+    follow(teacher, "One coffee machine for us");
+    follow(teacher, "Reference");
+    page.locator("#source .cm-content").click();
+    page.keyboard().press("ControlOrMeta+a");
+    teacher.paste(reference);
 
     checkAndPublish(teacher);
     follow(teacher, "Add an assignment");
@@ -76,7 +90,7 @@ class LessonEditorTest {
     look(teacher, "scenario");
     press(teacher, "Insert as puzzle");
     assertThat(page.locator("#scenario-dialog [role=alert]")).containsText("wrong/");
-Assertions.assertThat(teacher.takeComplaints()).singleElement().asString().contains("400");
+    Assertions.assertThat(teacher.takeComplaints()).singleElement().asString().contains("400");
     press(teacher, "Insert as figure");
     assertThat(page.locator("#source .cm-content")).containsText(Pattern.compile("do: \\d+ drop"));
     assertThat(preview(teacher).locator("#figure-run")).isVisible();
@@ -108,7 +122,8 @@ Assertions.assertThat(teacher.takeComplaints()).singleElement().asString().conta
 
     assertThat(second.locator("#save-problem")).containsText("your changes are not saved");
     second.locator("#keep-mine").click();
-    assertThat(second.frameLocator("#preview iframe:not(.loading)").locator("article")).containsText("Second.");
+    assertThat(second.frameLocator("#preview iframe:not(.loading)").locator("article"))
+        .containsText("Second.");
   }
 
   /// Returns the course's join link, and leaves the editor open.
@@ -134,8 +149,12 @@ Assertions.assertThat(teacher.takeComplaints()).singleElement().asString().conta
     FrameLocator panel = page.frameLocator("#scenario-dialog iframe");
     assertThat(panel.locator(".explore")).isVisible();
     String scenario = page.locator("#scenario-dialog " + option).getAttribute("value");
-    page.waitForResponse(response -> response.url().endsWith(scenario), () -> page.locator("#scenario-dialog select").selectOption(scenario));
-    page.waitForFunction("q => document.querySelector('#scenario-dialog iframe').contentWindow.location.search === '?' + q", scenario);
+    page.waitForResponse(
+        response -> response.url().endsWith(scenario),
+        () -> page.locator("#scenario-dialog select").selectOption(scenario));
+    page.waitForFunction(
+        "q => document.querySelector('#scenario-dialog iframe').contentWindow.location.search === '?' + q",
+        scenario);
     assertThat(panel.locator(".explore[data-scripted]")).isVisible();
     Locator button = panel.locator(".message:not([hidden]) button[value^=" + action + "]").first();
     if (button.count() == 0) {
@@ -147,7 +166,8 @@ Assertions.assertThat(teacher.takeComplaints()).singleElement().asString().conta
 
   private static void checkAndPublish(Visitor teacher) {
     press(teacher, "Check and publish");
-    assertThat(teacher.page().locator("#check")).hasAttribute("data-state", Pattern.compile("PASSED|FAILED|STOPPED"), PATIENTLY);
+    assertThat(teacher.page().locator("#check"))
+        .hasAttribute("data-state", Pattern.compile("PASSED|FAILED|STOPPED"), PATIENTLY);
     look(teacher, "check");
     assertThat(teacher.page().locator("#check")).containsText("No existing grade would change");
     press(teacher, "Publish to the course");
@@ -174,12 +194,22 @@ Assertions.assertThat(teacher.takeComplaints()).singleElement().asString().conta
   }
 
   private static void signIn(Visitor visitor, String name, AccountRole role) {
-    Account account = visitor.bean(AccountTable.class).create(UUID.randomUUID() + "@example.edu", name, role).orElseThrow();
+    Account account =
+        visitor
+            .bean(AccountTable.class)
+            .create(UUID.randomUUID() + "@example.edu", name, role)
+            .orElseThrow();
     MockServerWebExchange exchange = MockServerWebExchange.from(MockServerHttpRequest.get("/"));
     visitor.bean(SignInService.class).signIn(account, /* keepWork= */ false, exchange);
-    String session = Objects.requireNonNull(exchange.getResponse().getCookies().getFirst("session")).getValue();
+    String session =
+        Objects.requireNonNull(exchange.getResponse().getCookies().getFirst("session")).getValue();
     visitor.open("/en/");
-    visitor.page().context().addCookies(List.of(new Cookie("session", session).setUrl(visitor.page().url().replace("/en/", "/"))));
+    visitor
+        .page()
+        .context()
+        .addCookies(
+            List.of(
+                new Cookie("session", session).setUrl(visitor.page().url().replace("/en/", "/"))));
   }
 
   private static void append(Visitor teacher, String text) {
@@ -189,13 +219,18 @@ Assertions.assertThat(teacher.takeComplaints()).singleElement().asString().conta
   }
 
   private static void pasteImage(Visitor teacher) {
-    teacher.page().locator("#source .cm-content").evaluate(
-        """
-        (editor, png) => {
-          const clipboardData = new DataTransfer();
-          clipboardData.items.add(new File([Uint8Array.from(atob(png), c => c.charCodeAt(0))], "a.png", {type: "image/png"}));
-          editor.dispatchEvent(new ClipboardEvent("paste", {clipboardData, bubbles: true, composed: true, cancelable: true}));
-        }""", PIXEL);
+    teacher
+        .page()
+        .locator("#source .cm-content")
+        .evaluate(
+            """
+            (editor, png) => {
+              const clipboardData = new DataTransfer();
+              clipboardData.items.add(new File([Uint8Array.from(atob(png), c => c.charCodeAt(0))], "a.png", {type: "image/png"}));
+              editor.dispatchEvent(new ClipboardEvent("paste", {clipboardData, bubbles: true, composed: true, cancelable: true}));
+            }\
+            """,
+            PIXEL);
   }
 
   private static FrameLocator preview(Visitor teacher) {
@@ -207,7 +242,12 @@ Assertions.assertThat(teacher.takeComplaints()).singleElement().asString().conta
   }
 
   private static void follow(Visitor visitor, String link) {
-    visitor.page().locator("main").getByRole(AriaRole.LINK, new Locator.GetByRoleOptions().setName(link)).first().click();
+    visitor
+        .page()
+        .locator("main")
+        .getByRole(AriaRole.LINK, new Locator.GetByRoleOptions().setName(link))
+        .first()
+        .click();
   }
 
   /// Checks that the open page is accessible, and fits a wide screen and a phone.
@@ -216,7 +256,9 @@ Assertions.assertThat(teacher.takeComplaints()).singleElement().asString().conta
     page.waitForLoadState();
     for (int width : new int[] {390, 1280}) {
       page.setViewportSize(width, 800);
-      Assertions.assertThat(page.evaluate("document.documentElement.scrollWidth <= innerWidth")).as(name).isEqualTo(true);
+      Assertions.assertThat(page.evaluate("document.documentElement.scrollWidth <= innerWidth"))
+          .as(name)
+          .isEqualTo(true);
     }
     Assertions.assertThat(AccessibilityTest.violations(visitor)).as(name).isEmpty();
   }

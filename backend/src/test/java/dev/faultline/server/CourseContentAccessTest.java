@@ -19,7 +19,8 @@ import org.springframework.test.web.reactive.server.EntityExchangeResult;
 /// A course's lessons reach its members and nobody else.
 class CourseContentAccessTest extends WithServer {
 
-  private static final String SVG = "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 9 9\"><script>alert(1)</script><rect width=\"9\" height=\"9\"/></svg>";
+  private static final String SVG =
+      "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 9 9\"><script>alert(1)</script><rect width=\"9\" height=\"9\"/></svg>";
 
   @Test
   void everyRouteOfALessonIsForMembersOnly() {
@@ -45,11 +46,16 @@ class CourseContentAccessTest extends WithServer {
             image.group())) {
       EntityExchangeResult<String> allowed = member.get(path);
       assertThat(allowed.getStatus().value()).as(path).isEqualTo(200);
-      assertThat(allowed.getResponseHeaders().getCacheControl()).as(path).containsAnyOf("private", "no-store");
+      assertThat(allowed.getResponseHeaders().getCacheControl())
+          .as(path)
+          .containsAnyOf("private", "no-store");
       assertThat(outsider.get(path).getStatus().value()).as(path).isEqualTo(404);
-      assertThat(server.browser().get(path).getStatus().value()).as(path).isEqualTo(path.contains("/lessons/") ? 303 : 404);
+      assertThat(server.browser().get(path).getStatus().value())
+          .as(path)
+          .isEqualTo(path.contains("/lessons/") ? 303 : 404);
     }
-    assertThat(outsider.submit(lesson + "/call", "class A {}", "submit").getStatus().value()).isEqualTo(404);
+    assertThat(outsider.submit(lesson + "/call", "class A {}", "submit").getStatus().value())
+        .isEqualTo(404);
     assertThat(member.body(image.group())).contains("<rect").doesNotContain("script");
   }
 
@@ -59,11 +65,27 @@ class CourseContentAccessTest extends WithServer {
     author.publish();
     Browser member = author.course().learner().browser();
     UUID submission = member.submitted(author.published() + "/call", "class A {}");
-    StoredSubmission stored = server.context().getBean(SubmissionTable.class).find(submission).orElseThrow();
+    StoredSubmission stored =
+        server.context().getBean(SubmissionTable.class).find(submission).orElseThrow();
     server.context().getBean(VerdictShareTable.class).give(stored);
-    String shared = "/en/shared/" + server.context().getBean(JdbcClient.class).sql("select token from shared_verdict where submission = ?").param(submission).query(String.class).single();
+    String shared =
+        "/en/shared/"
+            + server
+                .context()
+                .getBean(JdbcClient.class)
+                .sql("select token from shared_verdict where submission = ?")
+                .param(submission)
+                .query(String.class)
+                .single();
     String panel =
-        "/en/explore/" + new ShareLinkToken.Panel("remote", 1, new ShareLinkToken.Base.Preset("calm"), new ShareLinkToken.Whose.Author(author.published() + "/none", "00000000"), List.of()).encode();
+        "/en/explore/"
+            + new ShareLinkToken.Panel(
+                    "remote",
+                    1,
+                    new ShareLinkToken.Base.Preset("calm"),
+                    new ShareLinkToken.Whose.Author(author.published() + "/none", "00000000"),
+                    List.of())
+                .encode();
 
     assertThat(author.browser().get(shared).getStatus().value()).isEqualTo(200);
     assertThat(server.browser().get(shared).getStatus().value()).isEqualTo(404);
@@ -85,14 +107,19 @@ class CourseContentAccessTest extends WithServer {
   @Test
   void publicPagesListNothingOfACourse() {
     TestAuthor author = TestAuthor.withLesson(server);
-    author.edit("lessons/glossary.yaml", _ -> "terms:\n  - { id: quorum, en: [quokka], about: { en: A quokka. } }\n");
+    author.edit(
+        "lessons/glossary.yaml",
+        _ -> "terms:\n  - { id: quorum, en: [quokka], about: { en: A quokka. } }\n");
     author.edit(TestAuthor.TEXT, text -> text.replace("# Retries", "# Quokka\n\nA quokka."));
     author.publish();
 
-    for (String path : List.of("/en/", "/api/lessons", "/en/glossary", "/en/lessons/paxos", "/en/apidocs/remote")) {
+    for (String path :
+        List.of(
+            "/en/", "/api/lessons", "/en/glossary", "/en/lessons/paxos", "/en/apidocs/remote")) {
       assertThat(server.browser().body(path)).as(path).doesNotContainIgnoringCase("quokka");
     }
-    assertThat(server.browser().body("/en/search?q=quokka")).doesNotContain("my-retries", "A quokka");
+    assertThat(server.browser().body("/en/search?q=quokka"))
+        .doesNotContain("my-retries", "A quokka");
   }
 
   @Test
@@ -106,11 +133,25 @@ class CourseContentAccessTest extends WithServer {
     other.edit(TestAuthor.TEXT, text -> text + "\n[theirs](lesson:" + one.published() + ")\n");
 
     assertThat(other.content().errors()).singleElement().asString().contains(one.published());
-    assertThat(other.browser().body("/en/lessons/" + other.published())).doesNotContain("Only in one");
-    String assignment = "{\"title\": \"A\", \"due\": \"2199-01-01T00:00\", \"items\": [{\"id\": \"%s/call\"}]}";
+    assertThat(other.browser().body("/en/lessons/" + other.published()))
+        .doesNotContain("Only in one");
+    String assignment =
+        "{\"title\": \"A\", \"due\": \"2199-01-01T00:00\", \"items\": [{\"id\": \"%s/call\"}]}";
     String api = "/api/courses/" + other.id() + "/assignments";
-    assertThat(other.browser().sendJson("POST", api, assignment.formatted(one.published())).getStatus().value()).isEqualTo(400);
-    assertThat(other.browser().sendJson("POST", api, assignment.formatted(other.published())).getStatus().is2xxSuccessful()).isTrue();
+    assertThat(
+            other
+                .browser()
+                .sendJson("POST", api, assignment.formatted(one.published()))
+                .getStatus()
+                .value())
+        .isEqualTo(400);
+    assertThat(
+            other
+                .browser()
+                .sendJson("POST", api, assignment.formatted(other.published()))
+                .getStatus()
+                .is2xxSuccessful())
+        .isTrue();
   }
 
   @Test
@@ -127,9 +168,16 @@ class CourseContentAccessTest extends WithServer {
   void markupInALessonIsSanitised() {
     TestAuthor author = TestAuthor.withLesson(server);
 
-    author.edit(TestAuthor.TEXT, text -> text + "\n<script>alert(1)</script> <img src=x onerror=alert(2)>\n\n![a](../../../../etc/hostname)\n");
+    author.edit(
+        TestAuthor.TEXT,
+        text ->
+            text
+                + "\n<script>alert(1)</script> <img src=x onerror=alert(2)>\n\n![a](../../../../etc/hostname)\n");
 
-    String page = author.browser().body("/en/lessons/" + ContentNamespace.draft(author.id()).qualify("my-retries"));
+    String page =
+        author
+            .browser()
+            .body("/en/lessons/" + ContentNamespace.draft(author.id()).qualify("my-retries"));
     assertThat(page).doesNotContain("<script>alert", "onerror=alert(2)>", "/files/");
   }
 }

@@ -42,14 +42,23 @@ class CourseContentEditTest extends WithServer {
     TestAuthor author = TestAuthor.withLesson(server);
     author.post("/lessons", "title", "重试", "written", "zh");
 
-    String response = author.save(TestAuthor.TEXT, author.draft().hashAt(TestAuthor.TEXT), "# A\n\n:::exercise call\n\n:::nonsense\n").getResponseBody();
+    String response =
+        author
+            .save(
+                TestAuthor.TEXT,
+                author.draft().hashAt(TestAuthor.TEXT),
+                "# A\n\n:::exercise call\n\n:::nonsense\n")
+            .getResponseBody();
 
     assertThat(response).contains("\"line\":5", "nonsense");
-    assertThat(author.content().catalogue().lessons()).singleElement().satisfies(it -> assertThat(it.id()).startsWith("my-lesson--"));
+    assertThat(author.content().catalogue().lessons())
+        .singleElement()
+        .satisfies(it -> assertThat(it.id()).startsWith("my-lesson--"));
   }
 
   @Test
-  void downloadIsAContentFolderAndUploadsUnchanged(@TempDir Path folder) throws IOException, ContentException {
+  void downloadIsAContentFolderAndUploadsUnchanged(@TempDir Path folder)
+      throws IOException, ContentException {
     TestAuthor author = TestAuthor.withLesson(server);
     TestAuthor nextTerm = new TestAuthor(server, TestCourse.create(server));
     byte[] zip = author.download();
@@ -63,31 +72,56 @@ class CourseContentEditTest extends WithServer {
     }
 
     assertThat(nextTerm.download()).isEqualTo(zip);
-    assertThat(CourseCatalogue.load(ContentFolders.of(TestServer.CONTENT, folder)).exercise("my-retries/call")).isPresent();
+    assertThat(
+            CourseCatalogue.load(ContentFolders.of(TestServer.CONTENT, folder))
+                .exercise("my-retries/call"))
+        .isPresent();
   }
 
   @Test
   void notesAreImportedBesideTheLessons() throws IOException {
     TestAuthor author = TestAuthor.withLesson(server);
 
-    EntityExchangeResult<String> zipped = author.send("/upload?name=week.zip", zip(Map.of("a.md", "# Leases\n\n[b](b.md) ![](gone.png)", "b.md", "# Clocks", ".git/HEAD", "x")));
+    EntityExchangeResult<String> zipped =
+        author.send(
+            "/upload?name=week.zip",
+            zip(
+                Map.of(
+                    "a.md",
+                    "# Leases\n\n[b](b.md) ![](gone.png)",
+                    "b.md",
+                    "# Clocks",
+                    ".git/HEAD",
+                    "x")));
     author.send("/upload?name=logs.md", "# Logs\n\nText.".getBytes(StandardCharsets.UTF_8));
-    EntityExchangeResult<String> again = author.send("/upload?name=logs.md", "# Logs\n\nText.".getBytes(StandardCharsets.UTF_8));
+    EntityExchangeResult<String> again =
+        author.send("/upload?name=logs.md", "# Logs\n\nText.".getBytes(StandardCharsets.UTF_8));
 
     assertThat(zipped.getResponseBody()).contains("a.md:3", "gone.png");
     assertThat(again.getStatus().value()).isEqualTo(400);
     assertThat(again.getResponseBody()).doesNotContain("faultline-course-");
     assertThat(author.content().errors()).isEmpty();
-    assertThat(author.browser().body(author.base())).contains("Retries", "Leases", "Clocks", "Logs");
+    assertThat(author.browser().body(author.base()))
+        .contains("Retries", "Leases", "Clocks", "Logs");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"../a.md", "/a.md", "lessons/../../a.md", "C:/a.md", "a\nb.md", "OUTLINE.yaml", "outline.yaml/a.md"})
+  @ValueSource(
+      strings = {
+        "../a.md",
+        "/a.md",
+        "lessons/../../a.md",
+        "C:/a.md",
+        "a\nb.md",
+        "OUTLINE.yaml",
+        "outline.yaml/a.md"
+      })
   void badPathInAZipIsRefused(String path) throws IOException {
     TestAuthor author = TestAuthor.withLesson(server);
     ContentTree before = author.draft();
 
-    EntityExchangeResult<String> response = author.send("/upload?name=a.zip", zip(Map.of("outline.yaml", "parts:", path, "x")));
+    EntityExchangeResult<String> response =
+        author.send("/upload?name=a.zip", zip(Map.of("outline.yaml", "parts:", path, "x")));
 
     assertThat(response.getStatus().value()).isEqualTo(400);
     assertThat(author.draft()).isEqualTo(before);
@@ -99,13 +133,20 @@ class CourseContentEditTest extends WithServer {
     ContentTree before = author.draft();
     String image = "/image?file=" + TestAuthor.TEXT + "&type=";
 
-    assertThat(author.send("/upload?name=a.zip", zip(Map.of("a.md", "x".repeat(21 << 20)))).getResponseBody()).contains("20 MiB");
+    assertThat(
+            author
+                .send("/upload?name=a.zip", zip(Map.of("a.md", "x".repeat(21 << 20))))
+                .getResponseBody())
+        .contains("20 MiB");
     assertThat(author.save("a.md", "", "x".repeat(300_000)).getResponseBody()).contains("256 KiB");
-    assertThat(author.send("/upload?name=a.zip", new byte[] {1, 2}).getResponseBody()).contains("damaged");
-    assertThat(author.send("/upload?name=a.docx", new byte[1]).getResponseBody()).contains("neither");
+    assertThat(author.send("/upload?name=a.zip", new byte[] {1, 2}).getResponseBody())
+        .contains("damaged");
+    assertThat(author.send("/upload?name=a.docx", new byte[1]).getResponseBody())
+        .contains("neither");
     assertThat(author.send(image + "text/html", new byte[1]).getResponseBody()).contains("Use PNG");
     assertThat(author.draft()).isEqualTo(before);
-    assertThat(author.send(image + "image/png", new byte[2 << 20]).getResponseBody()).contains("assets/image-");
+    assertThat(author.send(image + "image/png", new byte[2 << 20]).getResponseBody())
+        .contains("assets/image-");
   }
 
   @Test
@@ -117,7 +158,8 @@ class CourseContentEditTest extends WithServer {
 
     author.post("/deletion", "file", TestAuthor.TEXT);
     assertThat(author.draft()).isEqualTo(ContentTree.EMPTY);
-    assertThat(author.browser().body(author.base() + "/versions?from=1&to=2")).contains("− # Retries<", "+ # Retries &lt;b&gt;again");
+    assertThat(author.browser().body(author.base() + "/versions?from=1&to=2"))
+        .contains("− # Retries<", "+ # Retries &lt;b&gt;again");
     author.post("/restore?version=2");
 
     assertThat(author.draft()).isEqualTo(before);

@@ -34,7 +34,14 @@ class CourseContentTemplatesTest extends WithServer {
     List<ContentProblem> problems = new ArrayList<>();
     for (Lesson lesson : builtIn().lessons()) {
       TestAuthor author = new TestAuthor(server, TestCourse.create(server));
-      assertThat(author.post("/lessons", "copy", lesson.id(), "written", lesson.id().length() % 2 == 0 ? "en" : "zh")).isEqualTo(303);
+      assertThat(
+              author.post(
+                  "/lessons",
+                  "copy",
+                  lesson.id(),
+                  "written",
+                  lesson.id().length() % 2 == 0 ? "en" : "zh"))
+          .isEqualTo(303);
       problems.addAll(author.content().problems());
     }
 
@@ -46,21 +53,37 @@ class CourseContentTemplatesTest extends WithServer {
     TestAuthor author = TestAuthor.withLesson(server);
 
     for (Exercise it : builtIn().exercises()) {
-      String directive = server.context().getBean(ExerciseEditService.class).add(member(author), TestAuthor.TEXT, it.id());
-      server.context().getBean(LessonEditService.class)
-          .save(member(author), TestAuthor.TEXT, author.draft().hashAt(TestAuthor.TEXT), (author.text(TestAuthor.TEXT) + "\n" + directive).getBytes(StandardCharsets.UTF_8));
+      String directive =
+          server
+              .context()
+              .getBean(ExerciseEditService.class)
+              .add(member(author), TestAuthor.TEXT, it.id());
+      server
+          .context()
+          .getBean(LessonEditService.class)
+          .save(
+              member(author),
+              TestAuthor.TEXT,
+              author.draft().hashAt(TestAuthor.TEXT),
+              (author.text(TestAuthor.TEXT) + "\n" + directive).getBytes(StandardCharsets.UTF_8));
     }
 
     assertThat(author.content().problems()).isEmpty();
     assertThat(author.content().catalogue().exercises()).hasSize(builtIn().exercises().size() + 1);
-    assertThat(author.browser().body(author.base() + "/edit?file=" + TestAuthor.TEXT)).doesNotContain("· preset.");
+    assertThat(author.browser().body(author.base() + "/edit?file=" + TestAuthor.TEXT))
+        .doesNotContain("· preset.");
   }
 
   @Test
   void everyScenarioBecomesAFigure() {
     TestAuthor author = TestAuthor.withLesson(server);
     List<String> figures = new ArrayList<>();
-    for (Engine engine : builtIn().exercises().stream().map(it -> it.spec().engine()).distinct().map(Engines::named).toList()) {
+    for (Engine engine :
+        builtIn().exercises().stream()
+            .map(it -> it.spec().engine())
+            .distinct()
+            .map(Engines::named)
+            .toList()) {
       for (Preset preset : engine.presets()) {
         if (TrafficFlowPreset.find(engine.name(), preset.name()).isEmpty()) {
           figures.add(figure(engine, preset, "run-" + figures.size()));
@@ -72,20 +95,33 @@ class CourseContentTemplatesTest extends WithServer {
 
     assertThat(figures).hasSizeGreaterThan(50);
     assertThat(author.content().problems()).isEmpty();
-    assertThat(author.browser().get("/en/lessons/" + ContentNamespace.draft(author.id()).qualify("my-retries")).getStatus().value()).isEqualTo(200);
+    assertThat(
+            author
+                .browser()
+                .get("/en/lessons/" + ContentNamespace.draft(author.id()).qualify("my-retries"))
+                .getStatus()
+                .value())
+        .isEqualTo(200);
   }
 
   /// With its first message dropped, where that is possible.
   private static String figure(Engine engine, Preset preset, String name) {
-    FigureRunInputs plain = new FigureRunInputs(engine.name(), preset.name(), Optional.empty(), List.of());
+    FigureRunInputs plain =
+        new FigureRunInputs(engine.name(), preset.name(), Optional.empty(), List.of());
     FigureRunInputs inputs =
         engine.view(plain.playPlain().trace()).rows().stream()
             .filter(row -> row.kind() == TraceEvent.Kind.SEND)
             .findFirst()
-            .map(row -> new FigureRunInputs(engine.name(), preset.name(), Optional.empty(), List.of(new ManualAction.Drop(row.event(), row.event()))))
+            .map(row ->
+                new FigureRunInputs(
+                    engine.name(),
+                    preset.name(),
+                    Optional.empty(),
+                    List.of(new ManualAction.Drop(row.event(), row.event()))))
             .filter(it -> it.playPlain().missed().isEmpty())
             .orElse(plain);
-    return new TraceDirectiveWriter(inputs, inputs.playPlain(), Locale.ENGLISH).write(name, "A run.");
+    return new TraceDirectiveWriter(inputs, inputs.playPlain(), Locale.ENGLISH)
+        .write(name, "A run.");
   }
 
   private static BuiltInContent builtIn() {
@@ -93,6 +129,10 @@ class CourseContentTemplatesTest extends WithServer {
   }
 
   private static CourseMember member(TestAuthor author) {
-    return server.context().getBean(CourseMemberTable.class).withAccount(author.id(), author.course().instructor().account().id()).orElseThrow();
+    return server
+        .context()
+        .getBean(CourseMemberTable.class)
+        .withAccount(author.id(), author.course().instructor().account().id())
+        .orElseThrow();
   }
 }

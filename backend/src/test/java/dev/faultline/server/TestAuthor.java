@@ -66,12 +66,14 @@ record TestAuthor(TestServer server, TestCourse course) {
   }
 
   EntityExchangeResult<String> send(String route, byte[] body) {
-    return browser().send(
-        browser().to("POST", base() + route)
-            .header("X-XSRF-TOKEN", browser().csrf())
-            .accept(MediaType.APPLICATION_JSON, MediaType.APPLICATION_PROBLEM_JSON)
-            .contentType(MediaType.APPLICATION_OCTET_STREAM)
-            .bodyValue(body));
+    return browser()
+        .send(
+            browser()
+                .to("POST", base() + route)
+                .header("X-XSRF-TOKEN", browser().csrf())
+                .accept(MediaType.APPLICATION_JSON, MediaType.APPLICATION_PROBLEM_JSON)
+                .contentType(MediaType.APPLICATION_OCTET_STREAM)
+                .bodyValue(body));
   }
 
   EntityExchangeResult<String> save(String path, String base, String text) {
@@ -79,11 +81,20 @@ record TestAuthor(TestServer server, TestCourse course) {
   }
 
   void edit(String path, UnaryOperator<String> change) {
-    assertThat(save(path, draft().hashAt(path), change.apply(text(path))).getStatus().value()).isEqualTo(200);
+    assertThat(save(path, draft().hashAt(path), change.apply(text(path))).getStatus().value())
+        .isEqualTo(200);
   }
 
   byte[] download() {
-    return Objects.requireNonNull(browser().to("GET", base() + "/download").exchange().expectStatus().isOk().expectBody().returnResult().getResponseBody());
+    return Objects.requireNonNull(
+        browser()
+            .to("GET", base() + "/download")
+            .exchange()
+            .expectStatus()
+            .isOk()
+            .expectBody()
+            .returnResult()
+            .getResponseBody());
   }
 
   /// Runs the check to its end.

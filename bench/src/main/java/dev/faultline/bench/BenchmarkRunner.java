@@ -38,8 +38,8 @@ final class BenchmarkRunner {
           "store",
           "room",
           "lessons",
-"preview",
-"start");
+          "preview",
+          "start");
 
   /// Those that are run only when they are named: two of a made-up job, `exercises` by another
   /// name, its *Submit* half, one that fills a large database, and one that needs servers.

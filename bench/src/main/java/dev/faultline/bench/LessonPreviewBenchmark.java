@@ -37,7 +37,8 @@ final class LessonPreviewBenchmark {
 
   private final Path content;
   private final CookieManager cookies = new CookieManager();
-  private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).cookieHandler(cookies).build();
+  private final HttpClient client =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).cookieHandler(cookies).build();
 
   /// @param home the folder of the launcher
   LessonPreviewBenchmark(Path home) {
@@ -48,27 +49,45 @@ final class LessonPreviewBenchmark {
     try (client;
         InProcessServer site = InProcessServer.start(content)) {
       CourseMember author = signIn(site);
-      String file = site.server().getBean(LessonEditService.class).create(author, "Preview", Language.EN);
-      String hash = site.server().getBean(CourseContentStore.class).draft(author.course()).hashAt(file);
-      StringBuilder lesson = new StringBuilder(site.server().getBean(CourseFileTable.class).text(author.course(), hash));
+      String file =
+          site.server().getBean(LessonEditService.class).create(author, "Preview", Language.EN);
+      String hash =
+          site.server().getBean(CourseContentStore.class).draft(author.course()).hashAt(file);
+      StringBuilder lesson =
+          new StringBuilder(
+              site.server().getBean(CourseFileTable.class).text(author.course(), hash));
       for (int i = 0; lesson.length() < BYTES; i++) {
         lesson.append(section(i));
       }
-      URI page = site.address().resolve("en/lessons/" + ContentNamespace.draft(author.course()).qualify("my-preview"));
+      URI page =
+          site.address()
+              .resolve(
+                  "en/lessons/" + ContentNamespace.draft(author.course()).qualify("my-preview"));
       site.settle();
       double[] millis = new double[ROUNDS];
       for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
         String edit = "Edit number " + round + ".";
         String text = lesson + edit + "\n";
         long before = System.nanoTime();
-        post(site.address().resolve("en/courses/%s/content/file?file=%s&base=%s".formatted(author.course(), file, hash)), "application/octet-stream", text);
+        post(
+            site.address()
+                .resolve(
+                    "en/courses/%s/content/file?file=%s&base=%s"
+                        .formatted(author.course(), file, hash)),
+            "application/octet-stream",
+            text);
         if (!send(HttpRequest.newBuilder(page)).contains(edit)) {
           throw new IllegalStateException("the preview lacks '" + edit + "'");
         }
         millis[Math.max(0, round)] = (System.nanoTime() - before) / 1e6;
         hash = ContentTree.hashOf(text.getBytes(StandardCharsets.UTF_8));
       }
-      return List.of(BenchmarkMeasurement.of("preview of a 30 KB lesson", "ms", millis, new BenchmarkMeasurement.Goal(100, 50, false)));
+      return List.of(
+          BenchmarkMeasurement.of(
+              "preview of a 30 KB lesson",
+              "ms",
+              millis,
+              new BenchmarkMeasurement.Goal(100, 50, false)));
     }
   }
 
@@ -76,29 +95,48 @@ final class LessonPreviewBenchmark {
     String paragraph =
         "A client that gets **no reply** retries with the same `id`, so the request must be idempotent. "
             + "A quorum of replicas stores it before the [leader](lesson:paxos) acknowledges it. ";
-    return "\n## Section %d\n\n%s\n\n- Drop the request.\n- Drop the *reply*.\n\n```java\nint attempts = %1$d;\n```\n\n".formatted(number, paragraph.repeat(5));
+    return "\n## Section %d\n\n%s\n\n- Drop the request.\n- Drop the *reply*.\n\n```java\nint attempts = %1$d;\n```\n\n"
+        .formatted(number, paragraph.repeat(5));
   }
 
   /// Signs up, and becomes the instructor of a new course.
   private CourseMember signIn(InProcessServer site) throws IOException, InterruptedException {
     send(HttpRequest.newBuilder(site.address().resolve("en/sign-up")));
     for (String route : List.of("en/sign-up", "en/sign-in")) {
-      post(site.address().resolve(route), "application/x-www-form-urlencoded", "name=Author&password=a+long+password&email=" + EMAIL);
+      post(
+          site.address().resolve(route),
+          "application/x-www-form-urlencoded",
+          "name=Author&password=a+long+password&email=" + EMAIL);
     }
     send(HttpRequest.newBuilder(site.address().resolve("en/courses")));
-    Course course = new Course(UUID.randomUUID(), "Benchmark", ZoneId.of("UTC"), SecretTokens.create());
+    Course course =
+        new Course(UUID.randomUUID(), "Benchmark", ZoneId.of("UTC"), SecretTokens.create());
     site.server().getBean(CourseTable.class).insert(course);
     Account account = site.server().getBean(AccountTable.class).withEmail(EMAIL).orElseThrow();
-    return site.server().getBean(CourseMemberTable.class).enrol(course.id(), account, CourseMember.CourseRole.INSTRUCTOR).orElseThrow();
+    return site.server()
+        .getBean(CourseMemberTable.class)
+        .enrol(course.id(), account, CourseMember.CourseRole.INSTRUCTOR)
+        .orElseThrow();
   }
 
-  private void post(URI address, String type, String body) throws IOException, InterruptedException {
-    String token = cookies.getCookieStore().getCookies().stream().filter(it -> it.getName().equals("XSRF-TOKEN")).map(HttpCookie::getValue).findFirst().orElseThrow();
-    send(HttpRequest.newBuilder(address).header("Content-Type", type).header("X-XSRF-TOKEN", token).POST(HttpRequest.BodyPublishers.ofString(body)));
+  private void post(URI address, String type, String body)
+      throws IOException, InterruptedException {
+    String token =
+        cookies.getCookieStore().getCookies().stream()
+            .filter(it -> it.getName().equals("XSRF-TOKEN"))
+            .map(HttpCookie::getValue)
+            .findFirst()
+            .orElseThrow();
+    send(
+        HttpRequest.newBuilder(address)
+            .header("Content-Type", type)
+            .header("X-XSRF-TOKEN", token)
+            .POST(HttpRequest.BodyPublishers.ofString(body)));
   }
 
   private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
-    HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> response =
+        client.send(request.build(), HttpResponse.BodyHandlers.ofString());
     if (response.statusCode() >= 400) {
       throw new IllegalStateException(response.uri() + " responded with " + response.statusCode());
     }

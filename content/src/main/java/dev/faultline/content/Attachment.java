@@ -54,7 +54,7 @@ public record Attachment(Path lessons, Path path, Optional<ContentNamespace> nam
   public String id() {
     String slashed = path.toString().replace('\\', '/');
     String id = UUID.nameUUIDFromBytes(slashed.getBytes(StandardCharsets.UTF_8)).toString();
-return namespace.map(it -> it.qualify(id)).orElse(id);
+    return namespace.map(it -> it.qualify(id)).orElse(id);
   }
 
   /// The name to save it under.

@@ -41,7 +41,7 @@ final class AttachmentFinder {
     this.lesson = prefix.relativize(Path.of(lesson.path()));
     this.startFolders = Stream.of(prefix.relativize(startFolder), this.lesson).distinct().toList();
     this.sharedFiles = sharedFiles;
-this.namespace = ContentNamespace.of(lesson.id());
+    this.namespace = ContentNamespace.of(lesson.id());
   }
 
   /// The file that `written` means, which may yet be one that must not be served.

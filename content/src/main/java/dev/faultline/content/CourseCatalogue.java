@@ -28,7 +28,9 @@ public final class CourseCatalogue {
   @FunctionalInterface
   public interface CourseLookup {
 
-    /// @param site the catalogue that the course builds on
+    /// Returns the catalogue of `namespace`, if a course has it.
+///
+/// @param site the catalogue that the course builds on
     Optional<CourseCatalogue> find(CourseCatalogue site, ContentNamespace namespace);
   }
 
@@ -40,7 +42,7 @@ public final class CourseCatalogue {
       Glossary glossary,
       List<ContentProblem> warnings) {
     this.courses = (_, _) -> Optional.empty();
-this.glossary = glossary;
+    this.glossary = glossary;
     this.warnings = List.copyOf(warnings);
     this.folders = Map.copyOf(folders);
     this.parts = List.copyOf(parts);
@@ -148,7 +150,8 @@ this.glossary = glossary;
         .flatMap(next -> lesson(next).stream())
         .findFirst()
         .or(() ->
-            holding(id).lessons.values().stream().dropWhile(lesson -> !lesson.id().equals(id))
+            holding(id).lessons.values().stream()
+                .dropWhile(lesson -> !lesson.id().equals(id))
                 .skip(1)
                 .findFirst());
   }
@@ -176,12 +179,17 @@ this.glossary = glossary;
   /// The author's strategy with this id, such as `paxos/short-memory` of a puzzle or
   /// `paxos/Forgetful` of a figure.
   public Optional<AuthorDemoStrategy> authored(String id) {
-    return puzzle(id).map(Puzzle::strategy).or(() -> Optional.ofNullable(holding(id).shown.get(id))).or(() -> wrongOfDraft(id));
+    return puzzle(id)
+        .map(Puzzle::strategy)
+        .or(() -> Optional.ofNullable(holding(id).shown.get(id)))
+        .or(() -> wrongOfDraft(id));
   }
 
   private Optional<AuthorDemoStrategy> wrongOfDraft(String id) {
-    return ContentNamespace.of(id).filter(ContentNamespace::isDraft)
-        .flatMap(_ -> lesson(id.split("/", 2)[0])).stream()
+    return ContentNamespace.of(id)
+        .filter(ContentNamespace::isDraft)
+        .flatMap(_ -> lesson(id.split("/", 2)[0]))
+        .stream()
         .flatMap(lesson -> PlayableWrongStrategy.of(lesson).stream())
         .map(PlayableWrongStrategy::strategy)
         .filter(strategy -> strategy.id().equals(id))

@@ -94,7 +94,14 @@ final class CourseContentReader {
         folders.put(
             entry.id(),
             new LinkTargets.LessonFolder(
-                entry.id(), part.id(), Path.of(""), "", !entry.planned(), exercises, entry.title(), true));
+                entry.id(),
+                part.id(),
+                Path.of(""),
+                "",
+                !entry.planned(),
+                exercises,
+                entry.title(),
+                true));
       }
     }
     return folders;
@@ -102,14 +109,23 @@ final class CourseContentReader {
 
   private LinkTargets.LessonFolder qualified(LinkTargets.LessonFolder it) {
     return new LinkTargets.LessonFolder(
-        namespace.qualify(it.id()), it.partId(), root, it.path(), it.written(), it.exercises(), it.title(), false);
+        namespace.qualify(it.id()),
+        it.partId(),
+        root,
+        it.path(),
+        it.written(),
+        it.exercises(),
+        it.title(),
+        false);
   }
 
   private static void checkIdLengths(ParsedLesson parsed) {
     Lesson lesson = parsed.lesson();
     List<String> ids = new ArrayList<>(lesson.steps());
     ids.addAll(lesson.quizIds());
-    lesson.traces(Language.ZH).forEach(it -> it.strategies().values().forEach(run -> ids.add(run.id())));
+    lesson
+        .traces(Language.ZH)
+        .forEach(it -> it.strategies().values().forEach(run -> ids.add(run.id())));
     ids.stream()
         .map(ContentNamespace::local)
         .filter(id -> id.length() > MAX_ID_CHARACTERS)
@@ -124,7 +140,8 @@ final class CourseContentReader {
       BilingualText title =
           lesson == null
               ? listed.title()
-              : new BilingualText(lesson.text(Language.ZH).title(), lesson.text(Language.EN).title());
+              : new BilingualText(
+                  lesson.text(Language.ZH).title(), lesson.text(Language.EN).title());
       entries.add(new CourseOutlineEntry(namespace.qualify(listed.id()), title, lesson == null));
     }
     return new CourseOutlinePart(part.id(), part.title(), entries);

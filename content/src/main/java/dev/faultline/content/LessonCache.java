@@ -17,7 +17,7 @@ final class LessonCache {
   private static final int AT_MOST = 5_000;
 
   private final Cache<LinkTargets.LessonFolder, Kept> kept =
-      Caffeine.newBuilder().maximumSize(AT_MOST).executor(Runnable::run).build();
+      Caffeine.newBuilder().maximumSize(AT_MOST).softValues().executor(Runnable::run).build();
 
   private record Kept(
       FolderFingerprint files,
@@ -33,7 +33,9 @@ final class LessonCache {
       return files.equals(now)
           && shared.equals(FolderFingerprint.ofAll(sharedFiles, shared))
           && glossary.equals(site.glossary())
-          && linked.stream().allMatch(other -> other.equals(site.lessons().get(ContentNamespace.local(other.id()))));
+          && linked.stream()
+              .allMatch(
+                  other -> other.equals(site.lessons().get(ContentNamespace.local(other.id()))));
     }
 
     /// The lesson, of which what is found out later is told to `findings`.

@@ -176,9 +176,10 @@ record LinkResolver(
   }
 
   private LinkDestination toExercise(String link, String lessonId, String name, int line) {
-    return site.lesson(lessonId).filter(found -> found.exercises().contains(name))
- .<LinkDestination>map(found -> new LinkDestination.Address(exercisePath(found.id(), name)))
- .orElseGet(() -> broken(link, line, "link.no-exercise", lessonId, name));
+    return site.lesson(lessonId)
+        .filter(found -> found.exercises().contains(name))
+        .<LinkDestination>map(found -> new LinkDestination.Address(exercisePath(found.id(), name)))
+        .orElseGet(() -> broken(link, line, "link.no-exercise", lessonId, name));
   }
 
   private LinkDestination toFile(

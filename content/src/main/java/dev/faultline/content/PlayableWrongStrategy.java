@@ -25,8 +25,16 @@ public record PlayableWrongStrategy(Exercise exercise, WrongStrategy wrong) {
     String print = new AuthorDemoStrategy(of, wrong.source()).print();
     ExerciseSpec spec =
         new ExerciseSpec(
-            exercise.lessonId() + "/W" + print, "", of.engine(), of.role(), of.className(), List.of(), of.stepBudget(), ExerciseSpec.Reveal.TRACE);
+            exercise.lessonId() + "/W" + print,
+            "",
+            of.engine(),
+            of.role(),
+            of.className(),
+            List.of(),
+            of.stepBudget(),
+            ExerciseSpec.Reveal.TRACE);
     int engineVersion = Engines.named(of.engine()).version();
-    return new AuthorDemoStrategy(ExerciseVersionHash.versioned(spec, engineVersion, print), wrong.source());
+    return new AuthorDemoStrategy(
+        ExerciseVersionHash.versioned(spec, engineVersion, print), wrong.source());
   }
 }

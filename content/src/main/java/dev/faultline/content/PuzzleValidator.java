@@ -59,7 +59,8 @@ public final class PuzzleValidator {
   }
 
   /// The same for a puzzle whose strategy the caller has opened. This closes it.
-  public static List<String> complaints(Puzzle puzzle, Judge.Opening opening, boolean seeksShorter) {
+  public static List<String> complaints(
+      Puzzle puzzle, Judge.Opening opening, boolean seeksShorter) {
     try {
       return switch (opening) {
         case Judge.Opening.Opened(InteractiveRunner player) -> {

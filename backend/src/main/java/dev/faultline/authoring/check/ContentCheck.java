@@ -11,7 +11,12 @@ import java.util.UUID;
 /// @param scores the new score of each submission that was graded with the draft's exercises
 /// @param affected how many submissions belong to exercises whose grading has changed
 public record ContentCheck(
-    UUID id, String treeHash, CheckState state, List<CheckStep> steps, Map<UUID, Integer> scores, int affected) {
+    UUID id,
+    String treeHash,
+    CheckState state,
+    List<CheckStep> steps,
+    Map<UUID, Integer> scores,
+    int affected) {
 
   public ContentCheck {
     steps = List.copyOf(steps);
@@ -33,7 +38,13 @@ public record ContentCheck(
   /// @param file where its problems are fixed
   /// @param key a hash of everything that its result depends on
   /// @param strategies the names of the strategies that it runs
-  public record CheckStep(String title, String file, String key, List<String> strategies, CheckState state, List<String> problems) {
+  public record CheckStep(
+      String title,
+      String file,
+      String key,
+      List<String> strategies,
+      CheckState state,
+      List<String> problems) {
 
     public CheckStep {
       strategies = List.copyOf(strategies);

@@ -33,7 +33,12 @@ final class ContentCheckRun {
   private ContentCheck check;
 
   /// @param limit the time that the whole check may take
-  ContentCheckRun(UUID course, ContentCheck check, ContentCheckTable table, ExecutorService worker, Duration limit) {
+  ContentCheckRun(
+      UUID course,
+      ContentCheck check,
+      ContentCheckTable table,
+      ExecutorService worker,
+      Duration limit) {
     this.course = course;
     this.check = check;
     this.table = table;
@@ -41,7 +46,8 @@ final class ContentCheckRun {
     this.limit = limit;
   }
 
-  void run(List<ValidationPlanner.Validation> plan, GradePreview preview, CourseCatalogue catalogue) {
+  void run(
+      List<ValidationPlanner.Validation> plan, GradePreview preview, CourseCatalogue catalogue) {
     try {
       CheckState result = validate(plan);
       if (result == CheckState.PASSED) {
@@ -80,7 +86,8 @@ final class ContentCheckRun {
   }
 
   /// If the time runs out, the preview is incomplete, and the page says so.
-  private void previewGrades(GradePreview preview, CourseCatalogue catalogue) throws ExecutionException {
+  private void previewGrades(GradePreview preview, CourseCatalogue catalogue)
+      throws ExecutionException {
     List<GradePreview.AffectedSubmission> affected = preview.affected(course, catalogue);
     Map<UUID, Integer> scores = new HashMap<>();
     check = check.withScores(scores, affected.size());
@@ -98,7 +105,9 @@ final class ContentCheckRun {
   private <T> Optional<T> await(Callable<T> work) throws ExecutionException {
     Future<T> future = worker.submit(work);
     try {
-      while (!worker.isShutdown() && System.nanoTime() - startedNanos < limit.toNanos() && table.update(course, check)) {
+      while (!worker.isShutdown()
+          && System.nanoTime() - startedNanos < limit.toNanos()
+          && table.update(course, check)) {
         try {
           return Optional.of(future.get(HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS));
         } catch (TimeoutException _) {

@@ -25,9 +25,14 @@ public final class ContentCheckService implements AutoCloseable {
   private final ValidationPlanner planner;
   private final GradePreview preview;
   private final ExecutorService worker =
-      Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("course-check").factory());
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().daemon().name("course-check").factory());
 
-  ContentCheckService(DraftSnapshotReader drafts, ContentCheckTable table, ValidationPlanner planner, GradePreview preview) {
+  ContentCheckService(
+      DraftSnapshotReader drafts,
+      ContentCheckTable table,
+      ValidationPlanner planner,
+      GradePreview preview) {
     this.drafts = drafts;
     this.table = table;
     this.planner = planner;
@@ -38,18 +43,32 @@ public final class ContentCheckService implements AutoCloseable {
   public void start(UUID course, Language language) {
     Optional<ContentCheck> last = table.latest(course);
     Set<String> passed =
-        last.stream().flatMap(it -> it.steps().stream()).filter(it -> it.state() == CheckState.PASSED).map(ContentCheck.CheckStep::key).collect(Collectors.toSet());
+        last.stream()
+            .flatMap(it -> it.steps().stream())
+            .filter(it -> it.state() == CheckState.PASSED)
+            .map(ContentCheck.CheckStep::key)
+            .collect(Collectors.toSet());
     DraftSnapshotReader.DraftSnapshot draft = drafts.read(course);
-    if (last.filter(it -> it.state() == CheckState.RUNNING && it.treeHash().equals(draft.hash())).isPresent()) {
+    if (last.filter(it -> it.state() == CheckState.RUNNING && it.treeHash().equals(draft.hash()))
+        .isPresent()) {
       return;
     }
     CourseCatalogue catalogue = draft.content().catalogue();
     List<ValidationPlanner.Validation> plan = planner.plan(catalogue, draft.root(), language);
     List<ContentCheck.CheckStep> steps =
-        plan.stream().map(ValidationPlanner.Validation::step).map(it -> passed.contains(it.key()) ? it.with(CheckState.PASSED, List.of()) : it).toList();
+        plan.stream()
+            .map(ValidationPlanner.Validation::step)
+            .map(it -> passed.contains(it.key()) ? it.with(CheckState.PASSED, List.of()) : it)
+            .toList();
     boolean isReadable = draft.content().errors().isEmpty();
     ContentCheck check =
-        new ContentCheck(UUID.randomUUID(), draft.hash(), isReadable ? CheckState.RUNNING : CheckState.FAILED, steps, Map.of(), 0);
+        new ContentCheck(
+            UUID.randomUUID(),
+            draft.hash(),
+            isReadable ? CheckState.RUNNING : CheckState.FAILED,
+            steps,
+            Map.of(),
+            0);
     table.begin(course, check);
     if (isReadable) {
       ContentCheckRun run = new ContentCheckRun(course, check, table, worker, LIMIT);

@@ -32,23 +32,36 @@ public final class ContentCheckTable {
         .param(course)
         .query((row, _) -> {
           ContentCheck check = json.readValue(row.getString(1), ContentCheck.class);
-          boolean isOld = row.getObject(2, OffsetDateTime.class).plus(ABANDONED_AFTER).isBefore(OffsetDateTime.now(clock));
-          return check.state() == ContentCheck.CheckState.RUNNING && isOld ? check.with(ContentCheck.CheckState.STOPPED) : check;
+          boolean isOld =
+              row.getObject(2, OffsetDateTime.class)
+                  .plus(ABANDONED_AFTER)
+                  .isBefore(OffsetDateTime.now(clock));
+          return check.state() == ContentCheck.CheckState.RUNNING && isOld
+              ? check.with(ContentCheck.CheckState.STOPPED)
+              : check;
         })
         .optional();
   }
 
   /// Replaces the course's check. One that is still running stops at its next [#update].
   void begin(UUID course, ContentCheck check) {
-    List<Object> values = List.of(check.id(), json.writeValueAsString(check), OffsetDateTime.now(clock), course);
-    jdbc.sql("insert into course_check (id, report, updated_at, course) values (?, ?, ?, ?) on conflict do nothing").params(values).update();
-    jdbc.sql("update course_check set id = ?, report = ?, updated_at = ? where course = ?").params(values).update();
+    List<Object> values =
+        List.of(check.id(), json.writeValueAsString(check), OffsetDateTime.now(clock), course);
+    jdbc.sql(
+            "insert into course_check (id, report, updated_at, course) values (?, ?, ?, ?) on conflict do nothing")
+        .params(values)
+        .update();
+    jdbc.sql("update course_check set id = ?, report = ?, updated_at = ? where course = ?")
+        .params(values)
+        .update();
   }
 
   /// @return false if another check has replaced it, or the course has been deleted
   boolean update(UUID course, ContentCheck check) {
-    return jdbc.sql("update course_check set report = ?, updated_at = ? where course = ? and id = ?")
+    return jdbc.sql(
+                "update course_check set report = ?, updated_at = ? where course = ? and id = ?")
             .params(json.writeValueAsString(check), OffsetDateTime.now(clock), course, check.id())
-            .update() > 0;
+            .update()
+        > 0;
   }
 }

@@ -5,6 +5,7 @@ import dev.faultline.authoring.store.ContentTree;
 import dev.faultline.authoring.store.CourseContentStore;
 import dev.faultline.authoring.store.CourseFileTable;
 import dev.faultline.content.ContentNamespace;
+import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.CourseContent;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.content.ContentSnapshotHolder;
@@ -16,7 +17,8 @@ import org.springframework.stereotype.Component;
 /// Reads a draft under the ids that it will have when it is published, since verdicts depend on
 /// those.
 @Component
-record DraftSnapshotReader(CourseContentStore store, CourseFileTable files, ContentSnapshotHolder holder) {
+record DraftSnapshotReader(
+    CourseContentStore store, CourseFileTable files, ContentSnapshotHolder holder) {
 
   /// @param root where its files were while they were read
   record DraftSnapshot(CourseContent content, Path root, String hash) {}
@@ -24,10 +26,9 @@ record DraftSnapshotReader(CourseContentStore store, CourseFileTable files, Cont
   DraftSnapshot read(UUID course) {
     ContentTree tree = store.draft(course);
     try (ContentCheckout checkout = new ContentCheckout()) {
-      if (!checkout.update(course, tree, files)) {
-        throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-unchecked");
-      }
-      CourseContent content = checkout.read(holder.current().catalogue(), ContentNamespace.published(course));
+      CourseCatalogue site = holder.current().catalogue();
+CourseContent content = checkout.read(course, tree, files, root -> CourseContent.read(root, site, ContentNamespace.published(course)))
+ .orElseThrow(() -> RequestRefusedException.of(HttpStatus.CONFLICT, "content-unchecked"));
       return new DraftSnapshot(content, checkout.root(), tree.hash());
     }
   }

@@ -39,7 +39,12 @@ public final class GradePreview {
   /// A *Submit*, and the changed exercise that it is to be graded with.
   record AffectedSubmission(UUID id, Exercise exercise) {}
 
-  GradePreview(AssignedExercises assigned, ClassSubmissionReader reader, SubmissionTable submissions, GraderGateway grader, GradeService grades) {
+  GradePreview(
+      AssignedExercises assigned,
+      ClassSubmissionReader reader,
+      SubmissionTable submissions,
+      GraderGateway grader,
+      GradeService grades) {
     this.assigned = assigned;
     this.reader = reader;
     this.submissions = submissions;
@@ -54,14 +59,24 @@ public final class GradePreview {
     }
     Map<MemberAssignment, Double> current = new HashMap<>();
     for (LearnerGrades row : grades.gradebook(course)) {
-      row.assignments().forEach(it -> current.put(new MemberAssignment(row.member().id(), it.assignment().id()), it.percent()));
+      row.assignments()
+          .forEach(it ->
+              current.put(
+                  new MemberAssignment(row.member().id(), it.assignment().id()), it.percent()));
     }
     List<PredictedGrade> changes = new ArrayList<>();
     for (LearnerGrades row : grades.gradebookWith(course, scores)) {
       for (AssignmentGrade it : row.assignments()) {
-        double before = current.getOrDefault(new MemberAssignment(row.member().id(), it.assignment().id()), it.percent());
+        double before =
+            current.getOrDefault(
+                new MemberAssignment(row.member().id(), it.assignment().id()), it.percent());
         if (before != it.percent()) {
-          changes.add(new PredictedGrade(row.member().name(), it.assignment().title(), AssignmentGrade.format(before), AssignmentGrade.format(it.percent())));
+          changes.add(
+              new PredictedGrade(
+                  row.member().name(),
+                  it.assignment().title(),
+                  AssignmentGrade.format(before),
+                  AssignmentGrade.format(it.percent())));
         }
       }
     }
@@ -87,7 +102,10 @@ public final class GradePreview {
   /// Reads the submission now, and returns the work that grades it. That work returns no score if
   /// the grader fails.
   Callable<Optional<Integer>> grading(AffectedSubmission affected) {
-    Optional<Submission> submission = submissions.find(affected.id()).map(it -> new Submission(affected.exercise().spec(), it.files(), it.mode()));
+    Optional<Submission> submission =
+        submissions
+            .find(affected.id())
+            .map(it -> new Submission(affected.exercise().spec(), it.files(), it.mode()));
     return () ->
         submission
             .map(it -> grader.judge(it, GradingProgressListener.NONE))

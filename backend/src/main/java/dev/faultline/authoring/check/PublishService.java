@@ -35,8 +35,13 @@ public final class PublishService {
     ContentCheck passed =
         checks
             .latest(instructor.course())
-            .filter(it -> it.id().toString().equals(check) && it.state() == ContentCheck.CheckState.PASSED)
-            .orElseThrow(() -> RequestRefusedException.of(HttpStatus.CONFLICT, "content-unchecked"));
-    store.publish(instructor, passed.treeHash(), () -> audit.append(instructor, Optional.empty(), "content-published", List.of()));
+            .filter(it ->
+                it.id().toString().equals(check) && it.state() == ContentCheck.CheckState.PASSED)
+            .orElseThrow(
+                () -> RequestRefusedException.of(HttpStatus.CONFLICT, "content-unchecked"));
+    store.publish(
+        instructor,
+        passed.treeHash(),
+        () -> audit.append(instructor, Optional.empty(), "content-published", List.of()));
   }
 }

@@ -13,21 +13,28 @@ import dev.faultline.content.LessonBlock;
 import dev.faultline.content.LessonText;
 import dev.faultline.content.Puzzle;
 import dev.faultline.content.PuzzleValidator;
+import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.SourceFile;
+import dev.faultline.grader.Submission;
+import dev.faultline.grader.Verdict;
 import dev.faultline.panel.simulation.AuthorStrategyRunner;
+import dev.faultline.submission.VerdictLocalizedText;
 import dev.faultline.submission.grading.GraderGateway;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
 /// Lists the validations that a course's content needs. They run in the grader's jailed processes.
 @Component
 final class ValidationPlanner {
+
+  private static final String COMMAND_HINT = "; './faultline grade";
 
   private final GraderGateway grader;
 
@@ -41,39 +48,101 @@ final class ValidationPlanner {
   List<Validation> plan(CourseCatalogue catalogue, Path root, Language language) {
     List<Validation> plan = new ArrayList<>();
     for (Exercise it : catalogue.exercises()) {
-      List<SourceFile> sources = Stream.concat(it.strategies().stream(), it.solutions().keySet().stream()).toList();
+      List<SourceFile> sources =
+          Stream.concat(it.strategies().stream(), it.solutions().keySet().stream()).toList();
       String key = it.spec().version() + it.wrong() + it.solutions();
       Path file = root.relativize(catalogue.folderOf(it).resolve("exercise.yaml"));
-      plan.add(new Validation(step(it.title().in(language), file, key, sources), () -> grader.complaints(it)));
+      plan.add(
+          new Validation(
+              step(it.title().in(language), file, key, sources), () -> complaints(it, language)));
     }
     for (Puzzle it : catalogue.puzzles()) {
       Path file = root.relativize(catalogue.folderOf(it).resolve("exercise.yaml"));
       plan.add(
           new Validation(
-              step(it.title().in(language), file, it.version() + it.shortest(), List.of(it.strategy().source())),
-              () -> PuzzleValidator.complaints(it, grader.open(it.strategy().submission()), /* seeksShorter= */ false)));
+              step(
+                  it.title().in(language),
+                  file,
+                  it.version() + it.shortest(),
+                  List.of(it.strategy().source())),
+              () ->
+                  PuzzleValidator.complaints(
+                      it, grader.open(it.strategy().submission()), /* seeksShorter= */ false)));
     }
-    FigureValidator figures = new FigureValidator(catalogue, ContentFolders.only(root), new AuthorStrategyRunner(grader::open));
+    FigureValidator figures =
+        new FigureValidator(
+            catalogue, ContentFolders.only(root), new AuthorStrategyRunner(grader::open));
     for (Lesson it : catalogue.lessons()) {
       List<LessonBlock.Trace> traces = it.traces(language);
-      List<SourceFile> sources = traces.stream().flatMap(trace -> trace.strategies().values().stream()).map(AuthorDemoStrategy::source).distinct().toList();
+      List<SourceFile> sources =
+          traces.stream()
+              .flatMap(trace -> trace.strategies().values().stream())
+              .map(AuthorDemoStrategy::source)
+              .distinct()
+              .toList();
       if (!sources.isEmpty()) {
         LessonText text = it.text(language);
-        Path file = root.relativize(catalogue.folderOfLesson(it.id()).orElseThrow().resolve("lesson." + text.language().code() + ".md"));
+        Path file =
+            root.relativize(
+                catalogue
+                    .folderOfLesson(it.id())
+                    .orElseThrow()
+                    .resolve("lesson." + text.language().code() + ".md"));
         plan.add(
             new Validation(
-                step(text.title(), file, traces.stream().map(trace -> trace.figure().script()).toList().toString(), sources),
-                () -> figures.check(List.of(it)).stream().map(problem -> describe(problem, language)).toList()));
+                step(
+                    text.title(),
+                    file,
+                    traces.stream().map(trace -> trace.figure().script()).toList().toString(),
+                    sources),
+                () ->
+                    figures.check(List.of(it)).stream()
+                        .map(problem -> describe(problem, language))
+                        .toList()));
       }
     }
     return plan;
   }
 
-  private static String describe(ContentProblem problem, Language language) {
-    return Path.of(problem.file()).getFileName() + ":" + problem.line() + ": " + problem.what(language) + " — " + problem.fix(language);
+  /// The validator's complaints. Where it points to a command that shows the failure, they end with
+  /// the verdict that a learner would read instead.
+  private List<String> complaints(Exercise exercise, Language language) throws InterruptedException {
+    List<String> complaints = new ArrayList<>();
+    for (String complaint : grader.complaints(exercise)) {
+      String verdict =
+          exercise.strategies().stream()
+              .filter(it -> complaint.startsWith(it.name() + " must be") && complaint.contains(COMMAND_HINT))
+              .findFirst()
+              .map(it -> ". " + explain(exercise, it, language))
+              .orElse("");
+      complaints.add(complaint.replaceAll(", says [\\w.-]+| \\(line \\d+: [^)]*\\)|" + Pattern.quote(COMMAND_HINT) + "[^;]*", "") + verdict);
+    }
+    return complaints;
   }
 
-  private static ContentCheck.CheckStep step(String title, Path file, String key, List<SourceFile> sources) {
+  private String explain(Exercise exercise, SourceFile strategy, Language language) {
+    Verdict verdict = grader.judge(new Submission(exercise.spec(), List.of(strategy), Submission.Mode.SUBMIT), GradingProgressListener.NONE);
+    VerdictLocalizedText texts = VerdictLocalizedText.of(exercise.spec().engine(), language);
+    return texts.headline(verdict)
+        + verdict.compile().stream()
+            .filter(it -> it.severity().equals("error"))
+            .findFirst()
+            .map(it -> " " + strategy.name() + ":" + it.line() + ": " + texts.message(it))
+            .orElse("");
+  }
+
+  private static String describe(ContentProblem problem, Language language) {
+    return Path.of(problem.file()).getFileName()
+        + ":"
+        + problem.line()
+        + ": "
+        + problem.what(language)
+        + " — "
+        + problem.fix(language);
+  }
+
+  private static ContentCheck.CheckStep step(
+      String title, Path file, String key, List<SourceFile> sources) {
     String all = Judge.VERSION + " " + file + key + sources;
     return new ContentCheck.CheckStep(
         title,

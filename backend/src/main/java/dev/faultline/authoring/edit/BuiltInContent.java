@@ -36,7 +36,9 @@ public final class BuiltInContent {
   /// The first exercise for each role.
   public List<Exercise> exercises() {
     Map<String, Exercise> byRole = new LinkedHashMap<>();
-    lessons().stream().flatMap(it -> it.exercises().stream()).forEach(it -> byRole.putIfAbsent(it.spec().engine() + "/" + it.spec().role(), it));
+    lessons().stream()
+        .flatMap(it -> it.exercises().stream())
+        .forEach(it -> byRole.putIfAbsent(it.spec().engine() + "/" + it.spec().role(), it));
     return List.copyOf(byRole.values());
   }
 

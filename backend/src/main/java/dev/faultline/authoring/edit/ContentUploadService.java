@@ -40,18 +40,22 @@ public final class ContentUploadService {
   /// @return what the import wants the author to look at
   public List<String> upload(CourseMember author, String name, byte[] content, Language language) {
     if (!name.matches("(?i)[^/]+\\.(zip|md|markdown)")) {
-      throw RequestRefusedException.field("file", "content-upload-type", RequestRefusedException.shown(name));
+      throw RequestRefusedException.field(
+          "file", "content-upload-type", RequestRefusedException.shown(name));
     }
     boolean isZip = name.toLowerCase(Locale.ROOT).endsWith(".zip");
     Map<String, byte[]> files = isZip ? CourseArchive.read(name, content) : Map.of(name, content);
     if (files.containsKey(CourseOutlineEditor.FILE)) {
-      return store.edit(author, draft -> {
-        draft.reset(ContentTree.EMPTY);
-        files.forEach(draft::write);
-        return List.of();
-      });
+      return store.edit(
+          author,
+          draft -> {
+            draft.reset(ContentTree.EMPTY);
+            files.forEach(draft::write);
+            return List.of();
+          });
     }
-    Set<String> tops = files.keySet().stream().map(path -> path.split("/", 2)[0]).collect(Collectors.toSet());
+    Set<String> tops =
+        files.keySet().stream().map(path -> path.split("/", 2)[0]).collect(Collectors.toSet());
     String folder = tops.size() == 1 ? "" : name.substring(0, name.lastIndexOf('.')) + "/";
     try (ContentCheckout notes = new ContentCheckout()) {
       for (Map.Entry<String, byte[]> file : files.entrySet()) {
@@ -69,19 +73,28 @@ public final class ContentUploadService {
   private List<String> importInto(DraftFolder draft, Path source, Language language) {
     try (ContentCheckout target = new ContentCheckout()) {
       if (draft.has(CourseOutlineEditor.FILE)) {
-        Files.writeString(target.root().resolve(CourseOutlineEditor.FILE), draft.text(CourseOutlineEditor.FILE));
+        Files.writeString(
+            target.root().resolve(CourseOutlineEditor.FILE), draft.text(CourseOutlineEditor.FILE));
       }
       try {
-        ImportReport report = new NotesImporter(builtIn.root(), ImportOptions.defaults()).importInto(source, target.root());
-        BuiltInContent.filesOf(target.root()).forEach((path, content) -> {
-          if (draft.has(path) && !path.equals(CourseOutlineEditor.FILE)) {
-            throw RequestRefusedException.field("file", "content-clash", path, path);
-          }
-          draft.write(path, content);
-        });
-        return report.notices().stream().map(it -> it.file() + ":" + it.line() + ": " + it.message().text(language)).toList();
+        ImportReport report =
+            new NotesImporter(builtIn.root(), ImportOptions.defaults())
+                .importInto(source, target.root());
+        BuiltInContent.filesOf(target.root())
+            .forEach((path, content) -> {
+              if (draft.has(path) && !path.equals(CourseOutlineEditor.FILE)) {
+                throw RequestRefusedException.field("file", "content-clash", path, path);
+              }
+              draft.write(path, content);
+            });
+        return report.notices().stream()
+            .map(it -> it.file() + ":" + it.line() + ": " + it.message().text(language))
+            .toList();
       } catch (ImportException e) {
-        String reason = e.text(language).replace(target.root().toString(), CourseOutlineEditor.FILE).replace(source.getParent() + "/", "");
+        String reason =
+            e.text(language)
+                .replace(target.root().toString(), CourseOutlineEditor.FILE)
+                .replace(source.getParent() + "/", "");
         throw RequestRefusedException.field("file", "content-import", reason);
       }
     } catch (IOException e) {

@@ -37,7 +37,11 @@ public final class CourseArchive {
         ZipEntry entry = new ZipEntry(path);
         entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
         zip.putNextEntry(entry);
-        zip.write(files.read(course, tree.hashAt(path)).orElseThrow(() -> RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "busy")));
+        zip.write(
+            files
+                .read(course, tree.hashAt(path))
+                .orElseThrow(
+                    () -> RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "busy")));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -48,7 +52,8 @@ public final class CourseArchive {
   /// The files by path, without hidden ones and without a folder that contains them all. A symbolic
   /// link becomes an ordinary file that contains its target's name.
   static Map<String, byte[]> read(String name, byte[] zip) {
-    for (Charset names : List.of(StandardCharsets.UTF_8, Charset.forName("GB18030"), Charset.forName("IBM437"))) {
+    for (Charset names :
+        List.of(StandardCharsets.UTF_8, Charset.forName("GB18030"), Charset.forName("IBM437"))) {
       try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(zip), names)) {
         Map<String, byte[]> files = entries(in);
         if (!files.isEmpty()) {
@@ -62,7 +67,8 @@ public final class CourseArchive {
   }
 
   static boolean isHidden(String path) {
-    return Stream.of(path.split("/", -1)).anyMatch(name -> name.equals("__MACOSX") || name.matches("\\.(?!\\.?$).*"));
+    return Stream.of(path.split("/", -1))
+        .anyMatch(name -> name.equals("__MACOSX") || name.matches("\\.(?!\\.?$).*"));
   }
 
   private static Map<String, byte[]> entries(ZipInputStream in) throws IOException {
@@ -73,7 +79,10 @@ public final class CourseArchive {
       byte[] content = in.readNBytes(room + 1);
       room -= content.length;
       String path = entry.getName().replace('\\', '/').replaceFirst("^\\./", "");
-      if (!path.isEmpty() && !path.endsWith("/") && !isHidden(path) && files.put(ContentLimits.checkedPath(path), content) != null) {
+      if (!path.isEmpty()
+          && !path.endsWith("/")
+          && !isHidden(path)
+          && files.put(ContentLimits.checkedPath(path), content) != null) {
         throw RequestRefusedException.field("file", "content-clash", path, path);
       }
       if (room < 0 || ++count > MAX_ENTRIES || files.size() > ContentLimits.MAX_FILES) {
@@ -86,7 +95,8 @@ public final class CourseArchive {
   /// Notes keep their folder, whose name becomes the title of their part.
   private static Map<String, byte[]> withoutCommonFolder(Map<String, byte[]> files) {
     String prefix = files.keySet().iterator().next().split("/", 2)[0] + "/";
-    if (!files.containsKey(prefix + CourseOutlineEditor.FILE) || !files.keySet().stream().allMatch(path -> path.startsWith(prefix))) {
+    if (!files.containsKey(prefix + CourseOutlineEditor.FILE)
+        || !files.keySet().stream().allMatch(path -> path.startsWith(prefix))) {
       return files;
     }
     Map<String, byte[]> inner = new TreeMap<>();

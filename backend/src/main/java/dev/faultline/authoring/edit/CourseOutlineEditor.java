@@ -21,24 +21,34 @@ final class CourseOutlineEditor {
   private CourseOutlineEditor() {}
 
   /// Lists a new lesson whose id starts with `wanted`, and returns its place.
-  static LessonLocation add(DraftFolder draft, String wanted, String title, Language language, CourseCatalogue site) {
+  static LessonLocation add(
+      DraftFolder draft, String wanted, String title, Language language, CourseCatalogue site) {
     try {
-      OutlineYamlEditor outline = OutlineYamlEditor.read(draft.has(FILE) ? draft.text(FILE) : "parts:\n");
+      OutlineYamlEditor outline =
+          OutlineYamlEditor.read(draft.has(FILE) ? draft.text(FILE) : "parts:\n");
       List<String> taken = new ArrayList<>(outline.lessonIds());
       LessonLocation.all(draft.tree()).forEach(it -> taken.add(it.id()));
       site.parts().forEach(part -> part.entries().forEach(it -> taken.add(it.id())));
       String id = LessonLocation.unique(wanted, taken::contains);
-      OutlineYamlEditor.Title entry = new OutlineYamlEditor.Title(id, language == Language.ZH ? title : "", language == Language.EN ? title : "");
+      OutlineYamlEditor.Title entry =
+          new OutlineYamlEditor.Title(
+              id, language == Language.ZH ? title : "", language == Language.EN ? title : "");
       draft.write(
           FILE,
           outline.partIds().contains(PART)
               ? outline.with(PART, entry)
-              : outline.withParts(Map.of(new OutlineYamlEditor.Title(PART, "本课程", "This course"), List.of(entry))));
+              : outline.withParts(
+                  Map.of(new OutlineYamlEditor.Title(PART, "本课程", "This course"), List.of(entry))));
       String part =
-          draft.tree().below("lessons").stream().map(path -> path.split("/", -1)[1]).filter(name -> name.matches("([0-9]+-)?" + PART)).findFirst().orElse(PART);
+          draft.tree().below("lessons").stream()
+              .map(path -> path.split("/", -1)[1])
+              .filter(name -> name.matches("([0-9]+-)?" + PART))
+              .findFirst()
+              .orElse(PART);
       return new LessonLocation("lessons/" + part + "/" + id);
     } catch (ScaffoldException e) {
-      throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-outline", String.valueOf(e.getMessage()));
+      throw RequestRefusedException.of(
+          HttpStatus.CONFLICT, "content-outline", String.valueOf(e.getMessage()));
     }
   }
 
@@ -46,9 +56,13 @@ final class CourseOutlineEditor {
   /// spread over several lines stays, as a planned lesson.
   static void remove(DraftFolder draft, LessonLocation lesson) {
     String outline =
-        draft.text(FILE).replace("\r\n", "\n")
+        draft
+            .text(FILE)
+            .replace("\r\n", "\n")
             .replaceFirst("(?m)^ *- \\{ *id: " + Pattern.quote(lesson.id()) + ",.*\\} *\\n", "")
-            .replaceFirst("(?m)^( *)- id: .*\\n(?: +(?:zh|en): .*\\n){0,2} +lessons: *\\n(?=\\s*\\z|\\n*\\1- id: )", "");
+            .replaceFirst(
+                "(?m)^( *)- id: .*\\n(?: +(?:zh|en): .*\\n){0,2} +lessons: *\\n(?=\\s*\\z|\\n*\\1- id: )",
+                "");
     if (outline.strip().equals("parts:")) {
       draft.delete(FILE);
     } else {

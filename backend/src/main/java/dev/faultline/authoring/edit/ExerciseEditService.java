@@ -28,8 +28,6 @@ import org.springframework.stereotype.Service;
 @Service
 public final class ExerciseEditService {
 
-  /// A top-level key of `exercise.yaml` that lists strategies, with everything below it.
-  private static final Pattern STRATEGIES = Pattern.compile("(?ms)^(?:wrong|right|same):.*?(?=^[a-z]|\\z)");
 
   private static final Pattern WRONG_KEY = Pattern.compile("(?m)^wrong: *\\r?\\n( *)");
 
@@ -37,7 +35,8 @@ public final class ExerciseEditService {
   private final CourseContentCache contents;
   private final BuiltInContent builtIn;
 
-  ExerciseEditService(CourseContentStore store, CourseContentCache contents, BuiltInContent builtIn) {
+  ExerciseEditService(
+      CourseContentStore store, CourseContentCache contents, BuiltInContent builtIn) {
     this.store = store;
     this.contents = contents;
     this.builtIn = builtIn;
@@ -48,9 +47,16 @@ public final class ExerciseEditService {
   /// @param template the id of the built-in exercise that it starts from
   public String add(CourseMember author, String path, String template) {
     Exercise original =
-        builtIn.exercises().stream().filter(it -> it.id().equals(template)).findFirst()
-            .orElseThrow(() -> RequestRefusedException.field("template", "content-choice", RequestRefusedException.shown(template)));
-    return store.edit(author, draft -> copy(original, builtIn.site(), LessonLocation.required(path, draft.tree()), draft));
+        builtIn.exercises().stream()
+            .filter(it -> it.id().equals(template))
+            .findFirst()
+            .orElseThrow(() ->
+                RequestRefusedException.field(
+                    "template", "content-choice", RequestRefusedException.shown(template)));
+    return store.edit(
+        author,
+        draft ->
+            copy(original, builtIn.site(), LessonLocation.required(path, draft.tree()), draft, LessonLocation.languageOf(path)));
   }
 
   /// The draft's exercise that contains the file `path`; empty while its lesson has an error.
@@ -58,7 +64,10 @@ public final class ExerciseEditService {
     return LessonLocation.of(path, store.draft(course))
         .flatMap(lesson -> {
           String name = path.substring(lesson.folder().length() + 1).split("/", 2)[0];
-          return contents.draft(course).catalogue().exercise(ContentNamespace.draft(course).qualify(lesson.id()) + "/" + name);
+          return contents
+              .draft(course)
+              .catalogue()
+              .exercise(ContentNamespace.draft(course).qualify(lesson.id()) + "/" + name);
         });
   }
 
@@ -70,38 +79,52 @@ public final class ExerciseEditService {
   /// Adds a copy of the reference as a wrong solution of the exercise that contains `path`, and
   /// returns the new file's path.
   public String addWrong(CourseMember author, String path, String name, String property) {
-    Exercise exercise = exerciseAt(author.course(), path).orElseThrow(RequestRefusedException::notFound);
+    Exercise exercise =
+        exerciseAt(author.course(), path).orElseThrow(RequestRefusedException::notFound);
     if (!properties(exercise).contains(property)) {
       throw RequestRefusedException.choice("property", property, properties(exercise));
     }
-    if (!name.matches("[A-Z][A-Za-z0-9]{0,39}") || exercise.strategies().stream().anyMatch(it -> it.name().equalsIgnoreCase(name + ".java"))) {
-      throw RequestRefusedException.field("name", "content-wrong-name", RequestRefusedException.shown(name));
+    if (!name.matches("[A-Z][A-Za-z0-9]{0,39}")
+        || exercise.strategies().stream()
+            .anyMatch(it -> it.name().equalsIgnoreCase(name + ".java"))) {
+      throw RequestRefusedException.field(
+          "name", "content-wrong-name", RequestRefusedException.shown(name));
     }
-    return store.edit(author, draft -> {
-      String folder = LessonLocation.required(path, draft.tree()).folder() + exercise.id().substring(exercise.lessonId().length());
-      Matcher key = WRONG_KEY.matcher(draft.text(folder + "/exercise.yaml"));
-      if (!key.find()) {
-        throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-wrong-list");
-      }
-      draft.write(folder + "/exercise.yaml", key.replaceFirst("$0" + name + ": " + property + "\n$1"));
-      String file = folder + "/wrong/" + name + ".java";
-      draft.write(file, exercise.reference().text());
-      return file;
-    });
+    return store.edit(
+        author,
+        draft -> {
+          String folder =
+              LessonLocation.required(path, draft.tree()).folder()
+                  + exercise.id().substring(exercise.lessonId().length());
+          Matcher key = WRONG_KEY.matcher(draft.text(folder + "/exercise.yaml"));
+          if (!key.find()) {
+            throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-wrong-list");
+          }
+          draft.write(
+              folder + "/exercise.yaml", key.replaceFirst("$0" + name + ": " + property + "\n$1"));
+          String file = folder + "/wrong/" + name + ".java";
+          draft.write(file, exercise.reference().text());
+          return file;
+        });
   }
 
   /// Copies the task, the stages, the starter, the reference and one wrong solution of `original`,
   /// so the new exercise passes its check as it is. Returns the directive that places it.
-  static String copy(Exercise original, CourseCatalogue site, LessonLocation lesson, DraftFolder draft) {
-    String name = lesson.freeName(original.spec().role(), draft);
+  static String copy(
+      Exercise original, CourseCatalogue site, LessonLocation lesson, DraftFolder draft, Language language) {
+String name = lesson.freeName(original.spec().role(), draft);
     String folder = lesson.folder() + "/" + name;
-    byte[] yaml = Objects.requireNonNull(BuiltInContent.filesOf(site.folderOf(original)).get("exercise.yaml"));
+    byte[] yaml =
+        Objects.requireNonNull(
+            BuiltInContent.filesOf(site.folderOf(original)).get("exercise.yaml"));
     String settings =
-        STRATEGIES.matcher(new String(yaml, StandardCharsets.UTF_8)).replaceAll("")
-            .replaceAll("(?m)^(?: {4}solution: \\w+|# yaml-language-server.*)\\n", "")
-            .replace("](#", "](lesson:" + original.lessonId() + "#");
+        ExerciseYamlCopier.copy(new String(yaml, StandardCharsets.UTF_8), language).replace("](#", "](lesson:" + original.lessonId() + "#");
     WrongStrategy wrong = sampleWrong(original);
-    draft.write(folder + "/exercise.yaml", "%s\nwrong:\n  %s: %s\nright: []\n".formatted(settings.strip(), wrong.source().name().replace(".java", ""), wrong.property()));
+    draft.write(
+        folder + "/exercise.yaml",
+        "%s\nwrong:\n  %s: %s\nright: []\n"
+            .formatted(
+                settings.strip(), wrong.source().name().replace(".java", ""), wrong.property()));
     draft.write(folder + "/Starter.java", original.starter());
     draft.write(folder + "/Reference.java", original.reference().text());
     draft.write(folder + "/wrong/" + wrong.source().name(), wrong.source().text());
@@ -115,16 +138,26 @@ public final class ExerciseEditService {
     if (names.size() == 2 && names.getLast().equals("exercise.yaml")) {
       draft.delete(folder);
       for (Language language : Language.values()) {
-        removeLine(draft, lesson.textIn(language), ":::exercise " + Pattern.quote(names.getFirst()) + " *");
+        removeLine(
+            draft,
+            lesson.textIn(language),
+            ":::exercise " + Pattern.quote(names.getFirst()) + " *");
       }
     } else if (names.size() == 3 && names.get(1).equals("wrong")) {
-      removeLine(draft, folder + "/exercise.yaml", " +" + Pattern.quote(names.getLast().replace(".java", "")) + ": \\S.*");
+      removeLine(
+          draft,
+          folder + "/exercise.yaml",
+          " +" + Pattern.quote(names.getLast().replace(".java", "")) + ": \\S.*");
     }
   }
 
   /// Preferably one that violates a safety property, since only that can become a puzzle.
   private static WrongStrategy sampleWrong(Exercise exercise) {
-    List<String> safety = propertiesOf(exercise).filter(it -> it.kind() == Property.Kind.SAFETY).map(Property::id).toList();
+    List<String> safety =
+        propertiesOf(exercise)
+            .filter(it -> it.kind() == Property.Kind.SAFETY)
+            .map(Property::id)
+            .toList();
     return exercise.wrong().stream()
         .filter(it -> safety.contains(it.property()))
         .min(Comparator.comparingInt(it -> safety.indexOf(it.property())))

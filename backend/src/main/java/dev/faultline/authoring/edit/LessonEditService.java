@@ -23,7 +23,18 @@ public final class LessonEditService {
 
   private static final int MAX_TITLE_CHARACTERS = 200;
   private static final int MAX_SLUG_CHARACTERS = 24;
-  private static final Map<String, String> IMAGE_TYPES = Map.of("image/png", "png", "image/jpeg", "jpg", "image/gif", "gif", "image/webp", "webp", "image/svg+xml", "svg");
+  private static final Map<String, String> IMAGE_TYPES =
+      Map.of(
+          "image/png",
+          "png",
+          "image/jpeg",
+          "jpg",
+          "image/gif",
+          "gif",
+          "image/webp",
+          "webp",
+          "image/svg+xml",
+          "svg");
 
   private final CourseContentStore store;
   private final BuiltInContent builtIn;
@@ -39,36 +50,64 @@ public final class LessonEditService {
   public String create(CourseMember author, String typedTitle, Language language) {
     String title = typedTitle.replaceAll("[\\p{C}\\s\\p{Z}]+", " ").strip();
     if (title.isEmpty() || title.length() > MAX_TITLE_CHARACTERS) {
-      throw RequestRefusedException.field("title", "content-title", title.length(), MAX_TITLE_CHARACTERS);
+      throw RequestRefusedException.field(
+          "title", "content-title", title.length(), MAX_TITLE_CHARACTERS);
     }
-    return store.edit(author, draft -> {
-      LessonLocation lesson = CourseOutlineEditor.add(draft, idFor(title), title, language, builtIn.site());
-      String exercise = builtIn.exercises().stream().findFirst().map(it -> ExerciseEditService.copy(it, builtIn.site(), lesson, draft)).orElse("");
-      Object[] parts = {MarkdownEscaper.text(title), text("authoring.quiz.template", language, "first"), exercise};
-      draft.write(lesson.textIn(language), text("authoring.lesson.template", language, parts));
-      return lesson.textIn(language);
-    });
+    return store.edit(
+        author,
+        draft -> {
+          LessonLocation lesson =
+              CourseOutlineEditor.add(draft, idFor(title), title, language, builtIn.site());
+          String exercise =
+              builtIn.exercises().stream()
+                  .findFirst()
+                  .map(it -> ExerciseEditService.copy(it, builtIn.site(), lesson, draft, language))
+                  .orElse("");
+          Object[] parts = {
+            MarkdownEscaper.text(title),
+            text("authoring.quiz.template", language, "first"),
+            exercise
+          };
+          draft.write(lesson.textIn(language), text("authoring.lesson.template", language, parts));
+          return lesson.textIn(language);
+        });
   }
 
   /// Copies the built-in lesson `id` in one language, and returns the path of the copy's text.
   public String copy(CourseMember author, String id, Language language) {
     Lesson original =
-        builtIn.lessons().stream().filter(it -> it.id().equals(id)).findFirst()
-            .orElseThrow(() -> RequestRefusedException.field("copy", "content-choice", RequestRefusedException.shown(id)));
+        builtIn.lessons().stream()
+            .filter(it -> it.id().equals(id))
+            .findFirst()
+            .orElseThrow(() ->
+                RequestRefusedException.field(
+                    "copy", "content-choice", RequestRefusedException.shown(id)));
     Map<String, byte[]> files = BuiltInContent.filesOf(builtIn.folderOf(original));
     Language written = original.text(language).language();
     files.remove("lesson." + written.other().code() + ".md");
-    return store.edit(author, draft -> {
-      LessonLocation lesson = CourseOutlineEditor.add(draft, idFor(id), original.text(language).title(), written, builtIn.site());
-      files.forEach((path, content) -> draft.write(lesson.folder() + "/" + path, content));
-      for (Exercise it : original.exercises()) {
-        draft.write(lesson.folder() + it.id().substring(id.length()) + "/Reference.java", it.reference().text());
-      }
-      // The original's neighbours are not in this folder, so paths to them become links by id.
-      String text = lesson.textIn(written);
-      draft.write(text, draft.text(text).replaceAll("\\]\\(\\.\\./(?:[^()\\s]*/)?(?:[0-9]+-)?([a-z0-9-]+)/lesson\\.(?:en|zh)\\.md", "](lesson:$1"));
-      return text;
-    });
+    return store.edit(
+        author,
+        draft -> {
+          LessonLocation lesson =
+              CourseOutlineEditor.add(
+                  draft, idFor(id), original.text(language).title(), written, builtIn.site());
+          files.forEach((path, content) -> draft.write(lesson.folder() + "/" + path, content));
+          for (Exercise it : original.exercises()) {
+            draft.write(
+                lesson.folder() + it.id().substring(id.length()) + "/Reference.java",
+                it.reference().text());
+          }
+          // The original's neighbours are not in this folder, so paths to them become links by id.
+          String text = lesson.textIn(written);
+          draft.write(
+              text,
+              draft
+                  .text(text)
+                  .replaceAll(
+                      "\\]\\(\\.\\./(?:[^()\\s]*/)?(?:[0-9]+-)?([a-z0-9-]+)/lesson\\.(?:en|zh)\\.md",
+                      "](lesson:$1"));
+          return text;
+        });
   }
 
   /// Stores a file, and returns its new hash.
@@ -77,27 +116,33 @@ public final class LessonEditService {
   /// @throws RequestRefusedException with 409 if the file has changed since
   public String save(CourseMember author, String path, String base, byte[] content) {
     String hash = ContentTree.hashOf(content);
-    return store.edit(author, draft -> {
-      String stored = draft.tree().hashAt(path);
-      if (!stored.equals(base) && !stored.equals(hash)) {
-        throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-conflict", path.substring(path.lastIndexOf('/') + 1));
-      }
-      draft.write(path, content);
-      return hash;
-    });
+    return store.edit(
+        author,
+        draft -> {
+          String stored = draft.tree().hashAt(path);
+          if (!stored.equals(base) && !stored.equals(hash)) {
+            throw RequestRefusedException.of(
+                HttpStatus.CONFLICT, "content-conflict", path.substring(path.lastIndexOf('/') + 1));
+          }
+          draft.write(path, content);
+          return hash;
+        });
   }
 
   /// Stores an image in the lesson of the file `path`, and returns the Markdown that shows it.
   public String addImage(CourseMember author, String path, String type, byte[] content) {
     String extension = IMAGE_TYPES.get(type);
     if (extension == null) {
-      throw RequestRefusedException.field("type", "content-image", RequestRefusedException.shown(type));
+      throw RequestRefusedException.field(
+          "type", "content-image", RequestRefusedException.shown(type));
     }
     String name = "assets/image-" + ContentTree.hashOf(content).substring(0, 12) + "." + extension;
-    return store.edit(author, draft -> {
-      draft.write(LessonLocation.required(path, draft.tree()).folder() + "/" + name, content);
-      return "![](" + name + ")\n";
-    });
+    return store.edit(
+        author,
+        draft -> {
+          draft.write(LessonLocation.required(path, draft.tree()).folder() + "/" + name, content);
+          return "![](" + name + ")\n";
+        });
   }
 
   /// Deletes a file with what depends on it: a lesson with its last text, and an exercise with its
@@ -105,24 +150,30 @@ public final class LessonEditService {
   ///
   /// @return the path of the text of its lesson; empty if none is left
   public Optional<String> delete(CourseMember author, String path, Language language) {
-    return store.edit(author, draft -> {
-      if (!draft.tree().files().containsKey(path)) {
-        throw RequestRefusedException.notFound();
-      }
-      Optional<LessonLocation> lesson = LessonLocation.of(path, draft.tree());
-      draft.delete(path);
-      if (lesson.isPresent() && LessonLocation.of(path, draft.tree()).isEmpty()) {
-        draft.delete(lesson.get().folder());
-        CourseOutlineEditor.remove(draft, lesson.get());
-        return Optional.empty();
-      }
-      lesson.ifPresent(it -> ExerciseEditService.forget(path, it, draft));
-      return lesson.map(it -> it.text(draft.tree(), language));
-    });
+    return store.edit(
+        author,
+        draft -> {
+          if (!draft.tree().files().containsKey(path)) {
+            throw RequestRefusedException.notFound();
+          }
+          Optional<LessonLocation> lesson = LessonLocation.of(path, draft.tree());
+          draft.delete(path);
+          if (lesson.isPresent() && LessonLocation.of(path, draft.tree()).isEmpty()) {
+            draft.delete(lesson.get().folder());
+            CourseOutlineEditor.remove(draft, lesson.get());
+            return Optional.empty();
+          }
+          lesson.ifPresent(it -> ExerciseEditService.forget(path, it, draft));
+          return lesson.map(it -> it.text(draft.tree(), language));
+        });
   }
 
   private static String idFor(String title) {
-    String slug = Normalizer.normalize(title, Normalizer.Form.NFKD).replaceAll("\\p{M}", "").toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+    String slug =
+        Normalizer.normalize(title, Normalizer.Form.NFKD)
+            .replaceAll("\\p{M}", "")
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("[^a-z0-9]+", "-");
     slug = slug.substring(0, Math.min(slug.length(), MAX_SLUG_CHARACTERS)).replaceAll("^-|-$", "");
     return ImportOptions.DEFAULT_PREFIX + "-" + (slug.isEmpty() ? "lesson" : slug);
   }

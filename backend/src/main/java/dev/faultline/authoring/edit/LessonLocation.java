@@ -14,11 +14,17 @@ import java.util.stream.Stream;
 /// The folder of a lesson in a course's tree, such as `lessons/my-lessons/my-retries`.
 public record LessonLocation(String folder) {
 
-  private static final Pattern TEXT = Pattern.compile("(lessons/[^/]+/[^/]+)/lesson\\.(en|zh)\\.md");
+  private static final Pattern TEXT =
+      Pattern.compile("(lessons/[^/]+/[^/]+)/lesson\\.(en|zh)\\.md");
 
   /// The lessons of `tree`, by path.
   public static List<LessonLocation> all(ContentTree tree) {
-    return tree.files().keySet().stream().map(TEXT::matcher).filter(Matcher::matches).map(it -> new LessonLocation(it.group(1))).distinct().toList();
+    return tree.files().keySet().stream()
+        .map(TEXT::matcher)
+        .filter(Matcher::matches)
+        .map(it -> new LessonLocation(it.group(1)))
+        .distinct()
+        .toList();
   }
 
   /// The lesson that contains the file `path`.
@@ -33,6 +39,10 @@ public record LessonLocation(String folder) {
   /// Whether `path` is the text of a lesson.
   public static boolean isText(String path) {
     return TEXT.matcher(path).matches();
+  }
+
+  static Language languageOf(String text) {
+    return text.endsWith(".zh.md") ? Language.ZH : Language.EN;
   }
 
   /// Its id in the outline.
@@ -56,6 +66,10 @@ public record LessonLocation(String folder) {
 
   /// `wanted`, or else `wanted-2`, and so on.
   static String unique(String wanted, Predicate<String> isTaken) {
-    return Stream.iterate(1, number -> number + 1).map(number -> number == 1 ? wanted : wanted + "-" + number).filter(isTaken.negate()).findFirst().orElseThrow();
+    return Stream.iterate(1, number -> number + 1)
+        .map(number -> number == 1 ? wanted : wanted + "-" + number)
+        .filter(isTaken.negate())
+        .findFirst()
+        .orElseThrow();
   }
 }

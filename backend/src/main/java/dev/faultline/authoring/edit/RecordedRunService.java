@@ -46,16 +46,22 @@ public final class RecordedRunService {
       property: %s
       steps: %d
       shortest:
-      %s""";
+      %s\
+      """;
 
   private final CourseContentStore store;
   private final CourseContentCache contents;
   private final FigureRunProvider runner;
   private final MessageSource messages;
 
-  private record RecordedRun(FigureRunInputs inputs, Optional<PlayableWrongStrategy> wrong, CompletedRun run) {}
+  private record RecordedRun(
+      FigureRunInputs inputs, Optional<PlayableWrongStrategy> wrong, CompletedRun run) {}
 
-  RecordedRunService(CourseContentStore store, CourseContentCache contents, FigureRunProvider runner, MessageSource messages) {
+  RecordedRunService(
+      CourseContentStore store,
+      CourseContentCache contents,
+      FigureRunProvider runner,
+      MessageSource messages) {
     this.store = store;
     this.contents = contents;
     this.runner = runner;
@@ -65,7 +71,11 @@ public final class RecordedRunService {
   /// The wrong solutions of the lesson that contains `path`.
   public List<PlayableWrongStrategy> wrongStrategies(UUID course, String path) {
     return LessonLocation.of(path, store.draft(course))
-        .flatMap(it -> contents.draft(course).catalogue().lesson(ContentNamespace.draft(course).qualify(it.id())))
+        .flatMap(it ->
+            contents
+                .draft(course)
+                .catalogue()
+                .lesson(ContentNamespace.draft(course).qualify(it.id())))
         .map(PlayableWrongStrategy::of)
         .orElse(List.of());
   }
@@ -73,49 +83,80 @@ public final class RecordedRunService {
   /// The `:::trace` directive for the panel `token`, to be inserted into the text `path`.
   public String figure(CourseMember author, String path, String token) {
     RecordedRun recorded = replay(author.course(), path, token);
-    Language language = languageOf(path);
-    return store.edit(author, draft -> {
-      String runs = LessonLocation.required(path, draft.tree()).folder() + "/runs/";
-      Optional<String> strategy =
-          recorded.wrong().map(it -> {
-            String name = it.name().replaceAll("^[^A-Z]|[^A-Za-z0-9]", "X");
-            String oldName = "\\b" + it.exercise().spec().className() + "\\b";
-            String free = LessonLocation.unique(name, taken -> draft.has(runs + taken.replace("-", "") + ".java")).replace("-", "");
-            draft.write(runs + free + ".java", it.wrong().source().text().replaceAll(oldName, free));
-            return free;
-          });
-      FigureRunInputs inputs = new FigureRunInputs(recorded.inputs().engine(), recorded.inputs().preset(), strategy, recorded.inputs().actions());
-      String text = draft.text(path);
-      String name = LessonLocation.unique("run", taken -> text.contains(":::trace " + taken + " "));
-      return new TraceDirectiveWriter(inputs, recorded.run(), language.locale()).write(name, text("authoring.figure.caption", language));
-    });
+    Language language = LessonLocation.languageOf(path);
+    return store.edit(
+        author,
+        draft -> {
+          String runs = LessonLocation.required(path, draft.tree()).folder() + "/runs/";
+          Optional<String> strategy =
+              recorded
+                  .wrong()
+                  .map(it -> {
+                    String name = it.name().replaceAll("^[^A-Z]|[^A-Za-z0-9]", "X");
+                    String oldName = "\\b" + it.exercise().spec().className() + "\\b";
+                    String free =
+                        LessonLocation.unique(
+                                name, taken -> draft.has(runs + taken.replace("-", "") + ".java"))
+                            .replace("-", "");
+                    draft.write(
+                        runs + free + ".java",
+                        it.wrong().source().text().replaceAll(oldName, free));
+                    return free;
+                  });
+          FigureRunInputs inputs =
+              new FigureRunInputs(
+                  recorded.inputs().engine(),
+                  recorded.inputs().preset(),
+                  strategy,
+                  recorded.inputs().actions());
+          String text = draft.text(path);
+          String name =
+              LessonLocation.unique("run", taken -> text.contains(":::trace " + taken + " "));
+          return new TraceDirectiveWriter(inputs, recorded.run(), language.locale())
+              .write(name, text("authoring.figure.caption", language));
+        });
   }
 
   /// Adds a puzzle that the actions of the panel `token` solve, and returns its directive.
   public String puzzle(CourseMember author, String path, String token) {
     RecordedRun recorded = replay(author.course(), path, token);
-    PlayableWrongStrategy wrong = recorded.wrong().orElseThrow(() -> RequestRefusedException.field("token", "content-puzzle-strategy"));
+    PlayableWrongStrategy wrong =
+        recorded
+            .wrong()
+            .orElseThrow(() -> RequestRefusedException.field("token", "content-puzzle-strategy"));
     List<ManualAction> actions = recorded.inputs().actions();
     if (!(recorded.run().outcome() instanceof RunOutcome.Broken broken) || actions.isEmpty()) {
       throw RequestRefusedException.field("token", "content-puzzle-unsolved", wrong.name());
     }
-    Language language = languageOf(path);
+    Language language = LessonLocation.languageOf(path);
     ExerciseSpec spec = wrong.exercise().spec();
     String yaml =
         PUZZLE.formatted(
-            spec.engine(), spec.role(), spec.className(), language.code(),
-            text("authoring.puzzle.title", language), text("authoring.puzzle.task", language),
+            spec.engine(),
+            spec.role(),
+            spec.className(),
+            language.code(),
+            text("authoring.puzzle.title", language),
+            text("authoring.puzzle.task", language),
             recorded.inputs().preset(),
-            actions.stream().map(it -> ManualActionKind.of(it).name().toLowerCase(Locale.ROOT)).distinct().collect(Collectors.joining(", ")),
-            broken.property(), spec.stepBudget(),
-            actions.stream().map(it -> "  - '" + ManualActionText.write(it).replace("'", "''") + "'\n").collect(Collectors.joining()));
-    return store.edit(author, draft -> {
-      LessonLocation lesson = LessonLocation.required(path, draft.tree());
-      String name = lesson.freeName("puzzle", draft);
-      draft.write(lesson.folder() + "/" + name + "/exercise.yaml", yaml);
-      draft.write(lesson.folder() + "/" + name + "/Flawed.java", wrong.wrong().source().text());
-      return ":::exercise " + name + "\n";
-    });
+            actions.stream()
+                .map(it -> ManualActionKind.of(it).name().toLowerCase(Locale.ROOT))
+                .distinct()
+                .collect(Collectors.joining(", ")),
+            broken.property(),
+            spec.stepBudget(),
+            actions.stream()
+                .map(it -> "  - '" + ManualActionText.write(it).replace("'", "''") + "'\n")
+                .collect(Collectors.joining()));
+    return store.edit(
+        author,
+        draft -> {
+          LessonLocation lesson = LessonLocation.required(path, draft.tree());
+          String name = lesson.freeName("puzzle", draft);
+          draft.write(lesson.folder() + "/" + name + "/exercise.yaml", yaml);
+          draft.write(lesson.folder() + "/" + name + "/Flawed.java", wrong.wrong().source().text());
+          return ":::exercise " + name + "\n";
+        });
   }
 
   private RecordedRun replay(UUID course, String path, String token) {
@@ -127,18 +168,26 @@ public final class RecordedRunService {
     }
     Optional<PlayableWrongStrategy> wrong =
         panel.whose() instanceof ShareLinkToken.Whose.Author(String id, _)
-            ? wrongStrategies(course, path).stream().filter(it -> it.strategy().id().equals(id)).findFirst()
+            ? wrongStrategies(course, path).stream()
+                .filter(it -> it.strategy().id().equals(id))
+                .findFirst()
             : Optional.empty();
-    FigureRunInputs inputs = new FigureRunInputs(panel.engine(), preset, Optional.empty(), panel.actions());
+    FigureRunInputs inputs =
+        new FigureRunInputs(panel.engine(), preset, Optional.empty(), panel.actions());
     boolean fits =
-        wrong.map(it -> it.exercise().spec())
-            .map(spec -> spec.engine().equals(panel.engine()) && spec.role().equals(inputs.world().role()))
+        wrong
+            .map(it -> it.exercise().spec())
+            .map(spec ->
+                spec.engine().equals(panel.engine()) && spec.role().equals(inputs.world().role()))
             .orElse(panel.whose() instanceof ShareLinkToken.Whose.Engine);
     if (!fits) {
       throw badLink();
     }
     try {
-      return new RecordedRun(inputs, wrong, wrong.isEmpty() ? inputs.playPlain() : runner.play(wrong.get().strategy(), inputs));
+      return new RecordedRun(
+          inputs,
+          wrong,
+          wrong.isEmpty() ? inputs.playPlain() : runner.play(wrong.get().strategy(), inputs));
     } catch (FigureValidator.NoRunException e) {
       throw e.isOurs()
           ? RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "busy")
@@ -161,9 +210,7 @@ public final class RecordedRunService {
     return RequestRefusedException.of(HttpStatus.BAD_REQUEST, "panel-link");
   }
 
-  private static Language languageOf(String path) {
-    return path.endsWith(".zh.md") ? Language.ZH : Language.EN;
-  }
+  
 
   private String text(String key, Language language) {
     return messages.getMessage(key, null, language.locale());

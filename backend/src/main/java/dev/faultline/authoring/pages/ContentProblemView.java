@@ -7,7 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /// A problem in a draft, with the link to its line.
-record ContentProblemView(String file, int line, boolean warning, String place, String text, String url) {
+record ContentProblemView(
+    String file, int line, boolean warning, String place, String text, String url) {
 
   private static final int MAX_SHOWN = 100;
 
@@ -18,10 +19,15 @@ record ContentProblemView(String file, int line, boolean warning, String place, 
         .limit(MAX_SHOWN)
         .map(it ->
             new ContentProblemView(
-                it.file(), it.line(), it.isWarning(),
+                it.file(),
+                it.line(),
+                it.isWarning(),
                 it.file().replaceFirst("^lessons/[^/]+/", "") + ":" + it.line(),
-                (it.what(urls.language()) + " — " + it.fix(urls.language())).replace(it.folder() + "/", ""),
-                ContentLimits.isText(it.file()) ? urls.editor(it.file()) + "#L" + it.line() : urls.editor("outline.yaml")))
+                (it.what(urls.language()) + " — " + it.fix(urls.language()))
+                    .replace(it.folder() + "/", ""),
+                ContentLimits.isText(it.file())
+                    ? urls.editor(it.file()) + "#L" + it.line()
+                    : urls.editor("outline.yaml")))
         .toList();
   }
 }

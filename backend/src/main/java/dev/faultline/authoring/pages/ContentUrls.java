@@ -31,7 +31,10 @@ record ContentUrls(UUID course, Language language) {
 
   /// The learner's page for the draft of `lesson`.
   String preview(LessonLocation lesson) {
-    return "/" + language.code() + "/lessons/" + ContentNamespace.draft(course).qualify(lesson.id());
+    return "/"
+        + language.code()
+        + "/lessons/"
+        + ContentNamespace.draft(course).qualify(lesson.id());
   }
 
   /// The model that every authoring page starts with.

@@ -43,7 +43,12 @@ final class ContentVersionPages {
   /// @param lines empty for a file that is not text, and for the files beyond the limit
   record FileChange(String path, String change, List<UnifiedDiff.DiffLine> lines) {}
 
-  ContentVersionPages(CourseAccess access, CourseContentStore store, CourseVersionTable versions, CourseFileTable files, FormPageResponder pages) {
+  ContentVersionPages(
+      CourseAccess access,
+      CourseContentStore store,
+      CourseVersionTable versions,
+      CourseFileTable files,
+      FormPageResponder pages) {
     this.access = access;
     this.store = store;
     this.versions = versions;
@@ -53,41 +58,65 @@ final class ContentVersionPages {
 
   @GetMapping(ContentUrls.ROUTE + "/versions")
   ResponseEntity<byte[]> list(
-      @PathVariable UUID course, @RequestParam(defaultValue = "published") String from, @RequestParam(defaultValue = "draft") String to, Requester requester, ServerWebExchange exchange) {
-    Map<String, Object> model = ContentUrls.of(course, exchange).model(access.instructor(course, requester).course());
+      @PathVariable UUID course,
+      @RequestParam(defaultValue = "published") String from,
+      @RequestParam(defaultValue = "draft") String to,
+      Requester requester,
+      ServerWebExchange exchange) {
+    Map<String, Object> model =
+        ContentUrls.of(course, exchange).model(access.instructor(course, requester).course());
     ContentTree before = tree(course, from);
     ContentTree after = tree(course, to);
     List<FileChange> changes = new ArrayList<>();
     for (String path : after.changesFrom(before)) {
-      String change = before.hashAt(path).isEmpty() ? "added" : after.hashAt(path).isEmpty() ? "removed" : "changed";
+      String change =
+          before.hashAt(path).isEmpty()
+              ? "added"
+              : after.hashAt(path).isEmpty() ? "removed" : "changed";
       changes.add(
           new FileChange(
-              path, change,
-              ContentLimits.isText(path) && !path.endsWith(".svg") && changes.size() < MAX_COMPARED_FILES
-                  ? UnifiedDiff.of(files.text(course, before.hashAt(path)), files.text(course, after.hashAt(path)))
+              path,
+              change,
+              ContentLimits.isText(path)
+                      && !path.endsWith(".svg")
+                      && changes.size() < MAX_COMPARED_FILES
+                  ? UnifiedDiff.of(
+                      files.text(course, before.hashAt(path)),
+                      files.text(course, after.hashAt(path)))
                   : List.of()));
     }
-    model.putAll(Map.of("versions", versions.of(course), "from", from, "to", to, "changes", changes));
+    model.putAll(
+        Map.of("versions", versions.of(course), "from", from, "to", to, "changes", changes));
     return pages.show("authoring/versions", model, exchange);
   }
 
   @PostMapping(ContentUrls.ROUTE + "/restore")
-  ResponseEntity<byte[]> restore(@PathVariable UUID course, @RequestParam(defaultValue = "") String version, Requester requester, ServerWebExchange exchange) {
-    store.edit(access.instructor(course, requester).member(), draft -> {
-      draft.reset(tree(course, version));
-      return version;
-    });
+  ResponseEntity<byte[]> restore(
+      @PathVariable UUID course,
+      @RequestParam(defaultValue = "") String version,
+      Requester requester,
+      ServerWebExchange exchange) {
+    store.edit(
+        access.instructor(course, requester).member(),
+        draft -> {
+          draft.reset(tree(course, version));
+          return version;
+        });
     return FormPageResponder.redirect(ContentUrls.of(course, exchange).base());
   }
 
   @GetMapping(ContentUrls.ROUTE + "/download")
-  ResponseEntity<byte[]> download(@PathVariable UUID course, @RequestParam(defaultValue = "draft") String version, Requester requester) {
+  ResponseEntity<byte[]> download(
+      @PathVariable UUID course,
+      @RequestParam(defaultValue = "draft") String version,
+      Requester requester) {
     access.instructor(course, requester);
     byte[] zip = CourseArchive.write(course, tree(course, version), files);
     return ResponseEntity.ok()
         .contentType(MediaType.parseMediaType("application/zip"))
         .cacheControl(CacheControl.noStore())
-        .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"lessons-" + version + ".zip\"")
+        .header(
+            HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"lessons-" + version + ".zip\"")
         .body(zip);
   }
 
@@ -98,7 +127,9 @@ final class ContentVersionPages {
     return switch (version) {
       case "draft" -> store.draft(course);
       case "published" -> store.published(course);
-      default -> throw RequestRefusedException.choice("version", version, List.of("draft", "published", "1", "2", "…"));
+      default ->
+          throw RequestRefusedException.choice(
+              "version", version, List.of("draft", "published", "1", "2", "…"));
     };
   }
 }

@@ -25,8 +25,8 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/// The requests with which the editor's script reads and stores files. Parameters are in the
-/// query, and a request's body is the file.
+/// The requests with which the editor's script reads and stores files. Parameters are in the query,
+/// and a request's body is the file.
 @RestController
 final class EditorFileApi {
 
@@ -45,7 +45,11 @@ final class EditorFileApi {
 
   record UploadNotices(List<String> notices) {}
 
-  EditorFileApi(CourseAccess access, LessonEditService lessons, ContentUploadService uploads, CourseContentCache contents) {
+  EditorFileApi(
+      CourseAccess access,
+      LessonEditService lessons,
+      ContentUploadService uploads,
+      CourseContentCache contents) {
     this.access = access;
     this.lessons = lessons;
     this.uploads = uploads;
@@ -53,45 +57,76 @@ final class EditorFileApi {
   }
 
   @GetMapping(ContentUrls.ROUTE + "/problems")
-  List<ContentProblemView> problems(@PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
+  List<ContentProblemView> problems(
+      @PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
     access.instructor(course, requester);
     return ContentProblemView.of(contents.draft(course), ContentUrls.of(course, exchange));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/file")
-  SavedFile save(@PathVariable UUID course, @RequestParam(defaultValue = "") String file, @RequestParam(defaultValue = "") String base, Requester requester, ServerWebExchange exchange) {
+  SavedFile save(
+      @PathVariable UUID course,
+      @RequestParam(defaultValue = "") String file,
+      @RequestParam(defaultValue = "") String base,
+      Requester requester,
+      ServerWebExchange exchange) {
     CourseMember author = access.instructor(course, requester).member();
-    String hash = lessons.save(author, ContentLimits.checkedPath(file), base, body(exchange, ContentLimits.MAX_FILE_MEBIBYTES));
-    return new SavedFile(hash, ContentProblemView.of(contents.draft(course), ContentUrls.of(course, exchange)));
+    String hash =
+        lessons.save(
+            author,
+            ContentLimits.checkedPath(file),
+            base,
+            body(exchange, ContentLimits.MAX_FILE_MEBIBYTES));
+    return new SavedFile(
+        hash, ContentProblemView.of(contents.draft(course), ContentUrls.of(course, exchange)));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/image")
-  EditorInsertApi.Insertion image(@PathVariable UUID course, @RequestParam(defaultValue = "") String file, @RequestParam(defaultValue = "") String type, Requester requester, ServerWebExchange exchange) {
+  EditorInsertApi.Insertion image(
+      @PathVariable UUID course,
+      @RequestParam(defaultValue = "") String file,
+      @RequestParam(defaultValue = "") String type,
+      Requester requester,
+      ServerWebExchange exchange) {
     CourseMember author = access.instructor(course, requester).member();
-    return new EditorInsertApi.Insertion(lessons.addImage(author, file, type, body(exchange, ContentLimits.MAX_FILE_MEBIBYTES)));
+    return new EditorInsertApi.Insertion(
+        lessons.addImage(author, file, type, body(exchange, ContentLimits.MAX_FILE_MEBIBYTES)));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/upload")
-  UploadNotices upload(@PathVariable UUID course, @RequestParam(defaultValue = "") String name, Requester requester, ServerWebExchange exchange) {
+  UploadNotices upload(
+      @PathVariable UUID course,
+      @RequestParam(defaultValue = "") String name,
+      Requester requester,
+      ServerWebExchange exchange) {
     CourseMember author = access.instructor(course, requester).member();
     if (!uploading.tryAcquire()) {
       throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "busy");
     }
     try {
       byte[] body = body(exchange, ContentLimits.MAX_TOTAL_MEBIBYTES + 1);
-      return new UploadNotices(uploads.upload(author, name, body, RequestLanguageResolver.of(exchange.getRequest())));
+      return new UploadNotices(
+          uploads.upload(author, name, body, RequestLanguageResolver.of(exchange.getRequest())));
     } finally {
       uploading.release();
     }
   }
 
   private static byte[] body(ServerWebExchange exchange, int maxMebibytes) {
-    if (!MediaType.APPLICATION_OCTET_STREAM.equals(exchange.getRequest().getHeaders().getContentType())) {
+    if (!MediaType.APPLICATION_OCTET_STREAM.equals(
+        exchange.getRequest().getHeaders().getContentType())) {
       throw RequestRefusedException.of(HttpStatus.UNSUPPORTED_MEDIA_TYPE, "media-type");
     }
     return DataBufferUtils.join(exchange.getRequest().getBody(), maxMebibytes << 20)
-        .timeout(MAX_UPLOAD_TIME, Mono.error(RequestRefusedException.of(HttpStatus.REQUEST_TIMEOUT, "content-upload-time")))
-        .onErrorMap(DataBufferLimitException.class, _ -> RequestRefusedException.of(HttpStatus.CONTENT_TOO_LARGE, "content-upload-size", maxMebibytes))
+        .timeout(
+            MAX_UPLOAD_TIME,
+            Mono.error(
+                RequestRefusedException.of(HttpStatus.REQUEST_TIMEOUT, "content-upload-time")))
+        .onErrorMap(
+            DataBufferLimitException.class,
+            _ ->
+                RequestRefusedException.of(
+                    HttpStatus.CONTENT_TOO_LARGE, "content-upload-size", maxMebibytes))
         .map(buffer -> {
           byte[] bytes = new byte[buffer.readableByteCount()];
           buffer.read(bytes);

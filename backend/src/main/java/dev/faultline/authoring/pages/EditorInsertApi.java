@@ -29,17 +29,32 @@ final class EditorInsertApi {
   }
 
   @PostMapping(ContentUrls.ROUTE + "/exercise")
-  Insertion exercise(@PathVariable UUID course, @RequestParam(defaultValue = "") String file, @RequestParam(defaultValue = "") String template, Requester requester) {
-    return new Insertion(exercises.add(access.instructor(course, requester).member(), file, template));
+  Insertion exercise(
+      @PathVariable UUID course,
+      @RequestParam(defaultValue = "") String file,
+      @RequestParam(defaultValue = "") String template,
+      Requester requester) {
+    return new Insertion(
+        exercises.add(access.instructor(course, requester).member(), file, template));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/figure")
-  Insertion figure(@PathVariable UUID course, @RequestParam(defaultValue = "") String file, @RequestParam(defaultValue = "") String token, Requester requester) {
-    return new Insertion(recorded.figure(access.instructor(course, requester).member(), file, token));
+  Insertion figure(
+      @PathVariable UUID course,
+      @RequestParam(defaultValue = "") String file,
+      @RequestParam(defaultValue = "") String token,
+      Requester requester) {
+    return new Insertion(
+        recorded.figure(access.instructor(course, requester).member(), file, token));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/puzzle")
-  Insertion puzzle(@PathVariable UUID course, @RequestParam(defaultValue = "") String file, @RequestParam(defaultValue = "") String token, Requester requester) {
-    return new Insertion(recorded.puzzle(access.instructor(course, requester).member(), file, token));
+  Insertion puzzle(
+      @PathVariable UUID course,
+      @RequestParam(defaultValue = "") String file,
+      @RequestParam(defaultValue = "") String token,
+      Requester requester) {
+    return new Insertion(
+        recorded.puzzle(access.instructor(course, requester).member(), file, token));
   }
 }

@@ -39,9 +39,15 @@ final class EditorPages {
   private final FormPageResponder pages;
 
   /// @param strategy the id of a wrong solution of the draft; absent for the engine's own strategy
-  record ScenarioQuery(@Nullable String engine, @Nullable String preset, @Nullable String strategy) {}
+  record ScenarioQuery(
+      @Nullable String engine, @Nullable String preset, @Nullable String strategy) {}
 
-  EditorPages(CourseAccess access, EditorViewFactory views, CourseContentCache contents, SimulationPanelService panels, FormPageResponder pages) {
+  EditorPages(
+      CourseAccess access,
+      EditorViewFactory views,
+      CourseContentCache contents,
+      SimulationPanelService panels,
+      FormPageResponder pages) {
     this.access = access;
     this.views = views;
     this.contents = contents;
@@ -50,29 +56,54 @@ final class EditorPages {
   }
 
   @GetMapping(ContentUrls.ROUTE + "/edit")
-  ResponseEntity<byte[]> editor(@PathVariable UUID course, @RequestParam(defaultValue = "") String file, Requester requester, ServerWebExchange exchange) {
+  ResponseEntity<byte[]> editor(
+      @PathVariable UUID course,
+      @RequestParam(defaultValue = "") String file,
+      Requester requester,
+      ServerWebExchange exchange) {
     Course found = access.instructor(course, requester).course();
-    Map<String, Object> model = views.model(found, ContentLimits.checkedPath(file), ContentUrls.of(course, exchange));
+    Map<String, Object> model =
+        views.model(found, ContentLimits.checkedPath(file), ContentUrls.of(course, exchange));
     ContentSecurityPolicy.allowFrames(exchange.getResponse().getHeaders());
     return pages.show("authoring/editor", model, exchange);
   }
 
   @GetMapping(ContentUrls.ROUTE + "/panel")
-  ResponseEntity<byte[]> panel(@PathVariable UUID course, @ModelAttribute ScenarioQuery query, Requester requester, ServerWebExchange exchange) {
+  ResponseEntity<byte[]> panel(
+      @PathVariable UUID course,
+      @ModelAttribute ScenarioQuery query,
+      Requester requester,
+      ServerWebExchange exchange) {
     access.instructor(course, requester);
     ContentSecurityPolicy.allowFraming(exchange.getResponse().getHeaders());
-    Engine engine = Optional.ofNullable(query.engine()).flatMap(Engines::find).orElseThrow(RequestRefusedException::notFound);
+    Engine engine =
+        Optional.ofNullable(query.engine())
+            .flatMap(Engines::find)
+            .orElseThrow(RequestRefusedException::notFound);
     Preset preset =
-        Optional.ofNullable(query.preset()).flatMap(engine::preset)
+        Optional.ofNullable(query.preset())
+            .flatMap(engine::preset)
             .filter(it -> TrafficFlowPreset.find(engine.name(), it.name()).isEmpty())
             .orElseThrow(RequestRefusedException::notFound);
     ShareLinkToken.Whose whose =
         query.strategy() == null
             ? new ShareLinkToken.Whose.Engine()
-            : contents.draft(course).catalogue().authored(query.strategy())
+            : contents
+                .draft(course)
+                .catalogue()
+                .authored(query.strategy())
                 .map(it -> new ShareLinkToken.Whose.Author(it.id(), it.print()))
                 .orElseThrow(RequestRefusedException::notFound);
-    ShareLinkToken.Panel panel = new ShareLinkToken.Panel(engine.name(), engine.version(), new ShareLinkToken.Base.Preset(preset.name()), whose, List.of());
-    return pages.show("authoring/panel", Map.of("panel", panels.opened(panel, RequestLanguageResolver.of(exchange.getRequest()))), exchange);
+    ShareLinkToken.Panel panel =
+        new ShareLinkToken.Panel(
+            engine.name(),
+            engine.version(),
+            new ShareLinkToken.Base.Preset(preset.name()),
+            whose,
+            List.of());
+    return pages.show(
+        "authoring/panel",
+        Map.of("panel", panels.opened(panel, RequestLanguageResolver.of(exchange.getRequest()))),
+        exchange);
   }
 }

@@ -23,12 +23,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.springframework.stereotype.Component;
 
 /// Builds the model of the editor for one file of a draft.
 @Component
 record EditorViewFactory(
-    CourseContentStore store, CourseFileTable files, BuiltInContent builtIn, ExerciseEditService exercises, RecordedRunService recorded) {
+    CourseContentStore store,
+    CourseFileTable files,
+    BuiltInContent builtIn,
+    ExerciseEditService exercises,
+    RecordedRunService recorded) {
+
+  private static final Pattern HAS_HELP = Pattern.compile("(?<=/)(wrong(?=/)|exercise\\.yaml$|Starter\\.java$|Reference\\.java$)");
 
   Map<String, Object> model(Course course, String path, ContentUrls urls) {
     ContentTree draft = store.draft(course.id());
@@ -36,58 +44,106 @@ record EditorViewFactory(
     Map<String, Object> model = urls.model(course);
     model.put("file", path);
     model.put("self", urls.editor(path));
+    Matcher help = HAS_HELP.matcher(path);
+    if (help.find()) {
+      model.put("help", help.group());
+    }
     model.put("hash", draft.hashAt(path));
     model.put("isEditable", ContentLimits.isText(path));
-    model.put("text", ContentLimits.isText(path) ? files.text(course.id(), draft.hashAt(path)) : "");
+    model.put(
+        "text", ContentLimits.isText(path) ? files.text(course.id(), draft.hashAt(path)) : "");
     model.put("isLessonText", LessonLocation.isText(path) && lesson.isPresent());
     model.put("tabs", lesson.map(it -> tabs(it, draft, urls)).orElse(List.of()));
-    Language shown = path.endsWith(".zh.md") ? Language.ZH : path.endsWith(".en.md") ? Language.EN : urls.language();
-    lesson.ifPresent(it -> model.put("previewUrl", new ContentUrls(course.id(), shown).preview(it)));
-    
-    exercises.exerciseAt(course.id(), path).ifPresent(it -> {
-      model.put("properties", ExerciseEditService.properties(it));
-      model.put("anchor", "exercise-" + it.id().replace('/', '-'));
-    });
+    Language shown =
+        path.endsWith(".zh.md")
+            ? Language.ZH
+            : path.endsWith(".en.md") ? Language.EN : urls.language();
+    lesson.ifPresent(
+        it -> model.put("previewUrl", new ContentUrls(course.id(), shown).preview(it)));
+
+    exercises
+        .exerciseAt(course.id(), path)
+        .ifPresent(it -> {
+          model.put("properties", ExerciseEditService.properties(it));
+          model.put("anchor", "exercise-" + it.id().replace('/', '-'));
+        });
     if (LessonLocation.isText(path)) {
-      model.put("roles", builtIn.exercises().stream().map(it -> new ChoiceView(it.id(), it.title().in(urls.language()) + " · " + it.spec().engine() + "/" + it.spec().role())).toList());
-      model.put("scenarios", scenarios(recorded.wrongStrategies(course.id(), path), urls.language()));
+      model.put(
+          "roles",
+          builtIn.exercises().stream()
+              .map(it ->
+                  new ChoiceView(
+                      it.id(),
+                      it.title().in(urls.language())
+                          + " · "
+                          + it.spec().engine()
+                          + "/"
+                          + it.spec().role()))
+              .toList());
+      model.put(
+          "scenarios", scenarios(recorded.wrongStrategies(course.id(), path), urls.language()));
     }
     return model;
   }
 
   /// The lesson's texts, then the files of each exercise in the order in which they are written.
-  private static List<ChoiceView.ChoiceGroup> tabs(LessonLocation lesson, ContentTree draft, ContentUrls urls) {
+  private static List<ChoiceView.ChoiceGroup> tabs(
+      LessonLocation lesson, ContentTree draft, ContentUrls urls) {
     Map<String, List<ChoiceView>> groups = new TreeMap<>();
     List<String> first = List.of("Reference.java", "Starter.java", "exercise.yaml");
-    for (String path : draft.below(lesson.folder()).stream().filter(ContentLimits::isText).toList()) {
+    for (String path :
+        draft.below(lesson.folder()).stream().filter(ContentLimits::isText).toList()) {
       String[] names = path.substring(lesson.folder().length() + 1).split("/", 2);
-      groups.computeIfAbsent(names.length == 1 ? "" : names[0], _ -> new ArrayList<>()).add(new ChoiceView(urls.editor(path), names[names.length - 1]));
+      groups
+          .computeIfAbsent(names.length == 1 ? "" : names[0], _ -> new ArrayList<>())
+          .add(new ChoiceView(urls.editor(path), names[names.length - 1]));
     }
     return groups.entrySet().stream()
-        .map(it -> new ChoiceView.ChoiceGroup(it.getKey(), it.getValue().stream().sorted(Comparator.comparing(tab -> -first.indexOf(tab.label()))).toList()))
+        .map(it ->
+            new ChoiceView.ChoiceGroup(
+                it.getKey(),
+                it.getValue().stream()
+                    .sorted(Comparator.comparing(tab -> -first.indexOf(tab.label())))
+                    .toList()))
         .toList();
   }
 
   /// The presets for each wrong solution of the lesson, then those of each engine. A value is the
   /// query of the panel's page.
-  private List<ChoiceView.ChoiceGroup> scenarios(List<PlayableWrongStrategy> wrongs, Language language) {
+  private List<ChoiceView.ChoiceGroup> scenarios(
+      List<PlayableWrongStrategy> wrongs, Language language) {
     List<ChoiceView.ChoiceGroup> groups = new ArrayList<>();
     for (PlayableWrongStrategy it : wrongs) {
       ExerciseSpec spec = it.exercise().spec();
       Engine engine = Engines.named(spec.engine());
-      groups.add(group("wrong/" + it.name(), engine, engine.presets(spec.role()), "&strategy=" + it.strategy().id(), language));
+      groups.add(
+          group(
+              "wrong/" + it.name(),
+              engine,
+              engine.presets(spec.role()),
+              "&strategy=" + it.strategy().id(),
+              language));
     }
-    builtIn.exercises().stream().map(it -> it.spec().engine()).distinct().map(Engines::named).forEach(engine -> groups.add(group(engine.name(), engine, engine.presets(), "", language)));
+    builtIn.exercises().stream()
+        .map(it -> it.spec().engine())
+        .distinct()
+        .map(Engines::named)
+        .forEach(
+            engine -> groups.add(group(engine.name(), engine, engine.presets(), "", language)));
     return groups.stream().filter(it -> !it.choices().isEmpty()).toList();
   }
 
-  private static ChoiceView.ChoiceGroup group(String label, Engine engine, List<Preset> presets, String query, Language language) {
+  private static ChoiceView.ChoiceGroup group(
+      String label, Engine engine, List<Preset> presets, String query, Language language) {
     SentenceRenderer texts = SentenceRenderer.of(engine.name(), language.locale());
     return new ChoiceView.ChoiceGroup(
         label,
         presets.stream()
             .filter(it -> TrafficFlowPreset.find(engine.name(), it.name()).isEmpty())
-            .map(it -> new ChoiceView("engine=" + engine.name() + "&preset=" + it.name() + query, label + " · " + texts.text("preset." + it.name())))
+            .map(it ->
+                new ChoiceView(
+                    "engine=" + engine.name() + "&preset=" + it.name() + query,
+                    label + " · " + texts.text("preset." + it.name())))
             .toList());
   }
 }

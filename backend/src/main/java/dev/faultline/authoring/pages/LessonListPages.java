@@ -39,7 +39,12 @@ final class LessonListPages {
 
   record DraftFileForm(@Nullable String file, @Nullable String name, @Nullable String property) {}
 
-  LessonListPages(CourseAccess access, LessonEditService lessons, ExerciseEditService exercises, LessonListViewFactory views, FormPageResponder pages) {
+  LessonListPages(
+      CourseAccess access,
+      LessonEditService lessons,
+      ExerciseEditService exercises,
+      LessonListViewFactory views,
+      FormPageResponder pages) {
     this.access = access;
     this.lessons = lessons;
     this.exercises = exercises;
@@ -48,19 +53,27 @@ final class LessonListPages {
   }
 
   @GetMapping(ContentUrls.ROUTE)
-  ResponseEntity<byte[]> list(@PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
+  ResponseEntity<byte[]> list(
+      @PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
     Course found = access.instructor(course, requester).course();
     return pages.show(TEMPLATE, views.model(found, ContentUrls.of(course, exchange)), exchange);
   }
 
   @PostMapping(ContentUrls.ROUTE + "/lessons")
-  ResponseEntity<byte[]> create(@PathVariable UUID course, @ModelAttribute NewLessonForm form, Requester requester, ServerWebExchange exchange) {
+  ResponseEntity<byte[]> create(
+      @PathVariable UUID course,
+      @ModelAttribute NewLessonForm form,
+      Requester requester,
+      ServerWebExchange exchange) {
     CourseAccess.Membership teacher = access.instructor(course, requester);
     ContentUrls urls = ContentUrls.of(course, exchange);
     Language written = "zh".equals(form.written()) ? Language.ZH : Language.EN;
     try {
       return FormPageResponder.redirect(
-          urls.editor(form.copy() == null ? lessons.create(teacher.member(), text(form.title()), written) : lessons.copy(teacher.member(), form.copy(), written)));
+          urls.editor(
+              form.copy() == null
+                  ? lessons.create(teacher.member(), text(form.title()), written)
+                  : lessons.copy(teacher.member(), form.copy(), written)));
     } catch (RequestRefusedException e) {
       Map<String, Object> model = views.model(teacher.course(), urls);
       model.put("typedTitle", text(form.title()));
@@ -69,17 +82,34 @@ final class LessonListPages {
   }
 
   @PostMapping(ContentUrls.ROUTE + "/wrong")
-  ResponseEntity<byte[]> addWrong(@PathVariable UUID course, @ModelAttribute DraftFileForm form, Requester requester, ServerWebExchange exchange) {
+  ResponseEntity<byte[]> addWrong(
+      @PathVariable UUID course,
+      @ModelAttribute DraftFileForm form,
+      Requester requester,
+      ServerWebExchange exchange) {
     CourseMember author = access.instructor(course, requester).member();
-    String file = exercises.addWrong(author, ContentLimits.checkedPath(text(form.file())), text(form.name()).strip(), text(form.property()));
+    String file =
+        exercises.addWrong(
+            author,
+            ContentLimits.checkedPath(text(form.file())),
+            text(form.name()).strip(),
+            text(form.property()));
     return FormPageResponder.redirect(ContentUrls.of(course, exchange).editor(file));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/deletion")
-  ResponseEntity<byte[]> delete(@PathVariable UUID course, @ModelAttribute DraftFileForm form, Requester requester, ServerWebExchange exchange) {
+  ResponseEntity<byte[]> delete(
+      @PathVariable UUID course,
+      @ModelAttribute DraftFileForm form,
+      Requester requester,
+      ServerWebExchange exchange) {
     CourseMember author = access.instructor(course, requester).member();
     ContentUrls urls = ContentUrls.of(course, exchange);
-    return FormPageResponder.redirect(lessons.delete(author, ContentLimits.checkedPath(text(form.file())), urls.language()).map(urls::editor).orElse(urls.base()));
+    return FormPageResponder.redirect(
+        lessons
+            .delete(author, ContentLimits.checkedPath(text(form.file())), urls.language())
+            .map(urls::editor)
+            .orElse(urls.base()));
   }
 
   private static String text(@Nullable String field) {

@@ -19,7 +19,8 @@ import org.springframework.stereotype.Component;
 
 /// Builds the model of the list of a course's lessons.
 @Component
-record LessonListViewFactory(CourseContentStore store, CourseContentCache contents, BuiltInContent builtIn) {
+record LessonListViewFactory(
+    CourseContentStore store, CourseContentCache contents, BuiltInContent builtIn) {
 
   /// @param state `new`, `changed` or `published`
   /// @param previewUrl null while it has an error
@@ -30,11 +31,22 @@ record LessonListViewFactory(CourseContentStore store, CourseContentCache conten
     ContentTree published = store.published(course.id());
     CourseContent content = contents.draft(course.id());
     List<String> changes = draft.changesFrom(published);
-    List<String> order = content.catalogue().parts().stream().flatMap(it -> it.entries().stream()).map(it -> ContentNamespace.local(it.id())).toList();
+    List<String> order =
+        content.catalogue().parts().stream()
+            .flatMap(it -> it.entries().stream())
+            .map(it -> ContentNamespace.local(it.id()))
+            .toList();
     List<LessonRow> rows = new ArrayList<>();
-    for (LessonLocation it : LessonLocation.all(draft).stream().sorted(Comparator.comparing(lesson -> order.indexOf(lesson.id()))).toList()) {
-      Optional<Lesson> lesson = content.catalogue().lesson(ContentNamespace.draft(course.id()).qualify(it.id()));
-      String state = changes.stream().anyMatch(path -> path.startsWith(it.folder() + "/")) ? "changed" : "published";
+    for (LessonLocation it :
+        LessonLocation.all(draft).stream()
+            .sorted(Comparator.comparing(lesson -> order.indexOf(lesson.id())))
+            .toList()) {
+      Optional<Lesson> lesson =
+          content.catalogue().lesson(ContentNamespace.draft(course.id()).qualify(it.id()));
+      String state =
+          changes.stream().anyMatch(path -> path.startsWith(it.folder() + "/"))
+              ? "changed"
+              : "published";
       rows.add(
           new LessonRow(
               lesson.map(found -> found.text(urls.language()).title()).orElse(it.id()),
@@ -46,8 +58,14 @@ record LessonListViewFactory(CourseContentStore store, CourseContentCache conten
     model.put("rows", rows);
     model.put("hasChanges", !changes.isEmpty());
     model.put("problems", ContentProblemView.of(content, urls));
-    model.put("originals", builtIn.lessons().stream().map(it -> new ChoiceView(it.id(), it.text(urls.language()).title())).toList());
-    model.put("files", draft.files().keySet().stream().map(it -> new ChoiceView(urls.editor(it), it)).toList());
+    model.put(
+        "originals",
+        builtIn.lessons().stream()
+            .map(it -> new ChoiceView(it.id(), it.text(urls.language()).title()))
+            .toList());
+    model.put(
+        "files",
+        draft.files().keySet().stream().map(it -> new ChoiceView(urls.editor(it), it)).toList());
     return model;
   }
 }

@@ -32,7 +32,12 @@ final class PublishPages {
 
   record PublishForm(@Nullable String check) {}
 
-  PublishPages(CourseAccess access, ContentCheckService checks, PublishService publishing, PublishViewFactory views, FormPageResponder pages) {
+  PublishPages(
+      CourseAccess access,
+      ContentCheckService checks,
+      PublishService publishing,
+      PublishViewFactory views,
+      FormPageResponder pages) {
     this.access = access;
     this.checks = checks;
     this.publishing = publishing;
@@ -41,13 +46,15 @@ final class PublishPages {
   }
 
   @GetMapping(ContentUrls.ROUTE + "/publish")
-  ResponseEntity<byte[]> show(@PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
+  ResponseEntity<byte[]> show(
+      @PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
     Course found = access.instructor(course, requester).course();
     return pages.show(TEMPLATE, views.model(found, ContentUrls.of(course, exchange)), exchange);
   }
 
   @PostMapping(ContentUrls.ROUTE + "/check")
-  ResponseEntity<byte[]> check(@PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
+  ResponseEntity<byte[]> check(
+      @PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
     access.instructor(course, requester);
     ContentUrls urls = ContentUrls.of(course, exchange);
     checks.start(course, urls.language());
@@ -55,7 +62,11 @@ final class PublishPages {
   }
 
   @PostMapping(ContentUrls.ROUTE + "/publish")
-  ResponseEntity<byte[]> publish(@PathVariable UUID course, @ModelAttribute PublishForm form, Requester requester, ServerWebExchange exchange) {
+  ResponseEntity<byte[]> publish(
+      @PathVariable UUID course,
+      @ModelAttribute PublishForm form,
+      Requester requester,
+      ServerWebExchange exchange) {
     CourseAccess.Membership teacher = access.instructor(course, requester);
     ContentUrls urls = ContentUrls.of(course, exchange);
     try {

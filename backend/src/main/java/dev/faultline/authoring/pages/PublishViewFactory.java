@@ -25,7 +25,11 @@ import org.springframework.stereotype.Component;
 /// Builds the model of the page that checks and publishes a draft.
 @Component
 record PublishViewFactory(
-    CourseContentStore store, CourseContentCache contents, PublishService publishing, GradePreview preview, AssignmentTable assignments) {
+    CourseContentStore store,
+    CourseContentCache contents,
+    PublishService publishing,
+    GradePreview preview,
+    AssignmentTable assignments) {
 
   Map<String, Object> model(Course course, ContentUrls urls) {
     Map<String, Object> model = urls.model(course);
@@ -34,20 +38,25 @@ record PublishViewFactory(
     model.put("changes", store.draft(course.id()).changesFrom(published).size());
     model.put("hasPublished", !published.files().isEmpty());
     model.put("problems", ContentProblemView.of(draft, urls));
-    publishing.currentCheck(course.id()).ifPresent(check -> {
-      model.put("check", check);
-      if (check.state() == ContentCheck.CheckState.PASSED) {
-        model.put("grades", preview.changes(course.id(), check.scores()));
-        model.put("removed", removed(course.id(), draft.catalogue()));
-      }
-    });
+    publishing
+        .currentCheck(course.id())
+        .ifPresent(check -> {
+          model.put("check", check);
+          if (check.state() == ContentCheck.CheckState.PASSED) {
+            model.put("grades", preview.changes(course.id(), check.scores()));
+            model.put("removed", removed(course.id(), draft.catalogue()));
+          }
+        });
     return model;
   }
 
   /// The course's assigned items that the draft does not have, by their assignment's title.
   private List<ChoiceView> removed(UUID course, CourseCatalogue draft) {
     Set<String> kept =
-        draft.lessons().stream().flatMap(it -> Stream.concat(it.steps().stream(), it.quizIds().stream())).map(ContentNamespace::local).collect(Collectors.toSet());
+        draft.lessons().stream()
+            .flatMap(it -> Stream.concat(it.steps().stream(), it.quizIds().stream()))
+            .map(ContentNamespace::local)
+            .collect(Collectors.toSet());
     List<ChoiceView> removed = new ArrayList<>();
     for (Assignment assignment : assignments.of(course)) {
       assignment.items().stream()

@@ -1,11 +1,14 @@
 package dev.faultline.authoring.store;
 
 import dev.faultline.content.ContentNamespace;
+import dev.faultline.content.ContentProblem;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.CourseContent;
+import dev.faultline.content.wording.AuthoringError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
@@ -13,13 +16,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.util.FileSystemUtils;
 
 /// A temporary folder with a copy of a course's files, for the content readers. One thread at a
 /// time may use it.
 public final class ContentCheckout implements AutoCloseable {
 
-  private final Path root;
+  private static final Logger LOG = LoggerFactory.getLogger(ContentCheckout.class);
+
+private final Path root;
   private final Map<String, String> written = new HashMap<>();
 
   public ContentCheckout() {
@@ -34,14 +42,39 @@ public final class ContentCheckout implements AutoCloseable {
     return root;
   }
 
+  /// Copies `tree` into the folder, and reads it with `reader`. If that fails, the failure is
+  /// reported as the content's problem, so that its author can still edit it.
+  ///
+  /// @return empty if one of its files has been replaced in the meantime
+  public Optional<CourseContent> read(UUID course, ContentTree tree, CourseFileTable files, Function<Path, CourseContent> reader) {
+    try {
+      if (!update(course, tree, files)) {
+        return Optional.empty();
+      }
+    } catch (InvalidPathException e) {
+      return Optional.of(unreadable(course, e));
+    }
+    try {
+      return Optional.of(written.isEmpty() ? CourseContent.empty(List.of()) : reader.apply(root));
+    } catch (RuntimeException e) {
+      return Optional.of(unreadable(course, e));
+    }
+  }
+
+  private CourseContent unreadable(UUID course, RuntimeException cause) {
+    LOG.error("the lessons of course {} cannot be read", course, cause);
+    return CourseContent.empty(List.of(new ContentProblem(root, "outline.yaml", 1, AuthoringError.of("file.unreadable", cause))));
+  }
+
   /// Makes the folder equal to `tree`, writing only what differs.
   ///
   /// @return false if one of its files has been replaced in the meantime
-  public boolean update(UUID course, ContentTree tree, CourseFileTable files) {
+  private boolean update(UUID course, ContentTree tree, CourseFileTable files) {
     try {
       // The system may have cleaned its temporary folder.
-      if (!tree.files().keySet().containsAll(written.keySet()) || !Files.exists(root.resolve("outline.yaml"))) {
-        
+      if (!tree.files().keySet().containsAll(written.keySet())
+          || !Files.exists(root.resolve("outline.yaml"))) {
+
         for (String path : written.keySet()) {
           FileSystemUtils.deleteRecursively(root.resolve(path.split("/", 2)[0]));
         }
@@ -69,11 +102,6 @@ public final class ContentCheckout implements AutoCloseable {
     Path file = root.resolve(ContentLimits.checkedPath(path));
     Files.createDirectories(file.resolveSibling(""));
     Files.move(Files.write(root.resolve(".next"), content), file, StandardCopyOption.ATOMIC_MOVE);
-  }
-
-  /// Reads the folder as the content of `namespace`.
-  public CourseContent read(CourseCatalogue site, ContentNamespace namespace) {
-    return written.isEmpty() ? CourseContent.empty(List.of()) : CourseContent.read(root, site, namespace);
   }
 
   @Override

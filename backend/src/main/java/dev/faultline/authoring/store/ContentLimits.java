@@ -20,7 +20,8 @@ public final class ContentLimits {
   private static final int MAX_DEPTH = 8;
 
   /// A file name that is not hidden, and that Linux, macOS and Windows accept.
-  private static final Pattern NAME = Pattern.compile("(?![. ])[^\\p{C}\\p{Zl}\\p{Zp}/\\\\:*?\"<>|]+(?<![. ])");
+  private static final Pattern NAME =
+      Pattern.compile("(?![. ])[^\\p{C}\\p{Zl}\\p{Zp}/\\\\:*?\"<>|]+(?<![. ])");
 
   private ContentLimits() {}
 
@@ -35,7 +36,8 @@ public final class ContentLimits {
     if (path.getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES
         || names.size() > MAX_DEPTH
         || !names.stream().allMatch(NAME.asMatchPredicate())) {
-      throw RequestRefusedException.field("file", "content-path", RequestRefusedException.shown(path), MAX_PATH_BYTES, MAX_DEPTH);
+      throw RequestRefusedException.field(
+          "file", "content-path", RequestRefusedException.shown(path), MAX_PATH_BYTES, MAX_DEPTH);
     }
     return path;
   }
@@ -46,16 +48,19 @@ public final class ContentLimits {
       throw tooLarge();
     }
     SortedMap<String, String> lowerCase = new TreeMap<>();
-    tree.files().forEach((path, file) -> {
-      int maxKibibytes = path.matches(".*\\.(md|yaml|java)") ? MAX_TEXT_KIBIBYTES : MAX_FILE_MEBIBYTES << 10;
-      if (file.size() > (long) maxKibibytes << 10) {
-        throw RequestRefusedException.of(HttpStatus.CONTENT_TOO_LARGE, "content-file-size", path, maxKibibytes);
-      }
-      String twin = lowerCase.put(path.toLowerCase(Locale.ROOT), path);
-      if (twin != null) {
-        throw RequestRefusedException.field("file", "content-clash", path, twin);
-      }
-    });
+    tree.files()
+        .forEach((path, file) -> {
+          int maxKibibytes =
+              path.matches(".*\\.(md|yaml|java)") ? MAX_TEXT_KIBIBYTES : MAX_FILE_MEBIBYTES << 10;
+          if (file.size() > (long) maxKibibytes << 10) {
+            throw RequestRefusedException.of(
+                HttpStatus.CONTENT_TOO_LARGE, "content-file-size", path, maxKibibytes);
+          }
+          String twin = lowerCase.put(path.toLowerCase(Locale.ROOT), path);
+          if (twin != null) {
+            throw RequestRefusedException.field("file", "content-clash", path, twin);
+          }
+        });
     lowerCase.forEach((key, path) -> {
       for (String inside : lowerCase.subMap(key + "/", key + "0").values()) {
         throw RequestRefusedException.field("file", "content-clash", path, inside);
@@ -65,6 +70,7 @@ public final class ContentLimits {
 
   /// The refusal of a folder with too many files or bytes.
   public static RequestRefusedException tooLarge() {
-    return RequestRefusedException.of(HttpStatus.CONTENT_TOO_LARGE, "content-size", MAX_FILES, MAX_TOTAL_MEBIBYTES);
+    return RequestRefusedException.of(
+        HttpStatus.CONTENT_TOO_LARGE, "content-size", MAX_FILES, MAX_TOTAL_MEBIBYTES);
   }
 }

@@ -62,7 +62,9 @@ public record ContentTree(SortedMap<String, StoredFile> files) {
   public List<String> changesFrom(ContentTree other) {
     return Stream.concat(files.keySet().stream(), other.files.keySet().stream())
         .filter(path -> !hashAt(path).equals(other.hashAt(path)))
-        .distinct().sorted().toList();
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   Set<String> hashes() {

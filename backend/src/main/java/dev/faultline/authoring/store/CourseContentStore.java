@@ -24,7 +24,11 @@ public final class CourseContentStore {
   /// The course of a namespace, and the hash of its present tree.
   public record ContentHead(UUID course, String hash) {}
 
-  CourseContentStore(JdbcClient jdbc, TransactionOperations transactions, CourseFileTable files, CourseVersionTable versions) {
+  CourseContentStore(
+      JdbcClient jdbc,
+      TransactionOperations transactions,
+      CourseFileTable files,
+      CourseVersionTable versions) {
     this.jdbc = jdbc;
     this.transactions = transactions;
     this.files = files;
@@ -33,7 +37,8 @@ public final class CourseContentStore {
 
   /// One lookup in an index; empty if no course has written anything under `namespace`.
   public Optional<ContentHead> head(ContentNamespace namespace) {
-    return jdbc.sql("select course, " + column(namespace) + "_hash from course_content where namespace = ?")
+    return jdbc.sql(
+            "select course, " + column(namespace) + "_hash from course_content where namespace = ?")
         .param(namespace.key())
         .query((row, _) -> new ContentHead(row.getObject(1, UUID.class), row.getString(2)))
         .optional();
@@ -41,7 +46,10 @@ public final class CourseContentStore {
 
   public ContentTree tree(ContentNamespace namespace) {
     return jdbc.sql("select " + column(namespace) + "_tree from course_content where namespace = ?")
-        .param(namespace.key()).query((row, _) -> ContentTree.parse(row.getString(1))).optional().orElse(ContentTree.EMPTY);
+        .param(namespace.key())
+        .query((row, _) -> ContentTree.parse(row.getString(1)))
+        .optional()
+        .orElse(ContentTree.EMPTY);
   }
 
   public ContentTree draft(UUID course) {
@@ -57,20 +65,22 @@ public final class CourseContentStore {
   /// @return the result of `change`
   public <T> T edit(CourseMember author, Function<DraftFolder, T> change) {
     UUID course = author.course();
-    return Objects.requireNonNull(transactions.execute(_ -> {
-      ContentTree before = lock(course);
-      DraftFolder folder = new DraftFolder(course, before, files);
-      T result = change.apply(folder);
-      ContentTree after = folder.tree();
-      ContentLimits.check(after);
-      if (folder.needsBackup() && !before.equals(after) && !before.files().isEmpty()) {
-        versions.add(author, before, /* isPublished= */ false);
-      }
-      jdbc.sql("update course_content set draft_tree = ?, draft_hash = ? where course = ?")
-          .params(after.text(), after.hash(), course).update();
-      files.purge(course, after);
-      return result;
-    }));
+    return Objects.requireNonNull(
+        transactions.execute(_ -> {
+          ContentTree before = lock(course);
+          DraftFolder folder = new DraftFolder(course, before, files);
+          T result = change.apply(folder);
+          ContentTree after = folder.tree();
+          ContentLimits.check(after);
+          if (folder.needsBackup() && !before.equals(after) && !before.files().isEmpty()) {
+            versions.add(author, before, /* isPublished= */ false);
+          }
+          jdbc.sql("update course_content set draft_tree = ?, draft_hash = ? where course = ?")
+              .params(after.text(), after.hash(), course)
+              .update();
+          files.purge(course, after);
+          return result;
+        }));
   }
 
   /// Publishes the draft if its hash is `checked`.
@@ -86,7 +96,10 @@ public final class CourseContentStore {
       }
       if (!draft.equals(published(course))) {
         versions.add(author, draft, /* isPublished= */ true);
-        jdbc.sql("update course_content set published_tree = draft_tree, published_hash = draft_hash where course = ?").param(course).update();
+        jdbc.sql(
+                "update course_content set published_tree = draft_tree, published_hash = draft_hash where course = ?")
+            .param(course)
+            .update();
         onPublished.run();
       }
     });
@@ -94,13 +107,17 @@ public final class CourseContentStore {
 
   private ContentTree lock(UUID course) {
     String empty = ContentTree.EMPTY.hash();
-    jdbc.sql("""
+    jdbc.sql(
+            """
             insert into course_content (course, namespace, draft_tree, draft_hash, published_tree, published_hash)
             values (?, ?, '', ?, '', ?) on conflict do nothing
             """)
-        .params(course, ContentNamespace.draft(course).key(), empty, empty).update();
+        .params(course, ContentNamespace.draft(course).key(), empty, empty)
+        .update();
     return jdbc.sql("select draft_tree from course_content where course = ? for update")
-        .param(course).query((row, _) -> ContentTree.parse(row.getString(1))).single();
+        .param(course)
+        .query((row, _) -> ContentTree.parse(row.getString(1)))
+        .single();
   }
 
   private static String column(ContentNamespace namespace) {

@@ -20,7 +20,9 @@ public final class CourseFileTable {
   /// Empty if there is no such file, or it has just been replaced in the draft.
   public Optional<byte[]> read(UUID course, String hash) {
     return jdbc.sql("select content from course_file where course = ? and hash = ?")
-        .params(course, hash).query((row, _) -> row.getBytes(1)).optional();
+        .params(course, hash)
+        .query((row, _) -> row.getBytes(1))
+        .optional();
   }
 
   /// The same as UTF-8, or else the empty string.
@@ -29,14 +31,19 @@ public final class CourseFileTable {
   }
 
   void insert(UUID course, String hash, byte[] content) {
-    jdbc.sql("insert into course_file (course, hash, is_kept, content) values (?, ?, false, ?) on conflict do nothing")
-        .param(course).param(hash).param(content).update();
+    jdbc.sql(
+            "insert into course_file (course, hash, is_kept, content) values (?, ?, false, ?) on conflict do nothing")
+        .param(course)
+        .param(hash)
+        .param(content)
+        .update();
   }
 
   void setKept(UUID course, Set<String> hashes, boolean isKept) {
     for (String hash : hashes) {
       jdbc.sql("update course_file set is_kept = ? where course = ? and hash = ? and is_kept <> ?")
-          .params(isKept, course, hash, isKept).update();
+          .params(isKept, course, hash, isKept)
+          .update();
     }
   }
 
@@ -44,9 +51,14 @@ public final class CourseFileTable {
   void purge(UUID course, ContentTree draft) {
     Set<String> used = draft.hashes();
     for (String hash :
-        jdbc.sql("select hash from course_file where course = ? and not is_kept").param(course).query((row, _) -> row.getString(1)).list()) {
+        jdbc.sql("select hash from course_file where course = ? and not is_kept")
+            .param(course)
+            .query((row, _) -> row.getString(1))
+            .list()) {
       if (!used.contains(hash)) {
-        jdbc.sql("delete from course_file where course = ? and hash = ?").params(course, hash).update();
+        jdbc.sql("delete from course_file where course = ? and hash = ?")
+            .params(course, hash)
+            .update();
       }
     }
   }

@@ -27,7 +27,8 @@ public final class CourseVersionTable {
   /// @param number from 1
   /// @param isPublished false for a draft that was saved before it was replaced
   /// @param author empty if that member has left
-  public record ContentVersion(int number, boolean isPublished, ContentTree tree, String author, Instant createdAt) {}
+  public record ContentVersion(
+      int number, boolean isPublished, ContentTree tree, String author, Instant createdAt) {}
 
   CourseVersionTable(JdbcClient jdbc, CourseFileTable files, Clock clock) {
     this.jdbc = jdbc;
@@ -37,20 +38,29 @@ public final class CourseVersionTable {
 
   /// Newest first.
   public List<ContentVersion> of(UUID course) {
-    return jdbc.sql("""
+    return jdbc.sql(
+            """
             select v.number, v.published, v.tree, coalesce(m.name, ''), v.created_at
             from course_version v left join course_member m on m.id = v.author
             where v.course = ? order by v.number desc
             """)
         .param(course)
-        .query((row, _) -> new ContentVersion(row.getInt(1), row.getBoolean(2), ContentTree.parse(row.getString(3)), row.getString(4), row.getObject(5, OffsetDateTime.class).toInstant()))
+        .query((row, _) ->
+            new ContentVersion(
+                row.getInt(1),
+                row.getBoolean(2),
+                ContentTree.parse(row.getString(3)),
+                row.getString(4),
+                row.getObject(5, OffsetDateTime.class).toInstant()))
         .list();
   }
 
   /// @throws RequestRefusedException with 404 if there is no such version
   public ContentTree tree(UUID course, int number) {
     return jdbc.sql("select tree from course_version where course = ? and number = ?")
-        .params(course, number).query((row, _) -> ContentTree.parse(row.getString(1))).optional()
+        .params(course, number)
+        .query((row, _) -> ContentTree.parse(row.getString(1)))
+        .optional()
         .orElseThrow(RequestRefusedException::notFound);
   }
 
@@ -61,7 +71,8 @@ public final class CourseVersionTable {
     if (!isPublished && newest.map(ContentVersion::tree).orElse(ContentTree.EMPTY).equals(tree)) {
       return;
     }
-    jdbc.sql("insert into course_version (course, number, published, tree, author, created_at) values (?, ?, ?, ?, ?, ?)")
+    jdbc.sql(
+            "insert into course_version (course, number, published, tree, author, created_at) values (?, ?, ?, ?, ?, ?)")
         .params(course, newest.map(ContentVersion::number).orElse(0) + 1, isPublished, tree.text())
         .params(author.id(), OffsetDateTime.now(clock))
         .update();
@@ -72,16 +83,25 @@ public final class CourseVersionTable {
   /// The version that learners see always stays.
   private void prune(UUID course) {
     List<ContentVersion> all = of(course);
-    int live = all.stream().filter(ContentVersion::isPublished).mapToInt(ContentVersion::number).findFirst().orElse(0);
+    int live =
+        all.stream()
+            .filter(ContentVersion::isPublished)
+            .mapToInt(ContentVersion::number)
+            .findFirst()
+            .orElse(0);
     Set<ContentTree.StoredFile> kept = new HashSet<>();
     Set<String> released = new HashSet<>();
     for (int i = 0; i < all.size(); i++) {
       ContentVersion version = all.get(i);
-      if (version.number() == live || (i < MAX_VERSIONS && kept.stream().mapToLong(ContentTree.StoredFile::size).sum() < MAX_BYTES)) {
+      if (version.number() == live
+          || (i < MAX_VERSIONS
+              && kept.stream().mapToLong(ContentTree.StoredFile::size).sum() < MAX_BYTES)) {
         kept.addAll(version.tree().files().values());
       } else {
         released.addAll(version.tree().hashes());
-        jdbc.sql("delete from course_version where course = ? and number = ?").params(course, version.number()).update();
+        jdbc.sql("delete from course_version where course = ? and number = ?")
+            .params(course, version.number())
+            .update();
       }
     }
     kept.forEach(file -> released.remove(file.hash()));

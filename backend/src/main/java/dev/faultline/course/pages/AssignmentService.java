@@ -1,6 +1,5 @@
 package dev.faultline.course.pages;
 
-import dev.faultline.content.Language;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.AssignmentItem;
 import dev.faultline.course.AssignmentTable;
@@ -149,8 +148,8 @@ final class AssignmentService {
   }
 
   /// @param before may stay, even if they have been removed from the site
-  private List<AssignmentItem> items(Course course, 
-      List<AssignmentForm.AssignmentItemForm> chosen, List<AssignmentItem> before) {
+  private List<AssignmentItem> items(
+      Course course, List<AssignmentForm.AssignmentItemForm> chosen, List<AssignmentItem> before) {
     if (chosen.isEmpty() || chosen.size() > MAX_ITEMS) {
       throw RequestRefusedException.field("items", "assignment-items", chosen.size(), MAX_ITEMS);
     }

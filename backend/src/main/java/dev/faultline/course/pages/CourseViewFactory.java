@@ -73,9 +73,19 @@ final class CourseViewFactory {
             .toList();
     List<LessonBacklinks.Way> lessons =
         items.ownLessons(learner.course().id()).stream()
-            .map(it -> new LessonBacklinks.Way("/" + language.code() + "/lessons/" + it.id(), it.text(language).title()))
+            .map(it ->
+                new LessonBacklinks.Way(
+                    "/" + language.code() + "/lessons/" + it.id(), it.text(language).title()))
             .toList();
-    return Map.of("course", learner.course(), "assignments", opened, "total", own.total(now), "ownLessons", lessons);
+    return Map.of(
+        "course",
+        learner.course(),
+        "assignments",
+        opened,
+        "total",
+        own.total(now),
+        "ownLessons",
+        lessons);
   }
 
   private LearnerAssignmentView view(AssignmentGrade grade, Instant now, Language language) {

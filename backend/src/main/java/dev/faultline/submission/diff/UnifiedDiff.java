@@ -18,7 +18,8 @@ public final class UnifiedDiff {
     List<DiffLine> shown = new ArrayList<>();
     DiffLine skipped = new DiffLine("skipped", "");
     for (int i = 0; i < all.size(); i++) {
-      List<DiffLine> around = all.subList(Math.max(0, i - CONTEXT_LINES), Math.min(all.size(), i + CONTEXT_LINES + 1));
+      List<DiffLine> around =
+          all.subList(Math.max(0, i - CONTEXT_LINES), Math.min(all.size(), i + CONTEXT_LINES + 1));
       if (around.stream().anyMatch(it -> !it.kind().equals("same"))) {
         shown.add(all.get(i));
       } else if (shown.isEmpty() || !shown.getLast().equals(skipped)) {
@@ -31,7 +32,9 @@ public final class UnifiedDiff {
   /// Only the first lines of a very long text are compared.
   private static List<DiffLine> lines(List<String> before, List<String> after) {
     SideBySideDiff diff =
-        SideBySideDiff.of(before.subList(0, Math.min(before.size(), SideBySideDiff.MAX_LINES)), after.subList(0, Math.min(after.size(), SideBySideDiff.MAX_LINES)));
+        SideBySideDiff.of(
+            before.subList(0, Math.min(before.size(), SideBySideDiff.MAX_LINES)),
+            after.subList(0, Math.min(after.size(), SideBySideDiff.MAX_LINES)));
     List<DiffLine> lines = new ArrayList<>();
     List<DiffLine> added = new ArrayList<>();
     for (int row = 0; row < diff.left().size(); row++) {

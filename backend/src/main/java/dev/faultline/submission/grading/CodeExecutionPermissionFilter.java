@@ -57,7 +57,7 @@ public final class CodeExecutionPermissionFilter implements WebFilter {
       patterns(
           "/{language:zh|en}/exercises/{lesson}/{exercise}/submissions",
           "/api/exercises/{lesson}/{exercise}/submissions",
-"/{language:zh|en}/courses/{course}/content/**");
+          "/{language:zh|en}/courses/{course}/content/**");
 
   private static final List<PathPattern> PANELS =
       patterns("/{language:zh|en}/explore/{token}", "/{language:zh|en}/explore/{token}/do");

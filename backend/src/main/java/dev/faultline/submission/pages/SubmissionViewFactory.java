@@ -116,7 +116,8 @@ final class SubmissionViewFactory {
 
   /// To the exercise in its lesson, while it is there.
   List<LessonBacklinks.Way> waysBack(StoredSubmission submission, Language language) {
-    return new LessonBacklinks(contentHolder.current().catalogue().holding(submission.exercise()), language)
+    return new LessonBacklinks(
+            contentHolder.current().catalogue().holding(submission.exercise()), language)
         .fromExercise(submission.exercise());
   }
 

@@ -29,10 +29,10 @@ public final class LearnerProgress {
   record Touch(boolean done, Instant at) {}
 
   Set<String> touchedSteps() {
-return touched.keySet();
-}
+    return touched.keySet();
+  }
 
-boolean isDone(String step) {
+  boolean isDone(String step) {
     Touch touch = touched.get(step);
     return touch != null && touch.done();
   }

@@ -49,7 +49,8 @@ public final class ProgressViewFactory {
     Map<String, ExerciseProgress> byExercise =
         reached.stream().collect(Collectors.toMap(ExerciseProgress::exercise, Function.identity()));
     Set<String> solved = quizzes.of(visitor).keySet();
-List<Lesson> lessons = lessonsWith(Stream.concat(standing.touchedSteps().stream(), solved.stream()));
+    List<Lesson> lessons =
+        lessonsWith(Stream.concat(standing.touchedSteps().stream(), solved.stream()));
     return new ProgressView(
         language.code(),
         standing.next().map(next -> goOn(next, standing, catalogue, language)).orElse(null),
@@ -83,7 +84,10 @@ List<Lesson> lessons = lessonsWith(Stream.concat(standing.touchedSteps().stream(
   private List<Lesson> lessonsWith(Stream<String> ids) {
     CourseCatalogue site = contentHolder.current().catalogue();
     Stream<CourseCatalogue> courses =
-        ids.sorted().flatMap(id -> ContentNamespace.of(id).stream()).distinct().flatMap(namespace -> site.course(namespace).stream());
+        ids.sorted()
+            .flatMap(id -> ContentNamespace.of(id).stream())
+            .distinct()
+            .flatMap(namespace -> site.course(namespace).stream());
     return Stream.concat(Stream.of(site), courses).flatMap(it -> it.lessons().stream()).toList();
   }
 

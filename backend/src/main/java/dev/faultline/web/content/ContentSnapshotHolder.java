@@ -48,7 +48,11 @@ public final class ContentSnapshotHolder {
     // So that a page of the last run of this server shows an edition that is not this one.
     this.current =
         new ContentSnapshot(
-            System.currentTimeMillis(), withCourses(read), proofs.closed(read), List.of(), problems());
+            System.currentTimeMillis(),
+            withCourses(read),
+            proofs.closed(read),
+            List.of(),
+            problems());
   }
 
   /// What is shown now.

@@ -7,6 +7,6 @@ public final class MarkdownEscaper {
 
   /// An opening bracket becomes an entity, because a backslash before it looks like a formula.
   public static String text(String plain) {
-    return plain.replaceAll("[\\\\`*_<$~%&{#]|=(?==)", "\\\\$0").replace("[", "&#91;");
+    return plain.replaceAll("[\\\\`*_<$~%&{]|=(?==)", "\\\\$0").replace("[", "&#91;");
   }
 }

@@ -23,7 +23,15 @@ import java.util.stream.Collectors;
 public final class TraceDirectiveWriter {
 
   private static final Set<Kind> SHOWN =
-      EnumSet.of(Kind.DELIVER, Kind.LOSE, Kind.DUPLICATE, Kind.CRASH, Kind.RESTART, Kind.DECIDE, Kind.EXECUTE, Kind.COMPLETE);
+      EnumSet.of(
+          Kind.DELIVER,
+          Kind.LOSE,
+          Kind.DUPLICATE,
+          Kind.CRASH,
+          Kind.RESTART,
+          Kind.DECIDE,
+          Kind.EXECUTE,
+          Kind.COMPLETE);
   private static final int USUAL_STEPS = 8;
   private static final int MAX_STEPS = 20;
 
@@ -52,15 +60,24 @@ public final class TraceDirectiveWriter {
     lines.add(":::trace %s \"%s\"".formatted(name, caption));
     lines.add(
         "run: engine=%s preset=%s%s"
-            .formatted(inputs.engine(), inputs.preset(), inputs.strategy().map(it -> " strategy=" + it).orElse("")));
+            .formatted(
+                inputs.engine(),
+                inputs.preset(),
+                inputs.strategy().map(it -> " strategy=" + it).orElse("")));
     inputs.actions().forEach(action -> lines.add("do: " + ManualActionText.write(action)));
     List<List<View.Row>> steps = window(allSteps());
     int end = run.trace().events().size() - 1;
     int until = steps.isEmpty() ? end : moments.of(steps.getLast().getLast().event()).last();
     int from = steps.isEmpty() ? 0 : moments.of(steps.getFirst().getFirst().event()).first();
-    long actors = steps.stream().flatMap(List::stream).flatMap(row -> events.ends(row).stream()).distinct().count();
+    long actors =
+        steps.stream()
+            .flatMap(List::stream)
+            .flatMap(row -> events.ends(row).stream())
+            .distinct()
+            .count();
     boolean isStoryboard = actors > 0 && actors <= StoryboardScript.MAX_COLUMNS;
-    while (!isStoryboard && moments.of(until).index() - moments.of(from).index() >= FigureRunSpec.MAX_MOMENTS) {
+    while (!isStoryboard
+        && moments.of(until).index() - moments.of(from).index() >= FigureRunSpec.MAX_MOMENTS) {
       from = moments.of(from).last() + 1;
     }
     if (from > 0) {
@@ -72,7 +89,10 @@ public final class TraceDirectiveWriter {
     if (isStoryboard) {
       steps.forEach(step -> lines.add(step(step)));
     } else {
-      long delivered = events.view().rows().subList(from, until + 1).stream().filter(row -> row.kind() == Kind.DELIVER).count();
+      long delivered =
+          events.view().rows().subList(from, until + 1).stream()
+              .filter(row -> row.kind() == Kind.DELIVER)
+              .count();
       lines.add("expects: " + delivered + " × deliver");
     }
     if (run.outcome() instanceof RunOutcome.Broken broken && run.brokenAt() <= until) {
@@ -85,7 +105,8 @@ public final class TraceDirectiveWriter {
   private List<List<View.Row>> allSteps() {
     Map<Integer, List<View.Row>> byMoment = new TreeMap<>();
     for (View.Row row : events.view().rows()) {
-      boolean isViolation = row.event() == run.brokenAt() && StoryboardScriptParser.KINDS.contains(row.kind());
+      boolean isViolation =
+          row.event() == run.brokenAt() && StoryboardScriptParser.KINDS.contains(row.kind());
       if (row.lane() >= 0 && (SHOWN.contains(row.kind()) || isViolation)) {
         byMoment.computeIfAbsent(moments.of(row.event()).index(), _ -> new ArrayList<>()).add(row);
       }
@@ -96,7 +117,9 @@ public final class TraceDirectiveWriter {
   private List<List<View.Row>> window(List<List<View.Row>> steps) {
     List<ManualAction> actions = inputs.actions();
     int first = actions.isEmpty() ? 0 : stepsUntil(steps, actions.getFirst().atEvent());
-    int last = stepsUntil(steps, Math.max(run.brokenAt(), actions.isEmpty() ? 0 : actions.getLast().atEvent()));
+    int last =
+        stepsUntil(
+            steps, Math.max(run.brokenAt(), actions.isEmpty() ? 0 : actions.getLast().atEvent()));
     int start = Math.max(0, first - CONTEXT_STEPS);
     int end = Math.min(steps.size(), Math.max(start + USUAL_STEPS, last + CONTEXT_STEPS));
     return steps.subList(Math.max(start, end - MAX_STEPS), end);
@@ -115,7 +138,9 @@ public final class TraceDirectiveWriter {
   /// With the event's label, unless the syntax of a step could misread that.
   private String pattern(View.Row row) {
     String labelled = events.patternFor(row);
-    boolean isSimple = labelled.matches("\\S+( \\S+)*") && labelled.indexOf(" at ") == labelled.lastIndexOf(" at ");
+    boolean isSimple =
+        labelled.matches("\\S+( \\S+)*")
+            && labelled.indexOf(" at ") == labelled.lastIndexOf(" at ");
     return isSimple ? labelled : TraceAssertionParser.word(row.kind()) + " at " + events.actor(row);
   }
 }

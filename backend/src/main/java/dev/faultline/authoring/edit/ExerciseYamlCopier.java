@@ -1,0 +1,50 @@
+package dev.faultline.authoring.edit;
+
+import dev.faultline.content.Language;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Set;
+import org.yaml.snakeyaml.DumperOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+
+/// Copies a built-in `exercise.yaml` in one language, without the keys that name strategies.
+final class ExerciseYamlCopier {
+
+  private static final Set<String> STRATEGY_KEYS = Set.of("wrong", "right", "same", "solution");
+
+  private ExerciseYamlCopier() {}
+
+  static String copy(String text, Language language) {
+    DumperOptions layout = new DumperOptions();
+    layout.setIndicatorIndent(2);
+    layout.setIndentWithIndicator(true);
+    layout.setSplitLines(false);
+    Yaml yaml = new Yaml(layout);
+    Node root = yaml.compose(new StringReader(text));
+    prune(root, language);
+    StringWriter copy = new StringWriter();
+    yaml.serialize(root, copy);
+    return copy.toString();
+  }
+
+  private static void prune(Node node, Language language) {
+    if (node instanceof SequenceNode list) {
+      list.getValue().forEach(item -> prune(item, language));
+    } else if (node instanceof MappingNode mapping) {
+      List<NodeTuple> entries = mapping.getValue();
+      boolean hasLanguage = entries.stream().anyMatch(it -> key(it).equals(language.code()));
+      entries.removeIf(it -> STRATEGY_KEYS.contains(key(it)) || (hasLanguage && key(it).equals(language.other().code())));
+      entries.forEach(it -> prune(it.getValueNode(), language));
+    }
+  }
+
+  private static String key(NodeTuple entry) {
+    return entry.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
+  }
+}
