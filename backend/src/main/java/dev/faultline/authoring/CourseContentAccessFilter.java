@@ -94,6 +94,8 @@ final class CourseContentAccessFilter implements WebFilter {
     }
   }
 
+  /// Checks the membership, and prepares the response.
+  ///
   /// @return false if the requester opened a lesson without signing in
   /// @throws RequestRefusedException with 404 for any other requester who may not see it
   private boolean admit(ContentNamespace namespace, String route, ServerWebExchange exchange) {

@@ -84,7 +84,8 @@ public final class CourseContentCache implements AutoCloseable {
 
     private final ContentNamespace namespace;
     private final ContentCheckout checkout = new ContentCheckout();
-    private SoftReference<CourseContent> content = new SoftReference<>(CourseContent.empty(List.of()));
+    private SoftReference<CourseContent> content =
+        new SoftReference<>(CourseContent.empty(List.of()));
     private @Nullable CourseCatalogue builtOn;
     private String hash = "";
     private boolean isClosed;
@@ -106,7 +107,9 @@ public final class CourseContentCache implements AutoCloseable {
       }
       ContentTree tree = store.tree(namespace);
       content.clear();
-      Optional<CourseContent> read = checkout.read(head.course(), tree, files, root -> CourseContent.read(root, site, namespace));
+      Optional<CourseContent> read =
+          checkout.read(
+              head.course(), tree, files, root -> CourseContent.read(root, site, namespace));
       read.ifPresent(it -> content = new SoftReference<>(it));
       hash = tree.hash();
       builtOn = site;

@@ -57,7 +57,7 @@ class LessonEditorTest {
     look(teacher, "task");
     follow(teacher, "Reference");
     assertThat(page.locator("main")).containsText("Your solution. It must pass.");
-String reference = Objects.requireNonNull(page.locator("#source").getAttribute("data-text"));
+    String reference = Objects.requireNonNull(page.locator("#source").getAttribute("data-text"));
 
     append(teacher, "oops");
     press(teacher, "Check and publish");

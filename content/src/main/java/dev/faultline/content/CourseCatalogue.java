@@ -29,8 +29,8 @@ public final class CourseCatalogue {
   public interface CourseLookup {
 
     /// Returns the catalogue of `namespace`, if a course has it.
-///
-/// @param site the catalogue that the course builds on
+    ///
+    /// @param site the catalogue that the course builds on
     Optional<CourseCatalogue> find(CourseCatalogue site, ContentNamespace namespace);
   }
 

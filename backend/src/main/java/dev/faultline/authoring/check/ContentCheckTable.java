@@ -56,6 +56,8 @@ public final class ContentCheckTable {
         .update();
   }
 
+  /// Stores the progress of a check.
+  ///
   /// @return false if another check has replaced it, or the course has been deleted
   boolean update(UUID course, ContentCheck check) {
     return jdbc.sql(

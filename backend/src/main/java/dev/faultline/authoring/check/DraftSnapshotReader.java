@@ -27,8 +27,15 @@ record DraftSnapshotReader(
     ContentTree tree = store.draft(course);
     try (ContentCheckout checkout = new ContentCheckout()) {
       CourseCatalogue site = holder.current().catalogue();
-CourseContent content = checkout.read(course, tree, files, root -> CourseContent.read(root, site, ContentNamespace.published(course)))
- .orElseThrow(() -> RequestRefusedException.of(HttpStatus.CONFLICT, "content-unchecked"));
+      CourseContent content =
+          checkout
+              .read(
+                  course,
+                  tree,
+                  files,
+                  root -> CourseContent.read(root, site, ContentNamespace.published(course)))
+              .orElseThrow(
+                  () -> RequestRefusedException.of(HttpStatus.CONFLICT, "content-unchecked"));
       return new DraftSnapshot(content, checkout.root(), tree.hash());
     }
   }

@@ -29,6 +29,8 @@ public final class PublishService {
     return checks.latest(course).filter(it -> it.treeHash().equals(store.draft(course).hash()));
   }
 
+  /// Publishes the draft.
+  ///
   /// @param check the id of the check whose result the instructor has seen
   /// @throws RequestRefusedException with 409 unless that check has passed the present draft
   public void publish(CourseMember instructor, String check) {

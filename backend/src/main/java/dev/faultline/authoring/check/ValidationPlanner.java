@@ -106,22 +106,33 @@ final class ValidationPlanner {
 
   /// The validator's complaints. Where it points to a command that shows the failure, they end with
   /// the verdict that a learner would read instead.
-  private List<String> complaints(Exercise exercise, Language language) throws InterruptedException {
+  private List<String> complaints(Exercise exercise, Language language)
+      throws InterruptedException {
     List<String> complaints = new ArrayList<>();
     for (String complaint : grader.complaints(exercise)) {
       String verdict =
           exercise.strategies().stream()
-              .filter(it -> complaint.startsWith(it.name() + " must be") && complaint.contains(COMMAND_HINT))
+              .filter(it ->
+                  complaint.startsWith(it.name() + " must be") && complaint.contains(COMMAND_HINT))
               .findFirst()
               .map(it -> ". " + explain(exercise, it, language))
               .orElse("");
-      complaints.add(complaint.replaceAll(", says [\\w.-]+| \\(line \\d+: [^)]*\\)|" + Pattern.quote(COMMAND_HINT) + "[^;]*", "") + verdict);
+      complaints.add(
+          complaint.replaceAll(
+                  ", says [\\w.-]+| \\(line \\d+: [^)]*\\)|"
+                      + Pattern.quote(COMMAND_HINT)
+                      + "[^;]*",
+                  "")
+              + verdict);
     }
     return complaints;
   }
 
   private String explain(Exercise exercise, SourceFile strategy, Language language) {
-    Verdict verdict = grader.judge(new Submission(exercise.spec(), List.of(strategy), Submission.Mode.SUBMIT), GradingProgressListener.NONE);
+    Verdict verdict =
+        grader.judge(
+            new Submission(exercise.spec(), List.of(strategy), Submission.Mode.SUBMIT),
+            GradingProgressListener.NONE);
     VerdictLocalizedText texts = VerdictLocalizedText.of(exercise.spec().engine(), language);
     return texts.headline(verdict)
         + verdict.compile().stream()

@@ -36,6 +36,8 @@ public final class ContentUploadService {
     this.builtIn = builtIn;
   }
 
+  /// Applies an upload to the draft.
+  ///
   /// @param name of a Markdown file or a zip file
   /// @return what the import wants the author to look at
   public List<String> upload(CourseMember author, String name, byte[] content, Language language) {

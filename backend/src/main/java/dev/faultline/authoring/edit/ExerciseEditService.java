@@ -28,7 +28,6 @@ import org.springframework.stereotype.Service;
 @Service
 public final class ExerciseEditService {
 
-
   private static final Pattern WRONG_KEY = Pattern.compile("(?m)^wrong: *\\r?\\n( *)");
 
   private final CourseContentStore store;
@@ -56,7 +55,12 @@ public final class ExerciseEditService {
     return store.edit(
         author,
         draft ->
-            copy(original, builtIn.site(), LessonLocation.required(path, draft.tree()), draft, LessonLocation.languageOf(path)));
+            copy(
+                original,
+                builtIn.site(),
+                LessonLocation.required(path, draft.tree()),
+                draft,
+                LessonLocation.languageOf(path)));
   }
 
   /// The draft's exercise that contains the file `path`; empty while its lesson has an error.
@@ -111,14 +115,19 @@ public final class ExerciseEditService {
   /// Copies the task, the stages, the starter, the reference and one wrong solution of `original`,
   /// so the new exercise passes its check as it is. Returns the directive that places it.
   static String copy(
-      Exercise original, CourseCatalogue site, LessonLocation lesson, DraftFolder draft, Language language) {
-String name = lesson.freeName(original.spec().role(), draft);
+      Exercise original,
+      CourseCatalogue site,
+      LessonLocation lesson,
+      DraftFolder draft,
+      Language language) {
+    String name = lesson.freeName(original.spec().role(), draft);
     String folder = lesson.folder() + "/" + name;
     byte[] yaml =
         Objects.requireNonNull(
             BuiltInContent.filesOf(site.folderOf(original)).get("exercise.yaml"));
     String settings =
-        ExerciseYamlCopier.copy(new String(yaml, StandardCharsets.UTF_8), language).replace("](#", "](lesson:" + original.lessonId() + "#");
+        ExerciseYamlCopier.copy(new String(yaml, StandardCharsets.UTF_8), language)
+            .replace("](#", "](lesson:" + original.lessonId() + "#");
     WrongStrategy wrong = sampleWrong(original);
     draft.write(
         folder + "/exercise.yaml",

@@ -39,7 +39,9 @@ final class ExerciseYamlCopier {
     } else if (node instanceof MappingNode mapping) {
       List<NodeTuple> entries = mapping.getValue();
       boolean hasLanguage = entries.stream().anyMatch(it -> key(it).equals(language.code()));
-      entries.removeIf(it -> STRATEGY_KEYS.contains(key(it)) || (hasLanguage && key(it).equals(language.other().code())));
+      entries.removeIf(it ->
+          STRATEGY_KEYS.contains(key(it))
+              || (hasLanguage && key(it).equals(language.other().code())));
       entries.forEach(it -> prune(it.getValueNode(), language));
     }
   }

@@ -33,22 +33,6 @@ import org.springframework.stereotype.Service;
 @Service
 public final class RecordedRunService {
 
-  private static final String PUZZLE =
-      """
-      kind: break
-      engine: %s
-      role: %s
-      class: %s
-      title: { %s: "%s" }
-      task: { %4$s: "%s" }
-      preset: %s
-      tools: [%s]
-      property: %s
-      steps: %d
-      shortest:
-      %s\
-      """;
-
   private final CourseContentStore store;
   private final CourseContentCache contents;
   private final FigureRunProvider runner;
@@ -131,23 +115,37 @@ public final class RecordedRunService {
     Language language = LessonLocation.languageOf(path);
     ExerciseSpec spec = wrong.exercise().spec();
     String yaml =
-        PUZZLE.formatted(
-            spec.engine(),
-            spec.role(),
-            spec.className(),
-            language.code(),
-            text("authoring.puzzle.title", language),
-            text("authoring.puzzle.task", language),
-            recorded.inputs().preset(),
-            actions.stream()
-                .map(it -> ManualActionKind.of(it).name().toLowerCase(Locale.ROOT))
-                .distinct()
-                .collect(Collectors.joining(", ")),
-            broken.property(),
-            spec.stepBudget(),
-            actions.stream()
-                .map(it -> "  - '" + ManualActionText.write(it).replace("'", "''") + "'\n")
-                .collect(Collectors.joining()));
+        """
+        kind: break
+        engine: %s
+        role: %s
+        class: %s
+        title: { %s: "%s" }
+        task: { %4$s: "%s" }
+        preset: %s
+        tools: [%s]
+        property: %s
+        steps: %d
+        shortest:
+        %s\
+        """
+            .formatted(
+                spec.engine(),
+                spec.role(),
+                spec.className(),
+                language.code(),
+                text("authoring.puzzle.title", language),
+                text("authoring.puzzle.task", language),
+                recorded.inputs().preset(),
+                actions.stream()
+                    .map(it -> ManualActionKind.of(it).name().toLowerCase(Locale.ROOT))
+                    .distinct()
+                    .collect(Collectors.joining(", ")),
+                broken.property(),
+                spec.stepBudget(),
+                actions.stream()
+                    .map(it -> "  - '" + ManualActionText.write(it).replace("'", "''") + "'\n")
+                    .collect(Collectors.joining()));
     return store.edit(
         author,
         draft -> {
@@ -209,8 +207,6 @@ public final class RecordedRunService {
   private static RequestRefusedException badLink() {
     return RequestRefusedException.of(HttpStatus.BAD_REQUEST, "panel-link");
   }
-
-  
 
   private String text(String key, Language language) {
     return messages.getMessage(key, null, language.locale());

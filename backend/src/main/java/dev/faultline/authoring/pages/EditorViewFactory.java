@@ -36,7 +36,8 @@ record EditorViewFactory(
     ExerciseEditService exercises,
     RecordedRunService recorded) {
 
-  private static final Pattern HAS_HELP = Pattern.compile("(?<=/)(wrong(?=/)|exercise\\.yaml$|Starter\\.java$|Reference\\.java$)");
+  private static final Pattern HAS_HELP =
+      Pattern.compile("(?<=/)(wrong(?=/)|exercise\\.yaml$|Starter\\.java$|Reference\\.java$)");
 
   Map<String, Object> model(Course course, String path, ContentUrls urls) {
     ContentTree draft = store.draft(course.id());
@@ -103,7 +104,7 @@ record EditorViewFactory(
             new ChoiceView.ChoiceGroup(
                 it.getKey(),
                 it.getValue().stream()
-                    .sorted(Comparator.comparing(tab -> -first.indexOf(tab.label())))
+                    .sorted(Comparator.comparingInt(tab -> -first.indexOf(tab.label())))
                     .toList()))
         .toList();
   }

@@ -39,7 +39,7 @@ record LessonListViewFactory(
     List<LessonRow> rows = new ArrayList<>();
     for (LessonLocation it :
         LessonLocation.all(draft).stream()
-            .sorted(Comparator.comparing(lesson -> order.indexOf(lesson.id())))
+            .sorted(Comparator.comparingInt(lesson -> order.indexOf(lesson.id())))
             .toList()) {
       Optional<Lesson> lesson =
           content.catalogue().lesson(ContentNamespace.draft(course.id()).qualify(it.id()));

@@ -1,8 +1,6 @@
 package dev.faultline.authoring.store;
 
-import dev.faultline.content.ContentNamespace;
 import dev.faultline.content.ContentProblem;
-import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.CourseContent;
 import dev.faultline.content.wording.AuthoringError;
 import java.io.IOException;
@@ -27,7 +25,7 @@ public final class ContentCheckout implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(ContentCheckout.class);
 
-private final Path root;
+  private final Path root;
   private final Map<String, String> written = new HashMap<>();
 
   public ContentCheckout() {
@@ -46,7 +44,8 @@ private final Path root;
   /// reported as the content's problem, so that its author can still edit it.
   ///
   /// @return empty if one of its files has been replaced in the meantime
-  public Optional<CourseContent> read(UUID course, ContentTree tree, CourseFileTable files, Function<Path, CourseContent> reader) {
+  public Optional<CourseContent> read(
+      UUID course, ContentTree tree, CourseFileTable files, Function<Path, CourseContent> reader) {
     try {
       if (!update(course, tree, files)) {
         return Optional.empty();
@@ -63,7 +62,10 @@ private final Path root;
 
   private CourseContent unreadable(UUID course, RuntimeException cause) {
     LOG.error("the lessons of course {} cannot be read", course, cause);
-    return CourseContent.empty(List.of(new ContentProblem(root, "outline.yaml", 1, AuthoringError.of("file.unreadable", cause))));
+    return CourseContent.empty(
+        List.of(
+            new ContentProblem(
+                root, "outline.yaml", 1, AuthoringError.of("file.unreadable", cause))));
   }
 
   /// Makes the folder equal to `tree`, writing only what differs.

@@ -17,6 +17,8 @@ public record ContentTree(SortedMap<String, StoredFile> files) {
 
   public static final ContentTree EMPTY = new ContentTree(new TreeMap<>());
 
+  /// A file in a tree.
+  ///
   /// @param hash the SHA-256 of its content
   public record StoredFile(String hash, long size) {}
 

@@ -24,6 +24,8 @@ public final class CourseVersionTable {
   private final CourseFileTable files;
   private final Clock clock;
 
+  /// One entry of the history.
+  ///
   /// @param number from 1
   /// @param isPublished false for a draft that was saved before it was replaced
   /// @param author empty if that member has left
@@ -55,6 +57,8 @@ public final class CourseVersionTable {
         .list();
   }
 
+  /// The files of a version.
+  ///
   /// @throws RequestRefusedException with 404 if there is no such version
   public ContentTree tree(UUID course, int number) {
     return jdbc.sql("select tree from course_version where course = ? and number = ?")

@@ -10,6 +10,8 @@ public final class UnifiedDiff {
 
   private UnifiedDiff() {}
 
+  /// A line of the diff.
+  ///
   /// @param kind `removed`, `added`, `same`, or `skipped` for omitted lines
   public record DiffLine(String kind, String text) {}
 
