@@ -129,6 +129,26 @@ class ClusterTest {
   }
 
   @Test
+  void courseLessonIsServedAndGradedByEveryNode() {
+    TestAuthor author = TestAuthor.withLesson(first);
+    Browser learner = second.browser().with("session", author.course().learner().browser().cookie("session"));
+    String page = "/en/lessons/" + author.published();
+    author.publish();
+    assertThat(learner.body(page)).contains("Replace this text");
+
+    author.edit(TestAuthor.TEXT, text -> text.replace("Replace this text", "Second version"));
+    author.publish();
+
+    assertThat(learner.body(page)).contains("Second version");
+    assertThat(author.browser().body(author.base() + "/versions?from=1&to=2")).contains("+ Second version");
+    try (TestServer _ = worker(ScriptedGrader.willing())) {
+      learner.get("/api/lessons");
+      UUID id = learner.submitted(author.published() + "/call", "class A {}");
+      assertThat(learner.body("/en/submissions/" + id + "/events")).contains("data-kind=\"passed\"");
+    }
+  }
+
+  @Test
   void nodeWithAnotherKeyDoesNotStart() {
     assertThatThrownBy(() ->
             cluster.start(
