@@ -63,7 +63,6 @@ class LessonEditorTest {
     press(teacher, "Check and publish");
     assertThat(page.locator("#check")).hasAttribute("data-state", "FAILED", PATIENTLY);
     assertThat(page.locator("#check")).containsText(Pattern.compile("Reference.java:\\d+: "));
-    System.out.println(page.locator("#check").innerText()); // SHOT
     follow(teacher, "One coffee machine for us");
     follow(teacher, "Reference");
     page.locator("#source .cm-content").click();

@@ -131,7 +131,8 @@ class ClusterTest {
   @Test
   void courseLessonIsServedAndGradedByEveryNode() {
     TestAuthor author = TestAuthor.withLesson(first);
-    Browser learner = second.browser().with("session", author.course().learner().browser().cookie("session"));
+    Browser learner =
+        second.browser().with("session", author.course().learner().browser().cookie("session"));
     String page = "/en/lessons/" + author.published();
     author.publish();
     assertThat(learner.body(page)).contains("Replace this text");
@@ -140,11 +141,13 @@ class ClusterTest {
     author.publish();
 
     assertThat(learner.body(page)).contains("Second version");
-    assertThat(author.browser().body(author.base() + "/versions?from=1&to=2")).contains("+ Second version");
+    assertThat(author.browser().body(author.base() + "/versions?from=1&to=2"))
+        .contains("+ Second version");
     try (TestServer _ = worker(ScriptedGrader.willing())) {
       learner.get("/api/lessons");
       UUID id = learner.submitted(author.published() + "/call", "class A {}");
-      assertThat(learner.body("/en/submissions/" + id + "/events")).contains("data-kind=\"passed\"");
+      assertThat(learner.body("/en/submissions/" + id + "/events"))
+          .contains("data-kind=\"passed\"");
     }
   }
 
