@@ -30,7 +30,10 @@ final class BackupCommand {
   int run(List<String> words) throws UsageException, ServerStartException {
     CommandArguments arguments = CommandArguments.parse(words, KNOWN);
     if (!arguments.positional().isEmpty()) {
-      throw new UsageException("backup takes no '" + arguments.positional().getFirst() + "'");
+      throw new UsageException(
+          "backup takes no '"
+              + ClusterArguments.withoutPassword(arguments.positional().getFirst())
+              + "'");
     }
     Path data = arguments.path("--data", InstallationPaths.data()).toAbsolutePath().normalize();
     DataFolderCheck.requireNameForDatabase(data);

@@ -74,8 +74,10 @@ final class ClusterArguments {
   }
 
   static String withoutPassword(String url) {
-    return url.replaceFirst("(?s)^([\\w:]*://)?.*@", "$1…@")
-        .replaceFirst("(?s)\\?.*", "?…")
-        .replaceFirst("(?s)(://[^:@/]*):(?!\\d+(/|$))[^@]*$", "$1:…");
+    return !url.contains(":")
+        ? url
+        : url.replaceFirst("(?s)^([\\w:=-]*://)?.*@", "$1…@")
+            .replaceFirst("(?s)\\?.*", "?…")
+            .replaceFirst("(?s)(://[^:@/]*):(?!\\d+(/|$))[^@]*$", "$1:…");
   }
 }

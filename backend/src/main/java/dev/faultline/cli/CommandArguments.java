@@ -52,7 +52,8 @@ public final class CommandArguments {
         }
         arguments.put(name, equals < 0 ? words.get(at++) : word.substring(equals + 1));
       } else {
-        throw new UsageException("there is no option '" + word + "' here");
+        throw new UsageException(
+            "there is no option '" + ClusterArguments.withoutPassword(word) + "' here");
       }
     }
     return arguments;

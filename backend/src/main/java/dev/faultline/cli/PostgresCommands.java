@@ -48,10 +48,20 @@ final class PostgresCommands {
     return run(
         "nothing was copied into " + url,
         () -> {
-          var _ = ServerKeys.load(data, System::getenv, /* mayCreate= */ true);
+          if (!ServerKeys.load(data, System::getenv, /* mayCreate= */ true).matchFilesIn(data)) {
+            throw new UnusableFileException(
+                "FAULTLINE_GRADING_SECRET or FAULTLINE_SERVER_KEY differs from the key file in '"
+                    + data
+                    + "', which the stored data needs; unset them");
+          }
           report(new PostgresTransfer(url, data).migrate(), url);
           var _ = new ClusterIdentity(url.unpooled()).join(data, System::getenv);
-          console.out().println("Give every node grading.secret and server.key from " + data + ".");
+          console
+              .out()
+              .println(
+                  "Give every node the same keys: grading.secret and server.key in "
+                      + data
+                      + ", or their variables.");
         });
   }
 

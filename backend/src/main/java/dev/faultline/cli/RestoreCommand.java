@@ -28,7 +28,10 @@ final class RestoreCommand {
   int run(List<String> words) throws UsageException, ServerStartException {
     CommandArguments arguments = CommandArguments.parse(words, KNOWN);
     if (!arguments.positional().isEmpty()) {
-      throw new UsageException("restore takes no '" + arguments.positional().getFirst() + "'");
+      throw new UsageException(
+          "restore takes no '"
+              + ClusterArguments.withoutPassword(arguments.positional().getFirst())
+              + "'");
     }
     Path data = arguments.path("--data", InstallationPaths.data()).toAbsolutePath().normalize();
     try {

@@ -3,6 +3,7 @@ package dev.faultline.cluster;
 import dev.faultline.content.ContentLoader;
 import dev.faultline.sharedstate.RedisState;
 import dev.faultline.sharedstate.SharedState;
+import dev.faultline.web.content.ContentSnapshotHolder;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,17 +30,29 @@ public final class ClusterMembership implements HealthIndicator {
   private final ServerKeys keys;
   private final ContentLoader content;
   private final SharedState shared;
+  private final ContentSnapshotHolder snapshots;
   private final AtomicLong nextCheckNanos = new AtomicLong(System.nanoTime());
   private volatile String mismatch = "";
 
   ClusterMembership(
-      DataSource database, ServerKeys keys, ContentLoader content, SharedState shared) {
+      DataSource database,
+      ServerKeys keys,
+      ContentLoader content,
+      SharedState shared,
+      ContentSnapshotHolder snapshots) {
+    this.snapshots = snapshots;
     this.identity = new ClusterIdentity(database);
     this.keys = keys;
     this.content = content;
     this.shared = shared;
     identity.record(ClusterIdentity.of(keys, content.catalogue()));
     check();
+  }
+
+  /// Whether this node may claim jobs. While it validates an exercise, it would still grade with
+  /// the earlier version, or not at all.
+  public boolean mayGrade() {
+    return matches() && snapshots.unproved().isEmpty();
   }
 
   /// Whether this node matched the cluster within the last second.

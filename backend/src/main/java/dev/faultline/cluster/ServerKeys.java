@@ -43,6 +43,17 @@ public record ServerKeys(GradingSecret grading, CookieSigningKey cookies) {
                     file(data.resolve("server.key"), COOKIE_VARIABLE, mayCreate))));
   }
 
+  /// Whether each key file that exists in `data` holds the same key as this.
+  public boolean matchFilesIn(Path data) {
+    Path secret = data.resolve("grading.secret");
+    Path key = data.resolve("server.key");
+    ServerKeys files =
+        new ServerKeys(
+            Files.exists(secret) ? GradingSecret.loadOrCreate(secret) : grading,
+            Files.exists(key) ? CookieSigningKey.loadOrCreate(key) : cookies);
+    return files.fingerprints().equals(fingerprints());
+  }
+
   /// A fingerprint of each key, by the name of its file. It does not reveal the key.
   SortedMap<String, String> fingerprints() {
     byte[] signed = cookies.sign("fingerprint".getBytes(UTF_8));

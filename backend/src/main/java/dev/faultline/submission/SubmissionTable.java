@@ -119,6 +119,22 @@ public final class SubmissionTable {
             : List.of());
   }
 
+  /// Locks, until the transaction ends, the first submission of the same visitor and exercise as
+  /// `id`. Whatever changes their verdicts or progress takes this lock before any other.
+  public void lockAttempts(UUID id) {
+    jdbc.sql(
+"""
+select id from submission where id = (
+  select other.id from submission own
+  join submission other on other.visitor = own.visitor and other.exercise = own.exercise
+  where own.id = ? order by other.created_at, other.id limit 1)
+for update
+""")
+        .param(id)
+        .query(UUID.class)
+        .list();
+  }
+
   /// Notes that `newer` took the place of `older`.
   public void supersede(UUID older, UUID newer) {
     jdbc.sql("update submission set superseded_by = :newer where id = :older")

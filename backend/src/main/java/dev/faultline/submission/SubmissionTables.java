@@ -52,6 +52,7 @@ public record SubmissionTables(
 
   /// Makes `verdict` the submission's latest. Call it in a transaction.
   public void regraded(UUID id, Verdict verdict) {
+    submissions.lockAttempts(id);
     submissions
         .find(id)
         .ifPresent(found -> {

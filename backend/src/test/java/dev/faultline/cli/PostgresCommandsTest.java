@@ -95,12 +95,14 @@ class PostgresCommandsTest {
                     "--redis",
                     "http://:hunter2@cache"),
                 run("worker", "postgresql://ann:hunter2@db/x"),
+                run("backup", "postgresql://ann:hunter2@db/x"),
+                run("serve", "--database=postgresql://ann:hunter2@db/x"),
                 run("serve", "--no-grading"),
                 run("migrate")))
         .allSatisfy(result -> {
           assertThat(result.code()).isEqualTo(ExitCode.USAGE);
           assertThat(result.err())
-              .containsAnyOf("--db", "--redis", "takes no")
+              .containsAnyOf("--db", "--redis", "takes no", "no option")
               .doesNotContain("hunter2");
         });
   }

@@ -1,8 +1,13 @@
 package dev.faultline.redis;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.testcontainers.DockerClientFactory;
@@ -61,13 +66,18 @@ public final class RealRedis implements AutoCloseable {
 
   /// Sends a [#local] server SIGKILL, and waits for its end.
   public void kill() throws IOException {
-    ProcessHandle server =
-        ProcessHandle.current()
-            .children()
-            .filter(it -> it.info().commandLine().orElse("").contains(":" + port))
-            .findFirst()
-            .orElseThrow();
-    server.destroyForcibly();
+    try (Socket socket = new Socket(host, port)) {
+      socket.getOutputStream().write("INFO server\r\n".getBytes(UTF_8));
+      String pid =
+          new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))
+              .lines()
+              .filter(it -> it.startsWith("process_id:"))
+              .findFirst()
+              .orElseThrow();
+      ProcessHandle.of(Long.parseLong(pid.substring("process_id:".length())))
+          .orElseThrow()
+          .destroyForcibly();
+    }
     stop.now();
   }
 

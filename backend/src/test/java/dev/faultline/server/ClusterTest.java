@@ -3,6 +3,7 @@ package dev.faultline.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.cluster.ClusterMembership;
 import dev.faultline.cluster.NodeOptions;
 import dev.faultline.storage.NamedLocks;
 import dev.faultline.submission.grading.GraderGateway;
@@ -117,8 +118,12 @@ class ClusterTest {
     try (TestServer worker = worker(ScriptedGrader.willing())) {
       EntityExchangeResult<String> health = worker.browser().get("/actuator/health");
       String before = status(learner, id);
+      await(() -> Stream.of(first, second).noneMatch(ClusterTest::matches));
+      int refused = learner.submit(EXERCISE, "class B {}", "run").getStatus().value();
       cluster.jdbc().sql(set).param(version).update();
 
+      await(() -> Stream.of(first, second).allMatch(ClusterTest::matches));
+      assertThat(refused).isEqualTo(503);
       assertThat(health.getStatus().value()).isEqualTo(503);
       assertThat(health.getResponseBody())
           .contains("its grader version (" + version + ") is not the cluster's (999)");
@@ -240,6 +245,10 @@ class ClusterTest {
 
   private static TestServer worker(GraderGateway grader) {
     return cluster.start(NodeOptions.NodeRole.WORKER, Optional.of(grader), Map.of());
+  }
+
+  private static boolean matches(TestServer node) {
+    return node.context().getBean(ClusterMembership.class).matches();
   }
 
   private static int submissionCount() {

@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.TransactionException;
 
 /// Runs the maintenance tasks on its own thread, one step of each in turn. In a cluster, one node
 /// at a time runs a round.
@@ -118,7 +119,10 @@ final class MaintenanceScheduler implements SmartLifecycle {
     for (MaintenanceTask chore : chores) {
       try {
         more |= stop.getCount() > 0 && diskSpace.isEnough() && chore.step();
-      } catch (DataAccessException | MVStoreException | DatabaseUnavailableException e) {
+      } catch (DataAccessException
+          | TransactionException
+          | MVStoreException
+          | DatabaseUnavailableException e) {
         // Such as a full disk. Nothing is lost, and the next round may fare better.
         LOG.warn("the database could not be tidied: {}", e.getMessage());
       }

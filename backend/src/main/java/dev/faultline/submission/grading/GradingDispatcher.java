@@ -164,7 +164,8 @@ final class GradingDispatcher implements SmartLifecycle {
     logFailure(() -> claimed.keySet().forEach(it -> leases.release(it.job())));
   }
 
-  /// A lasting failure is logged once, not at every poll.
+  /// A lasting failure is logged once, not at every poll. Starting a thread can fail for lack of
+  /// memory, which must not end the dispatcher.
   private void logFailure(Runnable work) {
     try {
       work.run();
@@ -172,11 +173,10 @@ final class GradingDispatcher implements SmartLifecycle {
         LOG.info("Grading continues");
       }
       isFailing = false;
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | OutOfMemoryError e) {
       if (!isFailing) {
         LOG.warn(
-            "Grading waits for the database: {}",
-            NestedExceptionUtils.getMostSpecificCause(e).getMessage());
+            "Grading is paused: {}", NestedExceptionUtils.getMostSpecificCause(e).getMessage());
       }
       isFailing = true;
     }

@@ -4,7 +4,7 @@ import dev.faultline.cluster.NodeOptions;
 import dev.faultline.storage.DatabaseUnavailableException;
 import dev.faultline.submission.LowerCaseEnumNames;
 import dev.faultline.submission.StoredSubmission;
-import dev.faultline.submission.SubmissionTable;
+import dev.faultline.submission.SubmissionTables;
 import dev.faultline.submission.job.GradingJobKind;
 import dev.faultline.submission.job.GradingJobLeases;
 import dev.faultline.submission.job.LeasedJob;
@@ -37,19 +37,19 @@ final class GradingJobProcessor {
   private final Map<GradingJobKind, GradingJobHandler> handlers =
       new EnumMap<>(GradingJobKind.class);
   private final GradingJobLeases leases;
-  private final SubmissionTable submissions;
+  private final SubmissionTables records;
   private final MeterRegistry metrics;
   private final NodeOptions node;
 
   GradingJobProcessor(
       List<GradingJobHandler> handlers,
       GradingJobLeases leases,
-      SubmissionTable submissions,
+      SubmissionTables records,
       MeterRegistry metrics,
       NodeOptions node) {
     handlers.forEach(it -> this.handlers.put(it.kind(), it));
     this.leases = leases;
-    this.submissions = submissions;
+    this.records = records;
     this.metrics = metrics;
     this.node = node;
   }
@@ -81,7 +81,7 @@ final class GradingJobProcessor {
     GradingJobHandler handler = Objects.requireNonNull(handlers.get(job.kind()));
     try {
       // Deleting a submission also deletes its jobs.
-      Optional<StoredSubmission> submission = submissions.find(job.submission());
+      Optional<StoredSubmission> submission = records.submissions().find(job.submission());
       if (submission.isEmpty()) {
         return true;
       }
@@ -110,7 +110,13 @@ final class GradingJobProcessor {
   private boolean store(LeasedJob job, Runnable writes, GradingStopSignal halt) {
     for (boolean isFirst = true; ; isFirst = false) {
       try {
-        return leases.complete(job, writes);
+        return Objects.requireNonNull(
+            records
+                .transactions()
+                .execute(_ -> {
+                  records.submissions().lockAttempts(job.submission());
+                  return leases.complete(job, writes);
+                }));
       } catch (RuntimeException e) {
         if (!DatabaseUnavailableException.isCauseOf(e) || !halt.letsWait(STORE_RETRY)) {
           throw e;

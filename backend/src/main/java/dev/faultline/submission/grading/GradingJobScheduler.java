@@ -53,7 +53,7 @@ final class GradingJobScheduler {
     long overdue = running.stream().filter(this::isOverdueCheck).count();
     grader.setExtendedChecksUrgent(overdue > 0);
     if (running.stream().anyMatch(RunningJob::isSuspect)
-        || !membership.map(ClusterMembership::matches).orElse(true)) {
+        || !membership.map(ClusterMembership::mayGrade).orElse(true)) {
       return Optional.empty();
     }
     long checks = count(running, GradingJobKind.EXTENDED_CHECK);

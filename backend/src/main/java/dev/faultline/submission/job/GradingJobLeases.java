@@ -54,11 +54,19 @@ public final class GradingJobLeases {
         }));
   }
 
-  /// Extends the lease, unless another worker has taken the job.
+  /// Extends the lease, unless another worker has taken the job. It never waits for a lock, which
+  /// would hold up the node's other renewals.
   public void renew(LeasedJob job, Duration lease) {
-    statement("update grading_job set available_at = " + LATER + HELD, job)
-        .param("millis", lease.toMillis())
-        .update();
+    transactions.executeWithoutResult(_ -> {
+      if (statement("select lease from grading_job" + HELD + " for update skip locked", job)
+          .query(UUID.class)
+          .optional()
+          .isPresent()) {
+        statement("update grading_job set available_at = " + LATER + HELD, job)
+            .param("millis", lease.toMillis())
+            .update();
+      }
+    });
   }
 
   /// Deletes the job and runs `store` in one transaction, unless another worker has taken the job.

@@ -73,6 +73,11 @@ final class SubmissionRecords implements UserRecords {
   @Override
   public void delete(UUID visitor) {
     players.forgetSubmissions();
+    // Waits for workers that are storing a verdict, in the order of SubmissionTable.lockAttempts.
+    jdbc.sql("select id from submission where visitor = ? order by created_at, id for update")
+        .param(visitor)
+        .query(UUID.class)
+        .list();
     String ofVisitor = "(select id from submission where visitor = :visitor)";
     List<String> runs =
         jdbc.sql(

@@ -1,6 +1,6 @@
 package dev.faultline.submission.queue;
 
-import dev.faultline.cluster.NodeOptions;
+import dev.faultline.cluster.ClusterMembership;
 import dev.faultline.storage.NamedLocks;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTables;
@@ -27,6 +27,7 @@ final class SubmissionAdmission {
   private final SubmissionTables records;
   private final GradingQueueReader reader;
   private final NamedLocks locks;
+  private final Optional<ClusterMembership> membership;
   private final int maxWaiting;
   private final HttpStatus whenFull;
 
@@ -35,14 +36,15 @@ final class SubmissionAdmission {
       GradingQueueReader reader,
       NamedLocks locks,
       GradingSettings settings,
-      NodeOptions node) {
+      Optional<ClusterMembership> membership) {
+    this.membership = membership;
     this.records = records;
     this.reader = reader;
     this.locks = locks;
     this.maxWaiting = settings.queueLimit();
     // Programs that were written for the embedded server expect 503.
     this.whenFull =
-        node.isClustered() ? HttpStatus.TOO_MANY_REQUESTS : HttpStatus.SERVICE_UNAVAILABLE;
+        membership.isPresent() ? HttpStatus.TOO_MANY_REQUESTS : HttpStatus.SERVICE_UNAVAILABLE;
   }
 
   /// Admits `submission`, and returns the waiting one that it has replaced, if any.
@@ -50,6 +52,11 @@ final class SubmissionAdmission {
   /// @param isGraded whether it may count for a grade
   /// @throws RequestRefusedException if a limit is reached; then nothing is stored
   Optional<UUID> admit(StoredSubmission submission, boolean isGraded) {
+    // The workers may not have this node's version of the exercise.
+    if (!membership.map(ClusterMembership::matches).orElse(true)) {
+      throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "updating")
+          .withRetryAfter(QUEUE_RETRY);
+    }
     GradingQueue queue = records.queue();
     GradingQueue.NewJob job =
         new GradingQueue.NewJob(submission.id(), submission.visitor(), isGraded);
