@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
 /// Kills random members of a cluster under load, and slows and cuts their connections. No
-/// acknowledged submission or draft may be lost, and no submission may get two verdicts.
+/// acknowledged submission or draft may be lost, and no submission may get two verdicts. The grader
+/// is scripted; `KillTest` kills the real one's processes.
 class ClusterChaosSuite {
 
   private static final int LEARNERS = 6;
@@ -56,7 +57,7 @@ class ClusterChaosSuite {
   @Test
   void nothingAcknowledgedIsLostAndNothingIsGradedTwice(@TempDir Path folder) throws Exception {
     System.out.println("seed " + SEED);
-    try (ProcessCluster cluster = new ProcessCluster(folder, homeWithOneLesson(folder));
+    try (ProcessCluster cluster = new ProcessCluster(folder, homeWithOneLesson(folder), ScriptedNodeMain.class.getName());
         HttpClient client = HttpLearner.client();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       cluster.jdbc().sql(AUDIT).update();
@@ -129,7 +130,7 @@ class ClusterChaosSuite {
         learner.saveDraft(source);
         return source;
       });
-      String mode = edit % 20 == 0 ? "submit" : "run";
+      String mode = edit % 3 == 0 ? "submit" : "run";
       UUID id = retry(() -> learner.submit(source, mode));
       acknowledged.add(id);
       assertThat(retry(() -> learner.outcome(id))).as("submission " + id).isEqualTo("done passed");

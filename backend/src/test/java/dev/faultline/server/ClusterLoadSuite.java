@@ -48,7 +48,7 @@ class ClusterLoadSuite {
 
   @Test
   void threeHundredLearnersMeetNoError(@TempDir Path folder) throws Exception {
-    try (ProcessCluster cluster = new ProcessCluster(folder, Tree.root());
+    try (ProcessCluster cluster = new ProcessCluster(folder, Tree.root(), ServedProcess.MAIN);
         HttpClient client = HttpLearner.client()) {
       try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
         for (int seed = 0; seed < LEARNERS; seed++) {

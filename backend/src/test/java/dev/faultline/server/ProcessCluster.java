@@ -34,6 +34,7 @@ final class ProcessCluster implements AutoCloseable {
   private final Map<Member, ServedProcess> nodes = new ConcurrentHashMap<>();
   private final Path folder;
   private final Path home;
+private final String main;
   private final FaultyLink toPostgres;
   private final FaultyLink toRedis;
   private final RoundRobinProxy proxy;
@@ -41,7 +42,8 @@ final class ProcessCluster implements AutoCloseable {
   private RealRedis redis;
 
   /// @param home the folder that has `content`
-  ProcessCluster(Path folder, Path home) throws IOException {
+  /// @param main the nodes' main class
+ProcessCluster(Path folder, Path home, String main) throws IOException { this.main = main;
     this.folder = folder;
     this.home = home;
     for (Member member : Member.values()) {
@@ -130,9 +132,7 @@ final class ProcessCluster implements AutoCloseable {
         member,
         ServedProcess.node(
             Files.createTempFile(folder, member.name(), ".log"),
-            Stream.concat(
-                    Stream.of(command), Stream.of("--data", folder.resolve("data").toString()))
-                .toList(),
+            Stream.of(List.of(main), List.of(command), List.of("--data", folder.resolve("data").toString())).flatMap(List::stream).toList(),
             "postgresql://postgres:secret-of-a-test@127.0.0.1:" + toPostgres.port() + "/postgres",
             "redis://127.0.0.1:" + toRedis.port(),
             home));

@@ -18,7 +18,9 @@ import org.springframework.test.web.reactive.server.WebTestClient;
 /// A whole server in a process of its own, as `serve` starts it.
 public final class ServedProcess implements AutoCloseable {
 
-  private static final String READY = "Faultline( worker)? is ready: ";
+  static final String MAIN = "dev.faultline.cli.Main";
+
+private static final String READY = "Faultline( worker)? is ready: ";
 
   private final Process process;
   private final URI address;
@@ -35,10 +37,7 @@ public final class ServedProcess implements AutoCloseable {
   /// @param data its folder; what it reports is written beside it
   static ServedProcess start(Path data) throws IOException {
     Path reports = data.resolveSibling(data.getFileName() + ".log");
-    return start(
-        reports,
-        List.of(
-            "serve",
+    return start(reports, List.of(MAIN, "serve",
             "--port",
             "0",
             "--data",
@@ -49,6 +48,8 @@ public final class ServedProcess implements AutoCloseable {
   }
 
   /// Starts a node of a cluster, with one slot and without warm-up runs.
+///
+/// @param command the main class and its arguments
   static ServedProcess node(
       Path reports, List<String> command, String database, String redis, Path home)
       throws IOException {
@@ -77,8 +78,7 @@ public final class ServedProcess implements AutoCloseable {
             "-XX:TieredStopAtLevel=1",
             "--enable-native-access=ALL-UNNAMED",
             "-cp",
-            System.getProperty("java.class.path"),
-            "dev.faultline.cli.Main");
+            System.getProperty("java.class.path"));
     builder.command().addAll(words);
     builder.environment().putAll(variables);
     Process process = builder.redirectError(reports.toFile()).start();

@@ -49,7 +49,7 @@ public final class TestCluster implements AutoCloseable {
   public ServedProcess process(String command) throws IOException {
     return ServedProcess.node(
         Files.createTempFile(data.getParent(), command, ".log"),
-        List.of(command, "--data", data.toString()),
+        List.of(ServedProcess.MAIN, command, "--data", data.toString()),
         databaseUrl,
         redis.url(),
         Tree.root());

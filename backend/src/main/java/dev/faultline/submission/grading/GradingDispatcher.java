@@ -176,7 +176,7 @@ final class GradingDispatcher implements SmartLifecycle {
     } catch (RuntimeException | OutOfMemoryError e) {
       if (!isFailing) {
         LOG.warn(
-            "Grading is paused: {}", NestedExceptionUtils.getMostSpecificCause(e).getMessage());
+            "Grading is paused: {}", NestedExceptionUtils.getMostSpecificCause(e).toString());
       }
       isFailing = true;
     }

@@ -1,5 +1,6 @@
 package dev.faultline.submission.pages;
 
+import dev.faultline.storage.DatabaseUnavailableException;
 import dev.faultline.submission.SubmissionStatus;
 import java.time.Duration;
 import java.util.function.Function;
@@ -32,7 +33,8 @@ final class SubmissionStatusStream {
         statuses
             .publishOn(streams, 1)
             .map(status -> event(status, show))
-            .distinctUntilChanged(event -> event.event() + event.data());
+            // The browser connects again.
+.onErrorComplete(DatabaseUnavailableException::isCauseOf).distinctUntilChanged(event -> event.event() + event.data());
     return news.publish(shared -> Flux.merge(shared, heartbeats().takeUntilOther(shared.then())));
   }
 
