@@ -48,9 +48,13 @@ public final class LoggingConfigurator extends ContextAwareBase implements Confi
     // Says again what a refused request was refused for.
     context.getLogger("reactor.core.publisher.Operators").setLevel(Level.OFF);
     // An outage is logged once by us, not for each connection and each retry.
-    context.getLogger("org.springframework.transaction.support.TransactionTemplate").setLevel(Level.OFF);
-context.getLogger("org.springframework.jdbc.support.JdbcTransactionManager").setLevel(Level.OFF);
-context.getLogger("io.lettuce").setLevel(Level.ERROR);
+    context
+        .getLogger("org.springframework.transaction.support.TransactionTemplate")
+        .setLevel(Level.OFF);
+    context
+        .getLogger("org.springframework.jdbc.support.JdbcTransactionManager")
+        .setLevel(Level.OFF);
+    context.getLogger("io.lettuce").setLevel(Level.ERROR);
     context.getLogger("com.zaxxer.hikari.pool").setLevel(Level.ERROR);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }

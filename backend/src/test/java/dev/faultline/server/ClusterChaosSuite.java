@@ -57,7 +57,9 @@ class ClusterChaosSuite {
   @Test
   void nothingAcknowledgedIsLostAndNothingIsGradedTwice(@TempDir Path folder) throws Exception {
     System.out.println("seed " + SEED);
-    try (ProcessCluster cluster = new ProcessCluster(folder, homeWithOneLesson(folder), ScriptedNodeMain.class.getName());
+    try (ProcessCluster cluster =
+            new ProcessCluster(
+                folder, homeWithOneLesson(folder), ScriptedNodeMain.class.getName());
         HttpClient client = HttpLearner.client();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       cluster.jdbc().sql(AUDIT).update();

@@ -34,7 +34,7 @@ final class ProcessCluster implements AutoCloseable {
   private final Map<Member, ServedProcess> nodes = new ConcurrentHashMap<>();
   private final Path folder;
   private final Path home;
-private final String main;
+  private final String main;
   private final FaultyLink toPostgres;
   private final FaultyLink toRedis;
   private final RoundRobinProxy proxy;
@@ -43,7 +43,8 @@ private final String main;
 
   /// @param home the folder that has `content`
   /// @param main the nodes' main class
-ProcessCluster(Path folder, Path home, String main) throws IOException { this.main = main;
+  ProcessCluster(Path folder, Path home, String main) throws IOException {
+    this.main = main;
     this.folder = folder;
     this.home = home;
     for (Member member : Member.values()) {
@@ -132,7 +133,12 @@ ProcessCluster(Path folder, Path home, String main) throws IOException { this.ma
         member,
         ServedProcess.node(
             Files.createTempFile(folder, member.name(), ".log"),
-            Stream.of(List.of(main), List.of(command), List.of("--data", folder.resolve("data").toString())).flatMap(List::stream).toList(),
+            Stream.of(
+                    List.of(main),
+                    List.of(command),
+                    List.of("--data", folder.resolve("data").toString()))
+                .flatMap(List::stream)
+                .toList(),
             "postgresql://postgres:secret-of-a-test@127.0.0.1:" + toPostgres.port() + "/postgres",
             "redis://127.0.0.1:" + toRedis.port(),
             home));

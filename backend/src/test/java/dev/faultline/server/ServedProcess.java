@@ -20,7 +20,7 @@ public final class ServedProcess implements AutoCloseable {
 
   static final String MAIN = "dev.faultline.cli.Main";
 
-private static final String READY = "Faultline( worker)? is ready: ";
+  private static final String READY = "Faultline( worker)? is ready: ";
 
   private final Process process;
   private final URI address;
@@ -37,7 +37,11 @@ private static final String READY = "Faultline( worker)? is ready: ";
   /// @param data its folder; what it reports is written beside it
   static ServedProcess start(Path data) throws IOException {
     Path reports = data.resolveSibling(data.getFileName() + ".log");
-    return start(reports, List.of(MAIN, "serve",
+    return start(
+        reports,
+        List.of(
+            MAIN,
+            "serve",
             "--port",
             "0",
             "--data",
@@ -48,8 +52,8 @@ private static final String READY = "Faultline( worker)? is ready: ";
   }
 
   /// Starts a node of a cluster, with one slot and without warm-up runs.
-///
-/// @param command the main class and its arguments
+  ///
+  /// @param command the main class and its arguments
   static ServedProcess node(
       Path reports, List<String> command, String database, String redis, Path home)
       throws IOException {

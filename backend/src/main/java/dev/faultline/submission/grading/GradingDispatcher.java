@@ -175,8 +175,7 @@ final class GradingDispatcher implements SmartLifecycle {
       isFailing = false;
     } catch (RuntimeException | OutOfMemoryError e) {
       if (!isFailing) {
-        LOG.warn(
-            "Grading is paused: {}", NestedExceptionUtils.getMostSpecificCause(e).toString());
+        LOG.warn("Grading is paused: {}", NestedExceptionUtils.getMostSpecificCause(e).toString());
       }
       isFailing = true;
     }

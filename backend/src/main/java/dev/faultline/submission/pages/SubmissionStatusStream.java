@@ -34,7 +34,8 @@ final class SubmissionStatusStream {
             .publishOn(streams, 1)
             .map(status -> event(status, show))
             // The browser connects again.
-.onErrorComplete(DatabaseUnavailableException::isCauseOf).distinctUntilChanged(event -> event.event() + event.data());
+            .onErrorComplete(DatabaseUnavailableException::isCauseOf)
+            .distinctUntilChanged(event -> event.event() + event.data());
     return news.publish(shared -> Flux.merge(shared, heartbeats().takeUntilOther(shared.then())));
   }
 
