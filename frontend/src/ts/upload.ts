@@ -5,15 +5,17 @@ const status = element("[role=status]", form);
 
 /** Sends the chosen file, and lists what the import has to say about it. */
 async function upload(file: File): Promise<void> {
-  const { notices } = await request<{ notices: string[] }>("upload", { name: file.name }, file);
+  const query = { name: file.name, tree: form.dataset.tree ?? "" };
+  const { notices, replaced } = await request<{ notices: string[]; replaced: string[] }>("upload", query, file);
+  const lines = [...replaced, ...notices];
   const link = element<HTMLAnchorElement>("a", form);
-  if (notices.length === 0) {
+  if (lines.length === 0) {
     location.assign(link.href);
     return;
   }
-  status.textContent = form.dataset.done ?? "";
+  status.textContent = (replaced.length > 0 ? form.dataset.replaced : form.dataset.done) ?? "";
   element("ul", form).replaceChildren(
-    ...notices.map((notice) => Object.assign(document.createElement("li"), { textContent: notice })),
+    ...lines.map((line) => Object.assign(document.createElement("li"), { textContent: line })),
   );
   link.hidden = false;
 }

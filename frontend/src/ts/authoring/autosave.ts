@@ -65,6 +65,7 @@ export class Autosave {
         const query = { file: page.dataset.file ?? "", base: this.hash };
         const result = await request<{ hash: string; problems: Problem[] }>("file", query, text);
         this.hash = result.hash;
+        page.querySelector("input[name=base]")?.setAttribute("value", result.hash);
         this.saved = text;
         this.onSaved(result.problems);
       }

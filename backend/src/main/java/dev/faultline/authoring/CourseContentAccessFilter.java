@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.springframework.http.CacheControl;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -33,6 +34,9 @@ import reactor.core.scheduler.Scheduler;
 /// It looks for a [ContentNamespace] in every path, so a new route needs no check of its own.
 @Component
 final class CourseContentAccessFilter implements WebFilter {
+
+  /// A submission's pages that show the current exercise. A former member keeps only the verdict.
+  private static final Set<String> EXERCISE_PAGES = Set.of("comparison", "solution", "scenarios");
 
   private final CourseContentStore store;
   private final CourseMemberTable members;
@@ -65,13 +69,17 @@ final class CourseContentAccessFilter implements WebFilter {
     if (route.equals("explore")) {
       strategyOf(path.get(2)).ifPresent(ids::add);
     }
-    if (!route.equals("shared") && namespaces(ids).isEmpty()) {
+    boolean showsExercise =
+        route.equals("submissions") && path.size() > 3 && EXERCISE_PAGES.contains(path.get(3));
+    if (!route.equals("shared") && !showsExercise && namespaces(ids).isEmpty()) {
       return chain.filter(exchange);
     }
     return Mono.fromCallable(
             () -> {
               if (route.equals("shared")) {
                 shared.exerciseOf(path.get(2)).ifPresent(ids::add);
+              } else if (showsExercise) {
+                shared.exerciseOfSubmission(path.get(2)).ifPresent(ids::add);
               }
               return namespaces(ids).stream().allMatch(it -> admit(it, route, exchange));
             })

@@ -28,6 +28,10 @@ import org.springframework.stereotype.Component;
 public final class CourseContentCache implements AutoCloseable {
 
   private static final int MAX_NAMESPACES = 100;
+
+  /// Holds the largest draft and its publication. The container's `/tmp` has 128 MiB.
+  private static final long MAX_DISK_BYTES = 48L << 20;
+
   private static final int MAX_ATTEMPTS = 5;
 
   private final CourseContentStore store;
@@ -70,13 +74,33 @@ public final class CourseContentCache implements AutoCloseable {
       if (head.isEmpty()) {
         return Optional.empty();
       }
-      Optional<CourseContent> content =
-          cache.get(namespace, CachedCourse::new).at(head.get(), site);
+      CachedCourse cached = cache.get(namespace, CachedCourse::new);
+      if (!cached.reservedFor.equals(head.get().hash())) {
+        reserve(cached, store.tree(namespace));
+      }
+      Optional<CourseContent> content = cached.at(head.get(), site);
       if (content.isPresent()) {
         return content;
       }
     }
     throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "busy");
+  }
+
+  /// Evicts the least recently used checkouts until `tree` fits. Caffeine's own eviction by weight
+  /// could reject the entry that is needed now.
+  private void reserve(CachedCourse needed, ContentTree tree) {
+    needed.diskBytes = tree.diskBytes();
+    needed.reservedFor = tree.hash();
+    long total = needed.diskBytes;
+    for (CachedCourse other :
+        cache.policy().expireAfterAccess().orElseThrow().youngest(MAX_NAMESPACES).values()) {
+      if (!other.namespace.equals(needed.namespace)) {
+        total += other.diskBytes;
+        if (total > MAX_DISK_BYTES) {
+          cache.asMap().remove(other.namespace, other);
+        }
+      }
+    }
   }
 
   /// The lock protects only this node's copy of the files.
@@ -89,6 +113,8 @@ public final class CourseContentCache implements AutoCloseable {
     private @Nullable CourseCatalogue builtOn;
     private String hash = "";
     private boolean isClosed;
+    private volatile String reservedFor = "";
+    private volatile long diskBytes;
 
     CachedCourse(ContentNamespace namespace) {
       this.namespace = namespace;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.authoring.check.ContentCheck;
 import dev.faultline.content.ContentNamespace;
+import dev.faultline.course.CourseMemberTable;
 import dev.faultline.sim.replay.ShareLinkToken;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTable;
@@ -91,6 +92,25 @@ class CourseContentAccessTest extends WithServer {
     assertThat(server.browser().get(shared).getStatus().value()).isEqualTo(404);
     assertThat(member.get(panel).getStatus().value()).isEqualTo(410);
     assertThat(server.browser().get(panel).getStatus().value()).isEqualTo(404);
+  }
+
+  @Test
+  void removedMemberKeepsTheVerdictButNotTheReference() {
+    TestAuthor author = TestAuthor.withLesson(server);
+    author.publish();
+    Browser member = author.course().learner().browser();
+    UUID submission = member.submitted(author.published() + "/call", "class A {}");
+    member.body("/api/submissions/" + submission + "/events");
+    String page = "/en/submissions/" + submission;
+    assertThat(member.get(page + "/comparison").getStatus().value()).isEqualTo(200);
+
+    CourseMemberTable members = server.context().getBean(CourseMemberTable.class);
+    members.of(author.id()).stream()
+        .filter(it -> !it.isInstructor())
+        .forEach(it -> members.remove(it.id()));
+
+    assertThat(member.get(page + "/comparison").getStatus().value()).isEqualTo(404);
+    assertThat(member.get(page).getStatus().value()).isEqualTo(200);
   }
 
   @Test

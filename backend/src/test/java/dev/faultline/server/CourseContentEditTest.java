@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -121,7 +122,9 @@ class CourseContentEditTest extends WithServer {
     ContentTree before = author.draft();
 
     EntityExchangeResult<String> response =
-        author.send("/upload?name=a.zip", zip(Map.of("outline.yaml", "parts:", path, "x")));
+        author.send(
+            "/upload?name=a.zip&tree=" + before.hash(),
+            zip(Map.of("outline.yaml", "parts:", path, "x")));
 
     assertThat(response.getStatus().value()).isEqualTo(400);
     assertThat(author.draft()).isEqualTo(before);
@@ -156,11 +159,11 @@ class CourseContentEditTest extends WithServer {
     author.edit(TestAuthor.TEXT, text -> text.replace("# Retries", "# Retries <b>again</b>"));
     ContentTree before = author.draft();
 
-    author.post("/deletion", "file", TestAuthor.TEXT);
+    author.delete(TestAuthor.TEXT);
     assertThat(author.draft()).isEqualTo(ContentTree.EMPTY);
     assertThat(author.browser().body(author.base() + "/versions?from=1&to=2"))
         .contains("− # Retries<", "+ # Retries &lt;b&gt;again");
-    author.post("/restore?version=2");
+    author.post("/restore?version=2&tree=" + author.draft().hash());
 
     assertThat(author.draft()).isEqualTo(before);
     assertThat(author.text(TestAuthor.TEXT)).contains("again");
@@ -173,12 +176,111 @@ class CourseContentEditTest extends WithServer {
 
     author.post("/wrong", "file", call + "Starter.java", "name", "Lazy", "property", "answered");
     assertThat(author.content().catalogue().exercises().getFirst().wrong()).hasSize(2);
-    author.post("/deletion", "file", call + "wrong/Lazy.java");
+    author.delete(call + "wrong/Lazy.java");
     assertThat(author.content().catalogue().exercises().getFirst().wrong()).hasSize(1);
-    author.post("/deletion", "file", call + "exercise.yaml");
+    author.delete(call + "exercise.yaml");
 
     assertThat(author.content().problems()).isEmpty();
     assertThat(author.draft().files()).containsOnlyKeys("outline.yaml", TestAuthor.TEXT);
+  }
+
+  @Test
+  void uploadRestoreAndDeletionFromAnOutdatedPageAreRefused() {
+    TestAuthor author = TestAuthor.withLesson(server);
+    author.publish();
+    byte[] zip = author.download();
+    ContentTree shown = author.draft();
+    String text = TestAuthor.TEXT;
+    String starter = TestAuthor.FOLDER + "/call/Starter.java";
+    assertThat(author.browser().body(author.base())).contains("data-tree=\"" + shown.hash());
+    assertThat(author.browser().body(author.base() + "/versions"))
+        .contains("1&amp;tree=" + shown.hash());
+    assertThat(author.browser().body(author.base() + "/edit?file=" + text))
+        .contains(shown.hashBeside(text));
+    author.edit(starter, it -> it + "// A colleague's work.\n");
+    ContentTree edited = author.draft();
+
+    assertThat(author.send("/upload?name=a.zip&tree=" + shown.hash(), zip).getStatus().value())
+        .isEqualTo(409);
+    assertThat(author.post("/restore?version=1&tree=" + shown.hash())).isEqualTo(409);
+    for (String path : List.of(text, starter)) {
+      assertThat(
+              author.post(
+                  "/deletion",
+                  "file",
+                  path,
+                  "base",
+                  shown.hashAt(path),
+                  "beside",
+                  shown.hashBeside(path)))
+          .isEqualTo(409);
+    }
+    assertThat(author.draft()).isEqualTo(edited);
+    assertThat(author.send("/upload?name=a.zip&tree=" + edited.hash(), zip).getResponseBody())
+        .contains("\"replaced\":[\"" + starter + "\"]");
+  }
+
+  @Test
+  void hiddenFilesDoNotCountTowardsTheSize() throws IOException {
+    TestAuthor author = new TestAuthor(server, TestCourse.create(server));
+
+    author.send(
+        "/upload?name=a.zip",
+        zip(Map.of("outline.yaml", "parts:", ".git/pack", "x".repeat(21 << 20))));
+
+    assertThat(author.draft().files()).containsOnlyKeys("outline.yaml");
+  }
+
+  @Test
+  void repeatedStrategiesAreBounded() {
+    TestAuthor author = TestAuthor.withLesson(server);
+    String call = TestAuthor.FOLDER + "/call/";
+    author.edit(
+        call + "right/Big.java",
+        _ -> author.text(call + "Reference.java") + "// padding\n".repeat(20_000));
+
+    author.edit(
+        call + "exercise.yaml",
+        text ->
+            text.replaceAll("(?m)^right:.*\n( .*\n)*", "")
+                + "\nright: ["
+                + "Big, ".repeat(50)
+                + "Big]\n");
+
+    assertThat(author.content().errors())
+        .anySatisfy(it -> assertThat(it.toString()).contains("8 MiB"));
+    assertThat(author.content().catalogue().lessons()).isEmpty();
+  }
+
+  @Test
+  void figuresAreBounded() {
+    TestAuthor author = TestAuthor.withLesson(server);
+
+    author.edit(
+        TestAuthor.TEXT,
+        text -> text + "\n:::trace a \"A.\"\nrun: engine=remote preset=calm\n:::\n".repeat(501));
+
+    assertThat(author.content().errors())
+        .anySatisfy(it -> assertThat(it.toString()).contains("500 figures"));
+  }
+
+  @Test
+  void largeCoursesEvictTheOldestCheckout() throws IOException {
+    String big = "x".repeat(6 << 20);
+    byte[] zip = zip(Map.of("a.txt", big, "b.txt", big, "c.txt", big, "outline.yaml", "parts:"));
+    TestAuthor first = TestAuthor.withLesson(server);
+    CourseCatalogue catalogue = first.content().catalogue();
+    Path folder = catalogue.folderOf(catalogue.exercises().getFirst());
+    assertThat(folder).exists();
+
+    for (int i = 0; i < 3; i++) {
+      TestAuthor other = new TestAuthor(server, TestCourse.create(server));
+      assertThat(other.send("/upload?name=a.zip", zip).getStatus().value()).isEqualTo(200);
+      other.content();
+    }
+
+    assertThat(folder).doesNotExist();
+    assertThat(first.content().catalogue().lessons()).hasSize(1);
   }
 
   private static byte[] zip(Map<String, String> files) throws IOException {

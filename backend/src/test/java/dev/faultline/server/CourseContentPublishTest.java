@@ -2,12 +2,15 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.authoring.edit.RecordedRunService;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Checking and publishing a draft.
 class CourseContentPublishTest {
@@ -56,15 +59,65 @@ class CourseContentPublishTest {
       learner.body("/api/submissions/" + learner.submitted(exercise, "class A {}") + "/events");
 
       author.edit(TASK, text -> text.replace("steps: 50000000", "steps: 40000000"));
-      author.check();
+      String check = author.check().id().toString();
 
       assertThat(author.browser().body(author.base() + "/publish"))
           .contains("Lea · Own", "100% → ");
       assertThat(learner.body("/en/courses/" + author.id())).contains("10 / 10");
-      author.post("/deletion", "file", TASK);
+      learner.body("/api/submissions/" + learner.submitted(exercise, "class B {}") + "/events");
+      assertThat(author.post("/publish", "check", check)).isEqualTo(409);
+      assertThat(author.browser().body(author.base() + "/publish"))
+          .contains("Submissions since the check: 1.", "name=\"late\"");
+      assertThat(author.post("/publish", "check", check, "late", "1")).isEqualTo(303);
+      author.delete(TASK);
       author.check();
       assertThat(author.browser().body(author.base() + "/publish"))
           .contains("my-retries/call is assigned in “Own”");
+    }
+  }
+
+  @Test
+  void checkFromBeforeAnUpgradeDoesNotPublish(@TempDir Path data) {
+    try (TestServer server = TestServer.start(data, ScriptedGrader.willing())) {
+      TestAuthor author = TestAuthor.withLesson(server);
+      for (String version : List.of("\"grader\":", "\"remote\":")) {
+        String check = author.check().id().toString();
+        server
+            .context()
+            .getBean(JdbcClient.class)
+            .sql("update course_check set report = replace(report, ?, ?)")
+            .params(version, version + "9")
+            .update();
+
+        assertThat(author.post("/publish", "check", check)).isEqualTo(409);
+        assertThat(author.browser().body(author.base() + "/publish")).contains("has been upgraded");
+      }
+      author.publish();
+    }
+  }
+
+  @Test
+  void incompleteJailRunsNoStrategyOfACourse(@TempDir Path data) {
+    ScriptedGrader grader = ScriptedGrader.willing();
+    try (TestServer server = TestServer.start(data, grader)) {
+      TestAuthor author = TestAuthor.withLesson(server);
+      String strategy =
+          server
+              .context()
+              .getBean(RecordedRunService.class)
+              .wrongStrategies(author.id(), TestAuthor.TEXT)
+              .getFirst()
+              .strategy()
+              .id();
+      grader.lack("outer landlock");
+
+      EntityExchangeResult<String> panel =
+          author
+              .browser()
+              .get(author.base() + "/panel?engine=remote&preset=calm&strategy=" + strategy);
+
+      assertThat(panel.getStatus().value()).isEqualTo(403);
+      assertThat(panel.getResponseBody()).contains("does not run strategies from a course");
     }
   }
 

@@ -85,6 +85,17 @@ record TestAuthor(TestServer server, TestCourse course) {
         .isEqualTo(200);
   }
 
+  int delete(String path) {
+    return post(
+        "/deletion",
+        "file",
+        path,
+        "base",
+        draft().hashAt(path),
+        "beside",
+        draft().hashBeside(path));
+  }
+
   byte[] download() {
     return Objects.requireNonNull(
         browser()

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Collects the problems, unresolved links and files that content readers find.
 ///
@@ -12,14 +13,31 @@ import java.util.Set;
 /// @param anchors links into lessons, to be looked up when all are read
 /// @param attachments the images and linked files that the texts refer to
 /// @param sharedFiles files outside the lesson's folder that were looked for, found or not
+/// @param budget counts the strategies and figures that were read
 record ContentProblemCollector(
     List<ContentProblem> problems,
     List<LessonAnchorLink> anchors,
     Set<Attachment> attachments,
-    Set<Path> sharedFiles) {
+    Set<Path> sharedFiles,
+    ContentReadBudget budget) {
 
   static ContentProblemCollector none() {
+    return within(null);
+  }
+
+  /// @param course the total of a course's content; null for a content folder, which has no limit
+  static ContentProblemCollector within(@Nullable ContentReadBudget course) {
     return new ContentProblemCollector(
-        new ArrayList<>(), new ArrayList<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
+        new ArrayList<>(),
+        new ArrayList<>(),
+        new LinkedHashSet<>(),
+        new LinkedHashSet<>(),
+        new ContentReadBudget(course));
+  }
+
+  /// A collector whose findings are ignored, but which uses the same budget.
+  ContentProblemCollector discarding() {
+    return new ContentProblemCollector(
+        new ArrayList<>(), new ArrayList<>(), new LinkedHashSet<>(), new LinkedHashSet<>(), budget);
   }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Reads whole content folders, and fails as a whole.
 final class CourseCatalogueReader {
@@ -17,6 +18,7 @@ final class CourseCatalogueReader {
   private static final LessonCache LESSONS = new LessonCache();
 
   private final List<Path> roots;
+  private final @Nullable ContentReadBudget budget;
 
   /// What was found so far, each in one folder: lessons are read side by side.
   private final List<InFolder> found = new ArrayList<>();
@@ -25,7 +27,13 @@ final class CourseCatalogueReader {
 
   /// @param roots content folders; each may build on those before it
   CourseCatalogueReader(List<Path> roots) {
+    this(roots, null);
+  }
+
+  /// @param budget of a course's content; null for no limit
+  CourseCatalogueReader(List<Path> roots, @Nullable ContentReadBudget budget) {
     this.roots = roots;
+    this.budget = budget;
   }
 
   CourseCatalogue read() throws ContentException {
@@ -76,9 +84,19 @@ final class CourseCatalogueReader {
     List<Optional<ParsedLesson>> read =
         IntStream.range(0, written.size())
             .parallel()
-            .mapToObj(i -> LESSONS.read(site, written.get(i), each.get(i)))
+            .mapToObj(i -> lesson(site, written.get(i), each.get(i)))
             .toList();
     return read.stream().flatMap(Optional::stream).toList();
+  }
+
+  private static Optional<ParsedLesson> lesson(
+      LinkTargets site, LinkTargets.LessonFolder folder, ContentProblemCollector findings) {
+    try {
+      return LESSONS.read(site, folder, findings);
+    } catch (ContentReadBudget.ExceededException e) {
+      e.reportTo(findings);
+      return Optional.empty();
+    }
   }
 
   private ContentException failure() {
@@ -89,7 +107,7 @@ final class CourseCatalogueReader {
   }
 
   ContentProblemCollector findingsIn(Path root) {
-    ContentProblemCollector findings = ContentProblemCollector.none();
+    ContentProblemCollector findings = ContentProblemCollector.within(budget);
     found.add(new InFolder(root, findings));
     return findings;
   }

@@ -28,7 +28,7 @@ final class CourseContentReader {
     this.root = root;
     this.site = site;
     this.namespace = namespace;
-    this.reader = new CourseCatalogueReader(List.of(root));
+    this.reader = new CourseCatalogueReader(List.of(root), new ContentReadBudget(null));
     this.problems = reader.findingsIn(root).problems();
   }
 

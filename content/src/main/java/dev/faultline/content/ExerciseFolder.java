@@ -59,6 +59,10 @@ record ExerciseFolder(
         .flatMap(source -> YamlFileReader.read(source.text(), 1, problems));
   }
 
+  ContentReadBudget budget() {
+    return findings.budget();
+  }
+
   /// Its Java files.
   StrategySourceReader strategies() {
     return new StrategySourceReader(root(), path(), findings);
@@ -93,8 +97,7 @@ record ExerciseFolder(
     YamlScalar text = both.text(language);
     Language written = both.only().orElse(language);
     // A text that serves both languages is reported once, when it is read for its own.
-    ContentProblemCollector report =
-        written == language ? findings : ContentProblemCollector.none();
+    ContentProblemCollector report = written == language ? findings : findings.discarding();
     LinkResolver links =
         new LinkResolver(
             site.orElseThrow(), lesson, language, written, problems().file(), false, report);

@@ -40,6 +40,7 @@ final class FigureRunReader {
 
   /// The block that `script` says; empty, with problems, where it cannot be read.
   Optional<LessonBlock.Trace> read(MarkdownBlock.Script script) {
+    links.findings().budget().addFigure(problems);
     return TraceDirectiveParser.read(script, names(links.lesson(), problems), links)
         .map(figure -> {
           check(figure);
@@ -85,6 +86,7 @@ final class FigureRunReader {
         problems.in(links.lesson().path() + "/" + FOLDER + "/" + name + JAVA);
     return ContentFileText.read(links.lesson().root().resolve(java.file()), java)
         .map(source -> {
+          links.findings().budget().addStrategy(source.text(), problems);
           if (JavaHighlighter.hasPackage(source.text())) {
             java.at(1, "strategy.package");
           }

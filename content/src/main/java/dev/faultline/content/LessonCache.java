@@ -27,7 +27,8 @@ final class LessonCache {
       Set<LinkTargets.LessonFolder> linked,
       ParsedLesson lesson,
       List<LessonAnchorLink> anchors,
-      List<ContentProblem> warnings) {
+      List<ContentProblem> warnings,
+      ContentReadBudget used) {
 
     boolean holdsFor(LinkTargets site, FolderFingerprint now) {
       return files.equals(now)
@@ -44,6 +45,7 @@ final class LessonCache {
       findings.problems().addAll(warnings);
       FileProblemCollector problems =
           new FileProblemCollector(lesson.problems().file(), findings.problems());
+      findings.budget().addAll(used, problems);
       return new ParsedLesson(lesson.lesson(), problems, lesson.after());
     }
   }
@@ -72,7 +74,15 @@ final class LessonCache {
       kept.put(
           folder,
           new Kept(
-              files, sharedFiles, shared, site.glossary(), linked, read.get(), anchors, problems));
+              files,
+              sharedFiles,
+              shared,
+              site.glossary(),
+              linked,
+              read.get(),
+              anchors,
+              problems,
+              findings.budget()));
     }
     return read;
   }

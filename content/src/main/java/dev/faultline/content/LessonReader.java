@@ -79,8 +79,7 @@ final class LessonReader {
     }
     // The text is parsed again for the other language, because its links lead to other pages.
     // Its problems are reported only the first time.
-    ContentProblemCollector report =
-        written == language ? findings : ContentProblemCollector.none();
+    ContentProblemCollector report = written == language ? findings : findings.discarding();
     LinkResolver links =
         new LinkResolver(site, folder, language, written, path(written), true, report);
     return ContentFileText.read(folder.root().resolve(path(written)), links.problems())

@@ -48,6 +48,7 @@ final class PuzzleStrategyReader {
     if (exercise.isEmpty() || edit.isEmpty()) {
       return Optional.empty();
     }
+    folder.budget().addStrategy(exercise.get().reference().text(), problems);
     Optional<String> text =
         ReferenceSolutionPatch.apply(exercise.get().reference().text(), edit.get(), problems);
     if (text.isPresent()

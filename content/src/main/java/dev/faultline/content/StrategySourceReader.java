@@ -109,6 +109,7 @@ final class StrategySourceReader {
     Optional<YamlScalar> property = edit.text("breaks");
     property.ifPresent(text -> checkProperty(text, role, yaml));
     Optional<YamlScalar> change = edit.text("edit");
+    reference.ifPresent(it -> findings.budget().addStrategy(it.text(), yaml));
     reference
         .flatMap(it -> change.flatMap(text -> ReferenceSolutionPatch.apply(it.text(), text, yaml)))
         .map(text -> new SourceFile(name + ".java", text))
@@ -135,6 +136,7 @@ final class StrategySourceReader {
       return Optional.empty();
     }
     String source = text.get().text();
+    findings.budget().addStrategy(source, asking);
     if (JavaHighlighter.hasPackage(source)) {
       problems.at(1, "strategy.package");
     }

@@ -4,19 +4,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// The progress or the result of checking one draft. It is stored as JSON.
 ///
 /// @param treeHash of the draft
 /// @param scores the new score of each submission that was graded with the draft's exercises
 /// @param affected how many submissions belong to exercises whose grading has changed
+/// @param versions null in a check that was stored without them
 public record ContentCheck(
     UUID id,
     String treeHash,
     CheckState state,
     List<CheckStep> steps,
     Map<UUID, Integer> scores,
-    int affected) {
+    int affected,
+    @Nullable CheckedVersions versions) {
 
   public ContentCheck {
     steps = List.copyOf(steps);
@@ -56,17 +59,22 @@ public record ContentCheck(
     }
   }
 
+  /// Whether the grader or an engine has been upgraded since this check.
+  public boolean predatesUpgrade() {
+    return versions == null || !versions.matchesServer();
+  }
+
   ContentCheck with(CheckState next) {
-    return new ContentCheck(id, treeHash, next, steps, scores, affected);
+    return new ContentCheck(id, treeHash, next, steps, scores, affected, versions);
   }
 
   ContentCheck withStep(int index, CheckState next, List<String> problems) {
     List<CheckStep> changed = new ArrayList<>(steps);
     changed.set(index, steps.get(index).with(next, problems));
-    return new ContentCheck(id, treeHash, state, changed, scores, affected);
+    return new ContentCheck(id, treeHash, state, changed, scores, affected, versions);
   }
 
   ContentCheck withScores(Map<UUID, Integer> graded, int of) {
-    return new ContentCheck(id, treeHash, state, steps, graded, of);
+    return new ContentCheck(id, treeHash, state, steps, graded, of, versions);
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.authoring.check;
 import dev.faultline.authoring.check.ContentCheck.CheckState;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Language;
+import dev.faultline.web.RequestRefusedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 
 /// Starts checks of drafts. A node validates one exercise at a time, for all courses together.
@@ -20,10 +23,14 @@ public final class ContentCheckService implements AutoCloseable {
 
   private static final Duration LIMIT = Duration.ofMinutes(10);
 
+  /// Each check holds its draft in memory while it waits for the checking thread.
+  private static final int MAX_CONCURRENT_CHECKS = 8;
+
   private final DraftSnapshotReader drafts;
   private final ContentCheckTable table;
   private final ValidationPlanner planner;
   private final GradePreview preview;
+  private final Semaphore slots = new Semaphore(MAX_CONCURRENT_CHECKS);
   private final ExecutorService worker =
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name("course-check").factory());
@@ -40,8 +47,31 @@ public final class ContentCheckService implements AutoCloseable {
   }
 
   /// Checks the course's draft in the background. What passed the last check unchanged is skipped.
+  ///
+  /// @throws RequestRefusedException with 503 if this node has too many checks
   public void start(UUID course, Language language) {
-    Optional<ContentCheck> last = table.latest(course);
+    Optional<ContentCheck> last = table.latest(course).filter(it -> !it.predatesUpgrade());
+    if (last.filter(
+            it -> it.state() == CheckState.RUNNING && it.treeHash().equals(drafts.hash(course)))
+        .isPresent()) {
+      return;
+    }
+    if (!slots.tryAcquire()) {
+      throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "busy");
+    }
+    boolean isRunning = false;
+    try {
+      isRunning = begin(course, last, language);
+    } finally {
+      if (!isRunning) {
+        slots.release();
+      }
+    }
+  }
+
+  /// Returns whether it started a thread, which releases the slot.
+  private boolean begin(UUID course, Optional<ContentCheck> last, Language language) {
+    long startedNanos = System.nanoTime();
     Set<String> passed =
         last.stream()
             .flatMap(it -> it.steps().stream())
@@ -49,10 +79,6 @@ public final class ContentCheckService implements AutoCloseable {
             .map(ContentCheck.CheckStep::key)
             .collect(Collectors.toSet());
     DraftSnapshotReader.DraftSnapshot draft = drafts.read(course);
-    if (last.filter(it -> it.state() == CheckState.RUNNING && it.treeHash().equals(draft.hash()))
-        .isPresent()) {
-      return;
-    }
     CourseCatalogue catalogue = draft.content().catalogue();
     List<ValidationPlanner.Validation> plan = planner.plan(catalogue, draft.root(), language);
     List<ContentCheck.CheckStep> steps =
@@ -68,12 +94,23 @@ public final class ContentCheckService implements AutoCloseable {
             isReadable ? CheckState.RUNNING : CheckState.FAILED,
             steps,
             Map.of(),
-            0);
+            0,
+            CheckedVersions.of(catalogue));
     table.begin(course, check);
     if (isReadable) {
-      ContentCheckRun run = new ContentCheckRun(course, check, table, worker, LIMIT);
-      Thread.ofVirtual().name("course-check-run").start(() -> run.run(plan, preview, catalogue));
+      Duration left = LIMIT.minusNanos(System.nanoTime() - startedNanos);
+      ContentCheckRun run = new ContentCheckRun(course, check, table, worker, left);
+      Thread.ofVirtual()
+          .name("course-check-run")
+          .start(() -> {
+            try {
+              run.run(plan, preview, catalogue);
+            } finally {
+              slots.release();
+            }
+          });
     }
+    return isReadable;
   }
 
   @Override

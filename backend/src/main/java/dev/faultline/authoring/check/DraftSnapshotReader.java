@@ -23,7 +23,12 @@ record DraftSnapshotReader(
   /// @param root where its files were while they were read
   record DraftSnapshot(CourseContent content, Path root, String hash) {}
 
-  DraftSnapshot read(UUID course) {
+  String hash(UUID course) {
+    return store.draft(course).hash();
+  }
+
+  /// Reads one draft at a time, since each needs a copy in the temporary folder.
+  synchronized DraftSnapshot read(UUID course) {
     ContentTree tree = store.draft(course);
     try (ContentCheckout checkout = new ContentCheckout()) {
       CourseCatalogue site = holder.current().catalogue();

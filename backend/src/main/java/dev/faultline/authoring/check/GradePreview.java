@@ -36,7 +36,7 @@ public final class GradePreview {
   /// A learner's grade for an assignment, in percent.
   public record PredictedGrade(String learner, String assignment, String before, String after) {}
 
-  /// A *Submit*, and the changed exercise that it is to be graded with.
+  /// A *Submit*, and its exercise.
   record AffectedSubmission(UUID id, Exercise exercise) {}
 
   GradePreview(
@@ -83,18 +83,39 @@ public final class GradePreview {
     return changes;
   }
 
+  /// How many submissions that the draft grades differently have been added since `check`.
+  public int lateSubmissions(UUID course, ContentCheck check) {
+    CheckedVersions versions = check.versions();
+    if (versions == null) {
+      return 0;
+    }
+    long ungraded =
+        affected(course, versions.exercises()).stream()
+            .filter(it -> !check.scores().containsKey(it.id()))
+            .count();
+    return (int) Math.max(0, ungraded - (check.affected() - check.scores().size()));
+  }
+
   /// The graded submissions to assigned exercises that `next` grades differently.
   List<AffectedSubmission> affected(UUID course, CourseCatalogue next) {
+    return affected(course, CheckedVersions.of(next).exercises()).stream()
+        .map(it -> new AffectedSubmission(it.id(), next.exercise(it.exercise().id()).orElseThrow()))
+        .toList();
+  }
+
+  /// The graded submissions to assigned exercises that have another version in `versions`, each
+  /// with its published exercise.
+  private List<AffectedSubmission> affected(UUID course, Map<String, String> versions) {
     List<AffectedSubmission> affected = new ArrayList<>();
     List<CourseMember> learners = assigned.learners(course);
     for (Exercise published : assigned.of(course)) {
-      next.exercise(published.id())
-          .filter(it -> !it.spec().version().equals(published.spec().version()))
-          .ifPresent(exercise ->
-              learners.stream()
-                  .flatMap(learner -> reader.of(learner, exercise.id()).stream())
-                  .filter(it -> it.isSubmit() && it.verdict().isPresent())
-                  .forEach(it -> affected.add(new AffectedSubmission(it.id(), exercise))));
+      String version = published.spec().version();
+      if (!versions.getOrDefault(published.id(), version).equals(version)) {
+        learners.stream()
+            .flatMap(learner -> reader.of(learner, published.id()).stream())
+            .filter(it -> it.isSubmit() && it.verdict().isPresent())
+            .forEach(it -> affected.add(new AffectedSubmission(it.id(), published)));
+      }
     }
     return affected;
   }

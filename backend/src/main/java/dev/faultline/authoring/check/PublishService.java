@@ -17,11 +17,17 @@ public final class PublishService {
   private final CourseContentStore store;
   private final ContentCheckTable checks;
   private final CourseAuditLog audit;
+  private final GradePreview preview;
 
-  PublishService(CourseContentStore store, ContentCheckTable checks, CourseAuditLog audit) {
+  PublishService(
+      CourseContentStore store,
+      ContentCheckTable checks,
+      CourseAuditLog audit,
+      GradePreview preview) {
     this.store = store;
     this.checks = checks;
     this.audit = audit;
+    this.preview = preview;
   }
 
   /// The check of the present draft, if there is one.
@@ -32,8 +38,10 @@ public final class PublishService {
   /// Publishes the draft.
   ///
   /// @param check the id of the check whose result the instructor has seen
+  /// @param acceptsLate whether the instructor has seen that the grade preview omits new
+  ///   submissions
   /// @throws RequestRefusedException with 409 unless that check has passed the present draft
-  public void publish(CourseMember instructor, String check) {
+  public void publish(CourseMember instructor, String check, boolean acceptsLate) {
     ContentCheck passed =
         checks
             .latest(instructor.course())
@@ -41,6 +49,12 @@ public final class PublishService {
                 it.id().toString().equals(check) && it.state() == ContentCheck.CheckState.PASSED)
             .orElseThrow(
                 () -> RequestRefusedException.of(HttpStatus.CONFLICT, "content-unchecked"));
+    if (passed.predatesUpgrade()) {
+      throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-unchecked");
+    }
+    if (!acceptsLate && preview.lateSubmissions(instructor.course(), passed) > 0) {
+      throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-late");
+    }
     store.publish(
         instructor,
         passed.treeHash(),

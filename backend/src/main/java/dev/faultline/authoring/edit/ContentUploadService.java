@@ -31,6 +31,12 @@ public final class ContentUploadService {
   private final CourseContentStore store;
   private final BuiltInContent builtIn;
 
+  /// The result of an upload.
+  ///
+  /// @param notices what the import wants the author to look at
+  /// @param replaced the draft's files that a content folder changed or removed
+  public record UploadResult(List<String> notices, List<String> replaced) {}
+
   ContentUploadService(CourseContentStore store, BuiltInContent builtIn) {
     this.store = store;
     this.builtIn = builtIn;
@@ -39,8 +45,9 @@ public final class ContentUploadService {
   /// Applies an upload to the draft.
   ///
   /// @param name of a Markdown file or a zip file
-  /// @return what the import wants the author to look at
-  public List<String> upload(CourseMember author, String name, byte[] content, Language language) {
+  /// @param shown the hash of the draft that the author's page showed
+  public UploadResult upload(
+      CourseMember author, String name, byte[] content, String shown, Language language) {
     if (!name.matches("(?i)[^/]+\\.(zip|md|markdown)")) {
       throw RequestRefusedException.field(
           "file", "content-upload-type", RequestRefusedException.shown(name));
@@ -51,9 +58,14 @@ public final class ContentUploadService {
       return store.edit(
           author,
           draft -> {
-            draft.reset(ContentTree.EMPTY);
+            ContentTree before = draft.tree();
+            draft.reset(ContentTree.EMPTY, shown);
             files.forEach(draft::write);
-            return List.of();
+            return new UploadResult(
+                List.of(),
+                draft.tree().changesFrom(before).stream()
+                    .filter(before.files().keySet()::contains)
+                    .toList());
           });
     }
     Set<String> tops =
@@ -64,7 +76,8 @@ public final class ContentUploadService {
         notes.write(folder + file.getKey(), file.getValue());
       }
       Path source = notes.root().resolve(folder.isEmpty() ? tops.iterator().next() : folder);
-      return store.edit(author, draft -> importInto(draft, source, language));
+      return store.edit(
+          author, draft -> new UploadResult(importInto(draft, source, language), List.of()));
     } catch (FileSystemException | InvalidPathException _) {
       throw RequestRefusedException.field("file", "content-zip", name);
     } catch (IOException e) {

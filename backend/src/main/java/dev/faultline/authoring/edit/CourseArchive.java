@@ -27,6 +27,9 @@ public final class CourseArchive {
   /// Counts folders and hidden files too, such as those of git.
   private static final int MAX_ENTRIES = 20_000;
 
+  /// Skipped entries are not kept, but inflating them takes time.
+  private static final long MAX_SKIPPED_BYTES = 256L << 20;
+
   private CourseArchive() {}
 
   /// The same files always make the same bytes.
@@ -74,18 +77,23 @@ public final class CourseArchive {
   private static Map<String, byte[]> entries(ZipInputStream in) throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
     int room = ContentLimits.MAX_TOTAL_MEBIBYTES << 20;
+    long skipRoom = MAX_SKIPPED_BYTES;
     int count = 0;
     for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
-      byte[] content = in.readNBytes(room + 1);
-      room -= content.length;
       String path = entry.getName().replace('\\', '/').replaceFirst("^\\./", "");
-      if (!path.isEmpty()
-          && !path.endsWith("/")
-          && !isHidden(path)
-          && files.put(ContentLimits.checkedPath(path), content) != null) {
-        throw RequestRefusedException.field("file", "content-clash", path, path);
+      if (path.isEmpty() || path.endsWith("/") || isHidden(path)) {
+        skipRoom -= in.skip(skipRoom + 1);
+      } else {
+        byte[] content = in.readNBytes(room + 1);
+        room -= content.length;
+        if (files.put(ContentLimits.checkedPath(path), content) != null) {
+          throw RequestRefusedException.field("file", "content-clash", path, path);
+        }
       }
-      if (room < 0 || ++count > MAX_ENTRIES || files.size() > ContentLimits.MAX_FILES) {
+      if (room < 0
+          || skipRoom < 0
+          || ++count > MAX_ENTRIES
+          || files.size() > ContentLimits.MAX_FILES) {
         throw ContentLimits.tooLarge();
       }
     }

@@ -148,13 +148,21 @@ public final class LessonEditService {
   /// Deletes a file with what depends on it: a lesson with its last text, and an exercise with its
   /// `exercise.yaml`.
   ///
+  /// @param base the hash of the file that the author saw
+  /// @param beside the [ContentTree#hashBeside] that the author's page showed
   /// @return the path of the text of its lesson; empty if none is left
-  public Optional<String> delete(CourseMember author, String path, Language language) {
+  /// @throws RequestRefusedException with 409 if either has changed
+  public Optional<String> delete(
+      CourseMember author, String path, String base, String beside, Language language) {
     return store.edit(
         author,
         draft -> {
           if (!draft.tree().files().containsKey(path)) {
             throw RequestRefusedException.notFound();
+          }
+          if (!draft.tree().hashAt(path).equals(base)
+              || !draft.tree().hashBeside(path).equals(beside)) {
+            throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-changed");
           }
           Optional<LessonLocation> lesson = LessonLocation.of(path, draft.tree());
           draft.delete(path);

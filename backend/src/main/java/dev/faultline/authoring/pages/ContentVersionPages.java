@@ -1,6 +1,5 @@
 package dev.faultline.authoring.pages;
 
-import dev.faultline.authoring.edit.CourseArchive;
 import dev.faultline.authoring.store.ContentLimits;
 import dev.faultline.authoring.store.ContentTree;
 import dev.faultline.authoring.store.CourseContentStore;
@@ -10,14 +9,10 @@ import dev.faultline.course.CourseAccess;
 import dev.faultline.submission.diff.UnifiedDiff;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.FormPageResponder;
-import dev.faultline.web.RequestRefusedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.springframework.http.CacheControl;
-import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -26,8 +21,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
-/// Lists, compares, restores and downloads versions. A version is named by its number, or is
-/// `draft` or `published`.
+/// Lists, compares and restores versions.
 @RestController
 final class ContentVersionPages {
 
@@ -65,8 +59,9 @@ final class ContentVersionPages {
       ServerWebExchange exchange) {
     Map<String, Object> model =
         ContentUrls.of(course, exchange).model(access.instructor(course, requester).course());
-    ContentTree before = tree(course, from);
-    ContentTree after = tree(course, to);
+    String shown = store.draft(course).hash();
+    ContentTree before = store.version(course, from);
+    ContentTree after = store.version(course, to);
     List<FileChange> changes = new ArrayList<>();
     for (String path : after.changesFrom(before)) {
       String change =
@@ -87,6 +82,7 @@ final class ContentVersionPages {
     }
     model.putAll(
         Map.of("versions", versions.of(course), "from", from, "to", to, "changes", changes));
+    model.put("tree", shown);
     return pages.show("authoring/versions", model, exchange);
   }
 
@@ -94,42 +90,15 @@ final class ContentVersionPages {
   ResponseEntity<byte[]> restore(
       @PathVariable UUID course,
       @RequestParam(defaultValue = "") String version,
+      @RequestParam(defaultValue = "") String tree,
       Requester requester,
       ServerWebExchange exchange) {
     store.edit(
         access.instructor(course, requester).member(),
         draft -> {
-          draft.reset(tree(course, version));
+          draft.reset(store.version(course, version), tree);
           return version;
         });
     return FormPageResponder.redirect(ContentUrls.of(course, exchange).base());
-  }
-
-  @GetMapping(ContentUrls.ROUTE + "/download")
-  ResponseEntity<byte[]> download(
-      @PathVariable UUID course,
-      @RequestParam(defaultValue = "draft") String version,
-      Requester requester) {
-    access.instructor(course, requester);
-    byte[] zip = CourseArchive.write(course, tree(course, version), files);
-    return ResponseEntity.ok()
-        .contentType(MediaType.parseMediaType("application/zip"))
-        .cacheControl(CacheControl.noStore())
-        .header(
-            HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"lessons-" + version + ".zip\"")
-        .body(zip);
-  }
-
-  private ContentTree tree(UUID course, String version) {
-    if (version.matches("[0-9]{1,9}")) {
-      return versions.tree(course, Integer.parseInt(version));
-    }
-    return switch (version) {
-      case "draft" -> store.draft(course);
-      case "published" -> store.published(course);
-      default ->
-          throw RequestRefusedException.choice(
-              "version", version, List.of("draft", "published", "1", "2", "…"));
-    };
   }
 }

@@ -12,7 +12,6 @@ import dev.faultline.web.RequestRefusedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpStatus;
@@ -30,30 +29,27 @@ import reactor.core.publisher.Mono;
 @RestController
 final class EditorFileApi {
 
-  /// Uploads are held in memory, so each node takes only a few at a time.
-  private static final int MAX_CONCURRENT_UPLOADS = 2;
-
   private static final Duration MAX_UPLOAD_TIME = Duration.ofMinutes(2);
 
   private final CourseAccess access;
   private final LessonEditService lessons;
   private final ContentUploadService uploads;
   private final CourseContentCache contents;
-  private final Semaphore uploading = new Semaphore(MAX_CONCURRENT_UPLOADS);
+  private final TransferLimiter transfers;
 
   record SavedFile(String hash, List<ContentProblemView> problems) {}
-
-  record UploadNotices(List<String> notices) {}
 
   EditorFileApi(
       CourseAccess access,
       LessonEditService lessons,
       ContentUploadService uploads,
-      CourseContentCache contents) {
+      CourseContentCache contents,
+      TransferLimiter transfers) {
     this.access = access;
     this.lessons = lessons;
     this.uploads = uploads;
     this.contents = contents;
+    this.transfers = transfers;
   }
 
   @GetMapping(ContentUrls.ROUTE + "/problems")
@@ -72,11 +68,14 @@ final class EditorFileApi {
       ServerWebExchange exchange) {
     CourseMember author = access.instructor(course, requester).member();
     String hash =
-        lessons.save(
-            author,
-            ContentLimits.checkedPath(file),
-            base,
-            body(exchange, ContentLimits.MAX_FILE_MEBIBYTES));
+        transfers.runIfLarge(
+            exchange,
+            () ->
+                lessons.save(
+                    author,
+                    ContentLimits.checkedPath(file),
+                    base,
+                    body(exchange, ContentLimits.MAX_FILE_MEBIBYTES)));
     return new SavedFile(
         hash, ContentProblemView.of(contents.draft(course), ContentUrls.of(course, exchange)));
   }
@@ -90,26 +89,28 @@ final class EditorFileApi {
       ServerWebExchange exchange) {
     CourseMember author = access.instructor(course, requester).member();
     return new EditorInsertApi.Insertion(
-        lessons.addImage(author, file, type, body(exchange, ContentLimits.MAX_FILE_MEBIBYTES)));
+        transfers.runIfLarge(
+            exchange,
+            () ->
+                lessons.addImage(
+                    author, file, type, body(exchange, ContentLimits.MAX_FILE_MEBIBYTES))));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/upload")
-  UploadNotices upload(
+  ContentUploadService.UploadResult upload(
       @PathVariable UUID course,
       @RequestParam(defaultValue = "") String name,
+      @RequestParam(defaultValue = "") String tree,
       Requester requester,
       ServerWebExchange exchange) {
     CourseMember author = access.instructor(course, requester).member();
-    if (!uploading.tryAcquire()) {
-      throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "busy");
-    }
-    try {
-      byte[] body = body(exchange, ContentLimits.MAX_TOTAL_MEBIBYTES + 1);
-      return new UploadNotices(
-          uploads.upload(author, name, body, RequestLanguageResolver.of(exchange.getRequest())));
-    } finally {
-      uploading.release();
-    }
+    return transfers.run(() ->
+        uploads.upload(
+            author,
+            name,
+            body(exchange, ContentLimits.MAX_TOTAL_MEBIBYTES + 1),
+            tree,
+            RequestLanguageResolver.of(exchange.getRequest())));
   }
 
   private static byte[] body(ServerWebExchange exchange, int maxMebibytes) {

@@ -50,6 +50,7 @@ record EditorViewFactory(
       model.put("help", help.group());
     }
     model.put("hash", draft.hashAt(path));
+    model.put("beside", draft.hashBeside(path));
     model.put("isEditable", ContentLimits.isText(path));
     model.put(
         "text", ContentLimits.isText(path) ? files.text(course.id(), draft.hashAt(path)) : "");

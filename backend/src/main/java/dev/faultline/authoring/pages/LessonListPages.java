@@ -39,6 +39,8 @@ final class LessonListPages {
 
   record DraftFileForm(@Nullable String file, @Nullable String name, @Nullable String property) {}
 
+  record DeletionForm(@Nullable String file, @Nullable String base, @Nullable String beside) {}
+
   LessonListPages(
       CourseAccess access,
       LessonEditService lessons,
@@ -100,14 +102,19 @@ final class LessonListPages {
   @PostMapping(ContentUrls.ROUTE + "/deletion")
   ResponseEntity<byte[]> delete(
       @PathVariable UUID course,
-      @ModelAttribute DraftFileForm form,
+      @ModelAttribute DeletionForm form,
       Requester requester,
       ServerWebExchange exchange) {
     CourseMember author = access.instructor(course, requester).member();
     ContentUrls urls = ContentUrls.of(course, exchange);
     return FormPageResponder.redirect(
         lessons
-            .delete(author, ContentLimits.checkedPath(text(form.file())), urls.language())
+            .delete(
+                author,
+                ContentLimits.checkedPath(text(form.file())),
+                text(form.base()),
+                text(form.beside()),
+                urls.language())
             .map(urls::editor)
             .orElse(urls.base()));
   }

@@ -55,6 +55,7 @@ record LessonListViewFactory(
               lesson.isPresent() ? urls.preview(it) : null));
     }
     Map<String, Object> model = urls.model(course);
+    model.put("tree", draft.hash());
     model.put("rows", rows);
     model.put("hasChanges", !changes.isEmpty());
     model.put("problems", ContentProblemView.of(content, urls));

@@ -30,7 +30,7 @@ final class PublishPages {
   private final PublishViewFactory views;
   private final FormPageResponder pages;
 
-  record PublishForm(@Nullable String check) {}
+  record PublishForm(@Nullable String check, @Nullable String late) {}
 
   PublishPages(
       CourseAccess access,
@@ -70,7 +70,8 @@ final class PublishPages {
     CourseAccess.Membership teacher = access.instructor(course, requester);
     ContentUrls urls = ContentUrls.of(course, exchange);
     try {
-      publishing.publish(teacher.member(), Objects.requireNonNullElse(form.check(), ""));
+      publishing.publish(
+          teacher.member(), Objects.requireNonNullElse(form.check(), ""), form.late() != null);
       return FormPageResponder.redirect(urls.base() + "/publish");
     } catch (RequestRefusedException e) {
       return pages.refuse(TEMPLATE, views.model(teacher.course(), urls), e, exchange);

@@ -41,9 +41,14 @@ record PublishViewFactory(
     publishing
         .currentCheck(course.id())
         .ifPresent(check -> {
+          if (check.predatesUpgrade()) {
+            model.put("isUpgraded", true);
+            return;
+          }
           model.put("check", check);
           if (check.state() == ContentCheck.CheckState.PASSED) {
             model.put("grades", preview.changes(course.id(), check.scores()));
+            model.put("late", preview.lateSubmissions(course.id(), check));
             model.put("removed", removed(course.id(), draft.catalogue()));
           }
         });

@@ -49,6 +49,23 @@ public record ContentTree(SortedMap<String, StoredFile> files) {
     return hashOf(text().getBytes(StandardCharsets.UTF_8));
   }
 
+  /// A hash of the other files in the folder of `path`, which deleting it may delete too. It omits
+  /// pasted images, which the editor adds while it is open.
+  public String hashBeside(String path) {
+    SortedMap<String, StoredFile> others = new TreeMap<>();
+    for (String it : below(path.substring(0, Math.max(0, path.lastIndexOf('/'))))) {
+      if (!it.equals(path) && !it.contains("/assets/image-")) {
+        others.put(it, files.get(it));
+      }
+    }
+    return new ContentTree(others).hash();
+  }
+
+  /// The space that the files take in a file system with blocks of 4 KiB.
+  public long diskBytes() {
+    return files.values().stream().mapToLong(it -> Math.ceilDiv(it.size(), 4096) * 4096).sum();
+  }
+
   /// The hash of the file at `path`; empty if there is none.
   public String hashAt(String path) {
     StoredFile file = files.get(path);

@@ -3,6 +3,7 @@ package dev.faultline.authoring.store;
 import dev.faultline.content.ContentNamespace;
 import dev.faultline.course.CourseMember;
 import dev.faultline.web.RequestRefusedException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -58,6 +59,20 @@ public final class CourseContentStore {
 
   public ContentTree published(UUID course) {
     return tree(ContentNamespace.published(course));
+  }
+
+  /// The files of a version, which is named by its number, or is `draft` or `published`.
+  public ContentTree version(UUID course, String version) {
+    if (version.matches("[0-9]{1,9}")) {
+      return versions.tree(course, Integer.parseInt(version));
+    }
+    return switch (version) {
+      case "draft" -> draft(course);
+      case "published" -> published(course);
+      default ->
+          throw RequestRefusedException.choice(
+              "version", version, List.of("draft", "published", "1", "2", "…"));
+    };
   }
 
   /// Changes the draft of `author`'s course, or leaves it as it was if anything is thrown.

@@ -1,9 +1,11 @@
 package dev.faultline.authoring.store;
 
+import dev.faultline.web.RequestRefusedException;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.springframework.http.HttpStatus;
 
 /// A course's draft during one transaction of [CourseContentStore#edit].
 public final class DraftFolder {
@@ -50,7 +52,14 @@ public final class DraftFolder {
   }
 
   /// Replaces all files with those of a version. The draft as it was becomes a version.
-  public void reset(ContentTree tree) {
+  ///
+  /// @param shown the hash of the draft that the author's page showed
+  /// @throws RequestRefusedException with 409 if that would replace work that the author has not
+  ///   seen
+  public void reset(ContentTree tree, String shown) {
+    if (!files.isEmpty() && !tree().hash().equals(shown)) {
+      throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-changed");
+    }
     files.clear();
     files.putAll(tree.files());
     needsBackup = true;

@@ -37,8 +37,8 @@ final class FigureRunCache implements FigureValidator.Runs, AutoCloseable {
   /// The one that was asked for last at the end.
   private final Map<Key, Attempt> attempts = new LinkedHashMap<>();
 
-  /// @param version changes with the source, and with the engine
-  private record Key(String version, FigureRunInputs making) {}
+  /// It holds the whole source, since a course's author could make a short hash collide.
+  private record Key(AuthorDemoStrategy strategy, FigureRunInputs making) {}
 
   private record Attempt(Future<CompletedRun> run, long begunNanos) {
 
@@ -90,7 +90,7 @@ final class FigureRunCache implements FigureValidator.Runs, AutoCloseable {
 
   private synchronized Future<CompletedRun> attempt(
       AuthorDemoStrategy strategy, FigureRunInputs making) {
-    Key key = new Key(strategy.spec().version(), making);
+    Key key = new Key(strategy, making);
     @Nullable Attempt known = attempts.remove(key);
     Attempt attempt =
         known == null || known.isOver()

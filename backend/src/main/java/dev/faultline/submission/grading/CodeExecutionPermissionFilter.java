@@ -1,5 +1,6 @@
 package dev.faultline.submission.grading;
 
+import dev.faultline.content.ContentNamespace;
 import dev.faultline.grader.process.JailStatus;
 import dev.faultline.sim.replay.ShareLinkToken;
 import dev.faultline.web.RequestRefusedException;
@@ -93,6 +94,17 @@ public final class CodeExecutionPermissionFilter implements WebFilter {
     return isWeakerJailAllowed || walls.areWhole() ? Optional.empty() : Optional.of(token);
   }
 
+  /// Whether the author's strategy `id` may run for a reader. A course's instructors are not
+  /// trusted with the server, so their strategies need the complete jail, whoever holds the token.
+  boolean allowsStrategy(String id) {
+    try {
+      return isWeakerJailAllowed || ContentNamespace.of(id).isEmpty() || walls().areWhole();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
     ServerHttpRequest request = exchange.getRequest();
@@ -130,7 +142,8 @@ public final class CodeExecutionPermissionFilter implements WebFilter {
   }
 
   /// Whether a request has code run that came from a visitor: a submission, a scenario or panel
-  /// that reruns one, or statements that are no preset. Authors' strategies are no strangers'.
+  /// that reruns one, or statements that are no preset. For authors' strategies, see
+  /// [#allowsStrategy].
   private static boolean runsCode(ServerHttpRequest request) {
     PathContainer path = request.getPath().pathWithinApplication();
     boolean isHandedIn =

@@ -4,6 +4,7 @@ import dev.faultline.content.AuthorDemoStrategy;
 import dev.faultline.content.FigureValidator.NoRunException;
 import dev.faultline.content.trace.CompletedRun;
 import dev.faultline.content.trace.FigureRunInputs;
+import dev.faultline.grader.Judge;
 import dev.faultline.panel.simulation.AuthorStrategyRunner;
 import dev.faultline.panel.simulation.FigureRunProvider;
 import org.springframework.stereotype.Component;
@@ -14,8 +15,12 @@ final class GraderFigureRunner implements FigureRunProvider {
 
   private final AuthorStrategyRunner runs;
 
-  GraderFigureRunner(GraderGateway judging) {
-    runs = new AuthorStrategyRunner(judging::open);
+  GraderFigureRunner(GraderGateway judging, CodeExecutionPermissionFilter permission) {
+    runs =
+        new AuthorStrategyRunner(it ->
+            permission.allowsStrategy(it.exercise().id())
+                ? judging.open(it)
+                : new Judge.Opening.Failed());
   }
 
   @Override

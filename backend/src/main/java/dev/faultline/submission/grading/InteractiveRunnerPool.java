@@ -40,15 +40,20 @@ public final class InteractiveRunnerPool
   private final ContentSnapshotHolder contentHolder;
   private final SubmissionTables records;
   private final GraderGateway judging;
+  private final CodeExecutionPermissionFilter permission;
   private final RecentRunnerCache<Submission> ofSubmissions =
       new RecentRunnerCache<>(SUBMISSIONS_KEPT);
   private final RecentRunnerCache<Submission> ofAuthors = new RecentRunnerCache<>(AUTHORS_KEPT);
 
   InteractiveRunnerPool(
-      ContentSnapshotHolder contentHolder, SubmissionTables records, GraderGateway judging) {
+      ContentSnapshotHolder contentHolder,
+      SubmissionTables records,
+      GraderGateway judging,
+      CodeExecutionPermissionFilter permission) {
     this.contentHolder = contentHolder;
     this.records = records;
     this.judging = judging;
+    this.permission = permission;
   }
 
   @Override
@@ -98,6 +103,9 @@ public final class InteractiveRunnerPool
 
   /// What was played or measured, or that the strategy could not be started.
   private RunnerReport ask(Whose whose, Submission submission, Question question) {
+    if (whose instanceof Whose.Author(String id, _) && !permission.allowsStrategy(id)) {
+      throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "content-jail");
+    }
     RecentRunnerCache<Submission> recent =
         whose instanceof Whose.Author ? ofAuthors : ofSubmissions;
     InteractiveRunner player = recent.player(submission, () -> opened(submission));

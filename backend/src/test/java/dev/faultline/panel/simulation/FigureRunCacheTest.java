@@ -36,6 +36,18 @@ class FigureRunCacheTest {
   }
 
   @Test
+  void anotherSourceWithTheSameVersionHasItsOwnRun() throws NoRunException {
+    try (FigureRunCache runs = new FigureRunCache(this::plain)) {
+      runs.play(strategy("1"), MAKING);
+      runs.play(
+          new AuthorDemoStrategy(strategy("1").spec(), new SourceFile("Forgetful.java", "")),
+          MAKING);
+
+      assertThat(made).hasValue(2);
+    }
+  }
+
+  @Test
   void failureIsNotKeptForLongAndNotTriedAgainAtOnce() {
     FigureRunProvider failing =
         (_, _) -> {

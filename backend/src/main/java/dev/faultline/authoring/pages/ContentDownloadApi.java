@@ -1,0 +1,51 @@
+package dev.faultline.authoring.pages;
+
+import dev.faultline.authoring.edit.CourseArchive;
+import dev.faultline.authoring.store.CourseContentStore;
+import dev.faultline.authoring.store.CourseFileTable;
+import dev.faultline.course.CourseAccess;
+import dev.faultline.visitor.Requester;
+import java.time.Duration;
+import java.util.UUID;
+import org.springframework.http.CacheControl;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+import reactor.core.publisher.Mono;
+
+/// Downloads a version of a course's content as a zip file.
+@RestController
+record ContentDownloadApi(
+    CourseAccess access,
+    CourseContentStore store,
+    CourseFileTable files,
+    TransferLimiter transfers) {
+
+  private static final Duration MAX_DOWNLOAD_TIME = Duration.ofMinutes(5);
+
+  /// Writes the response itself, so that it keeps its slot until the zip has left the memory.
+  @GetMapping(ContentUrls.ROUTE + "/download")
+  void download(
+      @PathVariable UUID course,
+      @RequestParam(defaultValue = "draft") String version,
+      Requester requester,
+      ServerHttpResponse response) {
+    access.instructor(course, requester);
+    transfers.run(() -> {
+      byte[] zip = CourseArchive.write(course, store.version(course, version), files);
+      HttpHeaders headers = response.getHeaders();
+      headers.setContentType(MediaType.parseMediaType("application/zip"));
+      headers.setContentLength(zip.length);
+      headers.setCacheControl(CacheControl.noStore());
+      headers.set(
+          HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"lessons-" + version + ".zip\"");
+      return response
+          .writeWith(Mono.just(response.bufferFactory().wrap(zip)))
+          .blockOptional(MAX_DOWNLOAD_TIME);
+    });
+  }
+}
