@@ -83,7 +83,10 @@ final class HttpLearner {
                 .build(),
             HttpResponse.BodyHandlers.ofString());
     if (response.statusCode() >= 300) {
-      throw new IOException("status " + response.statusCode());
+      // The proxy's own errors have no such header.
+      boolean isFromNode =
+          response.headers().firstValue("Cache-Control").filter("no-store"::equals).isPresent();
+      throw new IOException((isFromNode ? "node " : "proxy ") + response.statusCode());
     }
     response.headers().allValues("Set-Cookie").stream()
         .flatMap(it -> VISITOR.matcher(it).results())
