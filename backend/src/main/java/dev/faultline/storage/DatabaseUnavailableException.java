@@ -39,9 +39,8 @@ public final class DatabaseUnavailableException extends RuntimeException {
         .anyMatch(cause ->
             cause instanceof DatabaseUnavailableException
                 || cause instanceof SQLTransientConnectionException
-                || (cause instanceof TransactionSystemException rollback
-                    && rollback.getApplicationException() != null
-                    && isCauseOf(rollback.getApplicationException()))
+                // A commit or rollback fails only with its connection.
+|| cause instanceof TransactionSystemException
                 || (cause instanceof SQLException e
                     && (closes(e)
                         || TRANSIENT_STATES.matcher(String.valueOf(e.getSQLState())).matches())));
