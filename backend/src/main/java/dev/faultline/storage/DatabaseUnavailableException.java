@@ -40,7 +40,7 @@ public final class DatabaseUnavailableException extends RuntimeException {
             cause instanceof DatabaseUnavailableException
                 || cause instanceof SQLTransientConnectionException
                 // A commit or rollback fails only with its connection.
-|| cause instanceof TransactionSystemException
+                || cause instanceof TransactionSystemException
                 || (cause instanceof SQLException e
                     && (closes(e)
                         || TRANSIENT_STATES.matcher(String.valueOf(e.getSQLState())).matches())));
