@@ -49,9 +49,9 @@ final class ClusterBenchmark {
   static final String REDIS = "FAULTLINE_BENCH_REDIS";
 
   private static final int WORKERS = 16;
-  private static final int ROUNDS = 7;
+  private static final int ROUNDS = 5;
   private static final int SCALING_ROUNDS = 3;
-  private static final int REAL_JOBS = 40;
+  private static final int REAL_JOBS = 16;
   private static final int JOBS_PER_WORKER = 30;
   private static final Duration FIXED_WAIT = Duration.ofMillis(200);
 
@@ -111,7 +111,7 @@ final class ClusterBenchmark {
     ConfigurableApplicationContext worker =
         start(worker(), PostgresDatabase.open(url, 10), settings, _ -> {});
     double[] ratios = new double[ROUNDS];
-    for (int round = -2; round < ROUNDS; round++) {
+    for (int round = -1; round < ROUNDS; round++) {
       boolean isEmbeddedFirst = round % 2 == 0;
       double first = rate(isEmbeddedFirst ? embedded : worker, REAL_JOBS);
       double second = rate(isEmbeddedFirst ? worker : embedded, REAL_JOBS);
