@@ -78,7 +78,18 @@ final class GlossaryTermLinker {
     }
     all.sort(Comparator.comparingInt(String::length).reversed());
     StringBuilder pattern = new StringBuilder("[" + OPENING + CLOSING + "]|" + ENTITY);
-    all.forEach(name -> pattern.append('|').append(patternOf(name)));
+    Map<Boolean, List<String>> byStart =
+        all.stream().collect(Collectors.partitioningBy(name -> isLatin(name.charAt(0))));
+    byStart.forEach((isLatin, group) -> {
+      if (!group.isEmpty()) {
+        // One cheap test rules out all Latin names in the middle of an English word.
+        pattern.append(isLatin ? "|(?<![a-z])" : "|");
+        pattern.append(
+            group.stream()
+                .map(GlossaryTermLinker::patternOf)
+                .collect(Collectors.joining("|", "(?:", ")")));
+      }
+    });
     this.names = Pattern.compile(pattern.toString());
   }
 

@@ -47,6 +47,9 @@ public final class WhitespaceNormalizer {
 
   /// `text` with plain spaces where its author sees some.
   public static String plain(String text) {
+    if (text.chars().noneMatch(WhitespaceNormalizer::mayNeedChange)) {
+      return text;
+    }
     String seen = FALSE_END.matcher(NOTHING.matcher(text).replaceAll("")).replaceAll(" ");
     if (!ONE.matcher(seen).find()) {
       return seen;
@@ -54,6 +57,12 @@ public final class WhitespaceNormalizer {
     String lines = BLANK_LINE.matcher(seen).replaceAll("");
     String indented = INDENT.matcher(lines).replaceAll(it -> it.group().replaceAll(NARROWS, " "));
     return BEHIND.matcher(indented).replaceAll("$1 ");
+  }
+
+  /// A fast test that covers all the characters above, and some harmless ones.
+  private static boolean mayNeedChange(int c) {
+    return c >= 0x85
+        && (Character.isSpaceChar(c) || c == 0x85 || Character.getType(c) == Character.FORMAT);
   }
 
   /// The same for `yaml`, where more spaces have a meaning.

@@ -9,6 +9,7 @@ import com.vladsch.flexmark.parser.core.ReferencePreProcessorFactory;
 import com.vladsch.flexmark.util.ast.Document;
 import com.vladsch.flexmark.util.data.MutableDataSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -30,6 +31,8 @@ public final class MarkdownParser {
             .set(Parser.HEADING_PARSER, false)
             // Otherwise the lines of an admonition lose their indentation up to the first blank.
             .set(AdmonitionExtension.ALLOW_LAZY_CONTINUATION, false)
+            // We do not use its icons. The default loads them from the class path for every parse.
+            .set(AdmonitionExtension.TYPE_SVG_MAP, Map.of())
             .set(
                 Parser.EXTENSIONS,
                 List.of(

@@ -1,5 +1,7 @@
 package dev.faultline.content.markdown;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.vladsch.flexmark.ast.Heading;
 import com.vladsch.flexmark.ast.Paragraph;
 import com.vladsch.flexmark.util.ast.Node;
@@ -21,6 +23,17 @@ final class ParagraphLinter {
       Pattern.compile(
           "\\s*\u3000[\\s\u3000]*(?=(?:[-*+]|[0-9]{1,9}[.)]|#{2,6})\\s|```|\\||>|:::).*");
   private static final Pattern COUNTED = Pattern.compile("\\s*[0-9]{1,3}、.*");
+
+  private static final int MAX_CLEAN_CHARACTERS = 1 << 20;
+
+  /// Lines in which no inline pattern matches. An edit leaves most lines of a lesson unchanged, and
+  /// searching them costs more than parsing them.
+  private static final Cache<String, Boolean> CLEAN_LINES =
+      Caffeine.newBuilder()
+          .maximumWeight(MAX_CLEAN_CHARACTERS)
+          .<String, Boolean>weigher((line, _) -> 64 + line.length())
+          .executor(Runnable::run)
+          .build();
 
   private final Node run;
   private final int firstLine;
@@ -111,6 +124,10 @@ final class ParagraphLinter {
 
   /// Looks for slips within a line, of which `open` is what begins at `start`.
   private void text(int index, int start, String open) {
+    if (!(run instanceof Heading) && CLEAN_LINES.getIfPresent(open) != null) {
+      return;
+    }
+    boolean isClean = true;
     StringBuilder line = new StringBuilder(mended.get(index));
     StringBuilder left = new StringBuilder(open);
     List<MarkdownMistake> slips = new ArrayList<>(InlineMarkdownLinter.ALL);
@@ -119,6 +136,7 @@ final class ParagraphLinter {
     }
     for (MarkdownMistake slip : slips) {
       List<MatchResult> found = slip.pattern().matcher(left.toString()).results().toList();
+      isClean &= found.isEmpty();
       for (MatchResult match : found.reversed()) {
         String written = line.substring(start + match.start(), start + match.end());
         Matcher whole = slip.pattern().matcher(written);
@@ -133,9 +151,12 @@ final class ParagraphLinter {
         }
       }
     }
-    UnsupportedSyntax.in(line.substring(start), left.toString())
-        .forEach(mistake -> tell(index, mistake));
+    List<AuthoringError> unsupported = UnsupportedSyntax.in(line.substring(start), left.toString());
+    unsupported.forEach(mistake -> tell(index, mistake));
     mended.set(index, line.toString());
+    if (isClean && unsupported.isEmpty()) {
+      CLEAN_LINES.put(open, true);
+    }
   }
 
   private void tell(int index, MarkdownMistake slip, String written, String better) {
