@@ -62,6 +62,11 @@ public record JudgeOptions(
     return new JudgeOptions(runnersAhead, count, startLimit, compileLimit, runLimit, cacheFolder);
   }
 
+  /// With this much processor time for compiling one submission.
+  public JudgeOptions withCompileLimit(Duration limit) {
+    return new JudgeOptions(runnersAhead, compilers, startLimit, limit, runLimit, cacheFolder);
+  }
+
   /// With so much real time for all runs of one submission.
   public JudgeOptions withRunLimit(Duration limit) {
     return new JudgeOptions(runnersAhead, compilers, startLimit, compileLimit, limit, cacheFolder);

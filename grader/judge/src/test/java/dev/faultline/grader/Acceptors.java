@@ -54,7 +54,11 @@ final class Acceptors {
 
   /// A judge whose many processes start fast, whichever test is the first.
   static Judge judge() {
-    Judge judge = Judge.start(JudgeOptions.defaults().withCompilers(1));
+    return judge(JudgeOptions.defaults());
+  }
+
+  static Judge judge(JudgeOptions options) {
+    Judge judge = Judge.start(options.withCompilers(1));
     judge.train(
         exercise(ExerciseSpec.Reveal.TRACE), List.of(new SourceFile("MyAcceptor.java", RIGHT)));
     return judge;

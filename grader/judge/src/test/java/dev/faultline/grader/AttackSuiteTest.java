@@ -68,15 +68,22 @@ class AttackSuiteTest {
   private static Deaths deaths;
   private static Judge judge;
 
+  /// Judges the attacks that are not aimed at the compiler's watchdog. On a slow machine that
+  /// watchdog would stop large sources first, and the wall that they test would not be reached.
+  private static Judge withoutCompileLimit;
+
   @BeforeAll
   static void start() {
     deaths = Deaths.heard();
     judge = Acceptors.judge();
+    withoutCompileLimit =
+        Acceptors.judge(JudgeOptions.defaults().withCompileLimit(Duration.ofMinutes(1)));
   }
 
   @AfterAll
   static void stop() {
     judge.close();
+    withoutCompileLimit.close();
     deaths.close();
   }
 
@@ -116,19 +123,20 @@ class AttackSuiteTest {
   }
 
   private static void isStopped(Attack attack) {
+    Judge chosen = attack.wall().equals("compiler source.too-slow") ? judge : withoutCompileLimit;
     Leftovers before = Leftovers.now();
     deaths.forget();
     Duration waitedBefore = Busyness.waited();
     long start = System.nanoTime();
 
     Verdict verdict =
-        judge.judge(attack.submission(), Acceptors.SECRET, GradingProgressListener.NONE);
+        chosen.judge(attack.submission(), Acceptors.SECRET, GradingProgressListener.NONE);
 
     Duration took = Duration.ofNanos(System.nanoTime() - start);
     Duration waited = Busyness.waited().minus(waitedBefore);
     assertThat(Walls.of(verdict)).as("%s: %s", attack, verdict.says()).isEqualTo(attack.wall());
     assertThat(deaths.told()).as("processes that died").isEmpty();
-    assertThat(took).isLessThanOrEqualTo(LIMIT.plus(waited));
+    assertThat(took).as("%s", attack).isLessThanOrEqualTo(LIMIT.plus(waited));
     assertThat(Leftovers.since(before)).isEqualTo(Leftovers.NONE);
   }
 
