@@ -31,6 +31,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -58,6 +60,7 @@ final class ClusterBenchmark {
   private final Exercise exercise;
   private final ContentLoader content;
   private final ServerOptions options;
+  private final ReadWriteLock gate = new ReentrantReadWriteLock();
   private final Deque<ConfigurableApplicationContext> nodes = new ArrayDeque<>();
 
   ClusterBenchmark(Path home, Exercise exercise) throws IOException {
@@ -134,7 +137,7 @@ final class ClusterBenchmark {
               GradingSecret.PUBLIC,
               GradingProgressListener.NONE);
     }
-    GraderGateway grader = new FixedWaitGrader(FIXED_WAIT, verdict);
+    GraderGateway grader = new FixedWaitGrader(FIXED_WAIT, verdict, gate);
     Supplier<ConfigurableApplicationContext> startWorker =
         () ->
             start(
@@ -143,14 +146,14 @@ final class ClusterBenchmark {
                 Map.of("FAULTLINE_GRADING_SLOTS", 1),
                 context -> context.registerBean(GraderGateway.class, () -> grader));
     ConfigurableApplicationContext first = startWorker.get();
-    double cold = rate(first, JOBS_PER_WORKER);
-    double one = Math.max(cold, rate(first, JOBS_PER_WORKER));
+    double cold = rateOnFullQueue(first, JOBS_PER_WORKER);
+    double one = Math.max(cold, rateOnFullQueue(first, JOBS_PER_WORKER));
     while (nodes.size() < WORKERS) {
       var _ = startWorker.get();
     }
     double[] ratios = new double[SCALING_ROUNDS];
     for (int round = -1; round < SCALING_ROUNDS; round++) {
-      ratios[Math.max(0, round)] = rate(first, JOBS_PER_WORKER * WORKERS) / one;
+      ratios[Math.max(0, round)] = rateOnFullQueue(first, JOBS_PER_WORKER * WORKERS) / one;
     }
     return BenchmarkMeasurement.of(
         "cluster, 16 workers",
@@ -161,13 +164,35 @@ final class ClusterBenchmark {
 
   /// Submits `count` *Run*s of different visitors, and returns the verdicts per second.
   private double rate(ConfigurableApplicationContext node, int count) throws InterruptedException {
-    JdbcClient jdbc = node.getBean(JdbcClient.class);
     long start = System.nanoTime();
+    submit(node, count);
+    return rateSince(start, node, count);
+  }
+
+  /// Fills the queue before the clock starts. Submitting is the web nodes' work, and here it would
+  /// compete with the workers for processors.
+  private double rateOnFullQueue(ConfigurableApplicationContext node, int count)
+      throws InterruptedException {
+    gate.writeLock().lock();
+    try {
+      submit(node, count);
+    } finally {
+      gate.writeLock().unlock();
+    }
+    return rateSince(System.nanoTime(), node, count);
+  }
+
+  private void submit(ConfigurableApplicationContext node, int count) {
     for (int job = 0; job < count; job++) {
       var _ =
           node.getBean(SubmissionService.class)
               .handIn(UUID.randomUUID(), exercise.id(), source(), Submission.Mode.RUN);
     }
+  }
+
+  private static double rateSince(long start, ConfigurableApplicationContext node, int count)
+      throws InterruptedException {
+    JdbcClient jdbc = node.getBean(JdbcClient.class);
     while (jdbc.sql("select count(*) from grading_job where not is_set_aside")
             .query(Integer.class)
             .single()

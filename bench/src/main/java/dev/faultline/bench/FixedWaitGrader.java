@@ -11,16 +11,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.locks.ReadWriteLock;
 
 /// A grader that takes a fixed time without using a processor, so that only the queue is measured.
-record FixedWaitGrader(Duration delay, Verdict verdict) implements GraderGateway {
+///
+/// @param gate grading waits while its write lock is held
+record FixedWaitGrader(Duration delay, Verdict verdict, ReadWriteLock gate)
+    implements GraderGateway {
 
   @Override
   public Verdict judge(Submission submission, GradingProgressListener progress) {
+    gate.readLock().lock();
     try {
       Thread.sleep(delay);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
+    } finally {
+      gate.readLock().unlock();
     }
     return verdict;
   }

@@ -31,7 +31,7 @@ import java.util.UUID;
 final class LessonPreviewBenchmark {
 
   private static final int BYTES = 30_000;
-  private static final int WARM_UP_ROUNDS = 40;
+  private static final int WARM_UP_ROUNDS = 300;
   private static final int ROUNDS = 21;
   private static final String EMAIL = "author@example.edu";
 
