@@ -8,10 +8,12 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Cookie;
+import com.microsoft.playwright.options.FilePayload;
 import dev.faultline.account.AccountTable;
 import dev.faultline.account.SignInService;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.AccountRole;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -123,6 +125,22 @@ class LessonEditorTest {
     second.locator("#keep-mine").click();
     assertThat(second.frameLocator("#preview iframe:not(.loading)").locator("article"))
         .containsText("Second.");
+  }
+
+  @Test
+  void uploadedMarkdownBecomesALesson(Visitor teacher) {
+    createLesson(teacher);
+    Page page = teacher.page();
+    page.navigate(page.url().replaceFirst("/content/.*", "/content"));
+    byte[] notes = "# Quorums\r\n\r\n多数派 overlap.\r\n".getBytes(StandardCharsets.UTF_8);
+
+    page.getByText("Upload Markdown or a zip file").click();
+    page.locator("#upload input")
+        .setInputFiles(new FilePayload("quorums.md", "text/markdown", notes));
+    page.locator("#upload button").click();
+    page.locator("main li:has-text('Quorums') a:text-is('Edit')").click();
+
+    assertThat(preview(teacher).locator("article")).containsText("多数派 overlap.");
   }
 
   /// Returns the course's join link, and leaves the editor open.
