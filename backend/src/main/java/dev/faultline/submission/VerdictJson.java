@@ -8,6 +8,7 @@ import dev.faultline.grader.Verdict.FamilyResult;
 import dev.faultline.sim.trace.RunNarration;
 import dev.faultline.submission.run.StoredFailingRun;
 import dev.faultline.submission.run.TraceJsonReader;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -50,6 +51,11 @@ public final class VerdictJson {
           .put("family", output.family())
           .put("ofCounterexample", output.ofCounterexample())
           .put("text", output.text());
+    }
+    List<Verdict.SourceLine> unexecuted = verdict.unexecuted();
+    if (unexecuted != null) {
+      ArrayNode lines = json.putArray("unexecuted");
+      unexecuted.forEach(it -> lines.addObject().put("file", it.file()).put("line", it.line()));
     }
     ObjectNode steps = json.putObject("steps");
     steps.put("used", verdict.steps().used());

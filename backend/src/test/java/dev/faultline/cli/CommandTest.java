@@ -189,6 +189,7 @@ class CommandTest {
             "families",
             "quality",
             "counterexample",
+            "unexecuted",
             "steps",
             "digest",
             "millis");

@@ -45,7 +45,8 @@ final class ExtendedFuzzCheck {
             first.steps().events() + second.steps().events()),
         second.digest(),
         first.millis(),
-        second.output() == null ? first.output() : second.output());
+        second.output() == null ? first.output() : second.output(),
+        null);
   }
 
   private static FamilyResult newest(FamilyResult family, Verdict second) {

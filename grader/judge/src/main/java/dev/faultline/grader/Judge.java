@@ -33,7 +33,7 @@ import java.util.function.UnaryOperator;
 public final class Judge implements AutoCloseable {
 
   /// Rises with every change that can change a verdict.
-  public static final int VERSION = 19;
+  public static final int VERSION = 20;
 
   private static final System.Logger LOG = System.getLogger(Judge.class.getName());
 
@@ -105,7 +105,7 @@ public final class Judge implements AutoCloseable {
 
   /// Judges one submission under each of several secrets, much faster than one by one: it is
   /// compiled once, and the runs of many secrets share a runner. Verdicts are the same as one by
-  /// one, but for their times, and that none holds a counterexample, or speaks of one.
+  /// one, but for their times, and that none holds coverage or a counterexample, or speaks of one.
   ///
   /// @return a verdict for each secret, in their order
   /// @throws IllegalArgumentException when the exercise names an engine or role that there is not
@@ -206,6 +206,7 @@ public final class Judge implements AutoCloseable {
                 List<CompiledClassFile> classes,
                 List<SourceDiagnostic> remarks) -> {
           drafts.forEach(draft -> draft.remarks(remarks));
+          drafts.forEach(draft -> draft.classes(classes));
           List<GradingJobPlanner> plans =
               secrets.stream().map(secret -> new GradingJobPlanner(submission, secret)).toList();
           yield stage.run(plans, classes, drafts);

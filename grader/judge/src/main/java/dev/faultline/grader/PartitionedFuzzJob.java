@@ -4,6 +4,7 @@ import dev.faultline.runner.GradingJob;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.RunOutcome;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -79,13 +80,16 @@ record PartitionedFuzzJob(int families, GradingJob job) {
       RunnerReport.FamilyEnded first, RunnerReport.FamilyEnded next) {
     List<Long> digests = new ArrayList<>(first.digests());
     digests.addAll(next.digests());
+    BitSet lines = first.lines();
+    lines.or(next.lines());
     return new RunnerReport.FamilyEnded(
-        first.family(),
-        digests,
-        Math.max(first.maxSteps(), next.maxSteps()),
-        first.events() + next.events(),
-        first.armedRuns() + next.armedRuns(),
-        next.outcome());
+            first.family(),
+            digests,
+            Math.max(first.maxSteps(), next.maxSteps()),
+            first.events() + next.events(),
+            first.armedRuns() + next.armedRuns(),
+            next.outcome())
+        .with("", lines);
   }
 
   /// @param passed hunts before the portion in which it was made

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param says one sentence for people: what broke, or that all held
 /// @param digest SHA-256 over the digests of all runs in order, hexadecimal; empty when nothing ran
 /// @param output what the strategy printed in one run; null if it printed nothing that may be shown
+/// @param unexecuted the lines that no run executed; null unless a *Submit* has passed
 public record Verdict(
     String exercise,
     String exerciseVersion,
@@ -38,7 +39,8 @@ public record Verdict(
     Steps steps,
     String digest,
     Millis millis,
-    @Nullable Output output) {
+    @Nullable Output output,
+    @Nullable List<SourceLine> unexecuted) {
 
   /// The shape's version in JSON.
   public static final int SCHEMA = 1;
@@ -46,9 +48,10 @@ public record Verdict(
   public Verdict {
     compile = List.copyOf(compile);
     families = List.copyOf(families);
+    unexecuted = unexecuted == null ? null : List.copyOf(unexecuted);
   }
 
-  /// One without output.
+  /// One without output and coverage.
   public Verdict(
       String exercise,
       String exerciseVersion,
@@ -85,6 +88,7 @@ public record Verdict(
         steps,
         digest,
         millis,
+        null,
         null);
   }
 
@@ -108,7 +112,8 @@ public record Verdict(
         steps,
         digest,
         millis,
-        output);
+        output,
+        unexecuted);
   }
 
   /// The same with other times.
@@ -131,7 +136,8 @@ public record Verdict(
         steps,
         digest,
         other,
-        output);
+        output,
+        unexecuted);
   }
 
   /// How it ended.
@@ -248,6 +254,9 @@ public record Verdict(
   /// @param ofCounterexample whether it is the failing run; otherwise it is the first visible run
   ///   that printed anything
   public record Output(String family, boolean ofCounterexample, String text) {}
+
+  /// A line of a submitted file, from 1.
+  public record SourceLine(String file, int line) {}
 
   /// Metered steps: the most that one run used, and what one run may use; and how many events all
   /// runs had together.

@@ -1,6 +1,7 @@
 package dev.faultline.grader;
 
 import dev.faultline.grader.compile.SourceDiagnostic;
+import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.RunOutcome;
@@ -24,6 +25,7 @@ final class VerdictBuilder {
   private final int engineVersion;
   private final GradingStageTimer stopwatch;
   private List<Verdict.CompileMessage> compile = List.of();
+  private List<CompiledClassFile> classes = List.of();
 
   VerdictBuilder(
       Submission submission, GradingSecret secret, int engineVersion, GradingStageTimer stopwatch) {
@@ -48,6 +50,11 @@ final class VerdictBuilder {
                     remark.zh(),
                     remark.en()))
             .toList();
+  }
+
+  /// The classes that will run.
+  void classes(List<CompiledClassFile> compiled) {
+    classes = compiled;
   }
 
   /// The compiler's stage is over.
@@ -130,6 +137,7 @@ final class VerdictBuilder {
       Sentence says,
       @Nullable GradingJobResult job) {
     List<RunnerReport.FamilyEnded> ended = job == null ? List.of() : job.ended();
+    boolean isAccepted = kind == Verdict.Kind.PASSED && submission.mode() == Submission.Mode.SUBMIT;
     long used = ended.stream().mapToLong(RunnerReport.FamilyEnded::maxSteps).max().orElse(0);
     long events = ended.stream().mapToLong(RunnerReport.FamilyEnded::events).sum();
     return new Verdict(
@@ -150,7 +158,8 @@ final class VerdictBuilder {
         new Verdict.Steps(used, exercise.stepBudget(), events),
         digest(ended),
         stopwatch.millis(),
-        job == null ? null : output(job));
+        job == null ? null : output(job),
+        isAccepted ? LineCoverage.unexecuted(classes, ended) : null);
   }
 
   private static Verdict.@Nullable Output output(GradingJobResult job) {

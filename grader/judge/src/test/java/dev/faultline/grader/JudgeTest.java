@@ -243,7 +243,7 @@ class JudgeTest {
       Verdict alone = judge.judge(submission, secrets.get(i), GradingProgressListener.NONE);
       assertThat(together.get(i))
           .usingRecursiveComparison()
-          .ignoringFields("millis", "counterexample", "says", "families.says")
+          .ignoringFields("millis", "counterexample", "unexecuted", "says", "families.says")
           .isEqualTo(alone);
     }
   }

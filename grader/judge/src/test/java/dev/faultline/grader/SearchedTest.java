@@ -132,7 +132,7 @@ class SearchedTest {
     for (int i = 0; i < secrets.size(); i++) {
       assertThat(together.get(i))
           .usingRecursiveComparison()
-          .ignoringFields("millis", "counterexample", "says", "families.says")
+          .ignoringFields("millis", "counterexample", "unexecuted", "says", "families.says")
           .isEqualTo(judge.judge(submission, secrets.get(i), GradingProgressListener.NONE));
     }
   }

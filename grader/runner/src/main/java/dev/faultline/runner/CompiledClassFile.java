@@ -5,4 +5,9 @@ package dev.faultline.runner;
 /// @param name binary name, such as `MyAcceptor$State`
 /// @param bytes not copied
 @SuppressWarnings("ArrayRecordComponent") // Class files are never compared.
-public record CompiledClassFile(String name, byte[] bytes) {}
+public record CompiledClassFile(String name, byte[] bytes, ClassProbes probes) {
+  /// A class without probes.
+  public CompiledClassFile(String name, byte[] bytes) {
+    this(name, bytes, ClassProbes.NONE);
+  }
+}

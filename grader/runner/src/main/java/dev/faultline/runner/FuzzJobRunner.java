@@ -9,6 +9,7 @@ import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.adversary.Fuzzer;
+import dev.faultline.sim.adversary.ValueDictionary;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -22,6 +23,7 @@ final class FuzzJobRunner {
   private final GradingJob job;
   private final Engine engine;
   private final Runs runs;
+  private final ValueDictionary dictionary;
   private final Map<Long, Fuzzer.Found> visible = new HashMap<>();
 
   /// Makes a run of a strategy, and turns into an outcome whatever stops it.
@@ -33,6 +35,9 @@ final class FuzzJobRunner {
     this.job = job;
     this.engine = engine;
     this.runs = runs;
+    dictionary =
+        new ValueDictionary(
+            job.classes().stream().flatMap(file -> file.probes().constants().stream()).toList());
   }
 
   /// Makes hunt `run` of `family`.
@@ -57,7 +62,7 @@ final class FuzzJobRunner {
             (setting, options) -> runs.run(setting, strategy, options),
             (setting, options) -> runs.run(setting, plain, options),
             job.stepBudget())
-        .hunt(seed, events);
+        .hunt(seed, events, dictionary);
   }
 
   /// That nothing was found, for people. How much was tried is not told: most of it is hidden.

@@ -172,7 +172,7 @@ public record GradingJob(
   public IpcFrame toFrame(IpcFrame.Type type) {
     FrameFieldWriter out = new FrameFieldWriter().string(engine).string(role).string(className);
     out.integer(classes.size());
-    classes.forEach(file -> out.string(file.name()).bytes(file.bytes()));
+    classes.forEach(file -> file.probes().writeTo(out.string(file.name()).bytes(file.bytes())));
     out.integer(families.size());
     for (Family family : families) {
       out.string(family.id()).longs(family.visibleSeeds()).longs(family.hiddenSeeds());
@@ -195,7 +195,9 @@ public record GradingJob(
     String className = in.string(MAX_NAME_BYTES);
     List<CompiledClassFile> classes = new ArrayList<>();
     for (int left = in.integer(0, MAX_CLASSES); left > 0; left--) {
-      classes.add(new CompiledClassFile(in.string(MAX_NAME_BYTES), in.bytes(MAX_CLASS_BYTES)));
+      classes.add(
+          new CompiledClassFile(
+              in.string(MAX_NAME_BYTES), in.bytes(MAX_CLASS_BYTES), ClassProbes.readFrom(in)));
     }
     List<Family> families = new ArrayList<>();
     for (int left = in.integer(0, MAX_FAMILIES); left > 0; left--) {

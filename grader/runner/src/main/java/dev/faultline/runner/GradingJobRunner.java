@@ -2,6 +2,7 @@ package dev.faultline.runner;
 
 import dev.faultline.runner.OutputCapture.Captured;
 import dev.faultline.sim.CanarySeeds;
+import dev.faultline.sim.CodeProbes;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Meter;
@@ -15,19 +16,16 @@ import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.StrategyAbortError;
 import dev.faultline.sim.adversary.Fuzzer;
-import dev.faultline.sim.adversary.SimplestFailureSearch;
-import dev.faultline.sim.replay.Shrinker;
-import dev.faultline.sim.trace.TraceJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
 /// Runs a job: every family up to its first failure, the first failure once more for its trace, and
@@ -41,10 +39,6 @@ final class GradingJobRunner {
 
   private static final long PROGRESS_EVERY_NANOS = Duration.ofMillis(25).toNanos();
 
-  /// Shrinking ends here, whether or not the failing run is minimal by then.
-  private static final long MAX_SHRINKING_STEPS = 20_000_000;
-
-  private static final long REHEARSED_SHRINKING_STEPS = 1_000_000;
   private static final int REHEARSED_LOADS = 5;
 
   private final GradingJob job;
@@ -67,6 +61,7 @@ final class GradingJobRunner {
 
   private final long catchesBefore = Meter.catches();
   private final long writesBefore = OutputCapture.writes();
+  private BitSet linesOfInitialisers = new BitSet();
   private boolean recorded;
   private boolean isHuntSampled;
 
@@ -92,10 +87,12 @@ final class GradingJobRunner {
 
   /// Runs all, and reports it. Whatever is thrown is our fault.
   void run() throws IOException, InterruptedException, ReflectiveOperationException {
+    BitSet _ = CodeProbes.takeExecutedLines();
     switch (load()) {
       case LoadedStrategy.Failed(RunOutcome.Stopped why) ->
           listener.hear(new RunnerReport.NotStarted(why));
       case LoadedStrategy.Loaded loaded -> {
+        linesOfInitialisers = CodeProbes.takeExecutedLines();
         constants = StaticStateInspector.constants(loaded.classes());
         if (isRehearsal) {
           rehearse();
@@ -113,6 +110,7 @@ final class GradingJobRunner {
 
   private void run(int family, Strategy strategy) throws IOException {
     GradingJob.Family world = job.families().get(family);
+    BitSet _ = CodeProbes.takeExecutedLines();
     if (world.isSearched()) {
       lead.beforeRun();
       search(family, strategy);
@@ -121,6 +119,14 @@ final class GradingJobRunner {
     } else {
       runFamily(family, strategy);
     }
+  }
+
+  /// The lines that the current family has executed. They describe hidden runs too, so they are
+  /// reported only where such runs may be shown.
+  private BitSet executedLines() {
+    BitSet lines = CodeProbes.takeExecutedLines();
+    lines.or(linesOfInitialisers);
+    return job.isShown() && job.hiddenMayBeShown() ? lines : new BitSet();
   }
 
   /// Loads the strategy anew. One that cannot be loaded may leave anything half done.
@@ -186,15 +192,15 @@ final class GradingJobRunner {
       }
     }
     listener.hear(
-        new RunnerReport.FamilyEnded(
-            family, digests, maxSteps, events, armedRuns, outcome, output));
+        new RunnerReport.FamilyEnded(family, digests, maxSteps, events, armedRuns, outcome)
+            .with(output, executedLines()));
     int last = digests.size() - 1;
     if (last >= 0 && isShown(family, last, outcome)) {
+      Plan plan = engine.plan(job.role(), world.id(), world.seed(last));
       record(
           family,
           last,
-          engine.plan(job.role(), world.id(), world.seed(last)),
-          world.seed(last),
+          new FailingRunRecorder.Failure(world, plan, world.seed(last), null),
           strategy);
     }
   }
@@ -226,11 +232,15 @@ final class GradingJobRunner {
     if (outcome instanceof RunOutcome.Passed) {
       listener.hear(new RunnerReport.Searched(family, runs, false, FuzzJobRunner.says()));
     }
+    BitSet lines = executedLines();
     sampleHunt(family, world.seed(0), strategy);
     listener.hear(
-        new RunnerReport.FamilyEnded(family, digests, maxSteps, events, digests.size(), outcome));
+        new RunnerReport.FamilyEnded(family, digests, maxSteps, events, digests.size(), outcome)
+            .with("", lines));
     if (found != null && isShown(family, digests.size() - 1, outcome)) {
-      record(family, digests.size() - 1, found.last(), found.seed(), strategy);
+      var failure =
+          new FailingRunRecorder.Failure(world, found.last(), found.seed(), found.threshold());
+      record(family, digests.size() - 1, failure, strategy);
     }
   }
 
@@ -256,7 +266,8 @@ final class GradingJobRunner {
     }
     listener.hear(
         new RunnerReport.FamilyEnded(
-            family, List.of(found.digest()), 0, found.states(), 1, found.outcome()));
+                family, List.of(found.digest()), 0, found.states(), 1, found.outcome())
+            .with("", executedLines()));
     if (!recorded && job.isShown() && found.says() == null && isShort(found.traceJson())) {
       tell(family, 0, found.traceJson(), found.outcome(), "");
     }
@@ -276,47 +287,16 @@ final class GradingJobRunner {
     };
   }
 
-  private RunSpec setting(String family, Plan plan, long seed) {
-    return new RunSpec(job.role(), family, plan, RandomSource.ofSeed(seed));
-  }
-
-  /// Makes one and the same run with any strategy.
-  private interface Runs {
-    RunResult with(Strategy strategy);
-  }
-
-  /// Shows the failing run that `plan` and `seed` make as small as it can be made.
-  private void record(int family, int run, Plan plan, long seed, Strategy strategy)
+  private void record(int family, int run, FailingRunRecorder.Failure failure, Strategy strategy)
       throws IOException {
-    String id = job.families().get(family).id();
-    Runs made = other -> runOnce(setting(id, plan, seed), other, true);
-    Captured<RunResult> whole = OutputCapture.of(() -> made.with(strategy));
-    RunResult result = whole.result();
-    sample.add(family, run, digest(result), other -> digest(made.with(other)));
-    Shrinker.Runs runs = (setting, isRecorded) -> runOnce(setting, strategy, isRecorded);
-    Optional<Shrinker.Shrunk> shrunk =
-        new Shrinker(runs, isRehearsal ? REHEARSED_SHRINKING_STEPS : MAX_SHRINKING_STEPS)
-            .shrink(job.role(), id, plan, seed);
-    if (job.families().get(family).isHunted() && !isRehearsal) {
-      Shrinker further = new Shrinker(runs, MAX_SHRINKING_STEPS / 2);
-      LongFunction<Fuzzer.Found> hunt = other -> hunts.hunt(other, strategy, job.huntEvents());
-      shrunk = shrunk.map(first -> SimplestFailureSearch.of(first, seed, hunt, further));
+    FailingRunRecorder recorder = new FailingRunRecorder(job, this::runOnce, hunts, writesBefore);
+    Captured<RunResult> whole = OutputCapture.of(() -> recorder.replay(failure, strategy));
+    sample.add(
+        family, run, digest(whole.result()), other -> digest(recorder.replay(failure, other)));
+    var shown = recorder.record(failure, whole, strategy, isRehearsal).orElse(null);
+    if (shown != null) {
+      tell(family, run, shown.traceJson(), shown.outcome(), shown.output());
     }
-    if (shrunk.isPresent() && isShort(TraceJson.write(shrunk.get()))) {
-      String output = outputOf(shrunk.get().replay().setting(), strategy);
-      tell(family, run, TraceJson.write(shrunk.get()), shrunk.get().result().outcome(), output);
-      return;
-    }
-    if (result.trace() != null && isShort(TraceJson.write(result.trace()))) {
-      tell(family, run, TraceJson.write(result.trace()), result.outcome(), whole.output());
-    }
-  }
-
-  /// Repeats a run for its output, unless the strategy has never printed.
-  private String outputOf(RunSpec setting, Strategy strategy) {
-    return OutputCapture.writes() == writesBefore
-        ? ""
-        : OutputCapture.of(() -> runOnce(setting, strategy, false)).output();
   }
 
   /// Whether a trace is short enough to be told.

@@ -2,6 +2,8 @@ package dev.faultline.runner;
 
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Sentence;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /// A runner's report on its job, sent in this order: progress, an optional search and the end of
@@ -26,6 +28,8 @@ public sealed interface RunnerReport {
   /// @param armedRuns in how many of them every planned fault was armed
   /// @param outcome of the last run
   /// @param output of the first visible run that printed anything; empty if none did
+  /// @param executedLines the line probes that its runs reached, as [BitSet#toLongArray] gives
+  ///   them; empty if they are not reported
   record FamilyEnded(
       int family,
       List<Long> digests,
@@ -33,11 +37,12 @@ public sealed interface RunnerReport {
       long events,
       int armedRuns,
       RunOutcome outcome,
-      String output)
+      String output,
+      List<Long> executedLines)
       implements RunnerReport {
-
     public FamilyEnded {
       digests = List.copyOf(digests);
+      executedLines = List.copyOf(executedLines);
     }
 
     /// One without output.
@@ -48,12 +53,24 @@ public sealed interface RunnerReport {
         long events,
         int armedRuns,
         RunOutcome outcome) {
-      this(family, digests, maxSteps, events, armedRuns, outcome, "");
+      this(family, digests, maxSteps, events, armedRuns, outcome, "", List.of());
+    }
+
+    /// The same with what was printed, and the line probes that were reached.
+    public FamilyEnded with(String printed, BitSet lines) {
+      List<Long> words = Arrays.stream(lines.toLongArray()).boxed().toList();
+      return new FamilyEnded(family, digests, maxSteps, events, armedRuns, outcome, printed, words);
+    }
+
+    /// The line probes that its runs reached.
+    public BitSet lines() {
+      return BitSet.valueOf(executedLines.stream().mapToLong(Long::longValue).toArray());
     }
 
     /// The same of family `other`.
     public FamilyEnded ofFamily(int other) {
-      return new FamilyEnded(other, digests, maxSteps, events, armedRuns, outcome, output);
+      return new FamilyEnded(
+          other, digests, maxSteps, events, armedRuns, outcome, output, executedLines);
     }
   }
 

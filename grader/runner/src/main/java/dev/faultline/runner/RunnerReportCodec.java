@@ -1,5 +1,6 @@
 package dev.faultline.runner;
 
+import dev.faultline.sim.CodeProbes;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Sentence;
@@ -53,7 +54,7 @@ public final class RunnerReportCodec {
                 .longInteger(ended.events())
                 .integer(ended.armedRuns()),
             ended.outcome());
-        out.string(ended.output());
+        out.string(ended.output()).longs(ended.executedLines());
       }
       case RunnerReport.Searched(int family, int states, boolean isWhole, Sentence says) ->
           sentence(out.constant(Kind.SEARCHED).integer(family).integer(states).bool(isWhole), says);
@@ -109,7 +110,8 @@ public final class RunnerReportCodec {
                   in.longInteger(),
                   index(in),
                   outcome(in),
-                  in.string(OutputCapture.MAX_BYTES));
+                  in.string(OutputCapture.MAX_BYTES),
+                  in.longs(CodeProbes.MAX_LINES / Long.SIZE));
           case RECORDED ->
               new RunnerReport.Recorded(
                   index(in),

@@ -1,6 +1,10 @@
 package dev.faultline.sim;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// A localizable message: a message bundle key, and the arguments of its pattern.
 ///
@@ -10,6 +14,8 @@ import java.util.List;
 /// @param key key in the engine's bundle, such as `promise.broken`
 /// @param arguments for `{0}`, `{1}`, … of the pattern
 public record Sentence(String key, List<String> arguments) {
+
+  private static final Pattern NOTE = Pattern.compile("@\\+([a-z.]+) (\\d+) (\\d+)");
 
   public Sentence {
     arguments = List.copyOf(arguments);
@@ -22,5 +28,21 @@ public record Sentence(String key, List<String> arguments) {
       texts[i] = String.valueOf(arguments[i]);
     }
     return new Sentence(key, List.of(texts));
+  }
+
+  /// This sentence followed by the sentence `noteKey`. The note is stored as one more argument, so
+  /// the key and the other arguments stay as they are.
+  public Sentence withNote(String noteKey, int first, int second) {
+    List<String> all = new ArrayList<>(arguments);
+    all.add("@+" + noteKey + " " + first + " " + second);
+    return new Sentence(key, all);
+  }
+
+  /// The sentence that [#withNote] added, if any.
+  public Optional<Sentence> note() {
+    Matcher note = NOTE.matcher(arguments.isEmpty() ? "" : arguments.getLast());
+    return note.matches()
+        ? Optional.of(of(note.group(1), note.group(2), note.group(3)))
+        : Optional.empty();
   }
 }

@@ -51,7 +51,9 @@ public final class SentenceRenderer {
   public String render(Sentence sentence) {
     String pattern = text(sentence.key());
     Object[] arguments = sentence.arguments().stream().map(this::argument).toArray(Object[]::new);
-    return new MessageFormat(pattern, locale).format(arguments);
+    String text = new MessageFormat(pattern, locale).format(arguments);
+    String space = locale.getLanguage().equals(Locale.CHINESE.getLanguage()) ? "" : " ";
+    return sentence.note().map(note -> text + space + render(note)).orElse(text);
   }
 
   /// The pattern of `key`; the key itself where no bundle has it.

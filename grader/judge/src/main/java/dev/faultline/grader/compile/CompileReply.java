@@ -1,5 +1,6 @@
 package dev.faultline.grader.compile;
 
+import dev.faultline.runner.ClassProbes;
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.FrameFieldReader;
 import dev.faultline.runner.FrameFieldWriter;
@@ -91,7 +92,7 @@ public sealed interface CompileReply {
     switch (this) {
       case Compiled(List<CompiledClassFile> classes, List<SourceDiagnostic> remarks) -> {
         out.constant(Kind.COMPILED).integer(classes.size());
-        classes.forEach(file -> out.string(file.name()).bytes(file.bytes()));
+        classes.forEach(file -> file.probes().writeTo(out.string(file.name()).bytes(file.bytes())));
         SourceDiagnosticCodec.write(out, remarks);
       }
       case Faulty(List<SourceDiagnostic> remarks) ->
@@ -125,7 +126,10 @@ public sealed interface CompileReply {
     List<CompiledClassFile> classes = new ArrayList<>();
     for (int left = in.integer(0, GradingJob.MAX_CLASSES); left > 0; left--) {
       classes.add(
-          new CompiledClassFile(in.string(IpcFrame.MAX_BYTES), in.bytes(IpcFrame.MAX_BYTES)));
+          new CompiledClassFile(
+              in.string(IpcFrame.MAX_BYTES),
+              in.bytes(IpcFrame.MAX_BYTES),
+              ClassProbes.readFrom(in)));
     }
     return classes;
   }

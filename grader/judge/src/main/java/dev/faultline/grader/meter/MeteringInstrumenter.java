@@ -1,5 +1,6 @@
 package dev.faultline.grader.meter;
 
+import dev.faultline.runner.ClassProbes;
 import dev.faultline.runner.CompiledClassFile;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +42,8 @@ public final class MeteringInstrumenter {
     Set<String> exceptions = belowOf(classes, name -> !PLAIN.contains(name));
     MeteredJdkRemapper renames = new MeteredJdkRemapper(shadows, classes);
     List<CompiledClassFile> files = new ArrayList<>();
+    List<List<Long>> constants = classes.stream().map(ConstantCollector::of).toList();
+    ProbeInstrumenter prober = new ProbeInstrumenter();
     for (ClassNode node : classes) {
       writeOut(node);
       DeterministicHashCodeInjector.add(node, classes);
@@ -50,8 +53,10 @@ public final class MeteringInstrumenter {
     }
     for (ClassNode node : classes) {
       ClassNode renamed = renames.apply(node);
+      List<ProbeInstrumenter.Site> sites = ProbeInstrumenter.sites(renamed);
       charge(renamed, exceptions, /* isTrusted= */ false);
-      files.add(new CompiledClassFile(node.name, write(renamed)));
+      ClassProbes probes = prober.insert(renamed, sites, constants.get(files.size()));
+      files.add(new CompiledClassFile(node.name, write(renamed), probes));
     }
     return files;
   }

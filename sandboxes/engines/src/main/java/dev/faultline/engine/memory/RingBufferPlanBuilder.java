@@ -61,11 +61,15 @@ final class RingBufferPlanBuilder {
       int length = isLong ? extent.longest() : random.index(extent.longest() + 1);
       message = isOdd ? odd(length) : RingBufferCluster.numbered(puts++, length);
     }
+    return put(atMicros, message);
+  }
+
+  private static Operation put(long atMicros, List<Integer> message) {
     StringBuilder what = new StringBuilder(RingBufferCluster.PUT);
     for (int number : message) {
       what.append(' ').append(number);
     }
-    return new Operation(atMicros, side, what.toString());
+    return new Operation(atMicros, RingBufferTopology.PRODUCER, what.toString());
   }
 
   /// So many calls of `side`, each when all before it is over.
@@ -74,6 +78,20 @@ final class RingBufferPlanBuilder {
       operations.add(call(nowMicros, side));
       nowMicros += APART_MICROS;
     }
+    return this;
+  }
+
+  /// The producer puts `numbers` when all earlier calls are over.
+  RingBufferPlanBuilder put(List<Integer> numbers) {
+    operations.add(put(nowMicros, numbers));
+    nowMicros += APART_MICROS;
+    return this;
+  }
+
+  /// `side` is killed between two calls, and recovers before the next.
+  RingBufferPlanBuilder restart(int side) {
+    faults.add(new Fault.Crash(side, nowMicros, 100));
+    nowMicros += APART_MICROS;
     return this;
   }
 

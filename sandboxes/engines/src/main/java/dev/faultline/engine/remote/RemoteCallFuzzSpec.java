@@ -1,10 +1,15 @@
 package dev.faultline.engine.remote;
 
+import static dev.faultline.sim.kit.PlanBuilder.MILLI;
+
 import dev.faultline.engine.remote.roster.ClientServerTopology;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
+import dev.faultline.sim.kit.WorkloadLimits;
+import java.util.List;
 
 /// The fuzzing workload: clients that make many calls. Nodes never crash.
 final class RemoteCallFuzzSpec {
@@ -21,6 +26,23 @@ final class RemoteCallFuzzSpec {
           case 1 -> 1 + random.index(MAX_CLIENTS);
           default -> 1 + random.index(3);
         };
+    return create(random, clients);
+  }
+
+  /// One client makes up to 5,000 calls. An outage lasts up to ten minutes, and a delay up to a
+  /// day.
+  static LimitScenarios limits() {
+    List<WorkloadLimits.Link> links =
+        List.of(
+            new WorkloadLimits.Link(
+                "Request", ClientServerTopology.FIRST_CLIENT, ClientServerTopology.SERVER),
+            new WorkloadLimits.Link(
+                "Reply", ClientServerTopology.SERVER, ClientServerTopology.FIRST_CLIENT));
+    return new WorkloadLimits(random -> create(random, 1), 5 * MILLI, 0, links)
+        .scenarios(5_000, 600, 600, 86_400);
+  }
+
+  private static FuzzSpec create(SeededRandom random, int clients) {
     return new FuzzSpecBuilder(new ClientServerTopology(clients).sizes())
         .requests(MAX_REQUESTS, atMicros -> call(atMicros, clients, random))
         .requestsAfterFaults()

@@ -22,7 +22,7 @@ final class RemoteCallRole implements RoleProvider {
         .scenarios(RemoteCallScenarioFamily.values())
         .cluster(RemoteCallCluster::new)
         .reference(() -> PlainCall::new)
-        .fuzzing(RemoteCallFuzzSpec::create)
+        .fuzzing(RemoteCallFuzzSpec::create, RemoteCallFuzzSpec::limits)
         .validIf(
             PlanChecks.noCrashes(),
             PlanChecks.exactClocks(),

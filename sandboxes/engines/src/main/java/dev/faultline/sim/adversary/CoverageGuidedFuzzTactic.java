@@ -30,6 +30,7 @@ final class CoverageGuidedFuzzTactic implements FuzzTactic {
   private final SeededRandom random;
   private final TraceGuidedMutator aim;
   private final EventCoverage novelty = new EventCoverage();
+  private final CodeCoverage code = new CodeCoverage();
   private final List<Made> fresh = new ArrayList<>();
   private final EventSummaryLog seen = new EventSummaryLog();
   private final EventSummaryLog seenInBase = new EventSummaryLog();
@@ -78,11 +79,16 @@ final class CoverageGuidedFuzzTactic implements FuzzTactic {
 
   /// Returns whether the run was conclusive: after an invalid plan `sightings` is out of date.
   private boolean run(FuzzBudget budget, Made run, EventSummaryLog sightings) {
+    // What other tactics have reached is not new. Short sessions ignore the code, so that they are
+    // the same in a downloaded project, which is not instrumented.
+    boolean readsCode = budget.hasTime() && run.trouble().calmMicros() > 0;
+    boolean _ = readsCode && code.hasGrown();
     RunResult result = budget.judge(run.trouble().plan(), run.seed(), sightings);
     if (result.outcome() instanceof RunOutcome.Inconclusive) {
       return false;
     }
-    if (run.trouble().calmMicros() > 0 && novelty.isIn(sightings)) {
+    boolean isNew = run.trouble().calmMicros() > 0 && novelty.isIn(sightings);
+    if (isNew || (readsCode && code.hasGrown())) {
       fresh.add(run);
     }
     return true;

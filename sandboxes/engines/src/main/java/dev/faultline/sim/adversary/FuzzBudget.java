@@ -1,5 +1,6 @@
 package dev.faultline.sim.adversary;
 
+import dev.faultline.sim.Meter;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomSource;
 import dev.faultline.sim.RunListener;
@@ -7,6 +8,7 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
+import dev.faultline.sim.replay.Shrinker;
 import dev.faultline.sim.scheduler.RunLimits;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,9 @@ final class FuzzBudget {
   /// less.
   private static final int STEPS_AN_EVENT = 250;
 
+  /// The most events of a limit scenario's run in the extended check.
+  private static final int LONG_STRESS_EVENTS = 100_000;
+
   private final String role;
   private final Fuzzer.Runs runs;
   private final Fuzzer.Runs plain;
@@ -26,11 +31,20 @@ final class FuzzBudget {
   private RunOutcome outcome = new RunOutcome.Passed();
   private @Nullable Plan last;
   private long lastSeed;
+  private @Nullable FailureThreshold threshold;
   private long spent;
   private int made;
   private long events;
   private long maxSteps;
   private long digest;
+
+  /// The result of a limit scenario's run.
+  enum Stress {
+    PASSED,
+    FAILED,
+    /// The run shows nothing: it was invalid, or ran out of events, steps or memory.
+    UNDECIDED
+  }
 
   FuzzBudget(String role, Fuzzer.Runs runs, Fuzzer.Runs plain, long stepBudget, int mostEvents) {
     this.role = role;
@@ -56,6 +70,44 @@ final class FuzzBudget {
     return isFailure(run(plan, seed, listener));
   }
 
+  /// Runs a limit scenario. Such a run is larger than the exercise's budgets were made for, so
+  /// exhausting one of them is no failure. After a failure, only the same kind of failure counts.
+  Stress stress(Plan plan, long seed, long mostSteps) {
+    long steps = Math.min(stepBudget, mostSteps);
+    RunOptions options = new RunOptions(steps, false, hasTime() ? LONG_STRESS_EVENTS : mostEvents);
+    RunResult result = runs.run(setting(plan, seed), options);
+    Meter.pause();
+    boolean isExhausted =
+        result.outcome() instanceof RunOutcome.Stopped stopped
+            ? stopped.why() != RunOutcome.Why.THREW
+            : isFailure(result) && Meter.isNearlySpent();
+    count(result);
+    // A run that ran out of memory reports no steps, and an invalid one no events.
+    spent += isExhausted && result.steps() == 0 ? steps / STEPS_AN_EVENT : 1;
+    if (result.outcome() instanceof RunOutcome.Passed && !result.isCutShort()) {
+      return Stress.PASSED;
+    }
+    RunOptions forPlain = new RunOptions(stepBudget, false, LONG_STRESS_EVENTS);
+    if (isExhausted
+        || !isFailure(result)
+        || (hasFailed() && !Shrinker.isSame(outcome, result.outcome()))
+        || isFailure(plain.run(setting(plan, seed), forPlain))) {
+      return Stress.UNDECIDED;
+    }
+    outcome = result.outcome();
+    last = plan;
+    lastSeed = seed;
+    return Stress.FAILED;
+  }
+
+  void failsFrom(FailureThreshold found) {
+    threshold = found;
+  }
+
+  boolean hasFailed() {
+    return !(outcome instanceof RunOutcome.Passed);
+  }
+
   /// In events.
   long spent() {
     return spent;
@@ -67,24 +119,28 @@ final class FuzzBudget {
   }
 
   boolean isOver() {
-    return spent >= mostEvents || !(outcome instanceof RunOutcome.Passed);
+    return spent >= mostEvents || hasFailed();
   }
 
   Fuzzer.Found found() {
     return new Fuzzer.Found(
-        outcome, digest, made, events, maxSteps, Objects.requireNonNull(last), lastSeed);
+        outcome, digest, made, events, maxSteps, Objects.requireNonNull(last), lastSeed, threshold);
   }
 
   private RunResult run(Plan plan, long seed, @Nullable RunListener listener) {
     RunResult result = runs.run(setting(plan, seed), options(listener));
     last = plan;
     lastSeed = seed;
+    maxSteps = Math.max(maxSteps, result.steps());
+    count(result);
+    return result;
+  }
+
+  private void count(RunResult result) {
     made++;
     events += result.events();
     spent += Math.max(result.events(), result.steps() / STEPS_AN_EVENT);
-    maxSteps = Math.max(maxSteps, result.steps());
     digest = Long.rotateLeft(digest, 7) * 0x9E3779B97F4A7C15L + result.digest();
-    return result;
   }
 
   /// A long run is cut short, at the latest after half of its hunt; its liveness is not judged.

@@ -1,6 +1,7 @@
 package dev.faultline.sim.adversary;
 
 import dev.faultline.sim.SeededRandom;
+import java.util.function.Supplier;
 
 /// Creates the fuzzing specifications of a role: the engine defines the nodes, the requests, the
 /// permitted faults and the deadlines, and the fuzzer does the rest.
@@ -16,5 +17,31 @@ public interface FuzzSpecFactory {
   /// others.
   default FuzzSpec drawAny(SeededRandom random) {
     return draw(random);
+  }
+
+  /// The role's long and wide runs, and those with edge values; none by default.
+  default LimitScenarios limits() {
+    return LimitScenarios.NONE;
+  }
+
+  /// This factory with `scenarios` as its [#limits].
+  default FuzzSpecFactory withLimits(Supplier<LimitScenarios> scenarios) {
+    FuzzSpecFactory specs = this;
+    return new FuzzSpecFactory() {
+      @Override
+      public FuzzSpec draw(SeededRandom random) {
+        return specs.draw(random);
+      }
+
+      @Override
+      public FuzzSpec drawAny(SeededRandom random) {
+        return specs.drawAny(random);
+      }
+
+      @Override
+      public LimitScenarios limits() {
+        return scenarios.get();
+      }
+    };
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.sim.adversary;
 
+import dev.faultline.sim.CodeProbes;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomStreamName;
@@ -10,11 +11,14 @@ import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Searches for a run in which a strategy violates a property, with tactics that share one event
 /// budget: random plans and their mutations ([CoverageGuidedFuzzTactic]), faults injected during a
 /// run ([OnlineFaultFuzzTactic]), ever longer outages ([LongOutageFuzzTactic]), no faults
 /// ([FaultFreeFuzzTactic]), and an engine's scripted scenarios ([ScriptedFuzzTactic]).
+///
+/// If the role has [LimitScenarios], a [LimitSearch] follows.
 ///
 /// What is tried depends on the seed and on the strategy, and on nothing else; and a hunt ends
 /// after so many events, never after so much time. So the same code is hunted down in the same run.
@@ -29,7 +33,14 @@ public final class Fuzzer {
   /// How long it is when nobody waits for it. Then worlds may be such as take long, too.
   public static final int LONG_EVENTS = 19 * EVENTS;
 
+  /// Of a long session in a role with [LimitScenarios], the tactics get at most this many events.
+  private static final int MAX_TACTIC_EVENTS = 5 * EVENTS;
+
+  /// The [LimitSearch] that follows gets about this many.
+  private static final int MAX_LIMIT_EVENTS = 5 * EVENTS / 2;
+
   private static final RandomStreamName STREAM = RandomStreamName.of("adversary");
+  private static final RandomStreamName LIMITS = RandomStreamName.of("limits");
 
   private final String role;
   private final FuzzSpecFactory arena;
@@ -53,6 +64,7 @@ public final class Fuzzer {
   /// @param maxSteps the most metered steps that one of them used
   /// @param last the plan of the last run, which is the one that broke if any has
   /// @param seed of its chance
+  /// @param threshold the size from which the failing scenario fails; null if there is none
   public record Found(
       RunOutcome outcome,
       long digest,
@@ -60,7 +72,21 @@ public final class Fuzzer {
       long events,
       long maxSteps,
       Plan last,
-      long seed) {}
+      long seed,
+      @Nullable FailureThreshold threshold) {
+
+    /// One without a threshold.
+    public Found(
+        RunOutcome outcome,
+        long digest,
+        int runs,
+        long events,
+        long maxSteps,
+        Plan last,
+        long seed) {
+      this(outcome, digest, runs, events, maxSteps, last, seed, null);
+    }
+  }
 
   /// @param runs of the strategy that is hunted
   /// @param plain runs of the engine's own strategy: what it does not survive is our fault, and
@@ -80,7 +106,25 @@ public final class Fuzzer {
 
   /// Hunts for so many events, or until something breaks.
   public Found hunt(long seed, int events) {
-    FuzzBudget budget = new FuzzBudget(role, runs, plain, stepBudget, events);
+    return hunt(seed, events, ValueDictionary.EDGES_ONLY);
+  }
+
+  /// The same for instrumented code, whose constants are known.
+  public Found hunt(long seed, int events, ValueDictionary dictionary) {
+    CodeProbes.beginSession();
+    LimitScenarios limits = arena.limits();
+    boolean hasLimits = !limits.equals(LimitScenarios.NONE);
+    int tacticEvents = hasLimits ? Math.min(events, MAX_TACTIC_EVENTS) : events;
+    FuzzBudget budget = new FuzzBudget(role, runs, plain, stepBudget, tacticEvents);
+    runTactics(seed, budget);
+    if (hasLimits) {
+      new LimitSearch(limits, dictionary, SeededRandom.stream(seed, LIMITS), budget)
+          .search(Math.min(events, MAX_LIMIT_EVENTS));
+    }
+    return budget.found();
+  }
+
+  private void runTactics(long seed, FuzzBudget budget) {
     List<FuzzTactic> tactics = tactics(SeededRandom.stream(seed, STREAM));
     long[] spent = new long[tactics.size()];
     do {
@@ -94,7 +138,6 @@ public final class Fuzzer {
       tactics.get(next).attempt(budget);
       spent[next] += budget.spent() - before;
     } while (!budget.isOver());
-    return budget.found();
   }
 
   /// Those that can do something in this arena.

@@ -27,6 +27,11 @@ public record FlowFault(String kind, int target, int amount, int fromMillis, int
     }
   }
 
+  /// The same fault at another target and time.
+  public FlowFault at(int otherTarget, int otherFromMillis, int otherForMillis) {
+    return new FlowFault(kind, otherTarget, amount, otherFromMillis, otherForMillis);
+  }
+
   /// When it begins.
   public long fromMicros() {
     return fromMillis * Flow.MILLI;

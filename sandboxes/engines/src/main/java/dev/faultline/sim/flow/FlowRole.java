@@ -8,6 +8,7 @@ import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Strategy;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.kit.PropertyDefinition;
 import dev.faultline.sim.kit.RoleDefinition;
 import dev.faultline.sim.kit.RoleProvider;
@@ -94,6 +95,11 @@ public interface FlowRole<S> extends Named, RoleProvider {
   /// @param hasTime whether the run may take as long as dozens of others
   TrafficScript storm(SeededRandom random, boolean hasTime);
 
+  /// Scripts with many or long faults, as plans made by [TrafficScript#plan]; none by default.
+  default LimitScenarios limits() {
+    return LimitScenarios.NONE;
+  }
+
   /// Of the world, but for [FlowParameter#DAY]; what readers will move first stands first.
   List<FlowParameter> dials();
 
@@ -155,7 +161,7 @@ public interface FlowRole<S> extends Named, RoleProvider {
           throw new IllegalArgumentException(id() + " has flows, and no scenes");
         })
         .reference(() -> this::plain)
-        .fuzzing(TrafficScriptFuzzSpec.arena(this))
+        .fuzzing(TrafficScriptFuzzSpec.arena(this), this::limits)
         .validIf(
             TrafficScriptChecks.playable(this),
             PlanChecks.allOf(planChecks().toArray(PlanCheck[]::new)))

@@ -4,6 +4,7 @@ import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RunSpec;
+import dev.faultline.sim.SeededRandom;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -109,6 +110,16 @@ public record TrafficScript(SortedMap<String, Integer> dials, List<FlowFault> tr
   /// The same for whoever asks at many times.
   public TargetFaultSchedule affliction(FlowFault.Kind kind, int target) {
     return new TargetFaultSchedule(troubles, kind, target);
+  }
+
+  /// This script with a random day, which seeds its arrivals.
+  public TrafficScript onAnyDay(SeededRandom random) {
+    return with(FlowParameter.DAY, 1 + random.index(FlowParameter.DAY.stops().size()));
+  }
+
+  /// The plan that plays this script.
+  public Plan plan() {
+    return new Plan(List.of(1), operations(), TrafficScriptFuzzSpec.NO_FAULTS);
   }
 
   /// What [#read] reads.

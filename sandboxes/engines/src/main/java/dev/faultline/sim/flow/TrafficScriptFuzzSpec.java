@@ -24,8 +24,7 @@ final class TrafficScriptFuzzSpec implements FuzzSpec {
 
   /// `script` on some day.
   static Plan plan(TrafficScript script, SeededRandom random) {
-    int day = 1 + random.index(FlowParameter.DAY.stops().size());
-    return new Plan(List.of(1), script.with(FlowParameter.DAY, day).operations(), NO_FAULTS);
+    return script.onAnyDay(random).plan();
   }
 
   static FuzzSpecFactory arena(FlowRole<?> role) {

@@ -14,6 +14,7 @@ import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceFormatter;
 import dev.faultline.sim.View;
 import dev.faultline.sim.adversary.FuzzSpecFactory;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.search.NamedModelCheckSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,6 +130,11 @@ public record RoleDefinition(
     public Builder fuzzing(FuzzSpecFactory source) {
       fuzzing = source;
       return this;
+    }
+
+    /// The same, with scenarios that reach the limits in a strategy's code.
+    public Builder fuzzing(FuzzSpecFactory source, Supplier<LimitScenarios> limits) {
+      return fuzzing(source.withLimits(limits));
     }
 
     /// Lets exercises search these models exhaustively (`exhaustive:`).

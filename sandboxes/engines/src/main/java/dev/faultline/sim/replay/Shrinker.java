@@ -86,6 +86,11 @@ public final class Shrinker {
         : Optional.empty();
   }
 
+  /// What a run counts towards the bound on the work.
+  public static long cost(RunResult run) {
+    return run.steps() + EVENT_STEPS * run.events();
+  }
+
   /// Whether the bound on the work is reached.
   public boolean isSpent() {
     return steps >= maxSteps;
@@ -261,7 +266,7 @@ public final class Shrinker {
 
   private RunResult run(RunSpec setting, boolean recorded) {
     RunResult result = runs.run(setting, recorded);
-    steps += result.steps() + EVENT_STEPS * result.events();
+    steps += cost(result);
     tried++;
     return result;
   }

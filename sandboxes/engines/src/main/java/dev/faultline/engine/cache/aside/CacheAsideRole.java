@@ -22,7 +22,7 @@ public final class CacheAsideRole implements RoleProvider {
         .scenarios(CacheAsideScenarios.FAMILIES)
         .cluster(CacheAsideCluster::new)
         .reference(() -> PlainAside::new)
-        .fuzzing(CacheAsideFuzzScenarios::fuzzSpec)
+        .fuzzing(CacheAsideFuzzScenarios::fuzzSpec, CacheAsideLimits::scenarios)
         .exhaustiveSearch(CacheAsideSearchModel.ALL)
         .validIf(
             PlanChecks.exactClocks(),

@@ -21,7 +21,7 @@ public final class EdgeRole implements RoleProvider {
         .scenarios(EdgeScenarioFamily.values())
         .cluster(EdgeCluster::new)
         .reference(() -> PlainEdge::new)
-        .fuzzing(EdgeFuzzSpec::new)
+        .fuzzing(EdgeFuzzSpec::new, EdgeLimits::scenarios)
         .validIf(
             PlanChecks.noCrashes(),
             PlanChecks.exactClocks(),

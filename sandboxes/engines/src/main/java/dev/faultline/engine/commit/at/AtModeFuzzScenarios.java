@@ -92,7 +92,7 @@ final class AtModeFuzzScenarios extends AtModeScenarios {
   }
 
   /// One service receives no commits, so it holds the undo records of `count` orders at once.
-  private void lostCommits(int count) {
+  void lostCommits(int count) {
     openShop(AtModeOrderGenerator.WELL_OFF, RETRY / (HOPS_PER_ORDER * (count + 1)));
     int service = ShopTopology.node(anyStep());
     for (int i = 0; i < count; i++) {

@@ -43,7 +43,7 @@ public final class AtModeRole implements RoleProvider {
         .scenarios(CommonShopScenario.BAD_NETWORK.in(AtModeRole::fuzzing))
         .cluster(AtModeRole::cluster)
         .reference(() -> PlainResource::new)
-        .fuzzing(AtModeRole::fuzzing)
+        .fuzzing(AtModeRole::fuzzing, AtModeLimits::scenarios)
         .validIf(
             PlanChecks.exactClocks(),
             PlanChecks.noTornWrites(),

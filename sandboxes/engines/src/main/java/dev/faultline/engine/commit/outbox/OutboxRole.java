@@ -47,7 +47,7 @@ public final class OutboxRole implements RoleProvider {
         .scenarios(OutboxScenarios.FAMILIES)
         .cluster(OutboxRole::cluster)
         .reference(() -> PlainOutbox::new)
-        .fuzzing(workload(OutboxOrderGenerator::any))
+        .fuzzing(workload(OutboxOrderGenerator::any), OutboxLimits::scenarios)
         .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2))
         .presets(OutboxRole::presets)
         .manualRequests(OrderParser::offered)
@@ -76,7 +76,7 @@ public final class OutboxRole implements RoleProvider {
     };
   }
 
-  private static FuzzSpecFactory workload(Function<SeededRandom, OutboxOrderGenerator> buyers) {
+  static FuzzSpecFactory workload(Function<SeededRandom, OutboxOrderGenerator> buyers) {
     return random -> {
       OutboxOrderGenerator buyer = buyers.apply(random);
       return new FuzzSpecBuilder(OutboxTopology.SIZES)

@@ -59,7 +59,7 @@ final class OutboxScenarios {
   static Plan fuzz(OutboxOrderGenerator buyer, SeededRandom random) {
     return switch (random.index(100)) {
       case 0 -> backlog(random, random.scaled(8, 140));
-      case 1 -> withFewBooks(random).headOfLineBlocking();
+      case 1 -> withFewBooks(random).headOfLineBlocking(random.scaled(4, 130));
       case 2, 3 -> outage(random, 10 * SECOND, HOUR / 2);
       case 4, 5, 6 -> stragglers(random, 10 * SECOND, 100 * HOUR);
       case 7, 8, 9, 10, 11, 12 -> stragglers(random, 50 * MILLI, SECOND);
@@ -67,11 +67,11 @@ final class OutboxScenarios {
     };
   }
 
-  private static OutboxScenarios withPlenty(SeededRandom random) {
+  static OutboxScenarios withPlenty(SeededRandom random) {
     return new OutboxScenarios(random, OutboxOrderGenerator.ofPlenty(random));
   }
 
-  private static OutboxScenarios withFewBooks(SeededRandom random) {
+  static OutboxScenarios withFewBooks(SeededRandom random) {
     return new OutboxScenarios(random, OutboxOrderGenerator.shortOfBooks(random));
   }
 
@@ -145,9 +145,9 @@ final class OutboxScenarios {
   }
 
   /// The orders that wait for books fill a batch, and the order behind them could be served.
-  private Plan headOfLineBlocking() {
+  Plan headOfLineBlocking(long waiting) {
     long time = 0;
-    for (long left = random.scaled(4, 130); left > 0; left--) {
+    for (long left = waiting; left > 0; left--) {
       time += MILLI / 4;
       order(time, buyer.fresh(buyer.opening().books() + 1));
     }
@@ -158,7 +158,7 @@ final class OutboxScenarios {
 
   /// One order cannot finish for a long time, because stock is sold out or a consumer is
   /// unreachable.
-  private static Plan outage(SeededRandom random, long minMicros, long maxMicros) {
+  static Plan outage(SeededRandom random, long minMicros, long maxMicros) {
     long length = random.scaled(minMicros, maxMicros);
     int cause = random.index(5);
     return cause < 2
@@ -192,7 +192,7 @@ final class OutboxScenarios {
 
   /// The first order's events or acknowledgements are delayed by `late`. They arrive just as the
   /// last order's own events are lost, and services may have restarted in between.
-  private Plan stragglers(long late) {
+  Plan stragglers(long late) {
     orders(0, 1, 1);
     boolean delaysEvents = random.nextBoolean();
     for (int consumer = STOCK; consumer <= MERCHANT; consumer++) {
@@ -214,7 +214,7 @@ final class OutboxScenarios {
     return healAt(late + 20 * MILLI);
   }
 
-  private static Plan backlog(SeededRandom random, long count) {
+  static Plan backlog(SeededRandom random, long count) {
     return withPlenty(random).backlog(count);
   }
 

@@ -29,9 +29,7 @@ import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
-import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Strategy;
-import dev.faultline.sim.adversary.FuzzSpec;
 import dev.faultline.sim.adversary.FuzzSpecFactory;
 import dev.faultline.sim.kit.PassiveNode;
 import dev.faultline.sim.kit.RoleDefinition;
@@ -50,18 +48,7 @@ public final class TransactionProxyRole implements RoleProvider {
   private static final int MIN_DERIVED_CONNECTIONS = 2;
   private static final long CONCURRENT_MICROS = 10 * MILLI;
 
-  private static final FuzzSpecFactory FUZZING =
-      new FuzzSpecFactory() {
-        @Override
-        public FuzzSpec draw(SeededRandom random) {
-          return TransactionProxyScenarios.fuzzing(random, 1);
-        }
-
-        @Override
-        public FuzzSpec drawAny(SeededRandom random) {
-          return TransactionProxyScenarios.fuzzing(random, 4);
-        }
-      };
+  private static final FuzzSpecFactory FUZZING = TransactionProxyScenarios::fuzzing;
 
   @Override
   public RoleDefinition definition() {
@@ -73,7 +60,7 @@ public final class TransactionProxyRole implements RoleProvider {
         .scenarios(CommonShopScenario.BAD_NETWORK.in(FUZZING))
         .cluster(TransactionProxyRole::cluster)
         .reference(() -> PlainProxy::new)
-        .fuzzing(FUZZING)
+        .fuzzing(FUZZING, TransactionProxyScenarios::limits)
         .validIf(
             PlanChecks.exactClocks(),
             PlanChecks.crashesOnly("the proxy never crashes", (_, node) -> node != PROXY))

@@ -19,9 +19,11 @@ import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.ScenarioFamily;
+import dev.faultline.sim.kit.WorkloadLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -52,6 +54,10 @@ final class TransactionProxyScenarios {
       new NetworkModel(200, 1_000, 0, 0.25, 0.5, 0.15, 8 * MILLI);
   private static final NetworkModel LOSSY =
       new NetworkModel(200, 1_000, 0.05, 0.3, 1, 0.2, 400 * MILLI);
+  private static final int MAX_XIDS = 900;
+  private static final int MAX_WAITING = 300;
+  private static final int MAX_DELAY_SECONDS = 86_400;
+
   private static final int SUPPLY = 400;
   private static final int TOO_MANY_BOOKS = 2_000;
   private static final int RETRY_MILLIS = (int) (ProxyShopNode.FIRST_WAIT_MICROS / MILLI);
@@ -78,9 +84,7 @@ final class TransactionProxyScenarios {
 
   /// The fuzzing workload: orders with any timing, and database restarts. The proxy's machine does
   /// not crash, because a strategy would not be notified of that.
-  ///
-  /// @param scale enlarges the longest scripted plans
-  static FuzzSpec fuzzing(SeededRandom random, int scale) {
+  static FuzzSpec fuzzing(SeededRandom random) {
     var scenarios = new TransactionProxyScenarios(random, /* hasOddIds= */ true);
     return new FuzzSpecBuilder(SIZES)
         .bounds(List.of(scenarios.pool, SUPPLY))
@@ -92,20 +96,63 @@ final class TransactionProxyScenarios {
                     : Purchase.CODEC.at(at, SHOP, scenarios.anyPurchase()))
         .requestsAfterRestart()
         .mayCrash(FuzzSpec.nodes(SHOP, PROXY))
-        .scriptedPlans(() -> scenarios.fuzz(scale))
+        .scriptedPlans(scenarios::fuzz)
         .build(PATIENCE_MICROS);
+  }
+
+  /// The long and wide runs: many XIDs that wait or have ended, and very late statements.
+  static LimitScenarios limits() {
+    List<WorkloadLimits.Link> links =
+        List.of(
+            new WorkloadLimits.Link("Sql", ACCOUNT, PROXY),
+            new WorkloadLimits.Link("End", SHOP, PROXY));
+    WorkloadLimits late =
+        new WorkloadLimits(TransactionProxyScenarios::fuzzing, 20 * MILLI, 0, links);
+    LimitScenarios.Unit xids = LimitScenarios.Unit.TRANSACTIONS;
+    return LimitScenarios.NONE
+        .sized(xids, MAX_WAITING, (random, count) -> withOddIds(random).queue(count))
+        .sized(xids, MAX_XIDS, (random, count) -> withOddIds(random).crowd(count))
+        .sized(xids, MAX_XIDS, (random, count) -> withOddIds(random).stragglers(count, 0))
+        .sized(xids, MAX_XIDS, (random, count) -> withOddIds(random).stragglers(0, count))
+        .sized(
+            LimitScenarios.Unit.RESTARTS,
+            MAX_WAITING,
+            (random, count) -> withOddIds(random).manyRestarts(count))
+        .lasting(MAX_DELAY_SECONDS, late::straggler);
+  }
+
+  private static TransactionProxyScenarios withOddIds(SeededRandom random) {
+    return new TransactionProxyScenarios(random, /* hasOddIds= */ true);
+  }
+
+  /// `count` orders wait for a connection together, and all of them want to commit.
+  private Plan queue(int count) {
+    for (int i = 0; i < pool + count; i++) {
+      buy(MILLI + i);
+    }
+    return plan.build((80 + 2 * count) * MILLI, PATIENCE_MICROS);
+  }
+
+  /// Each of `count` database restarts interrupts a transaction.
+  private Plan manyRestarts(int count) {
+    for (int i = 0; i < count; i++) {
+      buy((1 + 4 * i) * MILLI, List.of(0, 2, NEVER), Ending.CANCEL, 3);
+      plan.request((2 + 4 * i) * MILLI, PROXY, RESTART_DATABASE);
+    }
+    buy((1 + 4 * count) * MILLI);
+    return plan.build((200 + 4 * count) * MILLI, PATIENCE_MICROS);
   }
 
   /// A plan for the fuzzer. A few long ones overflow a bounded queue, or a bounded record of
   /// finished transactions.
-  private Plan fuzz(int scale) {
+  private Plan fuzz() {
     int roll = random.index(40);
     if (roll == 0) {
-      return crowd(between(35, 80 * scale));
+      return crowd(between(35, 80));
     } else if (roll == 1) {
-      return stragglers(0, between(70, 220 * scale));
+      return stragglers(0, between(70, 220));
     } else if (roll == 2) {
-      return stragglers(between(10, 40 * scale * scale), 0);
+      return stragglers(between(10, 40), 0);
     } else if (roll % 2 == 0) {
       return mixed();
     }

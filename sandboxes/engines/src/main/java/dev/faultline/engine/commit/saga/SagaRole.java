@@ -46,7 +46,7 @@ public final class SagaRole implements RoleProvider {
         .scenarios(SagaScenarios.FAMILIES)
         .cluster(SagaRole::cluster)
         .reference(() -> PlainOrchestrator::new)
-        .fuzzing(SagaRole::fuzzing)
+        .fuzzing(SagaRole::fuzzing, SagaLimits::scenarios)
         .validIf(
             PlanChecks.exactClocks(),
             PlanChecks.noTornWrites(),
@@ -77,7 +77,7 @@ public final class SagaRole implements RoleProvider {
     return workload(random, bounds, buyers -> buyers.any(random.scaled(MILLI, 3 * SECOND)));
   }
 
-  private static FuzzSpec workload(
+  static FuzzSpec workload(
       SeededRandom random, List<Integer> bounds, Function<SagaOrderGenerator, SagaOrder> next) {
     SagaOrderGenerator buyers = new SagaOrderGenerator(random);
     return new FuzzSpecBuilder(ShopTopology.SIZES)

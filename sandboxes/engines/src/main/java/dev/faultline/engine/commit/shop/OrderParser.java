@@ -6,11 +6,14 @@ import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.PlanChecks;
+import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.adversary.ValueDictionary;
 import dev.faultline.sim.kit.OperationCodec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
 /// Parses the orders of one run from its operations: `#7 30 2` is order 7, for 30 and two books. A
 /// role may append its own options after a space.
@@ -84,6 +87,21 @@ public final class OrderParser {
         what(new Order(last + 1, 20, 1)),
         what(new Order(last + 2, 90, 1)),
         what(new Order(last + 3, 40, ShopConstants.OPENING.books() + 1)));
+  }
+
+  /// Two orders for the fuzzer, in either order. Their quantities, and the distance between their
+  /// ids, come from `dictionary`.
+  public static List<Order> unusualOrders(SeededRandom random, ValueDictionary dictionary) {
+    long low = dictionary.pick(random, 1, LARGEST / 2);
+    List<Order> orders =
+        LongStream.of(low, low + dictionary.pick(random, 1, LARGEST / 2))
+            .mapToObj(id ->
+                new Order(
+                    (int) id,
+                    dictionary.pick(random, 1, LARGEST),
+                    dictionary.pick(random, 1, LARGEST)))
+            .toList();
+    return random.nextBoolean() ? orders : orders.reversed();
   }
 
   /// The validity check that a plan has at most `max` different orders.

@@ -41,7 +41,7 @@ public final class TccRole implements RoleProvider {
         .scenarios(CommonShopScenario.BAD_NETWORK.in(TccRole::fuzzing))
         .cluster(TccRole::cluster)
         .reference(() -> PlainFence::new)
-        .fuzzing(TccRole::fuzzing)
+        .fuzzing(TccRole::fuzzing, TccLimits::scenarios)
         .validIf(
             PlanChecks.exactClocks(),
             PlanChecks.noTornWrites(),

@@ -78,7 +78,7 @@ final class TccScenarios {
     victim = ACCOUNT + random.index(STEPS.size());
   }
 
-  private TccScenarios(SeededRandom random) {
+  TccScenarios(SeededRandom random) {
     this(random, /* isScarce= */ false);
   }
 
@@ -91,7 +91,8 @@ final class TccScenarios {
     } else if (roll < 7) {
       return new TccScenarios(random).longDay();
     } else if (roll < 15) {
-      return new TccScenarios(random).manyDuplicates();
+      return new TccScenarios(random)
+          .manyDuplicates(random.nextBoolean(), (int) random.between(30, 60));
     } else if (roll < 27) {
       return new TccScenarios(random).tieAtDeadline();
     } else if (roll < 43) {
@@ -229,10 +230,8 @@ final class TccScenarios {
   }
 
   /// A coordinator that keeps restarting sends a Confirm or a Cancel dozens of times.
-  private Plan manyDuplicates() {
-    boolean confirms = random.nextBoolean();
+  Plan manyDuplicates(boolean confirms, int copies) {
     order(0, newOrder(confirms), MAX_DEADLINE_MILLIS);
-    int copies = (int) random.between(30, 60);
     loseReplies(confirms ? "Confirmed" : "Cancelled", IntStream.range(0, copies).toArray());
     // Six calls fit in the half second between two restarts.
     int restarts = copies / 6;

@@ -43,7 +43,9 @@ public final class CoordinatorRole implements RoleProvider {
             new TwoPhaseCommitCluster(
                 plan, true, () -> (Coordinator) strategy.create(), PlainParticipant::new))
         .reference(() -> PlainCoordinator::new)
-        .fuzzing(random -> new TwoPhaseCommitFuzzSpec(random, TwoPhaseCommitFuzzSpec.FOR_ONE))
+        .fuzzing(
+            random -> new TwoPhaseCommitFuzzSpec(random, TwoPhaseCommitFuzzSpec.FOR_ONE),
+            TwoPhaseCommitFuzzSpec::limits)
         .exhaustiveSearch(CoordinatorModelCheckSpec.ALL)
         .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2))
         .presets(() -> TwoPhaseCommitPresets.ALL)

@@ -21,7 +21,7 @@ public final class BankTransferRole implements RoleProvider {
         .scenarios(BankTransferScenarioFamily.values())
         .cluster(BankTransferCluster::new)
         .reference(() -> PlainRpc::new)
-        .fuzzing(BankTransferFuzzSpec::new)
+        .fuzzing(BankTransferFuzzSpec::new, BankTransferLimits::scenarios)
         .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2))
         .presets(() -> BankTransferPresets.ALL)
         .manualRequests(plan ->

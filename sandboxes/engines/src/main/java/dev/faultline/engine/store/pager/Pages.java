@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /// The pages that a client wants to change atomically.
 ///
-/// @param values by the page's number; each page is filled with one number, 1 or greater
+/// @param values by the page's number; each page is filled with one number, 0 or greater
 record Pages(Map<Integer, Long> values) implements Payload {
 
   private static final Pattern ONE = Pattern.compile("p(\\d{1,9})=(\\d{1,9})");

@@ -125,7 +125,7 @@ final class MvccWorkload {
     return wanted;
   }
 
-  private Level level() {
+  Level level() {
     return switch (habit) {
       case ONE_WRITES, ALL_WRITE -> Level.SNAPSHOT;
       case AT_ANY_LEVEL -> random.nextBoolean() ? Level.SNAPSHOT : Level.READ_COMMITTED;

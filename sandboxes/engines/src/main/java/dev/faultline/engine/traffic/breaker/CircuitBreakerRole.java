@@ -4,6 +4,7 @@ import dev.faultline.engine.traffic.api.CircuitBreaker;
 import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowFault;
 import dev.faultline.sim.flow.FlowParameter;
@@ -58,6 +59,11 @@ public final class CircuitBreakerRole implements FlowRole<CircuitBreaker> {
   @Override
   public TrafficScript storm(SeededRandom random, boolean hasTime) {
     return CircuitBreakerScriptGenerator.script(random, hasTime);
+  }
+
+  @Override
+  public LimitScenarios limits() {
+    return CircuitBreakerLimits.scenarios();
   }
 
   @Override

@@ -46,7 +46,7 @@ final class CircuitBreakerScriptGenerator {
     return script;
   }
 
-  private static FlowFault outage(SeededRandom random, int workMillis, int from, int length) {
+  static FlowFault outage(SeededRandom random, int workMillis, int from, int length) {
     // Most slow answers lie between just too slow and the timeout.
     int slowness = Math.clamp(Math.ceilDiv(random.scaled(200, 1_200), workMillis), 2, 100);
     return switch (random.index(7)) {

@@ -4,6 +4,7 @@ import dev.faultline.engine.traffic.api.RequestBalancer;
 import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowFault;
 import dev.faultline.sim.flow.FlowParameter;
@@ -80,6 +81,11 @@ public final class RequestBalancerRole implements FlowRole<RequestBalancer> {
   @Override
   public TrafficScript storm(SeededRandom random, boolean hasTime) {
     return RequestBalancerScriptGenerator.draw(random, hasTime);
+  }
+
+  @Override
+  public LimitScenarios limits() {
+    return RequestBalancerLimits.scenarios();
   }
 
   @Override

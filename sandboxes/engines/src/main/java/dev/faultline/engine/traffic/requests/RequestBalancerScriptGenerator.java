@@ -68,7 +68,7 @@ final class RequestBalancerScriptGenerator {
     return script;
   }
 
-  private static TrafficScript ifBearable(TrafficScript script, FlowFault trouble) {
+  static TrafficScript ifBearable(TrafficScript script, FlowFault trouble) {
     TrafficScript more = script.with(trouble);
     return new RequestBalancerServerPool(more).isBearable() ? more : script;
   }
@@ -135,6 +135,11 @@ final class RequestBalancerScriptGenerator {
                 RequestBalancerServerPool.FACTOR,
                 random.nextInt(2, RequestBalancerServerPool.MAX_WORKERS / workers + 1))
         : script;
+  }
+
+  /// A fault of any kind, which the result applies to any server and period.
+  static FlowFault anyFault(SeededRandom random) {
+    return trouble(random.index(KINDS), 0, new Spell(0, 1), random);
   }
 
   private static FlowFault trouble(int kind, int target, Spell spell, SeededRandom random) {

@@ -1,0 +1,35 @@
+package dev.faultline.runner;
+
+import dev.faultline.sim.CodeProbes;
+import java.util.List;
+
+/// What instrumentation found in one class, and where it put its line probes.
+///
+/// @param source the name of the class's source file
+/// @param firstProbe the [CodeProbes#line] probe of the first of `lines`; the others follow it
+/// @param lines the source lines that have a probe, from 1
+/// @param constants the integer constants of its code
+public record ClassProbes(String source, int firstProbe, List<Long> lines, List<Long> constants) {
+  /// Of a class that is not instrumented.
+  public static final ClassProbes NONE = new ClassProbes("", 0, List.of(), List.of());
+
+  /// Further constants of a class are ignored.
+  public static final int MAX_CONSTANTS = 64;
+
+  public ClassProbes {
+    lines = List.copyOf(lines);
+    constants = List.copyOf(constants);
+  }
+
+  public void writeTo(FrameFieldWriter out) {
+    out.string(source).integer(firstProbe).longs(lines).longs(constants);
+  }
+
+  public static ClassProbes readFrom(FrameFieldReader in) throws MalformedFrameException {
+    return new ClassProbes(
+        in.string(IpcFrame.MAX_BYTES),
+        in.integer(0, CodeProbes.MAX_LINES),
+        in.longs(CodeProbes.MAX_LINES),
+        in.longs(MAX_CONSTANTS));
+  }
+}

@@ -1,0 +1,96 @@
+package dev.faultline.engine.gossip;
+
+import static dev.faultline.engine.gossip.GossipPlanBuilder.delete;
+import static dev.faultline.engine.gossip.GossipPlanBuilder.put;
+import static dev.faultline.sim.kit.PlanBuilder.SECOND;
+
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
+import dev.faultline.sim.adversary.ValueDictionary;
+import java.util.List;
+
+/// The long and wide runs of the gossip role, and those with unusual keys and values. They have two
+/// nodes, since every tick of every node costs events.
+final class GossipLimits {
+  private static final int MAX_KEYS = 99;
+  private static final int MAX_WRITES = 1_100;
+  private static final int MAX_RESTARTS = 300;
+  private static final int MAX_SECONDS = 1_200;
+  private static final int MAX_LENGTH = 300;
+  private static final int TICKS_PER_SECOND = 10;
+
+  /// Pairs that a hash code, a checksum, a separator or a sentinel confuses.
+  private static final List<List<String>> LOOKALIKES =
+      List.of(
+          List.of("Aa", "BB"),
+          List.of("ab", "ba"),
+          List.of("a", "A"),
+          List.of("1", "01"),
+          List.of("a", "a:b"),
+          List.of("a,b", "a;b"),
+          List.of("a|b", "a/b"),
+          List.of("null", "deleted"));
+
+  private GossipLimits() {}
+
+  static LimitScenarios scenarios() {
+    return LimitScenarios.NONE
+        .sized(Unit.KEYS, MAX_KEYS, (random, count) -> missed(random, count, true))
+        .sized(Unit.REQUESTS, MAX_WRITES, (random, count) -> missed(random, count, false))
+        .sized(Unit.RESTARTS, MAX_RESTARTS, GossipLimits::restarts)
+        .lasting(MAX_SECONDS, GossipLimits::absence)
+        .withValues(GossipLimits::values);
+  }
+
+  /// One node misses a write, and `count` more of other keys or of the same key.
+  private static Plan missed(SeededRandom random, int count, boolean hasManyKeys) {
+    GossipPlanBuilder story = new GossipPlanBuilder(random, 2);
+    int writer = story.anybody();
+    boolean deletes = random.nextBoolean();
+    boolean restarts = random.nextBoolean();
+    story.ask(writer, put(0, random)).ticks(6, 8).cut(writer, 3, 4);
+    story.ask(writer, deletes ? delete(0) : "x=first");
+    for (int i = 1; i <= count; i++) {
+      story.ask(writer, GossipPlanBuilder.key(hasManyKeys ? i : 0) + "=v" + i);
+      if (deletes && hasManyKeys) {
+        story.ask(writer, delete(i));
+      }
+    }
+    return (restarts ? story.crash(writer, 0, 0.1) : story).plan();
+  }
+
+  private static Plan restarts(SeededRandom random, int count) {
+    GossipPlanBuilder story = new GossipPlanBuilder(random, 2);
+    int node = story.anybody();
+    for (int i = 0; i < count; i++) {
+      story.ask(node, "x=v" + i).ticks(0.2, 0.3).crash(node, 0, 0.01).ticks(0.1, 0.1);
+    }
+    return story.ask(node, "x=last").plan();
+  }
+
+  /// One node misses a delete, and is down for `micros` more.
+  private static Plan absence(SeededRandom random, long micros) {
+    GossipPlanBuilder story = new GossipPlanBuilder(random, 2);
+    int away = story.anybody();
+    double ticks = (double) micros * TICKS_PER_SECOND / SECOND + 2;
+    story.ask(away, put(0, random)).ticks(6, 8).crash(away, ticks, ticks);
+    return story.ask(1 - away, delete(0)).ask(1 - away, put(1, random)).plan();
+  }
+
+  /// Similar keys get similar values, which are then swapped: by one node, or concurrently by both.
+  private static Plan values(SeededRandom random, ValueDictionary dictionary) {
+    GossipPlanBuilder story = new GossipPlanBuilder(random, 2);
+    List<String> keys = random.pick(LOOKALIKES);
+    String prefix = random.oneIn(3) ? "v".repeat((int) dictionary.pick(random, 1, MAX_LENGTH)) : "";
+    List<String> values = random.pick(LOOKALIKES);
+    for (int round = 0; round < 2; round++) {
+      for (int key = 0; key < 2; key++) {
+        story.ask(story.anybody(), keys.get(key) + "=" + prefix + values.get((key + round) % 2));
+      }
+      story.ticks(0, random.nextBoolean() ? 0 : 8);
+    }
+    return (random.nextBoolean() ? story.ticks(2, 4).blackout() : story).plan();
+  }
+}

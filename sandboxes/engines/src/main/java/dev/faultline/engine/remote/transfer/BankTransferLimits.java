@@ -1,0 +1,63 @@
+package dev.faultline.engine.remote.transfer;
+
+import static dev.faultline.engine.remote.roster.ClientServerTopology.FIRST_CLIENT;
+import static dev.faultline.engine.remote.roster.ClientServerTopology.SERVER;
+import static dev.faultline.engine.remote.transfer.BankTransferPlanBuilder.LETTER;
+import static dev.faultline.sim.kit.PlanBuilder.MILLI;
+
+import dev.faultline.engine.remote.roster.ClientServerTopology;
+import dev.faultline.sim.Operation;
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
+import dev.faultline.sim.adversary.ValueDictionary;
+import dev.faultline.sim.kit.FuzzSpecBuilder;
+import dev.faultline.sim.kit.WorkloadLimits;
+import dev.faultline.sim.kit.WorkloadLimits.Link;
+import java.util.List;
+
+/// The long and wide runs of the transfer role: hundreds of calls or restarts of one client.
+final class BankTransferLimits {
+  private static final int MAX_AMOUNT = 999_999;
+
+  private BankTransferLimits() {}
+
+  static LimitScenarios scenarios() {
+    List<Link> links =
+        List.of(new Link(LETTER, FIRST_CLIENT, SERVER), new Link(LETTER, SERVER, FIRST_CLIENT));
+    WorkloadLimits limits =
+        new WorkloadLimits(
+            BankTransferLimits::oneClient,
+            10 * MILLI,
+            BankTransferDeadlineRule.QUEUED_MICROS,
+            links);
+    return limits
+        .scenarios(900, 300, 600, 86_400)
+        .sized(Unit.RESTARTS, 300, limits::restarts)
+        .withValues(BankTransferLimits::amounts);
+  }
+
+  private static FuzzSpec oneClient(SeededRandom random) {
+    return new FuzzSpecBuilder(new ClientServerTopology(1).sizes())
+        .requests(
+            1, at -> new Operation(at, FIRST_CLIENT, BankTransferPlanBuilder.patientWish(random)))
+        .allMayCrash()
+        .build(BankTransferDeadlineRule.PATIENCE_MICROS);
+  }
+
+  /// Calls with unusual amounts and deadlines, one of whose replies is lost.
+  private static Plan amounts(SeededRandom random, ValueDictionary dictionary) {
+    BankTransferPlanBuilder plan = new BankTransferPlanBuilder(random, 1);
+    for (int i = 0; i < 3; i++) {
+      String deadline = random.oneIn(3) ? Wish.within(dictionary.pick(random, 1, 1_000)) : "";
+      plan.call(
+          (1 + 3 * i) * MILLI,
+          FIRST_CLIENT,
+          "ann " + dictionary.pick(random, 1, MAX_AMOUNT) + deadline);
+    }
+    plan.lose(SERVER, FIRST_CLIENT, random.index(3));
+    return plan.healing(20 * MILLI);
+  }
+}

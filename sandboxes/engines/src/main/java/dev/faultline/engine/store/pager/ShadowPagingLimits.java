@@ -1,0 +1,63 @@
+package dev.faultline.engine.store.pager;
+
+import dev.faultline.engine.store.database.DatabaseScript;
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
+import dev.faultline.sim.adversary.ValueDictionary;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The long runs of the pager role, and those with unusual page contents.
+final class ShadowPagingLimits {
+  private static final int MAX_COMMITS = 1_100;
+  private static final int MAX_RESTARTS = 300;
+  private static final long MAX_VALUE = 999_999_999;
+
+  /// A counter that wraps does harm only briefly, so each of this many commits gets a restart.
+  private static final int LAST_COMMITS = 6;
+
+  private ShadowPagingLimits() {}
+
+  static LimitScenarios scenarios() {
+    return LimitScenarios.NONE
+        .sized(
+            Unit.TRANSACTIONS, MAX_COMMITS, (random, count) -> commits(random, count, LAST_COMMITS))
+        .sized(Unit.RESTARTS, MAX_RESTARTS, (random, count) -> commits(random, count, count))
+        .withValues(ShadowPagingLimits::values);
+  }
+
+  /// `count` commits, of which the last `restarts` are each followed by a restart.
+  private static Plan commits(SeededRandom random, int count, int restarts) {
+    ShadowPagingFuzzSpec workload = new ShadowPagingFuzzSpec(random);
+    DatabaseScript script = new DatabaseScript();
+    for (int left = count; left > 0; left--) {
+      script.then(workload.ask(0).what());
+      if (left <= restarts) {
+        script.crash();
+      }
+    }
+    return script.plan(workload.bound());
+  }
+
+  /// Few pages take few values, so commits also restore, swap and repeat earlier contents.
+  private static Plan values(SeededRandom random, ValueDictionary dictionary) {
+    int pages = 1 + random.index(3);
+    List<Long> values =
+        List.of(0L, dictionary.pick(random, 1, MAX_VALUE), dictionary.pick(random, 1, MAX_VALUE));
+    DatabaseScript script = new DatabaseScript();
+    for (int commit = 0; commit < 8; commit++) {
+      Map<Integer, Long> changes = new TreeMap<>();
+      for (int left = 1 + random.index(3); left > 0; left--) {
+        changes.put(random.index(pages), random.pick(values));
+      }
+      script.then(Pages.what(changes));
+      if (random.nextBoolean()) {
+        script.crash();
+      }
+    }
+    return script.plan(pages);
+  }
+}

@@ -1,0 +1,24 @@
+package dev.faultline.sim.adversary;
+
+import dev.faultline.sim.CodeProbes;
+
+/// Detects whether runs have reached new lines of the strategy, or have brought one of its
+/// comparisons closer to changing its result. It reads [CodeProbes].
+final class CodeCoverage {
+  /// For each comparison, the bit length of its closest distance so far. Only halving it counts.
+  private final int[] distanceBits = new int[CodeProbes.MAX_COMPARISONS];
+
+  private int lines;
+
+  /// Whether coverage has grown since the previous call.
+  boolean hasGrown() {
+    boolean hasGrown = CodeProbes.sessionLines() > lines;
+    lines = CodeProbes.sessionLines();
+    for (int probe = 0; probe < distanceBits.length; probe++) {
+      int bits = Long.SIZE - Long.numberOfLeadingZeros(CodeProbes.closestDistance(probe));
+      hasGrown |= bits < distanceBits[probe];
+      distanceBits[probe] = bits;
+    }
+    return hasGrown;
+  }
+}

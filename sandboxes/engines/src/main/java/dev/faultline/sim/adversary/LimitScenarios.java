@@ -1,0 +1,98 @@
+package dev.faultline.sim.adversary;
+
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.Sentence;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// The scenarios with which the fuzzer reaches limits in a strategy's code, such as a table of 128
+/// entries or a retry that stops after three minutes. The role decides what a long or wide run
+/// looks like, and how large the task allows it to be. [LimitSearch] chooses the size.
+///
+/// ```java
+/// LimitScenarios.NONE
+///     .sized(Unit.REQUESTS, 300, KeeperLimits::backlog)
+///     .lasting(600, KeeperLimits::outage)
+///     .withValues(KeeperLimits::edgeValues);
+/// ```
+public record LimitScenarios(List<Sized> sized, List<WithValues> values) {
+  /// No scenarios.
+  public static final LimitScenarios NONE = new LimitScenarios(List.of(), List.of());
+
+  private static final long MICROS_PER_SECOND = 1_000_000;
+
+  public LimitScenarios {
+    sized = List.copyOf(sized);
+    values = List.copyOf(values);
+  }
+
+  /// What the size of a scenario counts.
+  public enum Unit {
+    REQUESTS,
+    TRANSACTIONS,
+    KEYS,
+    RESTARTS,
+    FAULTS,
+    SECONDS
+  }
+
+  /// A scenario of any size from 1 to `max`.
+  public record Sized(Unit unit, int max, OfSize generator) {}
+
+  /// Generates a plan of a given size. It should draw the plan's shape first, so that the same seed
+  /// gives the same shape at every size.
+  @FunctionalInterface
+  public interface OfSize {
+    Plan plan(SeededRandom random, int size);
+  }
+
+  /// Generates a plan with an outage, a delay or an idle period of a given length.
+  @FunctionalInterface
+  public interface OfDuration {
+    Plan plan(SeededRandom random, long micros);
+  }
+
+  /// Generates a short plan whose keys, amounts or ids come from a dictionary.
+  @FunctionalInterface
+  public interface WithValues {
+    Plan plan(SeededRandom random, ValueDictionary dictionary);
+  }
+
+  /// These scenarios, and one that has up to `max` of `unit`.
+  public LimitScenarios sized(Unit unit, int max, OfSize generator) {
+    return new LimitScenarios(append(sized, new Sized(unit, max, generator)), values);
+  }
+
+  /// These scenarios, and one that lasts up to `maxSeconds`.
+  public LimitScenarios lasting(int maxSeconds, OfDuration generator) {
+    return sized(
+        Unit.SECONDS,
+        maxSeconds,
+        (random, seconds) -> generator.plan(random, seconds * MICROS_PER_SECOND));
+  }
+
+  /// These scenarios, and one with unusual values.
+  public LimitScenarios withValues(WithValues generator) {
+    return new LimitScenarios(sized, append(values, generator));
+  }
+
+  /// For learners: the largest size of each unit, one sentence each.
+  public List<Sentence> describe() {
+    Map<Unit, Integer> largest = new TreeMap<>();
+    sized.forEach(scenario -> largest.merge(scenario.unit(), scenario.max(), Math::max));
+    return largest.entrySet().stream()
+        .map(it ->
+            Sentence.of(
+                "scale." + it.getKey().name().toLowerCase(Locale.ROOT),
+                String.format(Locale.ROOT, "%,d", it.getValue())))
+        .toList();
+  }
+
+  private static <T> List<T> append(List<T> list, T last) {
+    return Stream.concat(list.stream(), Stream.of(last)).toList();
+  }
+}

@@ -1,0 +1,164 @@
+package dev.faultline.sim.adversary;
+
+import dev.faultline.sim.CodeProbes;
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.RandomStreamName;
+import dev.faultline.sim.SeededRandom;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The second phase of a fuzzing session: it reads the strategy's constants and comparisons, and
+/// runs the role's [LimitScenarios] at sizes that exceed them. Code without a suspected limit costs
+/// only a few short runs with edge values. The extended check also tries the largest sizes, since a
+/// limit need not be visible as a constant.
+final class LimitSearch {
+  /// Of a short session's events, one part in this many goes to edge values, and to constants. The
+  /// extended check gives both more.
+  private static final int VALUES_PART = 16;
+
+  private static final int CONSTANTS_PART = 5;
+
+  /// Each target is tried with each scenario at most this often.
+  private static final int ROUNDS = 2;
+
+  /// The steps of a run in the extended check or for an unreached comparison, and of any other.
+  private static final long MANY_STEPS = 40_000_000;
+
+  private static final long FEW_STEPS = 8_000_000;
+
+  private static final int MAX_BISECTION_RUNS = 14;
+  private static final int MAX_BISECTION_EVENTS = 200_000;
+
+  /// A threshold below this count is not worth mentioning.
+  private static final int MIN_THRESHOLD = 4;
+
+  private static final RandomStreamName PLANS = RandomStreamName.of("limit-plans");
+
+  private final LimitScenarios scenarios;
+  private final ValueDictionary dictionary;
+  private final SeededRandom random;
+  private final FuzzBudget budget;
+  private final CodeCoverage coverage = new CodeCoverage();
+
+  private long maxSteps = FEW_STEPS;
+
+  private record Attempt(LimitTarget target, LimitScenarios.Sized scenario) {}
+
+  LimitSearch(
+      LimitScenarios scenarios,
+      ValueDictionary dictionary,
+      SeededRandom random,
+      FuzzBudget budget) {
+    this.scenarios = scenarios;
+    this.dictionary = dictionary;
+    this.random = random;
+    this.budget = budget;
+  }
+
+  /// Searches for about `events` events, or until a run fails. Most of them are used only if there
+  /// are unreached comparisons, or in the extended check.
+  void search(int events) {
+    List<LimitTarget> unreached = LimitTarget.ofUnreachedComparisons(dictionary);
+    long end = budget.spent() + events;
+    tryValues(budget.spent() + events / (budget.hasTime() ? CONSTANTS_PART : VALUES_PART));
+    boolean _ = coverage.hasGrown();
+    maxSteps = MANY_STEPS;
+    pursue(unreached, end);
+    maxSteps = budget.hasTime() ? MANY_STEPS : FEW_STEPS;
+    int part = budget.hasTime() ? 2 : CONSTANTS_PART;
+    pursue(LimitTarget.ofConstants(dictionary), budget.spent() + events / part);
+    if (budget.hasTime()) {
+      tryLargest(Math.max(end, budget.spent() + events / 3));
+    }
+  }
+
+  private void tryValues(long end) {
+    while (!scenarios.values().isEmpty() && mayContinue(end)) {
+      Plan plan = random.pick(scenarios.values()).plan(random, dictionary);
+      FuzzBudget.Stress _ = budget.stress(plan, random.nextLong(), maxSteps);
+    }
+  }
+
+  /// Tries targets with all scenarios that fit, in random order. An attempt that increases coverage
+  /// is repeated with another seed, and one that approaches its limit is extrapolated.
+  private void pursue(List<LimitTarget> targets, long end) {
+    List<Attempt> pending = new ArrayList<>();
+    for (int round = 0; round < ROUNDS; round++) {
+      pending.addAll(shuffledAttempts(targets));
+    }
+    while (!pending.isEmpty() && mayContinue(end)) {
+      Attempt attempt = pending.removeFirst();
+      LimitTarget target = attempt.target();
+      int size = (int) Math.min(target.drawSize(random), attempt.scenario().max());
+      long before = target.distance();
+      run(attempt.scenario(), size);
+      long after = target.distance();
+      boolean hasGrown = coverage.hasGrown();
+      if (after > 0 && after < before && size < attempt.scenario().max()) {
+        double whole = (double) CodeProbes.farthestDistance(target.comparison());
+        long estimate = (long) Math.min(size * whole / (whole - after), attempt.scenario().max());
+        pending.addFirst(new Attempt(target.at(estimate), attempt.scenario()));
+      } else if (after == 0 && before > 0) {
+        // The limit is reached, but exceeding it may do harm only in another scenario.
+        pending.addAll(0, shuffledAttempts(List.of(target)));
+      } else if (hasGrown) {
+        pending.addFirst(attempt);
+      }
+    }
+  }
+
+  private List<Attempt> shuffledAttempts(List<LimitTarget> targets) {
+    List<Attempt> attempts = new ArrayList<>();
+    for (LimitTarget target : targets) {
+      for (LimitScenarios.Sized scenario : scenarios.sized()) {
+        if (target.fits(scenario)) {
+          attempts.add(random.index(attempts.size() + 1), new Attempt(target, scenario));
+        }
+      }
+    }
+    return attempts;
+  }
+
+  private void tryLargest(long end) {
+    List<LimitScenarios.Sized> all = scenarios.sized();
+    for (int i = random.index(all.size() + 1); !all.isEmpty() && mayContinue(end); i++) {
+      LimitScenarios.Sized scenario = all.get(i % all.size());
+      int least = Math.max(1, scenario.max() / (random.nextBoolean() ? 2 : 16));
+      run(scenario, (int) random.scaled(least, scenario.max()));
+    }
+  }
+
+  private boolean mayContinue(long end) {
+    return budget.spent() < end && !budget.hasFailed();
+  }
+
+  private void run(LimitScenarios.Sized scenario, int size) {
+    long seed = random.nextLong();
+    if (run(scenario, size, seed) == FuzzBudget.Stress.FAILED) {
+      bisect(scenario, size, seed);
+    }
+  }
+
+  private FuzzBudget.Stress run(LimitScenarios.Sized scenario, int size, long seed) {
+    return budget.stress(
+        scenario.generator().plan(SeededRandom.stream(seed, PLANS), size), seed, maxSteps);
+  }
+
+  /// Finds a smaller size at which the scenario still fails. The budget keeps the last failure.
+  private void bisect(LimitScenarios.Sized scenario, int size, long seed) {
+    long end = budget.spent() + MAX_BISECTION_EVENTS;
+    int low = 0;
+    int passes = 0;
+    int fails = size;
+    for (int i = 0; i < MAX_BISECTION_RUNS && low + 1 < fails && budget.spent() < end; i++) {
+      int middle = (low + fails) >>> 1;
+      FuzzBudget.Stress result = run(scenario, middle, seed);
+      fails = result == FuzzBudget.Stress.FAILED ? middle : fails;
+      low = result == FuzzBudget.Stress.FAILED ? low : middle;
+      passes = result == FuzzBudget.Stress.PASSED ? middle : passes;
+    }
+    if (passes > 0 && fails >= MIN_THRESHOLD) {
+      budget.failsFrom(new FailureThreshold(scenario.unit(), passes, fails));
+    }
+  }
+}

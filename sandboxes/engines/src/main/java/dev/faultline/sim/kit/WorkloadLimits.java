@@ -1,0 +1,191 @@
+package dev.faultline.sim.kit;
+
+import static dev.faultline.sim.kit.PlanBuilder.MILLI;
+
+import dev.faultline.sim.NetworkModel;
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.FuzzSpecFactory;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
+import java.util.List;
+import java.util.Optional;
+
+/// The [LimitScenarios] that suit any role whose nodes exchange messages. They repeat the requests
+/// of a fuzzing workload, and use only the faults that its [FuzzSpec] permits.
+///
+/// @param gapMicros the time in which a request usually completes
+/// @param graceMicrosPerRequest how much longer a run must last for each concurrent request
+/// @param links the messages of a request that may be lost or delayed; not empty
+public record WorkloadLimits(
+    FuzzSpecFactory workload, long gapMicros, long graceMicrosPerRequest, List<Link> links) {
+  /// A strategy that retries once a second has completed a request by then.
+  private static final long RETRIED_MICROS = 1_200 * MILLI;
+
+  /// The first request is at this time, and its messages are sent within [#MAX_HOPS] of it.
+  private static final long START = MILLI;
+
+  private static final int MAX_HOPS = 6;
+
+  public WorkloadLimits {
+    links = List.copyOf(links);
+  }
+
+  /// The messages of one type from one node to another, as in [PlanBuilder#lose].
+  public record Link(String type, int from, int to) {}
+
+  /// All scenarios except [#restarts].
+  ///
+  /// @param sequential the most requests that follow each other
+  /// @param concurrent the most requests that are pending together
+  /// @param outageSeconds the longest outage
+  /// @param delaySeconds the longest delay of one message
+  public LimitScenarios scenarios(
+      int sequential, int concurrent, int outageSeconds, int delaySeconds) {
+    return LimitScenarios.NONE
+        .sized(Unit.REQUESTS, sequential, this::sequence)
+        .sized(Unit.REQUESTS, sequential, this::lateTail)
+        .sized(Unit.REQUESTS, concurrent, this::burst)
+        .sized(Unit.REQUESTS, concurrent, this::backlog)
+        .lasting(outageSeconds, this::outage)
+        .lasting(delaySeconds, this::straggler);
+  }
+
+  /// A message of the first request arrives after `count` more requests have completed.
+  public Plan sequence(SeededRandom random, int count) {
+    Script script = new Script(random);
+    long time = START + (random.oneIn(4) ? gapMicros : RETRIED_MICROS);
+    for (int i = 1; i < count; i++, time += gapMicros) {
+      script.request(time);
+    }
+    return script.withLateMessage(time + gapMicros);
+  }
+
+  /// After about `count` requests, the messages of the next few arrive late. A full table may drop
+  /// its newest entry instead of its oldest.
+  public Plan lateTail(SeededRandom random, int count) {
+    Script script = new Script(random);
+    for (int i = 1; i <= count + 1; i++) {
+      script.request(START + i * gapMicros);
+    }
+    for (int nth = count + 1; nth >= count; nth--) {
+      script.plan.delay(
+          script.link.type(), script.link.from(), script.link.to(), nth, RETRIED_MICROS);
+    }
+    return script.build(script.plan.lastRequestMicros() + 2 * RETRIED_MICROS, 2);
+  }
+
+  /// A message of the first request is lost, and `count` more requests come before its retry.
+  public Plan burst(SeededRandom random, int count) {
+    Script script = new Script(random);
+    script.plan.lose(script.link.type(), script.link.from(), script.link.to(), 0);
+    for (int i = 1; i <= count; i++) {
+      script.request(START + i * script.hop / count);
+    }
+    script.restarted.ifPresent(
+        node -> script.plan.crash(node, START + 4 * script.hop, script.hop / 2));
+    return script.build(START + RETRIED_MICROS, count);
+  }
+
+  /// `count` requests arrive during an outage that interrupts the first.
+  public Plan backlog(SeededRandom random, int count) {
+    Script script = new Script(random);
+    long end = script.faultMicros + (2 + count / 16) * script.hop;
+    script.outageUntil(end);
+    for (int i = 0; i < count; i++) {
+      script.request(script.faultMicros + i * script.hop / 16);
+    }
+    return script.build(end + script.hop, count);
+  }
+
+  /// One node restarts `count` times, with a request after each restart or only after the last.
+  public Plan restarts(SeededRandom random, int count) {
+    Script script = new Script(random);
+    int node = random.pick(script.spec.mortal());
+    boolean isBusy = random.nextBoolean();
+    long time = START + gapMicros;
+    for (int i = 1; i < count; i++, time += gapMicros + script.hop) {
+      script.plan.crash(node, time, script.hop / 2);
+      if (isBusy) {
+        script.request(time + script.hop);
+      }
+    }
+    script.plan.crash(node, time, script.hop / 2);
+    return script.withLateMessage(time + 2 * script.hop);
+  }
+
+  /// An outage of `micros` interrupts the only request. Another may follow it.
+  public Plan outage(SeededRandom random, long micros) {
+    Script script = new Script(random);
+    long end = script.faultMicros + micros;
+    script.outageUntil(end);
+    if (random.nextBoolean()) {
+      script.request(end - script.hop);
+    }
+    return script.build(end + script.hop, 2);
+  }
+
+  /// A message of the first request arrives `micros` late, just after a request that lets the
+  /// strategy expire old state.
+  public Plan straggler(SeededRandom random, long micros) {
+    Script script = new Script(random);
+    long arrival = START + RETRIED_MICROS + micros;
+    script.request(arrival - 2 * gapMicros);
+    return script.withLateMessage(arrival);
+  }
+
+  /// One plan, which begins with one request. Its shape is drawn first.
+  private final class Script {
+    private final FuzzSpec spec;
+    private final PlanBuilder plan;
+    private final long hop;
+    private final Link link;
+    private final long faultMicros;
+    private final long jitterMicros;
+    private final int outageKind;
+    private final Optional<Integer> restarted;
+
+    Script(SeededRandom random) {
+      spec = workload.draw(random);
+      hop = spec.network().maxDelayMicros();
+      plan = new PlanBuilder(spec.sizes(), NetworkModel.calm(hop, hop)).bounds(spec.bounds());
+      link = random.pick(links);
+      faultMicros = START + random.between(1, (random.nextBoolean() ? 2 : MAX_HOPS) * hop);
+      jitterMicros = random.between(-hop, hop);
+      outageKind = random.index(3);
+      int end = random.nextBoolean() ? link.from() : link.to();
+      restarted =
+          Optional.of(end).filter(node -> random.nextBoolean() && spec.mortal().contains(node));
+      request(START);
+    }
+
+    void request(long atMicros) {
+      plan.request(spec.ask(atMicros));
+    }
+
+    void outageUntil(long endMicros) {
+      long length = endMicros - faultMicros;
+      if (outageKind == 0 && spec.mortal().contains(link.to())) {
+        plan.crash(link.to(), faultMicros, length);
+      } else if (outageKind == 1) {
+        plan.partition(List.of(link.to()), faultMicros, length);
+      } else {
+        plan.partitionOneWay(link.from(), link.to(), faultMicros, length);
+      }
+      restarted.ifPresent(node -> plan.crash(node, endMicros - hop, hop / 2));
+    }
+
+    /// Ends the plan with a request at `atMicros`, which the first message of the link meets.
+    Plan withLateMessage(long atMicros) {
+      restarted.ifPresent(node -> plan.crash(node, atMicros - hop, hop / 2));
+      request(atMicros);
+      plan.delay(link.type(), link.from(), link.to(), 0, atMicros - START + jitterMicros);
+      return build(atMicros + 4 * MAX_HOPS * hop, 2);
+    }
+
+    Plan build(long healMicros, int pending) {
+      return plan.build(healMicros, spec.patienceMicros() + pending * graceMicrosPerRequest);
+    }
+  }
+}
