@@ -67,7 +67,8 @@ final class GradeCommand {
         .println(
             arguments.has("--json")
                 ? VerdictJson.of(verdict, sentences, language).toPrettyString()
-                : VerdictText.of(verdict, sentences, language));
+                : VerdictText.of(verdict, sentences, language)
+                    + VerdictText.unexecuted(verdict, files, sentences));
     return ExitCode.of(verdict.verdict());
   }
 

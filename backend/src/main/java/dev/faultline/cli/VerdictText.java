@@ -1,12 +1,14 @@
 package dev.faultline.cli;
 
 import dev.faultline.content.Language;
+import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.CompileMessage;
 import dev.faultline.grader.Verdict.Counterexample;
 import dev.faultline.grader.Verdict.FamilyResult;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.trace.RunNarration;
+import dev.faultline.submission.UnexecutedLines;
 import dev.faultline.submission.VerdictLocalizedText;
 import dev.faultline.submission.run.TraceJsonReader;
 import java.util.ArrayList;
@@ -53,6 +55,13 @@ final class VerdictText {
       output.text().lines().forEach(line -> text.add("  | " + line));
     }
     return text.toString();
+  }
+
+  /// A paragraph with the lines that no run executed; empty if there are none.
+  static String unexecuted(Verdict verdict, List<SourceFile> files, VerdictLocalizedText words) {
+    return UnexecutedLines.of(verdict, files, words)
+        .map(it -> "\n\n" + it.title() + "\n  " + String.join("\n  ", it.lines()))
+        .orElse("");
   }
 
   /// The lines of a run. In a long run, `gap` replaces each omitted part, given its length.

@@ -23,9 +23,11 @@ import dev.faultline.panel.protocols.ProtocolComparisonViewFactory;
 import dev.faultline.panel.simulation.SimulationPanelService;
 import dev.faultline.panel.sql.SqlConsoleCard;
 import dev.faultline.quiz.QuizView;
+import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.SentenceRenderer;
+import dev.faultline.sim.adversary.Fuzzable;
 import dev.faultline.sim.flow.FlowEngine;
 import dev.faultline.sim.scheduler.RunLimits;
 import dev.faultline.sql.H2IsolationLevel;
@@ -104,9 +106,20 @@ final class LessonViewFactory {
   }
 
   private static String limits(ExerciseSpec spec, Language language) {
-    boolean isFlow = FlowEngine.isFlow(Engines.named(spec.engine()), spec.role());
-    return SentenceRenderer.of(spec.engine(), language.locale())
-        .render(RunLimits.describe(spec.stepBudget(), isFlow));
+    Engine engine = Engines.named(spec.engine());
+    SentenceRenderer words = SentenceRenderer.of(spec.engine(), language.locale());
+    String limits =
+        words.render(RunLimits.describe(spec.stepBudget(), FlowEngine.isFlow(engine, spec.role())));
+    List<String> sizes =
+        Fuzzable.arena(engine, spec.role()).stream()
+            .filter(_ -> spec.families().stream().anyMatch(ScenarioFamilySpec::isHunted))
+            .flatMap(arena -> arena.limits().describe().stream())
+            .map(words::render)
+            .toList();
+    return sizes.isEmpty()
+        ? limits
+        : words.render(
+            Sentence.of("scale", limits, String.join(language == Language.ZH ? "、" : ", ", sizes)));
   }
 
   private String closed(Exercise exercise) {

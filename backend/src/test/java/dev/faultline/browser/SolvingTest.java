@@ -98,6 +98,19 @@ class SolvingTest {
   }
 
   @Test
+  void passQuotesTheLinesThatNoRunExecuted(Visitor visitor) {
+    AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
+    String unreachable =
+        "start(Context context) {\nif (context == null)\nIO.println(\"<i>never</i>\");\n";
+    panel.write(AcceptorPanel.source("Reference").replace("start(Context context) {", unreachable));
+    panel.submit();
+    panel.verdict();
+
+    assertThat(panel.find(".unexecuted summary")).containsText("Untested lines (1)");
+    assertThat(panel.find(".unexecuted pre")).containsText("IO.println(\"<i>never</i>\");");
+  }
+
+  @Test
   void printedTextIsShownAsTextToItsAuthorAlone(Visitor visitor) {
     AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
     String printing = "start(Context context) { System.out.printf(\"<b>%d</b>%n\", 6 * 7);";

@@ -11,6 +11,8 @@ import dev.faultline.content.ContentFolders;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Exercise;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +23,7 @@ import java.util.Set;
 public final class BenchCommand {
 
   private static final CommandArguments.Known KNOWN =
-      new CommandArguments.Known(Set.of("--only"), Set.of("--json"));
+      new CommandArguments.Known(Set.of("--only", "--baseline"), Set.of("--json"));
 
   private final CommandOutput console;
 
@@ -63,9 +65,11 @@ public final class BenchCommand {
     }
     List<String> only =
         arguments.value("--only").map(ids -> List.of(ids.split(",", -1))).orElse(List.of());
-    if (!only.isEmpty() && !List.of("exercises", "submit").containsAll(names)) {
-      throw new UsageException("--only goes with 'bench exercises' alone, or with 'bench submit'");
+    if (!only.isEmpty() && !List.of("exercises", "submit", "paired").containsAll(names)) {
+      throw new UsageException(
+          "--only goes with 'bench exercises' alone, or with 'bench submit' or 'bench paired'");
     }
+    Optional<Path> baseline = baseline(arguments, names);
     List<String> possible = new ArrayList<>();
     for (String name : names) {
       BenchmarkRunner.lack(name)
@@ -86,7 +90,7 @@ public final class BenchCommand {
       throw new UsageException("--only %s names no coding exercise; name one".formatted(only));
     }
     BenchmarkRunner bench =
-        new BenchmarkRunner(InstallationPaths.folder(), catalogue.get(), chosen);
+        new BenchmarkRunner(InstallationPaths.folder(), catalogue.get(), chosen, baseline);
     try {
       boolean json = arguments.has("--json");
       String report = bench.run(possible, json);
@@ -101,5 +105,20 @@ public final class BenchCommand {
     } catch (IOException | ReflectiveOperationException e) {
       throw new IllegalStateException("a benchmark could not be run", e);
     }
+  }
+
+  private static Optional<Path> baseline(CommandArguments arguments, List<String> names)
+      throws UsageException {
+    Optional<Path> folder = arguments.value("--baseline").map(Path::of);
+    if (folder.isPresent() != names.contains("paired")) {
+      throw new UsageException(
+          "'bench paired' and --baseline go together: bench paired --baseline FOLDER");
+    }
+    if (folder.isPresent() && !Files.isExecutable(folder.get().resolve("faultline"))) {
+      throw new UsageException(
+          "--baseline '%s' has no launcher 'faultline'; name a checkout or an unpacked package"
+              .formatted(folder.get()));
+    }
+    return folder;
   }
 }

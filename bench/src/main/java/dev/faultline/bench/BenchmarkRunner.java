@@ -42,9 +42,10 @@ final class BenchmarkRunner {
           "start");
 
   /// Those that are run only when they are named: two of a made-up job, `exercises` by another
-  /// name, its *Submit* half, one that fills a large database, and one that needs servers.
+  /// name, its *Submit* half, one that fills a large database, one that needs servers, and one that
+  /// needs another build.
   static final List<String> OTHER_NAMES =
-      List.of("verdict", "throughput", "verdicts", "submit", "gradebook", "cluster");
+      List.of("verdict", "throughput", "verdicts", "submit", "gradebook", "cluster", "paired");
 
   private static final String CHROMIUM = "FAULTLINE_CHROMIUM";
   private static final String PORCUPINE = "FAULTLINE_PORCUPINE";
@@ -55,11 +56,15 @@ final class BenchmarkRunner {
   private final CourseCatalogue catalogue;
   private final List<Exercise> chosen;
   private final BenchWorkload work;
+  private final Optional<Path> baseline;
 
   /// @param home the folder of the launcher
   /// @param catalogue whose exercises are the work
   /// @param chosen those that `exercises` hands in
-  BenchmarkRunner(Path home, CourseCatalogue catalogue, List<Exercise> chosen) {
+  /// @param baseline the build that `paired` compares this one with
+  BenchmarkRunner(
+      Path home, CourseCatalogue catalogue, List<Exercise> chosen, Optional<Path> baseline) {
+    this.baseline = baseline;
     this.chosen = List.copyOf(chosen);
     this.home = home;
     this.catalogue = catalogue;
@@ -80,6 +85,9 @@ final class BenchmarkRunner {
               + " and "
               + ClusterBenchmark.REDIS
               + " to their URLs");
+    }
+    if (name.equals("paired") && !Files.exists(PairedGradingBenchmark.PROCESS_STATUS)) {
+      return Optional.of("Linux, which reports the processor time of child processes");
     }
     if (name.equals("linear") && place(PORCUPINE).isEmpty()) {
       return Optional.of(
@@ -105,6 +113,8 @@ final class BenchmarkRunner {
                 new ExerciseGradingBenchmark(home, chosen).run(List.of("run", "submit")));
         case "submit" ->
             figures.addAll(new ExerciseGradingBenchmark(home, chosen).run(List.of("submit")));
+        case "paired" ->
+            figures.addAll(new PairedGradingBenchmark(home, baseline.orElseThrow()).run(chosen));
         case "gradebook" -> figures.addAll(new GradebookBenchmark(home, catalogue).run());
         case "cluster" ->
             figures.addAll(new ClusterBenchmark(home, exercise("paxos/acceptor")).run());

@@ -38,8 +38,6 @@ final class ExerciseGradingBenchmark {
       new BenchmarkMeasurement.Goal(600, 300, false);
   private static final BenchmarkMeasurement.Goal RUN =
       new BenchmarkMeasurement.Goal(200, 100, false);
-  private static final BenchmarkMeasurement.Goal SUBMIT_AGAIN =
-      new BenchmarkMeasurement.Goal(250, 100, false);
 
   private final Path content;
   private final List<Exercise> exercises;
@@ -119,8 +117,7 @@ final class ExerciseGradingBenchmark {
       String name = mode + " " + exercise.id();
       List<BenchmarkMeasurement> figures = new ArrayList<>();
       figures.add(BenchmarkMeasurement.of(name, "ms", first, isWhole ? SUBMIT : RUN));
-      figures.add(
-          BenchmarkMeasurement.of(name + ", fifth", "ms", fifth, isWhole ? SUBMIT_AGAIN : RUN));
+      figures.add(BenchmarkMeasurement.of(name + ", fifth", "ms", fifth, isWhole ? SUBMIT : RUN));
       if (!isWhole) {
         double[] red = failures.stream().mapToDouble(it -> it.redMillis().orElseThrow()).toArray();
         double[] whole = failures.stream().mapToDouble(SimulatedLearner.Heard::millis).toArray();

@@ -12,6 +12,7 @@ import dev.faultline.submission.LowerCaseEnumNames;
 import dev.faultline.submission.PassedStageCount;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionStatus;
+import dev.faultline.submission.UnexecutedLines;
 import dev.faultline.submission.VerdictLocalizedText;
 import dev.faultline.submission.VerdictShareTable;
 import dev.faultline.submission.job.GradingQueueReader;
@@ -175,6 +176,7 @@ final class SubmissionViewFactory {
         0,
         0,
         "",
+        null,
         null);
   }
 
@@ -213,7 +215,8 @@ final class SubmissionViewFactory {
         verdict.steps().used(),
         verdict.steps().budget(),
         advance,
-        output == null ? null : new VerdictView.Output(words.title(output), output.text()));
+        output == null ? null : new VerdictView.Output(words.title(output), output.text()),
+        UnexecutedLines.of(verdict, submission.files(), words).orElse(null));
   }
 
   private static @Nullable CounterexampleView counterexample(

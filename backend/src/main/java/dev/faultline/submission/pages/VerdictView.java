@@ -1,5 +1,6 @@
 package dev.faultline.submission.pages;
 
+import dev.faultline.submission.UnexecutedLines;
 import dev.faultline.submission.run.CounterexampleView;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 ///   none was
 /// @param stepsUsed the most that one run used, of `stepsBudget`
 /// @param output what the strategy printed, if anything
+/// @param unexecuted the lines that a pass does not cover, if any
 public record VerdictView(
     String kind,
     String reason,
@@ -30,7 +32,8 @@ public record VerdictView(
     long stepsUsed,
     long stepsBudget,
     String advance,
-    @Nullable Output output) {
+    @Nullable Output output,
+    @Nullable UnexecutedLines unexecuted) {
 
   public VerdictView {
     compile = List.copyOf(compile);
@@ -52,6 +55,7 @@ public record VerdictView(
         stepsUsed,
         stepsBudget,
         advance,
+        null,
         null);
   }
 
