@@ -49,11 +49,11 @@ stages:
   - title: { zh: 消息丢失与网络分区, en: Lost messages and partitions }
     task:
       zh: |
-        消息（包括发给自己的）可能丢失、重复、乱序，延迟多久都有可能。网络可能任意分区，也可能只断一个方向。故障期间，`onTimeout` 随时会来，定时器也可能迟到。
+        消息（包括发给自己的）可能丢失、重复、乱序，延迟可达几分钟。网络可能任意分区，也可能只断一个方向。故障期间，`onTimeout` 随时会来，定时器也可能迟到。
 
         一组节点都在运行，而且彼此新发的消息 2 毫秒内送达，就称它们是**健康**的。
       en: |
-        Messages can be lost, duplicated, reordered or delayed by any amount, including messages to yourself. The network can be partitioned in any way, even in one direction. During faults, `onTimeout` can come at any moment, and timers can be late.
+        Messages can be lost, duplicated, reordered or delayed by minutes, including messages to yourself. The network can be partitioned in any way, even in one direction. During faults, `onTimeout` can come at any moment, and timers can be late.
 
         A group of nodes is **healthy** if all of them are up and new messages between them arrive within 2 ms.
     rules:

@@ -113,9 +113,9 @@ stages:
   - title: { zh: 长时间故障与缺货, en: Long outages and empty stock }
     task:
       zh: |
-        故障可能持续任意长的时间，库存也可能不足。进货时没有通知，也可能永远不进货。到时限时库存仍然不够的订单可以继续等待，收不收款都行。只要还有这样的订单，就可以继续发消息。
+        故障可能持续任意长的时间（最长测到 1 小时），库存也可能不足。进货时没有通知，也可能永远不进货。到时限时库存仍然不够的订单可以继续等待，收不收款都行。只要还有这样的订单，就可以继续发消息。
       en: |
-        Faults can last for any length of time, and the stock can run out. It may be replenished without notice, or never. If there are still too few books for an order, it may wait beyond the deadline, and you may keep sending messages. You may credit the merchant before or after that order ships.
+        Faults can last for any time (tested up to an hour), and the stock can run out. It may be replenished without notice, or never. If there are still too few books for an order, it may wait beyond the deadline, and you may keep sending messages. You may credit the merchant before or after that order ships.
     rules:
       - property: all-or-nothing
         zh: 等货的订单不能使其他订单超过时限。

@@ -63,8 +63,8 @@ stages:
         zh: 分支没有冻结的资源时，不能为它释放或扣减。
         en: Neither release nor consume for a branch that has no reservation.
       - property: tcc-awaits-decision
-        zh: Cancel 到达之后才能释放，等多久都一样。
-        en: Release a reservation only after its Cancel has arrived, however long that takes.
+        zh: Cancel 到达之后才能释放，等多久都一样（最长测到 10 天）。
+        en: Release a reservation only after its Cancel has arrived, however long that takes (tested up to 10 days).
     hints:
       - zh: |
           `db.reserved()` 是所有订单的总数。让 Try 以订单号为键写一条记录，Cancel 先查它。

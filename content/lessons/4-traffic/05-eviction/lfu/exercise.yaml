@@ -45,8 +45,8 @@ stages:
         Keys are now requested repeatedly, in loops, scans and skewed workloads.
     rules:
       - property: exact
-        zh: 每次命中，这个键的计数加 1。计数没有上限，也不衰减。
-        en: Each hit adds 1 to its key's count. Counts have no upper limit, and never decay.
+        zh: 每次命中，这个键的计数加 1。计数没有上限（最大测到约 80,000），也不衰减。
+        en: Each hit adds 1 to its key's count. Counts have no upper limit (tested to about 80,000), and never decay.
     hints:
       - zh: |
           命中还会改变平局时的顺序。在 `onHit` 里先 `remove` 这个键，再带着新的计数 `put` 回去。

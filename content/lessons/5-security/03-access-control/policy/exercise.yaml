@@ -43,8 +43,8 @@ stages:
         Roles can now inherit from other roles. `model.juniorsOf(role)` lists only the direct juniors.
     rules:
       - property: access-granted
-        zh: 用户还拥有其角色的所有下级角色，不论相隔多少层。
-        en: A user also holds all juniors of their roles, at any depth.
+        zh: 用户还拥有其角色的所有下级角色，不论相隔多少层（最多测到 5 层）。
+        en: A user also holds all juniors of their roles, at any depth (tested up to 5).
     hints:
       - zh: 写一个辅助方法，用图搜索收集所有可达的角色，并记录访问过的角色。第 4 阶段还会用到它。
         en: Write a helper that collects all reachable roles with a graph search, and remembers which it has visited. You need it again in stage 4.

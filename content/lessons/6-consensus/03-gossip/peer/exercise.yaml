@@ -19,9 +19,9 @@ stages:
   - title: { zh: 传播更新, en: Spread updates }
     task:
       zh: |
-        每个键只写一次，没有删除和崩溃。消息可能丢失、重复、延迟和乱序，分区可能持续任意长的时间。每个周期把整张表发给一个随机的邻居就够了。
+        每个键只写一次，没有删除和崩溃。消息可能丢失、重复、延迟和乱序，分区可能持续几分钟。每个周期把整张表发给一个随机的邻居就够了。
       en: |
-        Each key is put once, and there are no deletes or crashes. Messages can be lost, duplicated, delayed and reordered, and partitions can last for any time. It is enough to send your whole map to one random peer on every tick.
+        Each key is put once, and there are no deletes or crashes. Messages can be lost, duplicated, delayed and reordered, and partitions can last minutes. It is enough to send your whole map to one random peer on every tick.
     rules:
       - property: own-writes
         zh: "`put` 或 `delete` 返回时，本节点的 `get` 必须反映这次写入。"

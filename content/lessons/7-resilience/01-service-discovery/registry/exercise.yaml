@@ -38,9 +38,9 @@ stages:
   - title: { zh: 注销, en: Deregistration }
     task:
       zh: |
-        实例下线时会注销。消息可能任意迟到，所以心跳可能在注销之后才到达，第一次心跳也不例外。
+        实例下线时会注销。消息可能任意迟到（最长测到 1 小时），所以心跳可能在注销之后才到达，第一次心跳也不例外。
       en: |
-        Instances now deregister when they shut down. Messages can be arbitrarily late, so a heartbeat can arrive after the deregistration. This includes the first heartbeat.
+        Instances now deregister when they shut down. Messages can be arbitrarily late (tested up to an hour), so a heartbeat can arrive after the deregistration. This includes the first heartbeat.
     rules:
       - property: registry-deregistered
         zh: 一个化身注销之后，不再列出它，也不再接受它的心跳。
