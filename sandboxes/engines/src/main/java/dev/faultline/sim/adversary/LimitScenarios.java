@@ -3,10 +3,12 @@ package dev.faultline.sim.adversary;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The scenarios with which the fuzzer reaches limits in a strategy's code, such as a table of 128
@@ -80,16 +82,26 @@ public record LimitScenarios(List<Sized> sized, List<WithValues> values) {
     return new LimitScenarios(sized, append(values, generator));
   }
 
-  /// For learners: the largest size of each unit, one sentence each.
+  /// For learners: the largest size of each unit, one phrase each. Outages and delays may differ by
+  /// orders of magnitude, so durations are given as a range.
   public List<Sentence> describe() {
-    Map<Unit, Integer> largest = new TreeMap<>();
-    sized.forEach(scenario -> largest.merge(scenario.unit(), scenario.max(), Math::max));
-    return largest.entrySet().stream()
-        .map(it ->
-            Sentence.of(
-                "scale." + it.getKey().name().toLowerCase(Locale.ROOT),
-                String.format(Locale.ROOT, "%,d", it.getValue())))
-        .toList();
+    Map<Unit, IntSummaryStatistics> sizes =
+        sized.stream()
+            .collect(
+                Collectors.groupingBy(
+                    Sized::unit, TreeMap::new, Collectors.summarizingInt(Sized::max)));
+    return sizes.entrySet().stream().map(it -> describe(it.getKey(), it.getValue())).toList();
+  }
+
+  private static Sentence describe(Unit unit, IntSummaryStatistics sizes) {
+    String key = "scale." + unit.name().toLowerCase(Locale.ROOT);
+    return unit == Unit.SECONDS && sizes.getMin() < sizes.getMax()
+        ? Sentence.of(key + ".range", grouped(sizes.getMin()), grouped(sizes.getMax()))
+        : Sentence.of(key, grouped(sizes.getMax()));
+  }
+
+  private static String grouped(int number) {
+    return String.format(Locale.ROOT, "%,d", number);
   }
 
   private static <T> List<T> append(List<T> list, T last) {

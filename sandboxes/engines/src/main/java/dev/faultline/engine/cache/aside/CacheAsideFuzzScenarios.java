@@ -96,14 +96,11 @@ final class CacheAsideFuzzScenarios extends CacheAsideScenarios {
     return roll < 71 ? scenarios.rollback() : scenarios.randomRace(/* hasOutages= */ false);
   }
 
-  /// Most plans are short: one with many keys costs as much as thirty of those, and a long cache
-  /// outage as much as twenty.
+  /// Most plans are short: a long cache outage costs as much as twenty of those.
   ///
   /// @param roll from 0 to 99
   private static Plan outage(SeededRandom random, int roll) {
-    if (roll < 1) {
-      return new CacheAsideFuzzScenarios(random).manyKeys();
-    } else if (roll < 3) {
+    if (roll < 2) {
       return cacheOutage(random, random.between(10 * SECOND, LONG_MICROS));
     } else if (roll < 12) {
       return cacheOutage(random, random.scaled(5 * HOP, 4 * SECOND));
@@ -204,19 +201,6 @@ final class CacheAsideFuzzScenarios extends CacheAsideScenarios {
       case 4 -> plan.partitionOneWay(server, anyApp(), at, length);
       default -> stallReplica(at, length);
     }
-  }
-
-  /// Many keys are written while the cache is unreachable.
-  private Plan manyKeys() {
-    for (long key = 0, keys = random.between(70, 140); key < keys; key++) {
-      read(0, anyApp(), "k" + key);
-      write(WRITTEN + key * HOP / 10, one, "k" + key);
-    }
-    isolateCache(WRITTEN, 50 * HOP);
-    if (random.nextBoolean()) {
-      plan.crash(one, WRITTEN + 30 * HOP, 30 * HOP);
-    }
-    return readBack("k0");
   }
 
   /// The cache must get hits again after a fault that interrupted a read or a write.

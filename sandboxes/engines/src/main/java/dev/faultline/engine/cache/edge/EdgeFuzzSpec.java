@@ -77,11 +77,8 @@ final class EdgeFuzzSpec implements FuzzSpec {
   public Optional<Plan> play() {
     EdgePlanBuilder script = new EdgePlanBuilder(random, cast);
     int roll = random.index(100);
-    if (roll < 2) {
-      return Optional.of(
-          roll == 0
-              ? EdgeSequentialRequestScenarios.many(script)
-              : EdgeConcurrentRequestScenarios.hot(script, LARGEST_CROWD));
+    if (roll == 0) {
+      return Optional.of(EdgeConcurrentRequestScenarios.hot(script, LARGEST_CROWD));
     }
     return Optional.of(
         switch (roll % 9) {

@@ -50,7 +50,7 @@ final class EdgeLimits {
             (random, count) -> copies(script(random), "GET /hello x-", count))
         .sized(Unit.REQUESTS, MAX_REQUESTS, EdgeLimits::concurrent)
         .sized(Unit.REQUESTS, MAX_REQUESTS, EdgeLimits::hits)
-        .sized(Unit.REQUESTS, MAX_PURGES, EdgeLimits::purges)
+        .sized(Unit.FAULTS, MAX_PURGES, EdgeLimits::purges)
         .lasting(MAX_SECONDS, EdgeLimits::idle)
         .withValues(EdgeLimits::urls)
         .withValues(EdgeLimits::lifetimes);

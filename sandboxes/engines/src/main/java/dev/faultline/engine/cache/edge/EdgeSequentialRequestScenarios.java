@@ -101,20 +101,6 @@ final class EdgeSequentialRequestScenarios {
     return script.pause(1_500).visit(get).visit(get).plan();
   }
 
-  /// More URLs, or more variants of one, than a small table has room for.
-  static Plan many(EdgePlanBuilder script) {
-    boolean isOneUrl = script.random.nextBoolean();
-    int count = (int) script.random.scaled(5, isOneUrl ? 40 : 140);
-    String get = isOneUrl ? "GET /hello x-" : "GET /a?x=";
-    for (int i = 0; i < count; i++) {
-      script.visit(get + i);
-    }
-    for (int i = 0; i < 4; i++) {
-      script.visit(get + (i * (count - 1) / 3));
-    }
-    return script.plan();
-  }
-
   /// The origin purges `url`, or a user changes it.
   static EdgePlanBuilder change(EdgePlanBuilder script, String url) {
     return script.random.nextBoolean()

@@ -21,7 +21,7 @@ import java.util.List;
 /// The long and wide runs of the outbox role.
 final class OutboxLimits {
   /// The task says that a run may have hundreds of orders.
-  private static final int MAX_ORDERS = 900;
+  private static final int MAX_ORDERS = 560;
 
   /// Orders that wait for stock are retried until the run ends, so there are fewer of them.
   private static final int MAX_WAITING = 300;

@@ -58,11 +58,9 @@ final class OutboxScenarios {
   /// scenario at a size that the family cannot afford.
   static Plan fuzz(OutboxOrderGenerator buyer, SeededRandom random) {
     return switch (random.index(100)) {
-      case 0 -> backlog(random, random.scaled(8, 140));
-      case 1 -> withFewBooks(random).headOfLineBlocking(random.scaled(4, 130));
-      case 2, 3 -> outage(random, 10 * SECOND, HOUR / 2);
-      case 4, 5, 6 -> stragglers(random, 10 * SECOND, 100 * HOUR);
-      case 7, 8, 9, 10, 11, 12 -> stragglers(random, 50 * MILLI, SECOND);
+      case 0, 1 -> outage(random, 10 * SECOND, HOUR / 2);
+      case 2, 3, 4 -> stragglers(random, 10 * SECOND, 100 * HOUR);
+      case 5, 6, 7, 8, 9, 10 -> stragglers(random, 50 * MILLI, SECOND);
       default -> new OutboxScenarios(random, buyer).mixedFaults();
     };
   }

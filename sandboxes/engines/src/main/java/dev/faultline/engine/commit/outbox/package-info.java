@@ -30,8 +30,8 @@
 ///
 /// - The order of events and refunds are not modelled.
 /// - Scenario families wait up to 90 s and place up to about 560 orders. The fuzzer makes outages
-///   last up to 30 minutes and delays messages by up to 100 hours. A strategy that forgets orders
-///   or stops retrying beyond these bounds passes.
+///   last up to an hour and delays messages by up to 100 hours. A strategy that forgets orders or
+///   stops retrying beyond these bounds passes.
 /// - The fuzzer's long runs end early for a strategy that polls every few milliseconds, so only the
 ///   families' bounds apply to it.
 ///

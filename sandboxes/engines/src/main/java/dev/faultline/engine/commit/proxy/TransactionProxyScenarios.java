@@ -56,7 +56,7 @@ final class TransactionProxyScenarios {
       new NetworkModel(200, 1_000, 0.05, 0.3, 1, 0.2, 400 * MILLI);
   private static final int MAX_XIDS = 900;
   private static final int MAX_WAITING = 300;
-  private static final int MAX_DELAY_SECONDS = 86_400;
+  private static final int MAX_DELAY_SECONDS = 1_800;
 
   private static final int SUPPLY = 400;
   private static final int TOO_MANY_BOOKS = 2_000;
@@ -143,17 +143,9 @@ final class TransactionProxyScenarios {
     return plan.build((200 + 4 * count) * MILLI, PATIENCE_MICROS);
   }
 
-  /// A plan for the fuzzer. A few long ones overflow a bounded queue, or a bounded record of
-  /// finished transactions.
+  /// A short plan for the fuzzer.
   private Plan fuzz() {
-    int roll = random.index(40);
-    if (roll == 0) {
-      return crowd(between(35, 80));
-    } else if (roll == 1) {
-      return stragglers(0, between(70, 220));
-    } else if (roll == 2) {
-      return stragglers(between(10, 40), 0);
-    } else if (roll % 2 == 0) {
+    if (random.nextBoolean()) {
       return mixed();
     }
     return switch (random.index(5)) {

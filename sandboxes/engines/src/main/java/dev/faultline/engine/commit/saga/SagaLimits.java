@@ -36,9 +36,11 @@ final class SagaLimits {
     FuzzSpecFactory orders =
         random -> SagaRole.workload(random, SagaScenarios.RICH, SagaOrderGenerator::plainOrRefused);
     WorkloadLimits limits = new WorkloadLimits(orders, 15 * MILLI, 0, links);
+    // Recovery after faster restarts could exceed the task's request rate.
+    WorkloadLimits rarer = new WorkloadLimits(orders, 30 * MILLI, 0, links);
     return limits
         .scenarios(MAX_ORDERS, MAX_ORDERS, MAX_SECONDS, MAX_SECONDS)
-        .sized(Unit.RESTARTS, MAX_ORDERS, limits::restarts)
+        .sized(Unit.RESTARTS, MAX_ORDERS, rarer::restarts)
         .sized(Unit.REQUESTS, MAX_ORDERS, SagaLimits::behindSlowOrder)
         .lasting(MAX_SECONDS, (random, micros) -> blocked(random, micros, true))
         .lasting(MAX_SECONDS, (random, micros) -> blocked(random, micros, false));

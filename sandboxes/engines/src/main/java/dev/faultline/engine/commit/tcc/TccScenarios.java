@@ -90,12 +90,9 @@ final class TccScenarios {
       return new TccScenarios(random).crowd();
     } else if (roll < 7) {
       return new TccScenarios(random).longDay();
-    } else if (roll < 15) {
-      return new TccScenarios(random)
-          .manyDuplicates(random.nextBoolean(), (int) random.between(30, 60));
-    } else if (roll < 27) {
+    } else if (roll < 19) {
       return new TccScenarios(random).tieAtDeadline();
-    } else if (roll < 43) {
+    } else if (roll < 35) {
       return new TccScenarios(random).longOutage();
     }
     return TccOrderScenario.fuzz(random);

@@ -101,7 +101,7 @@ final class LockManagerLimits {
     return script.by(count + 3, "write 0", "commit").by(1, "read 0", "commit").plan(1);
   }
 
-  /// The usual workload with unusual keys and ids. Scans that reach the last key may be unbounded.
+  /// The usual workload with unusual keys and ids. Some scans extend to the table's end.
   private static Plan values(SeededRandom random, ValueDictionary dictionary) {
     TreeSet<Integer> distinct = new TreeSet<>();
     while (distinct.size() < FEW_KEYS) {
@@ -109,7 +109,7 @@ final class LockManagerLimits {
     }
     List<Integer> keys = List.copyOf(distinct);
     int stride = (int) dictionary.pick(random, 1, MAX_ID_STRIDE);
-    int end = random.oneIn(3) ? Integer.MAX_VALUE : keys.getLast();
+    int end = random.oneIn(3) ? Ask.MAX_KEY : keys.getLast();
     LockWorkload workload = new LockWorkload(random, FEW_KEYS, 3, LockWorkload.Habit.SEARCHING);
     DatabaseScript script = new DatabaseScript();
     for (int i = 0; i < 40; i++) {

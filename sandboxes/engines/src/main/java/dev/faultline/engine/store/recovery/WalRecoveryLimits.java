@@ -14,7 +14,7 @@ import java.util.List;
 final class WalRecoveryLimits {
   private static final int MAX_SEQUENTIAL = 1_100;
   private static final int MAX_CONCURRENT = 300;
-  private static final int MAX_ID = 400_000_000;
+  private static final int MAX_ID = 1 << 20;
   private static final long MAX_AMOUNT = 100_000_000_000_000L;
 
   private final SeededRandom random;

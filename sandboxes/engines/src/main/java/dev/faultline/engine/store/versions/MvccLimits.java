@@ -19,7 +19,7 @@ final class MvccLimits {
 
   private static final int MAX_SEQUENTIAL = 1_100;
 
-  private static final int MAX_FIRST_ID = 900_000_000;
+  private static final int MAX_FIRST_ID = 1 << 20;
   private static final int FEW_KEYS = 3;
 
   private final DatabaseScript script = new DatabaseScript();

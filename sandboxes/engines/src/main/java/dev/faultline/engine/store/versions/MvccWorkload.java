@@ -64,15 +64,6 @@ final class MvccWorkload {
     return this;
   }
 
-  /// All of a transaction that changes a row which is nobody else's, while the others stand still.
-  List<String> passerBy() {
-    int transaction = ++last;
-    return List.of(
-        MvccRequest.begin(transaction, level()),
-        "T" + transaction + " write " + keys * apart,
-        "T" + transaction + " commit");
-  }
-
   /// What somebody wants next.
   Operation next(long atMicros) {
     return new Operation(atMicros, DatabasePlanFactory.NODE, what());
