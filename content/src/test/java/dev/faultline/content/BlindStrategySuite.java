@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BlindStrategySuite {
 
   private static final Path ARCHIVES = Path.of("src", "test", "resources", "tried");
-  private static final GradingSecret SECRET = GradingSecret.ofHex("0".repeat(63) + "1");
+  static final GradingSecret SECRET = GradingSecret.ofHex("0".repeat(63) + "1");
 
   /// Some "wrong" strategies do what the task allows. The lowest rate in `docs/trust.md` is 85 %.
   private static final double MIN_CATCH_RATE = 0.8;
@@ -124,7 +124,7 @@ class BlindStrategySuite {
     return ARCHIVES.resolve(id.replace('/', '-') + "-" + kind + ".zip");
   }
 
-  private static List<SourceFile> strategies(Path archive) throws IOException {
+  static List<SourceFile> strategies(Path archive) throws IOException {
     List<SourceFile> strategies = new ArrayList<>();
     try (FileSystem zip = FileSystems.newFileSystem(archive);
         Stream<Path> entries = Files.list(zip.getPath("/"))) {
