@@ -108,6 +108,12 @@ class SolvingTest {
 
     assertThat(panel.find(".unexecuted summary")).containsText("Untested lines (1)");
     assertThat(panel.find(".unexecuted pre")).containsText("IO.println(\"<i>never</i>\");");
+
+    panel.find(".sharing button").click();
+    Visitor stranger = visitor.stranger();
+    stranger.open(panel.find(".sharing a").getAttribute("href"));
+    assertThat(stranger.page().locator(".outcome")).isVisible();
+    assertThat(stranger.page().locator(".unexecuted")).hasCount(0);
   }
 
   @Test

@@ -8,16 +8,28 @@ import java.util.TreeSet;
 /// the edges of the integer types.
 public final class ValueDictionary {
   /// For code whose constants are unknown.
-  public static final ValueDictionary EDGES_ONLY = new ValueDictionary(List.of());
+  public static final ValueDictionary EDGES_ONLY = new ValueDictionary(List.of(), false);
 
   private static final List<Long> EDGES =
       List.of(0L, 1L << 5, 1L << 6, 1L << 7, 1L << 8, 1L << 15, 1L << 16, 1L << 31, 1L << 32);
 
   private final List<Long> constants;
+  private final boolean isOfMeteredCode;
 
   /// @param constants in any order, with or without duplicates
   public ValueDictionary(List<Long> constants) {
+    this(constants, true);
+  }
+
+  private ValueDictionary(List<Long> constants, boolean isOfMeteredCode) {
     this.constants = List.copyOf(new TreeSet<>(constants));
+    this.isOfMeteredCode = isOfMeteredCode;
+  }
+
+  /// Whether the code was instrumented, so that an endless loop ends with the step budget. In a
+  /// downloaded project it was not.
+  public boolean isOfMeteredCode() {
+    return isOfMeteredCode;
   }
 
   /// The code's constants in ascending order.

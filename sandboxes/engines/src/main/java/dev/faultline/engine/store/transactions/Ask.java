@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
 /// @param from the first key, and the last one where it is no search; of no use in a commit
 public record Ask(int transaction, Kind kind, int from, int to) implements Payload {
 
-  /// The highest key that a row can have.
+  /// The highest key that a row can have. Only a search can go beyond it, to `Integer.MAX_VALUE`.
   public static final int MAX_KEY = 999;
 
   private static final Pattern TEXT =
       Pattern.compile(
-          "T(\\d{1,9}) (?:(read|write|delete) (\\d{1,3})|search (\\d{1,3})-(\\d{1,3})|commit)");
+          "T(\\d{1,9}) (?:(read|write|delete) (\\d{1,3})|search (\\d{1,3})-(\\d{1,3}|2147483647)|commit)");
 
   /// What is asked for.
   public enum Kind {
@@ -81,6 +81,11 @@ public record Ask(int transaction, Kind kind, int from, int to) implements Paylo
 
   private String verb() {
     return kind.name().toLowerCase(Locale.ROOT);
+  }
+
+  /// The last key of its range that a row can have.
+  public int lastRow() {
+    return Math.min(to, MAX_KEY);
   }
 
   /// What has to be locked for it.

@@ -60,7 +60,7 @@ public final class TableRows {
     return switch (ask.kind()) {
       case READ, SEARCH -> {
         List<Written> seen = new ArrayList<>();
-        for (int key = ask.from(); key <= ask.to(); key++) {
+        for (int key = ask.from(); key <= ask.lastRow(); key++) {
           seen.add(newest(key));
         }
         deeds.add(new Deed(ask, List.copyOf(seen), false));

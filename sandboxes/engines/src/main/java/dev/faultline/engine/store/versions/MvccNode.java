@@ -113,7 +113,7 @@ final class MvccNode extends StrategyAdapter {
 
   private void read(Ask ask, MvccTransaction life) {
     List<Written> seen = new ArrayList<>();
-    for (int key = ask.from(); key <= ask.to(); key++) {
+    for (int key = ask.from(); key <= ask.lastRow(); key++) {
       List<Written> chain = chains.of(key);
       beforeCallback("onRead");
       int index = strategy.onRead(life.transaction(), key, versions(key));
