@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 /// Every correct strategy must pass, and every wrong one must get a verdict.
 class BlindTrialSuite {
 
-  private static final Path ARCHIVES = Path.of(System.getProperty("trial", "src/test/resources/trial"));
+  private static final Path ARCHIVES =
+      Path.of(System.getProperty("trial", "src/test/resources/trial"));
 
   private enum Result {
     FAILS_FIRST_VERDICT,
@@ -53,10 +54,15 @@ class BlindTrialSuite {
       return;
     }
     for (SourceFile strategy : BlindStrategySuite.strategies(archive)) {
-      Submission submission = new Submission(exercise.spec(), List.of(strategy), Submission.Mode.SUBMIT);
-      Verdict first = judge.judge(submission, BlindStrategySuite.SECRET, GradingProgressListener.NONE);
+      Submission submission =
+          new Submission(exercise.spec(), List.of(strategy), Submission.Mode.SUBMIT);
+      Verdict first =
+          judge.judge(submission, BlindStrategySuite.SECRET, GradingProgressListener.NONE);
       boolean passedFirst = first.verdict() == Verdict.Kind.PASSED;
-      Verdict last = passedFirst ? judge.lookAgain(submission, BlindStrategySuite.SECRET, first).orElse(null) : first;
+      Verdict last =
+          passedFirst
+              ? judge.lookAgain(submission, BlindStrategySuite.SECRET, first).orElse(null)
+              : first;
       Result result =
           switch (last == null ? Verdict.Kind.INCONCLUSIVE : last.verdict()) {
             case PASSED -> Result.PASSES;
