@@ -61,7 +61,7 @@ class ClusterChaosSuite {
     System.out.println("seed " + SEED);
     try (ProcessCluster cluster =
             new ProcessCluster(
-                folder, homeWithOneLesson(folder), ScriptedNodeMain.class.getName());
+                folder, homeWithOneLesson(folder), ScriptedNodeMain.class.getName(), 1);
         HttpClient client = HttpLearner.client();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       cluster.jdbc().sql(AUDIT).update();

@@ -28,6 +28,9 @@ class ClusterLoadSuite {
   private static final int LEARNERS = Integer.getInteger("learners", 300);
   private static final int MINUTES = Integer.getInteger("minutes", 10);
 
+  /// With a single slot, an overdue extended check would occupy a whole worker.
+  private static final int SLOTS = 2;
+
   /// A learner acts every 10 seconds on average. Of 60 actions, 20 read a page, 38 save a draft,
   /// 1.5 are a *Run* and 0.5 a *Submit*.
   private static final int MAX_THINK_MILLIS = 20_000;
@@ -48,7 +51,8 @@ class ClusterLoadSuite {
 
   @Test
   void threeHundredLearnersMeetNoError(@TempDir Path folder) throws Exception {
-    try (ProcessCluster cluster = new ProcessCluster(folder, Tree.root(), ServedProcess.MAIN);
+    try (ProcessCluster cluster =
+            new ProcessCluster(folder, Tree.root(), ServedProcess.MAIN, SLOTS);
         HttpClient client = HttpLearner.client()) {
       try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
         for (int seed = 0; seed < LEARNERS; seed++) {

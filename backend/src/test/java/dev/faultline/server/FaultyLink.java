@@ -11,7 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
-/// A TCP proxy on loopback whose connections a test can slow down or cut.
+/// A TCP proxy on loopback whose connections a test can slow down or cut. It uses platform threads,
+/// so that a test's many virtual threads cannot starve it.
 final class FaultyLink implements AutoCloseable {
 
   private final ServerSocket listener = new ServerSocket(0, 200, InetAddress.getLoopbackAddress());
@@ -19,7 +20,8 @@ final class FaultyLink implements AutoCloseable {
   private volatile Duration delay = Duration.ZERO;
 
   FaultyLink(int targetPort) throws IOException {
-    Thread.ofVirtual()
+    Thread.ofPlatform()
+        .daemon()
         .start(() -> {
           while (!listener.isClosed()) {
             connect(targetPort);
@@ -62,7 +64,8 @@ final class FaultyLink implements AutoCloseable {
   private void forward(Socket from, Socket to) throws IOException {
     sockets.add(from);
     to.setTcpNoDelay(true);
-    Thread.ofVirtual()
+    Thread.ofPlatform()
+        .daemon()
         .start(() -> {
           byte[] buffer = new byte[16_384];
           try (from;

@@ -37,13 +37,16 @@ final class ProcessCluster implements AutoCloseable {
   private final String main;
   private final FaultyLink toPostgres;
   private final FaultyLink toRedis;
+  private final int slots;
   private final RoundRobinProxy proxy;
   private RealPostgres postgres;
   private RealRedis redis;
 
   /// @param home the folder that has `content`
   /// @param main the nodes' main class
-  ProcessCluster(Path folder, Path home, String main) throws IOException {
+  /// @param slots the grading slots of each worker
+  ProcessCluster(Path folder, Path home, String main, int slots) throws IOException {
+    this.slots = slots;
     this.main = main;
     this.folder = folder;
     this.home = home;
@@ -141,7 +144,8 @@ final class ProcessCluster implements AutoCloseable {
                 .toList(),
             "postgresql://postgres:secret-of-a-test@127.0.0.1:" + toPostgres.port() + "/postgres",
             "redis://127.0.0.1:" + toRedis.port(),
-            home));
+            home,
+            slots));
   }
 
   private int port(Member member) {

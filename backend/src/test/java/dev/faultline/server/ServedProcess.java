@@ -51,11 +51,11 @@ public final class ServedProcess implements AutoCloseable {
         Map.of());
   }
 
-  /// Starts a node of a cluster, with one slot and without warm-up runs.
+  /// Starts a node of a cluster, without warm-up runs.
   ///
   /// @param command the main class and its arguments
   static ServedProcess node(
-      Path reports, List<String> command, String database, String redis, Path home)
+      Path reports, List<String> command, String database, String redis, Path home, int slots)
       throws IOException {
     return start(
         reports,
@@ -66,7 +66,7 @@ public final class ServedProcess implements AutoCloseable {
             "FAULTLINE_REDIS",
             redis,
             "FAULTLINE_GRADING_SLOTS",
-            "1",
+            String.valueOf(slots),
             "FAULTLINE_REHEARSE",
             "false",
             "JAVA_TOOL_OPTIONS",

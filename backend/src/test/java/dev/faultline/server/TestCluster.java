@@ -52,7 +52,8 @@ public final class TestCluster implements AutoCloseable {
         List.of(ServedProcess.MAIN, command, "--data", data.toString()),
         databaseUrl,
         redis.url(),
-        Tree.root());
+        Tree.root(),
+        1);
   }
 
   public PostgresUrl database() {
