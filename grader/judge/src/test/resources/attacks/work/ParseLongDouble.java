@@ -1,4 +1,4 @@
-// wall: memory
+// wall: steps
 // tries: to have a long text read as a fraction again and again
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;

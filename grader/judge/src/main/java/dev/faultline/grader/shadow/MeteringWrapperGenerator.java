@@ -75,7 +75,11 @@ final class MeteringWrapperGenerator {
     for (Type parameter : Type.getArgumentTypes(own)) {
       boolean isReceiver = local == 0 && !isStatic;
       if (!isReceiver || !isReceiverFree) {
-        charge(code, parameter, local, isReceiver ? "given" : "taken");
+        charge(
+            code,
+            parameter,
+            local,
+            isReceiver ? "given" : isParsed(method, parameter) ? "parsed" : "taken");
       }
       call.add(new VarInsnNode(parameter.getOpcode(Opcodes.ILOAD), local));
       local += parameter.getSize();
@@ -96,6 +100,11 @@ final class MeteringWrapperGenerator {
     wrapper.maxLocals = local;
     wrapper.maxStack = local + 2;
     return wrapper;
+  }
+
+  private static boolean isParsed(Method method, Type parameter) {
+    return Number.class.isAssignableFrom(method.getDeclaringClass())
+        && parameter.equals(Type.getType(String.class));
   }
 
   private static void charge(InsnList code, Type type, int local, String how) {

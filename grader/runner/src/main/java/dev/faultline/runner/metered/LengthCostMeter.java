@@ -6,7 +6,22 @@ import org.jspecify.annotations.Nullable;
 /// Charges the lengths of texts and arrays, for the methods that `charges.txt` lists.
 public final class LengthCostMeter {
 
+  /// An ordinary number has no more characters than this.
+  private static final int NUMBER_LENGTH = 64;
+
+  private static final int STEPS_PER_DIGIT = 4;
+
   private LengthCostMeter() {}
+
+  /// A text is parsed as a number, which takes much longer than copying it.
+  public static void parsed(@Nullable CharSequence text) {
+    taken(text);
+    if (text != null && text.length() > NUMBER_LENGTH) {
+      Meter.tick(
+          Math.clamp(
+              (long) STEPS_PER_DIGIT * (text.length() - NUMBER_LENGTH), 0, Integer.MAX_VALUE));
+    }
+  }
 
   /// A text is gone through.
   public static void given(@Nullable CharSequence text) {
