@@ -139,9 +139,9 @@ class JdkSubsetTest {
   }
 
   private static Supplier<?> metered(String source) {
-    Supplier<?> sample = Compiled.load(Compiled.metered(source));
+    // Before the constructor runs: an earlier test may have used up the budget.
     Meter.begin(100_000_000);
-    return sample;
+    return Compiled.load(Compiled.metered(source));
   }
 
   private static String source(String body) {
