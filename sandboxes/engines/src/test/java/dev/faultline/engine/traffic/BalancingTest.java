@@ -19,6 +19,7 @@ import dev.faultline.sim.flow.TrafficScript;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// The roles `connections` and `requests`, and what their lesson says of them.
@@ -70,6 +71,24 @@ class BalancingTest {
         }
       }
     }
+  }
+
+  @Test
+  void fuzzerFailsMoreThanTwoServersAtOnce() {
+    SeededRandom random = SeededRandom.stream(3, RandomStreamName.of("test"));
+    FlowRole<?> role = ENGINE.flow("requests");
+
+    List<TrafficScript> correlated =
+        Stream.generate(() -> role.storm(random, false))
+            .limit(40)
+            .filter(
+                it -> it.troubles().stream().filter(fault -> fault.fromMillis() == 0).count() > 2)
+            .filter(it -> it.troubles().stream().map(FlowFault::kind).distinct().count() == 1)
+            .toList();
+
+    assertThat(correlated)
+        .hasSizeGreaterThan(2)
+        .allSatisfy(it -> assertThat(ENGINE.film(role.id(), it, role::plain).ending()).isEmpty());
   }
 
   @Test

@@ -27,14 +27,12 @@ final class CircuitBreakerLimits {
   private static final int MAX_SECONDS = 105;
 
   private static final int FLAP_MILLIS = 5_000;
-  private static final int MAX_GAPS = TrafficScript.MAX_TROUBLES - 2;
 
   private CircuitBreakerLimits() {}
 
   static LimitScenarios scenarios() {
     return LimitScenarios.NONE
         .sized(Unit.FAULTS, MAX_SECONDS * 1_000 / FLAP_MILLIS, CircuitBreakerLimits::flapping)
-        .sized(Unit.FAULTS, MAX_GAPS, CircuitBreakerLimits::intermittent)
         .sized(Unit.REQUESTS, MAX_RATE * MAX_SECONDS, CircuitBreakerLimits::history)
         .lasting(
             MAX_SECONDS,
@@ -53,19 +51,6 @@ final class CircuitBreakerLimits {
           script.with(QueueingStationHealth.DOWN.strikes(0, 1, i * FLAP_MILLIS, FLAP_MILLIS / 3));
     }
     return finish(script, random, (count - 1) * FLAP_MILLIS, OUTAGE_MILLIS);
-  }
-
-  /// The service is down except for `count` short gaps, in each of which about one call succeeds.
-  private static Plan intermittent(SeededRandom random, int count) {
-    int rate = (int) random.between(12, 30);
-    int period = (int) random.between(11, 20) * 1_000 / rate;
-    TrafficScript script = calm(random, rate).with(REVIEW_MILLIS, 5);
-    for (int i = 0; i < count; i++) {
-      script =
-          script.with(
-              QueueingStationHealth.ERRORS.strikes(0, 100, i * period, period - 1_000 / rate));
-    }
-    return script.with(SECONDS, (count * period + RECOVERY_MILLIS) / 1_000).plan();
   }
 
   /// About `count` calls succeed, or lose their results, before an outage.

@@ -95,6 +95,7 @@ public final class CircuitBreakerRole implements FlowRole<CircuitBreaker> {
         QueueingStationHealth.DOWN,
         QueueingStationHealth.HANG,
         QueueingStationHealth.ERRORS,
+        CircuitBreakerSimulation.PERIODIC_ERRORS,
         CircuitBreakerSimulation.WRONG_REQUESTS,
         CircuitBreakerSimulation.UNREPORTED,
         CircuitBreakerSimulation.SALE);
@@ -107,6 +108,7 @@ public final class CircuitBreakerRole implements FlowRole<CircuitBreaker> {
     }
     boolean needsBreaker =
         kind.equals(CircuitBreakerSimulation.WRONG_REQUESTS)
+            || kind.equals(CircuitBreakerSimulation.PERIODIC_ERRORS)
             || kind.equals(CircuitBreakerSimulation.UNREPORTED);
     return CircuitBreakerSimulation.targets(script).stream()
         .takeWhile(it -> !needsBreaker || it.column > ShopMicroservice.PRODUCT.column)

@@ -49,14 +49,21 @@ final class CircuitBreakerScriptGenerator {
   static FlowFault outage(SeededRandom random, int workMillis, int from, int length) {
     // Most slow answers lie between just too slow and the timeout.
     int slowness = Math.clamp(Math.ceilDiv(random.scaled(200, 1_200), workMillis), 2, 100);
-    return switch (random.index(7)) {
+    return switch (random.index(8)) {
       case 0 -> QueueingStationHealth.DOWN.strikes(0, 1, from, length);
       case 1 -> QueueingStationHealth.HANG.strikes(0, 1, from, length);
       case 2 -> QueueingStationHealth.ERRORS.strikes(0, 100, from, length);
       case 3 -> QueueingStationHealth.ERRORS.strikes(0, (int) random.between(88, 96), from, length);
       case 4 -> QueueingStationHealth.ERRORS.strikes(0, (int) random.between(15, 88), from, length);
+      case 5 ->
+          CircuitBreakerSimulation.PERIODIC_ERRORS.strikes(0, errorPeriod(random), from, length);
       default -> QueueingStationHealth.SLOW.strikes(0, slowness, from, length);
     };
+  }
+
+  /// Often the shortest period at which the task requires the breaker to open.
+  private static int errorPeriod(SeededRandom random) {
+    return random.chance(0.6) ? 10 : (int) random.between(2, 20);
   }
 
   private static FlowFault other(SeededRandom random, int rate, int millis) {

@@ -43,6 +43,10 @@ final class CircuitBreakerSimulation {
   static final FlowFault.Kind UNREPORTED =
       new FlowFault.Kind("unreported", WRONG_REQUESTS.amount());
 
+  /// All calls fail except every nth, as when round robin reaches one healthy replica of n.
+  static final FlowFault.Kind PERIODIC_ERRORS =
+      new FlowFault.Kind("periodic-errors", FlowParameter.of("error-period", 10, 2, 3, 5, 10, 20));
+
   /// So many times as many users come.
   static final FlowFault.Kind SALE =
       new FlowFault.Kind("sale", FlowParameter.of("sale-factor", 3, 2, 3, 5, 10));
@@ -154,11 +158,13 @@ final class CircuitBreakerSimulation {
                 flow.script().affliction(UNREPORTED, TARGETS.indexOf(callee))));
       }
     }
+    PeriodicErrors errors =
+        new PeriodicErrors(flow.script().affliction(PERIODIC_ERRORS, TARGETS.indexOf(caller)));
     station(caller)
         .then(
             caller == ShopMicroservice.GATEWAY
                 ? this::route
-                : it -> goOn(it, lines, 0, CallOutcome.SERVED));
+                : it -> goOn(it, lines, 0, errors.next(flow.nowMicros())));
   }
 
   private void route(QueueingStationCall visit) {

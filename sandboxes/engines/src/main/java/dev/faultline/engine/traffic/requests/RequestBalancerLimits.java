@@ -2,10 +2,7 @@ package dev.faultline.engine.traffic.requests;
 
 import static dev.faultline.engine.traffic.requests.RequestBalancerScriptGenerator.anyFault;
 import static dev.faultline.engine.traffic.requests.RequestBalancerScriptGenerator.ifBearable;
-import static dev.faultline.engine.traffic.requests.RequestBalancerServerPool.FACTOR;
-import static dev.faultline.engine.traffic.requests.RequestBalancerServerPool.LARGE;
 import static dev.faultline.engine.traffic.requests.RequestBalancerServerPool.LOAD;
-import static dev.faultline.engine.traffic.requests.RequestBalancerServerPool.MAX_SERVERS;
 import static dev.faultline.engine.traffic.requests.RequestBalancerServerPool.SECONDS;
 import static dev.faultline.engine.traffic.requests.RequestBalancerServerPool.SERVERS;
 import static dev.faultline.engine.traffic.requests.RequestBalancerServerPool.WORKERS;
@@ -18,10 +15,10 @@ import dev.faultline.sim.adversary.LimitScenarios.Unit;
 import dev.faultline.sim.flow.FlowFault;
 import dev.faultline.sim.flow.TrafficScript;
 
-/// Fault shapes for the request balancer: how many servers fail, how often, and for how long. A
-/// fault that would leave less capacity than the task promises is left out.
+/// Fault shapes for the request balancer: how often servers fail, and for how long. A fault that
+/// would leave less capacity than the task promises is left out.
 final class RequestBalancerLimits {
-  private static final int MAX_CONCURRENT = 6;
+
   private static final int MAX_SECONDS = 100;
   private static final int PERIOD_MILLIS = 8_000;
 
@@ -32,32 +29,10 @@ final class RequestBalancerLimits {
 
   static LimitScenarios scenarios() {
     return LimitScenarios.NONE
-        .sized(Unit.FAULTS, MAX_CONCURRENT, RequestBalancerLimits::correlated)
         .sized(Unit.FAULTS, MAX_SECONDS * 1_000 / PERIOD_MILLIS, RequestBalancerLimits::recurring)
         .lasting(MAX_SECONDS, (random, micros) -> single(random, 500, (int) (micros / MILLI)))
         .lasting(
             MAX_SECONDS, (random, micros) -> single(random, (int) (micros / MILLI), PERIOD_MILLIS));
-  }
-
-  /// `count` small servers fail in the same way at the same time, as when they share a rack.
-  private static Plan correlated(SeededRandom random, int count) {
-    TrafficScript script =
-        TrafficScript.CALM
-            .onAnyDay(random)
-            .with(SERVERS, MAX_SERVERS)
-            .with(WORKERS, 2)
-            .with(LARGE, 3)
-            .with(FACTOR, Math.max(3, count))
-            .with(LOAD, 50)
-            .with(SECONDS, 12);
-    RequestBalancerServerPool pool = new RequestBalancerServerPool(script);
-    FlowFault fault = anyFault(random);
-    for (int server = 0; server < MAX_SERVERS && script.troubles().size() < count; server++) {
-      if (pool.workers(server) == 2) {
-        script = ifBearable(script, fault.at(server, 500, 11_500));
-      }
-    }
-    return script.plan();
   }
 
   /// `count` faults follow each other: at one server, or at one after the other.

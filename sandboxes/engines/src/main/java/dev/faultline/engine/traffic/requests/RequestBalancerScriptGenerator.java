@@ -12,6 +12,8 @@ final class RequestBalancerScriptGenerator {
   private static final int MAX_REQUESTS = 9_000;
   private static final int LEAST_SECONDS = 4;
   private static final int KINDS = 5;
+  private static final int MAX_CORRELATED = 6;
+  private static final int CORRELATED_SECONDS = 5;
 
   /// When a trouble begins and how long it lasts, in milliseconds.
   private record Spell(int from, int lasts) {
@@ -35,6 +37,9 @@ final class RequestBalancerScriptGenerator {
   private RequestBalancerScriptGenerator() {}
 
   static TrafficScript draw(SeededRandom random, boolean hasTime) {
+    if (random.oneIn(8)) {
+      return correlated(random);
+    }
     TrafficScript script = farm(random);
     boolean isLong = hasTime && random.chance(0.7);
     long wanted =
@@ -86,6 +91,25 @@ final class RequestBalancerScriptGenerator {
               server != stays && random.chance(leavingRatio)
                   ? QueueingStationHealth.DOWN.strikes(server, 1, from, 1_500)
                   : QueueingStationHealth.ERRORS.strikes(server, 100, from, 1_500));
+    }
+    return script;
+  }
+
+  /// Several small servers fail in the same way at the same time, as when they share a rack. Only
+  /// with large servers beside them do more than two stay within the task's share of the workers.
+  private static TrafficScript correlated(SeededRandom random) {
+    int count = random.nextInt(3, MAX_CORRELATED + 1);
+    TrafficScript script =
+        TrafficScript.read("servers.10_server-workers.2_large-servers.3_load.50")
+            .onAnyDay(random)
+            .with(RequestBalancerServerPool.FACTOR, count)
+            .with(RequestBalancerServerPool.SECONDS, CORRELATED_SECONDS);
+    RequestBalancerServerPool pool = new RequestBalancerServerPool(script);
+    FlowFault fault = anyFault(random);
+    for (int server = 0; server < pool.servers() && script.troubles().size() < count; server++) {
+      if (pool.workers(server) == script.get(RequestBalancerServerPool.WORKERS)) {
+        script = ifBearable(script, fault.at(server, 0, CORRELATED_SECONDS * 1_000));
+      }
     }
     return script;
   }

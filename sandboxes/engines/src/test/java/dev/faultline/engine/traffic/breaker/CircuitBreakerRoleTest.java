@@ -27,6 +27,21 @@ class CircuitBreakerRoleTest {
   private static final String SHOP = "whole-shop.1_shoppers.100_";
   private static final String OUTAGE = "down.0.1.1000.5000";
 
+  /// Opens after ten consecutive errors, and stays open.
+  private static final class StreakBreaker implements CircuitBreaker {
+    private int streak;
+
+    @Override
+    public boolean allow(long nowMicros) {
+      return streak < 10;
+    }
+
+    @Override
+    public void onResult(long nowMicros, long tookMicros, Result result) {
+      streak = result == Result.OK ? 0 : streak + 1;
+    }
+  }
+
   @Test
   void plainBreakerHoldsInFamiliesAndStorms() {
     SeededRandom random = SeededRandom.stream(1, RandomStreamName.of("test"));
@@ -42,6 +57,14 @@ class CircuitBreakerRoleTest {
     assertThat(broken(OUTAGE, breaker(4, 1_000))).isEqualTo("refuses-for-cause");
     assertThat(broken(OUTAGE, breaker(10, 100))).isEqualTo("few-probes");
     assertThat(broken(OUTAGE, breaker(10, 5_000))).isEqualTo("probes-again");
+  }
+
+  @Test
+  void periodicErrorsExposeABreakerThatCountsOnlyStreaks() {
+    String nineOfTenFail = "seconds.60_periodic-errors.0.10.1000.50000";
+
+    assertThat(broken(nineOfTenFail, StreakBreaker::new)).isEqualTo("opens");
+    assertThat(film(nineOfTenFail, ROLE::plain).ending()).isEmpty();
   }
 
   @Test
