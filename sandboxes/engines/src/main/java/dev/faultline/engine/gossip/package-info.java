@@ -26,8 +26,8 @@
 /// ## Limits
 ///
 /// - Membership changes, failure detection, lost disks and Byzantine nodes are not modelled.
-/// - The longest absence is 1,200 ticks, and a year on the clocks. A strategy that drops tombstones
-///   (death certificates) after more ticks than that passes.
+/// - The longest absence is 1,200 ticks in the families and 12,000 in the limit search, and a year
+///   on the clocks. A strategy that drops tombstones (death certificates) later than that passes.
 /// - Memory and disk usage are not bounded.
 ///
 /// Source: A. Demers et al., *Epidemic Algorithms for Replicated Database Maintenance* (PODC 1987).
