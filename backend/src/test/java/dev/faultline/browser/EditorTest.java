@@ -218,6 +218,8 @@ class EditorTest {
     Assertions.assertThat(panel.source()).contains("// class MyAcceptor");
     keyboard(panel).press("Control+/");
     Assertions.assertThat(panel.source()).isEqualTo(NEAT);
+    // The editor parses in the background, and can fold a block only after it has parsed it.
+    assertThat(panel.find(".cm-foldGutter [title='Fold line']")).isVisible();
     keyboard(panel).press("Control+Shift+{");
     assertThat(panel.find(".cm-foldPlaceholder")).isVisible();
     keyboard(panel).press("Control+Shift+}");
