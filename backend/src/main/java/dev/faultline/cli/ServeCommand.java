@@ -106,7 +106,10 @@ final class ServeCommand {
     CompletableFuture<? extends DataSource> database =
         postgres.isPresent()
             ? CompletableFuture.supplyAsync(
-                () -> PostgresDatabase.open(postgres.get(), MAX_CONNECTIONS),
+                () ->
+                    node.servesSite()
+                        ? PostgresDatabase.openFixedSize(postgres.get(), MAX_CONNECTIONS)
+                        : PostgresDatabase.open(postgres.get(), MAX_CONNECTIONS),
                 Thread.ofPlatform().name("database-start")::start)
             : EmbeddedDatabase.opening(options.data());
     Optional<ContentLoader> library = CommandContentLoader.open(folders, console);

@@ -4,20 +4,28 @@ import dev.faultline.content.Language;
 import dev.faultline.panel.demo.LostReplyDemo;
 import dev.faultline.web.CachedResponseBody;
 import dev.faultline.web.HtmlTemplateRenderer;
+import dev.faultline.web.PlatformThreads;
 import dev.faultline.web.content.ContentSnapshot;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
 /// Pages that are the same for everybody, rendered when first asked for: as many as there are
 /// addresses, of the newest edition that was asked for.
 public final class RenderedPageCache {
 
+  private static final Executor RENDERERS =
+      Executors.newFixedThreadPool(
+          Runtime.getRuntime().availableProcessors(), PlatformThreads.named("page-renderer"));
+
   private volatile OfEdition newest = new OfEdition(0);
 
-  private RenderedPageCache() {}
+  RenderedPageCache() {}
 
-  private record OfEdition(long number, Map<String, CachedResponseBody> pages) {
+  private record OfEdition(long number, Map<String, CompletableFuture<Rendered>> pages) {
     OfEdition(long number) {
       this(number, new ConcurrentHashMap<>());
     }
@@ -48,22 +56,23 @@ public final class RenderedPageCache {
         snapshot, path, () -> new Rendered(new CachedResponseBody(render.get()), true));
   }
 
-  /// The same of a page that may lack something for now. Two readers at once may have it rendered
-  /// twice.
+  /// The same for a page that may be incomplete for now. Concurrent requests share one rendering,
+  /// since a whole class opens the same lesson at once.
   CachedResponseBody completeAt(ContentSnapshot snapshot, String path, Supplier<Rendered> render) {
-    Map<String, CachedResponseBody> pages = pagesOf(snapshot.number());
-    CachedResponseBody page = pages.get(path);
-    if (page != null) {
-      return page;
+    Map<String, CompletableFuture<Rendered>> pages = pagesOf(snapshot.number());
+    CompletableFuture<Rendered> page =
+        pages.computeIfAbsent(path, _ -> CompletableFuture.supplyAsync(render, RENDERERS));
+    try {
+      return PlatformThreads.await(page).bytes();
+    } finally {
+      if (page.isCompletedExceptionally() || !page.resultNow().isComplete()) {
+        pages.remove(path, page);
+      }
     }
-    Rendered rendered = render.get();
-    CachedResponseBody first =
-        rendered.isComplete() ? pages.putIfAbsent(path, rendered.bytes()) : null;
-    return first != null ? first : rendered.bytes();
   }
 
   /// A request that began with an older edition is answered from it, and leaves nothing behind.
-  private Map<String, CachedResponseBody> pagesOf(long number) {
+  private Map<String, CompletableFuture<Rendered>> pagesOf(long number) {
     OfEdition held = newest;
     if (held.number() < number) {
       synchronized (this) {

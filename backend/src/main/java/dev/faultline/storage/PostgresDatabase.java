@@ -17,6 +17,16 @@ public final class PostgresDatabase {
 
   /// Migrates the schema, one node at a time and each step atomically, and opens a connection pool.
   public static HikariDataSource open(PostgresUrl url, int maxConnections) {
+    return open(url, 2, maxConnections);
+  }
+
+  /// The same, with all connections opened in advance. A pool grows by one connection at a time,
+  /// which is too slow for a burst of requests.
+  public static HikariDataSource openFixedSize(PostgresUrl url, int connections) {
+    return open(url, connections, connections);
+  }
+
+  private static HikariDataSource open(PostgresUrl url, int minIdle, int maxConnections) {
     migrate(url);
     DriverManagerDataSource source = url.unpooled();
     Objects.requireNonNull(source.getConnectionProperties())
@@ -24,7 +34,7 @@ public final class PostgresDatabase {
     HikariDataSource pool = new HikariDataSource();
     pool.setDataSource(source);
     pool.setMaximumPoolSize(maxConnections);
-    pool.setMinimumIdle(2);
+    pool.setMinimumIdle(minIdle);
     pool.setConnectionTimeout(CONNECTION_WAIT.toMillis());
     pool.setValidationTimeout(CONNECTION_WAIT.toMillis() / 2);
     pool.setConnectionInitSql("set idle_in_transaction_session_timeout = " + SILENCE.toMillis());

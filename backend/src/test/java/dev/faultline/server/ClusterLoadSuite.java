@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -68,6 +69,8 @@ class ClusterLoadSuite {
                   line.append(" ").append(name).append(" ").append(node.residentMebibytes()));
           System.out.println(
               line
+                  + "; errors: "
+                  + errors.size()
                   + "; jobs: "
                   + cluster
                       .jdbc()
@@ -113,7 +116,7 @@ class ClusterLoadSuite {
               .computeIfAbsent(action, _ -> new ConcurrentLinkedQueue<>())
               .add(Duration.ofNanos(System.nanoTime() - start).toMillis());
         } catch (IOException | AssertionError | RuntimeException e) {
-          errors.add(action + ": " + e);
+          errors.add("%s at %s: %s".formatted(action, Instant.now(), e));
         }
       }
     } catch (InterruptedException _) {

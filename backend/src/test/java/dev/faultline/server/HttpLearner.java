@@ -61,8 +61,9 @@ final class HttpLearner {
     if (done < 0) {
       throw new IOException("the stream ended before the verdict");
     }
-    JsonNode last =
-        JSON.readTree(events.substring(events.indexOf("data:", done) + "data:".length()));
+    // A heartbeat may follow the last event.
+    String data = events.substring(events.indexOf("data:", done) + "data:".length());
+    JsonNode last = JSON.readTree(data.lines().findFirst().orElseThrow());
     return last.path("state").asString("") + " " + last.at("/verdict/verdict").asString("");
   }
 

@@ -1,11 +1,13 @@
 package dev.faultline.submission.pages;
 
+import dev.faultline.web.PlatformThreads;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -25,6 +27,9 @@ final class UploadLimiter {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
+  private static final Executor THREADS =
+      Executors.newThreadPerTaskExecutor(PlatformThreads.named("upload"));
+
   private final Semaphore running = new Semaphore(MAX_RUNNING, true);
   private final Map<String, Integer> admittedByVisitor = new HashMap<>();
   private int admitted;
@@ -40,7 +45,7 @@ final class UploadLimiter {
         throw busy();
       }
       try {
-        return onPlatformThread(read);
+        return PlatformThreads.await(CompletableFuture.supplyAsync(read, THREADS));
       } finally {
         running.release();
       }
@@ -49,17 +54,6 @@ final class UploadLimiter {
       throw busy();
     } finally {
       leave(visitor);
-    }
-  }
-
-  /// Virtual threads are not preempted. On a small machine the running uploads would occupy every
-  /// carrier thread, and other requests would be neither served nor refused.
-  private static <T> T onPlatformThread(Supplier<T> read) {
-    try {
-      return CompletableFuture.supplyAsync(read, Thread.ofPlatform().name("upload").daemon()::start)
-          .join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }
   }
 
