@@ -8,8 +8,13 @@ import dev.faultline.engine.traffic.api.RequestBalancer;
 import dev.faultline.engine.traffic.api.ServerReport;
 import dev.faultline.engine.traffic.api.WeightedServer;
 import dev.faultline.sim.Named;
+import dev.faultline.sim.RandomSource;
 import dev.faultline.sim.RandomStreamName;
+import dev.faultline.sim.RunOptions;
+import dev.faultline.sim.RunOutcome;
+import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.flow.FlowFault;
 import dev.faultline.sim.flow.FlowParameter;
 import dev.faultline.sim.flow.FlowRecording;
@@ -17,7 +22,9 @@ import dev.faultline.sim.flow.FlowRole;
 import dev.faultline.sim.flow.RequestStatistics;
 import dev.faultline.sim.flow.TrafficScript;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -42,6 +49,26 @@ class BalancingTest {
     @Override
     public int pick(List<ServerReport> servers, long nowMicros, RandomGenerator random) {
       return id;
+    }
+  }
+
+  /// Round robin that ejects a server for good at its first error.
+  private static final class NeverReadmits implements RequestBalancer {
+    private final Set<Integer> ejected = new HashSet<>();
+    private int turn;
+
+    @Override
+    public int pick(List<ServerReport> servers, long nowMicros, RandomGenerator random) {
+      List<ServerReport> usable =
+          servers.stream().filter(it -> !ejected.contains(it.id())).toList();
+      return usable.isEmpty() ? servers.getFirst().id() : usable.get(turn++ % usable.size()).id();
+    }
+
+    @Override
+    public void onDone(int server, boolean isServed, long tookMicros, long nowMicros) {
+      if (!isServed) {
+        ejected.add(server);
+      }
     }
   }
 
@@ -89,6 +116,22 @@ class BalancingTest {
     assertThat(correlated)
         .hasSizeGreaterThan(2)
         .allSatisfy(it -> assertThat(ENGINE.film(role.id(), it, role::plain).ending()).isEmpty());
+  }
+
+  @Test
+  void everyLimitScenarioExposesABalancerThatNeverReadmits() {
+    SeededRandom random = SeededRandom.stream(4, RandomStreamName.of("test"));
+    for (LimitScenarios.Sized scenario : ENGINE.flow("requests").limits().sized()) {
+      Stream<RunOutcome> outcomes =
+          Stream.generate(() -> scenario.generator().plan(random, 2))
+              .limit(4)
+              .map(plan -> new RunSpec("requests", "storm", plan, RandomSource.ofSeed(1)))
+              .map(spec ->
+                  ENGINE.run(spec, NeverReadmits::new, new RunOptions(1L << 30, false)).outcome());
+
+      assertThat(outcomes)
+          .anySatisfy(it -> assertThat(it).asString().contains("broken.server-used"));
+    }
   }
 
   @Test

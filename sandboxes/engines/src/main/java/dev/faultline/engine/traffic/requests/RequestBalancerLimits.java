@@ -56,12 +56,13 @@ final class RequestBalancerLimits {
         .plan();
   }
 
+  /// The least traffic at which [ServerStarvationCheck] can tell that a server is no longer used.
   private static TrafficScript smallPool(SeededRandom random, int faultyMillis) {
     return TrafficScript.CALM
         .onAnyDay(random)
         .with(SERVERS, 5)
         .with(WORKERS, 3)
-        .with(LOAD, 45)
+        .with(LOAD, 56)
         .with(SECONDS, (faultyMillis + RECOVERY_MILLIS) / 1_000);
   }
 }

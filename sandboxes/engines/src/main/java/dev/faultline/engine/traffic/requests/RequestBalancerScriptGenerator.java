@@ -13,7 +13,7 @@ final class RequestBalancerScriptGenerator {
   private static final int LEAST_SECONDS = 4;
   private static final int KINDS = 5;
   private static final int MAX_CORRELATED = 6;
-  private static final int CORRELATED_SECONDS = 5;
+  private static final int CORRELATED_SECONDS = 3;
 
   /// When a trouble begins and how long it lasts, in milliseconds.
   private record Spell(int from, int lasts) {
@@ -37,7 +37,7 @@ final class RequestBalancerScriptGenerator {
   private RequestBalancerScriptGenerator() {}
 
   static TrafficScript draw(SeededRandom random, boolean hasTime) {
-    if (random.oneIn(8)) {
+    if (random.oneIn(5)) {
       return correlated(random);
     }
     TrafficScript script = farm(random);
@@ -161,9 +161,12 @@ final class RequestBalancerScriptGenerator {
         : script;
   }
 
-  /// A fault of any kind, which the result applies to any server and period.
+  /// A fault of any kind, which the result applies to any server and period. Instant errors are the
+  /// most frequent, since a server that fails instantly looks idle.
   static FlowFault anyFault(SeededRandom random) {
-    return trouble(random.index(KINDS), 0, new Spell(0, 1), random);
+    return random.nextBoolean()
+        ? QueueingStationHealth.ERRORS.strikes(0, 100, 0, 1)
+        : trouble(random.index(KINDS), 0, new Spell(0, 1), random);
   }
 
   private static FlowFault trouble(int kind, int target, Spell spell, SeededRandom random) {
