@@ -41,11 +41,11 @@ final class AccessTokenSigner {
     JWSHeader header =
         new JWSHeader.Builder(JWSAlgorithm.RS256)
             .type(TYPE)
-            .keyID(TokenSigningKey.PAIR.getKeyID())
+            .keyID(TokenSigningKey.pair().getKeyID())
             .build();
     SignedJWT token = new SignedJWT(header, claims);
     try {
-      token.sign(new RSASSASigner(TokenSigningKey.PAIR));
+      token.sign(new RSASSASigner(TokenSigningKey.pair()));
     } catch (JOSEException e) {
       throw new IllegalStateException("the key does not sign", e);
     }
@@ -59,7 +59,7 @@ final class AccessTokenSigner {
       JWTClaimsSet claims = signed.getJWTClaimsSet();
       boolean holds =
           TYPE.equals(signed.getHeader().getType())
-              && signed.verify(new RSASSAVerifier(TokenSigningKey.PAIR))
+              && signed.verify(new RSASSAVerifier(TokenSigningKey.pair()))
               && realm.issuer().toString().equals(claims.getIssuer())
               && claims.getExpirationTime().toInstant().isAfter(realm.store().now())
               && realm.store().access(claims.getJWTID()).isPresent();

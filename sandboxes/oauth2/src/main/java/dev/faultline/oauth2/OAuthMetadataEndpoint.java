@@ -45,7 +45,7 @@ final class OAuthMetadataEndpoint {
   }
 
   static HTTPResponse keys() {
-    return json(new JWKSet(TokenSigningKey.PAIR.toPublicJWK()).toString());
+    return json(new JWKSet(TokenSigningKey.pair().toPublicJWK()).toString());
   }
 
   private static void setGrants(AuthorizationServerMetadata metadata, OAuthRealm realm) {

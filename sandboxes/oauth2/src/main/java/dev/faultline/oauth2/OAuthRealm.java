@@ -46,6 +46,12 @@ public final class OAuthRealm {
     this.store = new IssuedTokenStore(clock);
     this.allowance = new TokenBucket(MAX_REQUESTS_AT_ONCE, EACH_REQUEST, clock);
     this.made = clock.instant();
+    TokenSigningKey.prepare();
+  }
+
+  /// Returns when the realm can sign tokens. Call it before a request that has a timeout.
+  public void awaitSigningKey() {
+    TokenSigningKey.pair();
   }
 
   /// Its name in addresses, which nobody can guess.

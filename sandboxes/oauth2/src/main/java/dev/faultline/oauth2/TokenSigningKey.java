@@ -5,18 +5,30 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.KeyUse;
 import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
+import java.util.concurrent.CompletableFuture;
 
 /// What signs access tokens, with RS256, which every resource server knows (RFC 9068, section 2.1).
 ///
-/// All realms share it, since it takes up to a second to make; a token names its realm as `iss`. It
-/// is made when it is first asked for, and gone with the process, as realms are.
+/// All realms share it, and a token names its realm as `iss`. It is gone with the process, as
+/// realms are. Generating it takes a random time, many seconds on a busy machine, so that is done
+/// on a thread of its own, from when the first realm is created.
 final class TokenSigningKey {
 
   private static final int BITS = 2048;
 
-  static final RSAKey PAIR = made();
+  private static final CompletableFuture<RSAKey> PAIR =
+      CompletableFuture.supplyAsync(
+          TokenSigningKey::made, Thread.ofPlatform().name("signing-key").daemon()::start);
 
   private TokenSigningKey() {}
+
+  /// Starts generating the key, unless that has been done. Initialising this class is enough.
+  static void prepare() {}
+
+  /// Waits for the key.
+  static RSAKey pair() {
+    return PAIR.join();
+  }
 
   private static RSAKey made() {
     try {

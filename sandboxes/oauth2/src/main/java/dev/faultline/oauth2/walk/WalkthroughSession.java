@@ -115,6 +115,7 @@ public final class WalkthroughSession {
       throws BadWalkthroughRequestException {
     WalkthroughRequest request = WalkthroughRequest.parse(text);
     OAuthParty to = at(request);
+    realm.awaitSigningKey();
     DemoOAuthClient.Reply reply =
         switch (to) {
           case SERVER, RESOURCE -> new DemoOAuthClient.Reply(wire.send(request), Map.of());
