@@ -71,11 +71,13 @@ class SqlScriptResultCacheTest {
   void processIsReplacedAfterWhatTookTooMuch() throws InterruptedException {
     SqlScriptResultCache transcripts = new SqlScriptResultCache(processes);
     String endless = "SELECT '' AS v";
-    String large = "'x'";
     for (int i = 0; i < 40; i++) {
       endless = "SELECT v || v AS v FROM (" + endless + ")";
-      large = i < 10 ? "REPLACE(" + large + ", 'x', 'xxxxxxxxxx')" : large;
     }
+    // It grows in large pieces, so that memory runs out well before time does.
+    String thousand = "REPLACE(REPLACE(TEN, 'x', TEN), 'x', TEN)".replace("TEN", "'xxxxxxxxxx'");
+    String million = "REPLACE(" + thousand + ", 'x', " + thousand + ")";
+    String large = "REPLACE(" + thousand + ", 'x', " + million + ")";
 
     assertThat(transcripts.run(steps(endless)).orElseThrow().ending())
         .isInstanceOf(SqlScriptResult.Ending.Stopped.class);
