@@ -95,8 +95,8 @@ final class RequestBalancerScriptGenerator {
     return script;
   }
 
-  /// Several small servers fail in the same way at the same time, as when they share a rack. Only
-  /// with large servers beside them do more than two stay within the task's share of the workers.
+  /// Several small servers fail in the same way at the same time, as when they share a rack. The
+  /// task lets at most a quarter of the workers fail, so the pool also needs large servers.
   private static TrafficScript correlated(SeededRandom random) {
     int count = random.nextInt(3, MAX_CORRELATED + 1);
     TrafficScript script =
