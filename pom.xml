@@ -46,6 +46,8 @@
     <nimbus-jose.version>10.9.1</nimbus-jose.version>
     <!-- Most tests are over before the second compiler would pay; modules that compute say 4. -->
     <faultline.tier>1</faultline.tier>
+    <!-- The JUnit tags outside the default tier. ./faultline test overrides this for the other tiers. -->
+    <excludedGroups>integration,full</excludedGroups>
     <asm.version>9.11.1</asm.version>
     <flexmark.version>0.64.8</flexmark.version>
     <autolink.version>0.12.0</autolink.version>
@@ -255,7 +257,8 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.15.0</version>
         <configuration>
-          <fork>true</fork>
+          <!-- Runs in Maven's own JVM, where javac stays warm between modules. .mvn/jvm.config opens
+               javac's packages to Error Prone. -->
           <parameters>true</parameters>
           <compilerArgs>
             <arg>-Xlint:all,-path,-processing,-classfile,-serial,-requires-automatic</arg>
@@ -264,23 +267,6 @@
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/.*</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-            <arg>-J-Xms768m</arg>
-            <!-- Large pages, where the system has them. -->
-            <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
-            <arg>-J-XX:+UseTransparentHugePages</arg>
-            <arg>-J-Xlog:pagesize=off</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -335,9 +321,13 @@
         <configuration>
           <argLine>-Xms768m -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${faultline.tier}
             -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
-            --enable-native-access=ALL-UNNAMED
+            --enable-native-access=ALL-UNNAMED -Dfaultline.lowPriority=false
             --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
             --add-opens=java.base/java.lang=ALL-UNNAMED "-Djava.io.tmpdir=${faultline.tmp}"</argLine>
+          <includes>
+            <include>**/*Test.java</include>
+            <include>**/*Suite.java</include>
+          </includes>
           <!-- Who ends Maven ends the tests, not only those that have not begun. -->
           <shutdown>exit</shutdown>
           <trimStackTrace>true</trimStackTrace>
@@ -412,34 +402,9 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <fork>false</fork>
               <proc>none</proc>
               <compilerArgs combine.self="override" />
               <annotationProcessorPaths combine.self="override" />
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- ./faultline test with the option `full`: adds the long suites, whose names do not end in Test. -->
-    <profile>
-      <id>full</id>
-      <activation>
-        <property>
-          <name>faultline.full</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <includes>
-                <include>**/*Test.java</include>
-                <include>**/*Suite.java</include>
-                <include>**/KeptAttacks.java</include>
-              </includes>
             </configuration>
           </plugin>
         </plugins>
@@ -471,6 +436,9 @@
     <!-- Mutants: `mvn -Pmutants …`, see CONTRIBUTING.md. Modules say of what, and by which tests. -->
     <profile>
       <id>mutants</id>
+      <properties>
+        <excludedGroups>full</excludedGroups>
+      </properties>
       <build>
         <plugins>
           <plugin>

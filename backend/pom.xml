@@ -241,6 +241,8 @@
             <configuration>
               <!-- Not `includes`, which -Dtest overrides: the named classes would run twice. -->
               <test>PackageTest</test>
+              <!-- The default tier excludes it by its tag. -->
+              <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             </configuration>
           </execution>
         </executions>

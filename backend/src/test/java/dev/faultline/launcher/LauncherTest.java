@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.tidy.Tree;
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,11 +22,6 @@ class LauncherTest {
   private static final int UNAVAILABLE = 69;
 
   private static final Path LAUNCHER = Tree.root().resolve("faultline");
-
-  /// All that the launcher needs to get as far as looking for Maven.
-  private static final List<String> TOOLS =
-      List.of(
-          "cat", "dirname", "find", "grep", "head", "readlink", "sed", "sha256sum", "sort", "tr");
 
   @TempDir private Path folder;
 
@@ -124,42 +116,26 @@ class LauncherTest {
         "import"
       })
   void missingMavenIsSaidWithWhatToInstallWhateverWasCalled(String command) throws Exception {
-    Path copy = Files.createDirectory(folder.resolve("empty project"));
-    Files.copy(LAUNCHER, copy.resolve("faultline"));
-    Path tools = Files.createDirectory(folder.resolve("tools"));
-    for (String tool : TOOLS) {
-      Path wrapper =
-          Files.writeString(tools.resolve(tool), "#!/bin/sh\nexec /usr/bin/" + tool + " \"$@\"\n");
-      assertThat(wrapper.toFile().setExecutable(true)).isTrue();
-    }
+    FakeMachine.Result result = new FakeMachine(folder).run("faultline " + command);
 
-    Ended ended = run(tools, List.of("/bin/sh", copy.resolve("faultline").toString(), command));
-
-    assertThat(ended.code).isEqualTo(UNAVAILABLE);
-    assertThat(ended.err).contains("no mvn on the path", "apt-get install maven");
+    assertThat(result.exitCode()).isEqualTo(UNAVAILABLE);
+    assertThat(result.err())
+        .contains("no mvn on the path", "needs curl or wget", "apt-get install maven");
   }
 
   @Test
   void endedLauncherLeavesNoMaven() throws Exception {
-    Path copy = Files.createDirectory(folder.resolve("project"));
-    Files.copy(LAUNCHER, copy.resolve("faultline"));
-    Path number = folder.resolve("number");
-    Path maven = Files.createDirectory(folder.resolve("tools")).resolve("mvn");
-    Files.writeString(
-        maven,
+    FakeMachine machine = new FakeMachine(folder);
+    Path number = machine.root.resolve("number");
+    machine.addTool(
+        "mvn",
         """
-        #!/bin/sh
         [ "$2" != -v ] || { echo 'Apache Maven 3.9.9'; exit; }
-        echo $$ >'%s'
+        echo $$ >number
         echo 'Building faultline-engines 0.1.0 [2/9]'
-        exec sleep 60
-        """
-            .formatted(number));
-    assertThat(maven.toFile().setExecutable(true)).isTrue();
-    ProcessBuilder builder = new ProcessBuilder(copy.resolve("faultline").toString(), "check");
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    builder.environment().merge("PATH", maven.getParent() + ":", (path, first) -> first + path);
-    Process launcher = builder.start();
+        exec /bin/sleep 600
+        """);
+    Process launcher = machine.command("faultline check").start();
     try (BufferedReader said = launcher.errorReader()) {
       while (!said.readLine().contains("engines")) {
         // It says first that it builds.
@@ -167,21 +143,15 @@ class LauncherTest {
 
       launcher.destroy();
 
-      assertThat(launcher.waitFor(30, TimeUnit.SECONDS)).isTrue();
-      assertThat(launcher.exitValue()).isEqualTo(143);
+      assertThat(FakeMachine.exitCode(launcher)).isEqualTo(143);
       assertThat(ProcessHandle.of(Long.parseLong(Files.readString(number).strip()))).isEmpty();
-      assertThat(copy.resolve("target/faultline/lock")).doesNotExist();
+      assertThat(machine.root.resolve("target/faultline/lock")).doesNotExist();
     }
   }
 
   private Ended run(Path launcher, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of(launcher.toString()));
     command.addAll(List.of(arguments));
-    return run(null, command);
-  }
-
-  private Ended run(@Nullable Path onlyPath, List<String> command)
-      throws IOException, InterruptedException {
     Path out = Files.createTempFile(folder, "out", "");
     Path err = Files.createTempFile(folder, "err", "");
     ProcessBuilder builder =
@@ -190,13 +160,8 @@ class LauncherTest {
             .redirectOutput(out.toFile())
             .redirectError(err.toFile());
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    if (onlyPath != null) {
-      builder.environment().put("PATH", onlyPath.toString());
-      builder.environment().remove("MAVEN_HOME");
-    }
     Process process = builder.start();
     process.getOutputStream().close();
-    assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-    return new Ended(process.exitValue(), Files.readString(out), Files.readString(err));
+    return new Ended(FakeMachine.exitCode(process), Files.readString(out), Files.readString(err));
   }
 }

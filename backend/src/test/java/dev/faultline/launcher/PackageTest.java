@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What `./faultline package` makes runs by itself. Maven runs this when the jars are there.
+@Tag("integration")
 class PackageTest {
 
   private static final Path JARS = Tree.root().resolve("backend/target/faultline/lib");

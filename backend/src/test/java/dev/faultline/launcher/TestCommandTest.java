@@ -2,12 +2,10 @@ package dev.faultline.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.tidy.Tree;
+import dev.faultline.launcher.FakeMachine.Result;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +17,6 @@ class TestCommandTest {
 
   private static final String MAVEN =
       """
-      #!/bin/sh
       [ "$2" != -v ] || { echo 'Apache Maven 3.9.9'; exit; }
       echo "$*" >mvn-arguments
       mkdir -p content/target/surefire-reports backend/target/faultline
@@ -28,19 +25,18 @@ class TestCommandTest {
 
   private static final String NPM =
       """
-      #!/bin/sh
       echo "$1" >>npm-calls
       mkdir -p frontend/node_modules
       [ ! -e offline ]
       """;
 
-  @TempDir private Path project;
-
-  private record Result(int exitCode, String output) {}
+  private FakeMachine machine;
+  private Path project;
 
   @BeforeEach
-  void createProject() throws IOException {
-    Files.copy(Tree.root().resolve("faultline"), project.resolve("faultline"));
+  void createProject(@TempDir Path folder) throws IOException {
+    machine = new FakeMachine(folder);
+    project = machine.root;
     for (String file :
         List.of(
             "content/pom.xml",
@@ -49,14 +45,13 @@ class TestCommandTest {
             "frontend/package.json",
             "frontend/package-lock.json",
             "sandboxes/engines/pom.xml",
-            "sandboxes/engines/src/main/java/dev/faultline/engine/cache/CacheEngine.java")) {
-      write(file, "");
+            "sandboxes/engines/src/main/java/dev/faultline/engine/cache/CacheEngine.java",
+            "sandboxes/engines/src/main/java/dev/faultline/engine/web/WebEngine.java")) {
+      machine.write(file, "");
     }
-    write(".mvn/slow-tests.txt", "# comment\na.ListedTest\n");
-    assertThat(write("tools/mvn", MAVEN).toFile().setExecutable(true)).isTrue();
-    assertThat(write("tools/npm", NPM).toFile().setExecutable(true)).isTrue();
-    assertThat(write("tools/chromium-headless-shell", "#!/bin/sh\n").toFile().setExecutable(true))
-        .isTrue();
+    machine.addTool("mvn", MAVEN);
+    machine.addTool("npm", NPM);
+    machine.addTool("chromium-headless-shell", "");
     report("a.FastTest", "9.5", 0);
   }
 
@@ -67,12 +62,16 @@ class TestCommandTest {
           """
           content | -pl content -am verify
           cache | -Dfaultline.engines=cache -Dtest=EveryEngineTest,dev/faultline/engine/cache/\\S+ \\S+ verify
-          FastTest#one | -pl content -am -Dtest=FastTest#one,!PackageTest \\S+ test
+          FastTest#one | -DexcludedGroups= -pl content -am -Dtest=FastTest#one,!PackageTest \\S+ test
           PackageTest | -pl backend -am -Dtest=PackageTest,!PackageTest \\S+ verify
-          --full | -Dfaultline.full=true -Dkills=100 verify
+          cache web | -Dfaultline.engines=cache,web \\S+/cache/\\S+,dev/faultline/engine/web/\\S+ \\S+ verify
+          --integration | -DexcludedGroups=full verify
+          --full | -DexcludedGroups= -Dfaultline.full=true -Dkills=100 verify
+          --full cache | -pl content -am -Dfaultline.engines=cache \\S+/cache/\\S+,EveryExerciseTest,\\S+Suite .*full=true.*
+          --update-counterexamples cache | engines=cache -Dtest=EveryExerciseTest \\S+ -Dfaultline.updateCounterexamples=true package
           """)
   void argumentsSelectTests(String arguments, String endOfMavenCall) throws Exception {
-    assertThat(test(arguments).exitCode).isZero();
+    assertThat(test(arguments).exitCode()).isZero();
 
     assertThat(project.resolve("mvn-arguments")).content().containsPattern(endOfMavenCall + "$");
   }
@@ -83,17 +82,19 @@ class TestCommandTest {
     "Fast*, is not the name of a test class",
     "FastTest content, without modules or engines",
     "--quick --full, not both",
+    "content cache, not both",
+    "--update-counterexamples content, takes engines only",
     "--quick cache, takes modules only"
   })
   void wrongSelectionIsAUsageError(String arguments, String message) throws Exception {
     Result result = test(arguments);
 
-    assertThat(result.exitCode).isEqualTo(64);
-    assertThat(result.output).contains(message);
+    assertThat(result.exitCode()).isEqualTo(64);
+    assertThat(result.err()).contains(message);
   }
 
   @Test
-  void plainRunExcludesNothingAndEndsWithTheSlowestClassesAndTheCount() throws Exception {
+  void plainRunSelectsTheDefaultTierAndEndsWithTheSlowestClassesAndTheCount() throws Exception {
     report("a.SlowTest", "1,200.25", 1);
     report("a.tidy.TidyTest", "80", 0);
     report("a.MediumTest", "20", 0);
@@ -102,10 +103,10 @@ class TestCommandTest {
 
     assertThat(project.resolve("mvn-arguments"))
         .content()
-        .doesNotContain("-Dtest", "excludes", "-pl ")
-        .endsWith(" verify\n");
-    assertThat(result.exitCode).isEqualTo(1);
-    assertThat(result.output)
+        .doesNotContain("-Dtest", "-pl ")
+        .endsWith(" -DexcludedGroups=integration,full verify\n");
+    assertThat(result.exitCode()).isEqualTo(1);
+    assertThat(result.err())
         .endsWith(
             """
             Slowest classes:
@@ -113,20 +114,18 @@ class TestCommandTest {
                 80.00 s  a.tidy.TidyTest
                 20.00 s  a.MediumTest
                  9.50 s  a.FastTest
-            7 passed, 1 failed, 0 skipped
             """);
-    assertThat(proposedSlowTests()).containsExactly("a.MediumTest", "a.SlowTest");
+    assertThat(result.out()).isEqualTo("7 passed, 1 failed, 0 skipped\n");
     assertThat(project.resolve("backend/target/faultline/stamp")).exists();
   }
 
   @Test
   void quickRunExcludesTheSlowClassesAndInstallsNoApplication() throws Exception {
-    report("a.SlowTest", "200", 0);
+    assertThat(test("--quick").exitCode()).isZero();
 
-    assertThat(test("--quick").exitCode).isZero();
-
-    assertThat(project.resolve("mvn-arguments")).content().endsWith("/.mvn/slow-tests.txt test\n");
-    assertThat(proposedSlowTests()).containsExactly("a.ListedTest", "a.SlowTest");
+    assertThat(project.resolve("mvn-arguments"))
+        .content()
+        .endsWith(" -DexcludedGroups=slow,integration,full test\n");
     assertThat(project.resolve("backend/target/faultline/stamp")).doesNotExist();
   }
 
@@ -136,46 +135,30 @@ class TestCommandTest {
     test("");
     assertThat(project.resolve("npm-calls")).hasContent("ci");
 
-    write("frontend/package-lock.json", "changed");
-    write("offline", "");
+    machine.write("frontend/package-lock.json", "changed");
+    machine.write("offline", "");
 
-    assertThat(test("").output).contains("npm ci failed");
+    assertThat(test("").err()).contains("npm ci failed");
     assertThat(project.resolve("frontend/node_modules")).doesNotExist();
   }
 
-  private List<String> proposedSlowTests() throws IOException {
-    return Files.readAllLines(project.resolve("target/faultline/slow-tests.txt")).stream()
-        .filter(line -> !line.startsWith("#"))
-        .toList();
+  @Test
+  void ciRunsTheDefaultAndTheIntegrationTier() throws Exception {
+    assertThat(machine.run(".ci/run").exitCode()).isZero();
+
+    assertThat(project.resolve("mvn-arguments"))
+        .content()
+        .endsWith(" -DexcludedGroups=full verify\n");
   }
 
   private void report(String name, String seconds, int failures) throws IOException {
-    write(
+    machine.write(
         "reports/TEST-" + name + ".xml",
         "<testsuite name=\"%s\" time=\"%s\" tests=\"2\" failures=\"%d\">\n"
             .formatted(name, seconds, failures));
   }
 
-  private Path write(String name, String text) throws IOException {
-    Path file = project.resolve(name);
-    Files.createDirectories(file.resolve("..").normalize());
-    return Files.writeString(file, text);
-  }
-
   private Result test(String arguments) throws IOException, InterruptedException {
-    Path output = project.resolve("output");
-    ProcessBuilder builder =
-        new ProcessBuilder(("/bin/sh faultline test " + arguments).strip().split(" ", -1))
-            .directory(project.toFile())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile());
-    builder.environment().remove("CI"); // It would let the launcher install system packages.
-    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-    builder
-        .environment()
-        .merge("PATH", project.resolve("tools") + ":", (path, first) -> first + path);
-    Process process = builder.start();
-    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    return new Result(process.exitValue(), Files.readString(output));
+    return machine.run("faultline test " + arguments);
   }
 }

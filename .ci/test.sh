@@ -1,0 +1,223 @@
+# shellcheck shell=sh
+# The command `./faultline test`. The launcher sources this file, which uses its functions and variables.
+
+has_chinese_fonts() {
+  ! command -v fc-list >/dev/null || [ -n "$(fc-list :lang=zh 2>/dev/null | head -n 1)" ]
+}
+
+# Installs Debian packages, if the caller allowed it and this user can.
+install_packages() {
+  [ -n "$may_install" ] || return 1
+  if [ "$(id -u)" != 0 ] || ! command -v apt-get >/dev/null; then
+    say "note: cannot install $*: that needs root and apt-get."
+    return 1
+  fi
+  say "Installing $* for the browser tests …"
+  DEBIAN_FRONTEND=noninteractive
+  export DEBIAN_FRONTEND
+  { apt-get install -y -q "$@" || { apt-get update -q && apt-get install -y -q "$@"; }; } >"$state/apt.log" 2>&1 </dev/null ||
+    { say "note: installing $* failed; see $state/apt.log"; return 1; }
+}
+
+prepare_browser() {
+  missing=
+  [ -n "${FAULTLINE_CHROMIUM:-}" ] || command -v chromium-headless-shell >/dev/null ||
+    install_packages chromium-headless-shell || :
+  find_chromium || missing=chromium
+  has_chinese_fonts || missing="$missing fonts-noto-cjk"
+  # shellcheck disable=SC2086 # names of packages, to be split
+  [ -z "$missing" ] || install_packages $missing || :
+  PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD=1
+  export PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD
+  if ! find_chromium; then
+    not_run="the browser tests, because Chromium was not found. Install it (Debian: apt-get install chromium-headless-shell fonts-noto-cjk, or as root ./faultline test --install-packages), or set FAULTLINE_CHROMIUM to its path"
+    if [ -n "$in_ci" ]; then say "note: CI is set, so this run fails $not_run."
+    else say "note: this run skips $not_run."; fi
+  fi
+  has_chinese_fonts || say "note: no Chinese fonts (Debian: fonts-noto-cjk); the browser tests see boxes."
+}
+
+# Installs the frontend's locked npm packages if they are missing or stale. Without them the frontend's
+# tests skip themselves, or fail in CI.
+prepare_frontend() {
+  command -v npm >/dev/null || return 0
+  npm_stamp=$root/frontend/node_modules/.faultline-stamp
+  npm_wanted=$({ uname -sm; cat "$root/frontend/package.json" "$root/frontend/package-lock.json"; } | cksum)
+  [ "$(cat "$npm_stamp" 2>/dev/null || :)" != "$npm_wanted" ] || return 0
+  say "Installing the frontend's npm packages …"
+  if ward npm ci --prefix "$root/frontend" --include=dev --include=optional --ignore-scripts --no-audit --no-fund \
+    >"$state/npm.log" 2>&1 </dev/null; then
+    printf '%s\n' "$npm_wanted" >"$npm_stamp"
+  else
+    rm -rf "$root/frontend/node_modules" # No test may run with stale packages.
+    say "note: npm ci failed; see $state/npm.log"
+  fi
+}
+
+# Sums up the reports of Surefire as "passed failed skipped".
+count_tests() {
+  find "$root" -path '*/target/surefire-reports/TEST-*.xml' -exec grep -h '<testsuite ' {} + 2>/dev/null |
+    awk '
+      function number(name) { return match($0, " " name "=\"[0-9]+\"") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 4) + 0 : 0 }
+      { failed += number("failures") + number("errors"); skipped += number("skipped"); all += number("tests") }
+      END { print all - failed - skipped + 0, failed + 0, skipped + 0 }'
+}
+
+# Prints "seconds class" for each test class that ran, the slowest first.
+class_times() {
+  find "$root" -path '*/target/surefire-reports/TEST-*.xml' -exec grep -h '<testsuite ' {} + 2>/dev/null |
+    LC_ALL=C awk '
+      function value(name) { return match($0, " " name "=\"[^\"]*\"") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 4) : "" }
+      { class = value("name"); sub(/[$].*/, "", class); time = value("time"); gsub(/,/, "", time); seconds[class] += time }
+      END { for (class in seconds) printf "%.2f %s\n", seconds[class], class }' |
+    LC_ALL=C sort -rn
+}
+
+# Which tests were not run, and why.
+what_was_skipped() {
+  find "$root" -path '*/target/surefire-reports/TEST-*.xml' -exec cat {} + 2>/dev/null |
+    awk '
+      function value(name) { return match($0, " " name "=\"[^\"]*\"") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 4) : "" }
+      /<testcase / { test = value("classname") "." value("name") }
+      /<skipped/ {
+        why = value("message")
+        if (why == "" && match($0, /Assumption failed: .*/)) { why = substr($0, RSTART + 19, RLENGTH - 19) }
+        print "Not run: " test ": " why
+      }'
+}
+
+# The summaries of failed tests, and what else went wrong, from Maven's output.
+what_failed() {
+  awk '
+    /^\[ERROR\] (Failures|Errors): *$/ { within = 1 }
+    /^\[ERROR\] Tests run:/ { within = 0 }
+    within || /^\[ERROR\] .*(\.java:|Failed to execute|format violations)/ || /^\[WARNING\] .*\.java:/ || /^\[ERROR\]     src/' "$log"
+}
+
+# Adds the test class $1, given as NAME or NAME#METHOD, to $classes, and its modules to $modules.
+select_class() {
+  case $1 in *[![:alnum:]_#]*) die 64 "'$1' is not the name of a test class; write it like TidyTest or TidyTest#treeWasRead." ;; esac
+  found=$(cd "$root" && find . \( -name target -o -name node_modules -o -name .git \) -prune \
+    -o -path '*/src/test/java/*' -name "${1%%#*}.java" -print | sed 's:^[.]/::; s:/src/test/java/.*::' | sort -u)
+  [ -n "$found" ] || die 64 "there is no test class '${1%%#*}'; name a file below a module's src/test/java, without .java."
+  for module in $found; do modules=$modules${modules:+,}$module; done
+  classes=$classes${classes:+,}$1
+}
+
+is_engine() {
+  case $1 in *[!a-z0-9]* | '') return 1 ;; esac
+  [ -d "$root/sandboxes/engines/src/main/java/dev/faultline/engine/$1" ] && [ ! -f "$root/$1/pom.xml" ]
+}
+
+# Reads the arguments of `test` into $mode, $modules, $engines, $classes and $may_install.
+parse_test_arguments() {
+  mode=
+  modules=
+  engines=
+  classes=
+  names_modules=
+  case ${CI:-} in '' | false | 0) in_ci= ;; *) in_ci=yes ;; esac
+  may_install=$in_ci
+  for argument in "$@"; do
+    case $argument in
+      --install-packages) may_install=yes ;;
+      --quick | --integration | --full | --update-counterexamples)
+        [ "${mode:-$argument}" = "$argument" ] || die 64 "pass $mode or $argument, not both."
+        mode=$argument ;;
+      -*) die 64 "test has no option '$argument'; see ./faultline test --help." ;;
+      [[:upper:]]*) select_class "$argument" ;;
+      *)
+        if is_engine "$argument"; then
+          engines=$engines${engines:+,}$argument
+        else
+          [ -f "$root/$argument/pom.xml" ] || die 64 "there is no module or engine '$argument'; the modules are: $(sed -n 's:.*<module>\(.*\)</module>.*:\1:p' "$root/pom.xml" | tr '\n' ' ')"
+          modules=$modules${modules:+,}$argument
+          names_modules=yes
+        fi ;;
+    esac
+  done
+  [ -z "$engines" ] || [ -z "$names_modules" ] || die 64 "name engines or modules, and not both."
+  [ -z "$classes" ] || [ -z "$names_modules$engines" ] || die 64 "name test classes without modules or engines."
+  [ "$mode" != --quick ] || [ -z "$engines$classes" ] || die 64 "--quick takes modules only; run engines and classes without it."
+  [ "$mode" != --update-counterexamples ] || [ -z "$modules" ] || die 64 "$mode takes engines only."
+}
+
+# Translates the arguments into Maven's terms: $modules, $patterns (of test classes), $excluded_tags and $goal.
+select_tests() {
+  goal=verify
+  patterns=
+  case $mode in
+    --quick) excluded_tags=slow,integration,full goal='test' ;;
+    --integration) excluded_tags=full ;;
+    --full) excluded_tags= ;;
+    *) excluded_tags=integration,full ;;
+  esac
+  if [ "$mode" = --update-counterexamples ]; then
+    modules=content patterns=EveryExerciseTest goal=package
+  elif [ -n "$engines" ]; then
+    modules=sandboxes/engines
+    patterns=EveryEngineTest,$(printf '%s\n' "$engines" | sed 's:[^,][^,]*:dev/faultline/engine/&/**/*Test:g')
+    [ "$mode" != --full ] || modules=content patterns="$patterns,EveryExerciseTest,dev/faultline/content/**/*Suite"
+  elif [ -n "$classes" ]; then
+    # PackageTest needs the jars, so backend/pom.xml runs it in a later phase.
+    case ,$classes, in *,PackageTest[,#]*) ;; *) goal='test' ;; esac
+    patterns="$classes,!PackageTest" excluded_tags=
+  fi
+}
+
+# Has Maven build and run the selected tests.
+run_selected_tests() {
+  set -- -T2 --fail-at-end -Dmaven.test.failure.ignore=true "-Dfaultline.tmp=$scratch" "-DexcludedGroups=$excluded_tags"
+  [ -z "$modules" ] || set -- "$@" -pl "$modules" -am
+  [ -z "$engines" ] || set -- "$@" "-Dfaultline.engines=$engines"
+  [ -z "$patterns" ] || set -- "$@" "-Dtest=$patterns" -Dsurefire.failIfNoSpecifiedTests=false
+  case $mode in
+    --full) set -- "$@" -Dfaultline.full=true -Dkills=100 ;;
+    --update-counterexamples) set -- "$@" -Dfaultline.updateCounterexamples=true ;;
+  esac
+  maven "$@" "$goal"
+}
+
+run_tests() {
+  parse_test_arguments "$@"
+  select_tests
+  find_jdk
+  find_maven
+  # One test builds a learner's project with the mvn on the path.
+  [ "$(command -v mvn || :)" = "$mvn" ] || PATH=${mvn%/*}:$PATH
+  mkdir -p "$state"
+  not_run=
+  case ,${modules:-backend} in *backend* | *bench*) [ "$mode" = --quick ] || prepare_browser ;; esac
+  lock_build
+  case ,${modules:-frontend} in *frontend* | *backend* | *bench*) prepare_frontend ;; esac
+  make_scratch
+  chmod 755 "$scratch" # Some tests look at what they leave there as other users.
+  TMPDIR=$scratch
+  export TMPDIR
+  stamp=$(sources_hash)
+  # Only a run that packages every module leaves an application that other commands can use.
+  if [ -z "$modules" ] && [ "$goal" = verify ]; then installs=yes; else installs=; fi
+  [ -z "$installs" ] || is_built || rm -rf "$installed"
+  find "$root" -path '*/target/surefire-reports/*.xml' -exec rm -f {} +
+  say "Testing ${engines:-${classes:-${modules:-all modules}}}${mode:+ ($mode)} …"
+  code=0
+  run_selected_tests || code=$?
+  if [ "$code" -ne 0 ]; then
+    say "faultline: the build failed. What Maven said (all of it is in $log):"
+  fi
+  # Goes on after a failed build, since the count is what this ends with.
+  what_failed | head -n 150 >&2
+  [ "$code" -ne 0 ] || [ -z "$installs" ] || printf '%s\n' "$stamp" >"$installed/stamp"
+  unlock_build
+
+  # shellcheck disable=SC2046 # three numbers, to be split
+  set -- $(count_tests)
+  [ -z "$not_run" ] || say "Not run: $not_run."
+  what_was_skipped | awk -v told="$not_run" '!(told && /no Chromium/)' >&2
+  [ -z "$excluded_tags" ] || say "Tests with these tags were not selected: $excluded_tags (see ./faultline test --help)."
+  class_times | awk 'NR == 1 { print "Slowest classes:" } NR <= 10 { printf "%9s s  %s\n", $1, $2 }' >&2
+  failed=$2
+  [ "$code" -eq 0 ] || { failed=$((failed + 1)); say "The build itself counts as a failure."; }
+  printf '%s passed, %s failed, %s skipped\n' "$1" "$failed" "$3"
+  [ "$failed" -eq 0 ] && [ "$1" -gt 0 ]
+}
