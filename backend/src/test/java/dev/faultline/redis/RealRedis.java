@@ -2,6 +2,7 @@ package dev.faultline.redis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.faultline.server.Prerequisites;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -24,6 +25,8 @@ public final class RealRedis implements AutoCloseable {
   private static final DockerImageName IMAGE = DockerImageName.parse("redis:8-alpine");
   private static final int PORT = 6379;
   private static final String HERE = "127.0.0.1";
+
+  private static volatile boolean hasStarted;
 
   private final String host;
   private final int port;
@@ -55,9 +58,16 @@ public final class RealRedis implements AutoCloseable {
   public static RealRedis local(int port) throws IOException {
     RedisServerBuilder builder = RedisServer.newRedisServer().port(port).bind(HERE);
     installed().ifPresent(file -> builder.executableProvider(() -> file));
-    RedisServer server = builder.setting("save \"\"").build();
-    server.start();
-    return new RealRedis(HERE, port, server::stop);
+    try {
+      RedisServer server = builder.setting("save \"\"").build();
+      server.start();
+      hasStarted = true;
+      return new RealRedis(HERE, port, server::stop);
+    } catch (IOException | RuntimeException e) {
+      // The jar's binary does not run on every platform. Once it has run, a failure is an error.
+      Prerequisites.require(hasStarted, "Redis does not start; install redis-server: " + e);
+      throw e;
+    }
   }
 
   public String url() {

@@ -13,6 +13,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SharedStateTest {
@@ -22,6 +23,7 @@ class SharedStateTest {
   private static final RateLimiter.RateLimit TWO = new RateLimiter.RateLimit("two", 2);
 
   @Test
+  @Tag("integration")
   void nodesShareMapsAndLimitsThroughRedis() throws IOException {
     try (RealRedis redis = RealRedis.start();
         SharedState first = RedisState.connect(redis.url());
@@ -38,6 +40,7 @@ class SharedStateTest {
   }
 
   @Test
+  @Tag("integration")
   void nodeFallsBackToItsMemoryAndListensAgainAfterARestartOfRedis() throws IOException {
     int port = RealRedis.freePort();
     RealRedis redis = RealRedis.local(port);

@@ -16,11 +16,13 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// A backup is restored exactly or not at all. The sample was written by release d3006008.
+@Tag("slow")
 class DamagedBackupTest {
 
   private static final List<String> FILES =

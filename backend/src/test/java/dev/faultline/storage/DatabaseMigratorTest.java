@@ -14,10 +14,12 @@ import java.util.stream.Stream;
 import org.flywaydb.core.api.callback.BaseCallback;
 import org.flywaydb.core.api.callback.Context;
 import org.flywaydb.core.api.callback.Event;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
+@Tag("slow")
 class DatabaseMigratorTest {
 
   @TempDir private Path data;
@@ -45,6 +47,7 @@ class DatabaseMigratorTest {
 
   /// Every commit is on disk, so a copy of the folder is what a kill would leave.
   @Test
+  @Tag("integration")
   void killAfterAnyStatementLeavesTheOriginalAndTheNextStartMigrates() throws Exception {
     OldDatabase.write(data, "5", List.of());
     List<Path> killed = new ArrayList<>();

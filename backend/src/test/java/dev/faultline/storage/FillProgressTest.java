@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import javax.sql.DataSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// What V3 adds is there for what was stored before it.
@@ -17,10 +16,13 @@ class FillProgressTest {
   private static final OffsetDateTime START = OffsetDateTime.parse("2026-01-01T00:00:00Z");
   private static final UUID VISITOR = new UUID(1, 1);
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void oldVerdictsGetTheirScoresAndAddUp(TestDatabase database) {
-    DataSource source = database.migratedTo("2");
+  TestDatabase database() {
+    return TestDatabase.H2;
+  }
+
+  @Test
+  void oldVerdictsGetTheirScoresAndAddUp() {
+    DataSource source = database().migratedTo("2");
     JdbcClient jdbc = JdbcClient.create(source);
     store(jdbc, 1, "submit", "failed", 55);
     store(jdbc, 2, "submit", "passed", 100);

@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Databases that a release which migrated in place left half-migrated.
+@Tag("slow")
 class HalfMigratedTest {
 
   @TempDir private Path data;
@@ -33,6 +35,7 @@ class HalfMigratedTest {
     "5, V6__shared_verdicts, 1",
     "6, V7__second_looks, 1"
   })
+  @Tag("integration")
   void killBetweenStatementsIsRepaired(String version, String next, int done) throws Exception {
     OldDatabase.write(data, version, statements(next, done));
 

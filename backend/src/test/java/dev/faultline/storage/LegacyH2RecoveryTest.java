@@ -11,12 +11,14 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /// Files that were captured in the middle of a transaction open with their committed rows.
+@Tag("slow")
 class LegacyH2RecoveryTest {
 
   @TempDir private Path live;

@@ -1,14 +1,15 @@
 package dev.faultline.storage;
 
+import dev.faultline.server.Prerequisites;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Assumptions;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.ContainerFetchException;
@@ -33,17 +34,17 @@ public final class RealPostgres implements AutoCloseable {
     this.server = server;
   }
 
-  /// One server for all tests of the process. The test is skipped if none can be started.
+  /// One server for all tests of the process. It is one of the [Prerequisites].
   public static synchronized RealPostgres shared() {
     if (shared == null) {
       try {
         Optional<RealPostgres> contained = inContainer();
         shared = contained.isPresent() ? contained.get() : embedded(EmbeddedPostgres.builder());
       } catch (IOException | IllegalStateException e) {
-        return Assumptions.abort("no PostgreSQL here: " + e);
+        Prerequisites.require(false, "PostgreSQL does not start: " + e);
       }
     }
-    return shared;
+    return Objects.requireNonNull(shared);
   }
 
   /// A local process that commits synchronously, and can be started again on the same `folder`.
@@ -53,7 +54,6 @@ public final class RealPostgres implements AutoCloseable {
             .setDataDirectory(folder)
             .setCleanDataDirectory(false)
             .setPort(port)
-            .setPGStartupWait(Duration.ofMinutes(1))
             .setServerConfig("synchronous_commit", "on"));
   }
 
@@ -77,7 +77,7 @@ public final class RealPostgres implements AutoCloseable {
   }
 
   private static RealPostgres embedded(EmbeddedPostgres.Builder builder) throws IOException {
-    EmbeddedPostgres server = builder.start();
+    EmbeddedPostgres server = builder.setPGStartupWait(Duration.ofMinutes(3)).start();
     return new RealPostgres("127.0.0.1:" + server.getPort(), server);
   }
 

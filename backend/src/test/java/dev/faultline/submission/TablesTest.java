@@ -17,8 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -28,10 +27,13 @@ class TablesTest {
   private static final Clock CLOCK = Clock.systemUTC();
   private static final UUID VISITOR = new UUID(1, 2);
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void submissionIsReadAsItWasWritten(TestDatabase database) {
-    SubmissionTable table = new SubmissionTable(database.empty(), JSON);
+  TestDatabase database() {
+    return TestDatabase.H2;
+  }
+
+  @Test
+  void submissionIsReadAsItWasWritten() {
+    SubmissionTable table = new SubmissionTable(database().empty(), JSON);
     StoredSubmission submission = submission(1);
     table.insert(submission);
 
@@ -39,10 +41,9 @@ class TablesTest {
     assertThat(table.find(new UUID(0, 99))).isEmpty();
   }
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void verdictIsReadAsItWasWritten(TestDatabase database) {
-    JdbcClient jdbc = database.empty();
+  @Test
+  void verdictIsReadAsItWasWritten() {
+    JdbcClient jdbc = database().empty();
     new SubmissionTable(jdbc, JSON).insert(submission(1));
     VerdictTable table = verdicts(jdbc);
     Verdict verdict =
@@ -53,10 +54,9 @@ class TablesTest {
     assertThat(table.latest(submission(2).id())).isEmpty();
   }
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void secondVerdictOfTheSameVersionsChangesNothing(TestDatabase database) {
-    JdbcClient jdbc = database.empty();
+  @Test
+  void secondVerdictOfTheSameVersionsChangesNothing() {
+    JdbcClient jdbc = database().empty();
     new SubmissionTable(jdbc, JSON).insert(submission(1));
     VerdictTable table = verdicts(jdbc);
     table.append(submission(1).id(), verdict("v1", null), null);
@@ -65,10 +65,9 @@ class TablesTest {
     assertThat(table.append(submission(1).id(), verdict("v2", null), null)).isTrue();
   }
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void secondLookIsDueUntilItEnds(TestDatabase database) {
-    JdbcClient jdbc = database.empty();
+  @Test
+  void secondLookIsDueUntilItEnds() {
+    JdbcClient jdbc = database().empty();
     VerdictTable table = verdicts(jdbc);
     for (int number = 1; number <= 4; number++) {
       new SubmissionTable(jdbc, JSON).insert(submission(number));

@@ -12,8 +12,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 class DraftServiceTest {
@@ -26,10 +24,13 @@ class DraftServiceTest {
 
   private final Hand clock = new Hand();
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void latestDraftOfEachVisitorAndExerciseStands(TestDatabase database) {
-    DraftService drafts = drafts(database);
+  TestDatabase database() {
+    return TestDatabase.H2;
+  }
+
+  @Test
+  void latestDraftOfEachVisitorAndExerciseStands() {
+    DraftService drafts = drafts();
     write(drafts, "first", "a-1");
     write(drafts, "接受者 \uD83D\uDE80", "a-2");
     drafts.write(ANN, "paxos/proposer", "other exercise", DraftVersion.of("a-1"), List.of());
@@ -41,10 +42,9 @@ class DraftServiceTest {
     assertThat(drafts.standing(BEN, "paxos/proposer")).isEmpty();
   }
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void tabThatIsBehindReplacesNothingAndItsTextIsKept(TestDatabase database) {
-    DraftService drafts = drafts(database);
+  @Test
+  void tabThatIsBehindReplacesNothingAndItsTextIsKept() {
+    DraftService drafts = drafts();
     write(drafts, "class MyAcceptor {}", "a-1");
     write(drafts, SOLUTION, "b-1", "a-1");
 
@@ -55,10 +55,9 @@ class DraftServiceTest {
     assertThat(earlier(drafts)).contains("class MyAcceptor {} // a word");
   }
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void tabOfTheFirstReleaseReplacesAndWhatItReplacedIsKept(TestDatabase database) {
-    DraftService drafts = drafts(database);
+  @Test
+  void tabOfTheFirstReleaseReplacesAndWhatItReplacedIsKept() {
+    DraftService drafts = drafts();
     write(drafts, SOLUTION, "a-1");
 
     drafts.writeUnnamed(ANN, ACCEPTOR, SOLUTION + "//");
@@ -71,7 +70,7 @@ class DraftServiceTest {
 
   @Test
   void lateRequestOfTheSameTabChangesNothing() {
-    DraftService drafts = drafts(TestDatabase.H2);
+    DraftService drafts = drafts();
     write(drafts, "a", "a-1");
     write(drafts, "abc", "a-3");
 
@@ -85,7 +84,7 @@ class DraftServiceTest {
   /// opened; a phone may have gone on from there.
   @Test
   void textThatAnotherCameOfIsNotBehind() {
-    DraftService drafts = drafts(TestDatabase.H2);
+    DraftService drafts = drafts();
     write(drafts, "on the laptop", "a-5");
     write(drafts, "on the laptop, and the phone", "b-1", "a-5");
 
@@ -97,7 +96,7 @@ class DraftServiceTest {
 
   @Test
   void ofOneSittingTheTextsThatAreMissedAreKept() {
-    DraftService drafts = drafts(TestDatabase.H2);
+    DraftService drafts = drafts();
     for (int edit = 1; edit <= 100; edit++) {
       clock.pass(Duration.ofSeconds(5));
       write(drafts, "x".repeat(edit), "a-" + edit);
@@ -115,7 +114,7 @@ class DraftServiceTest {
 
   @Test
   void sittingWithoutBreakLeavesATextEveryTenMinutes() {
-    DraftService drafts = drafts(TestDatabase.H2);
+    DraftService drafts = drafts();
 
     for (int minute = 1; minute <= 45; minute++) {
       clock.pass(Duration.ofMinutes(1));
@@ -125,10 +124,9 @@ class DraftServiceTest {
     assertThat(earlier(drafts)).extracting(String::length).containsExactly(44, 33, 22, 11);
   }
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void textIsKeptOnceAndSaysThatItWasHandedIn(TestDatabase database) {
-    DraftService drafts = drafts(database);
+  @Test
+  void textIsKeptOnceAndSaysThatItWasHandedIn() {
+    DraftService drafts = drafts();
     write(drafts, SOLUTION, "a-1");
     drafts.handedIn(ANN, ACCEPTOR, SOLUTION);
     write(drafts, "other", "a-2");
@@ -145,7 +143,7 @@ class DraftServiceTest {
 
   @Test
   void sittingsOutliveTheMomentsWithinThem() {
-    DraftService drafts = drafts(TestDatabase.H2);
+    DraftService drafts = drafts();
     write(drafts, "// the first day", "a-1");
     clock.pass(Duration.ofDays(1));
     for (int edit = 1; edit <= 2 * DraftHistoryPruner.MAX; edit++) {
@@ -159,10 +157,9 @@ class DraftServiceTest {
   }
 
   /// As when a phone's visitor becomes the laptop's.
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void ofTwoVisitorsWhoBecomeOneNoTextIsLost(TestDatabase database) {
-    JdbcClient jdbc = database.empty();
+  @Test
+  void ofTwoVisitorsWhoBecomeOneNoTextIsLost() {
+    JdbcClient jdbc = database().empty();
     DraftService drafts =
         new DraftService(new DraftTable(jdbc), new DraftHistoryTable(jdbc), clock);
     write(drafts, "by Ann", "a-1");
@@ -178,10 +175,9 @@ class DraftServiceTest {
   }
 
   /// Each writer has seen what it says, or loses; nobody's text is nowhere.
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void noTextIsLostWhenManyTabsWriteAtOnce(TestDatabase database) {
-    DraftService drafts = drafts(database);
+  @Test
+  void noTextIsLostWhenManyTabsWriteAtOnce() {
+    DraftService drafts = drafts();
     List<String> texts = IntStream.range(0, 4).mapToObj(tab -> "// by tab " + tab).toList();
 
     IntStream.range(0, 4)
@@ -192,8 +188,8 @@ class DraftServiceTest {
     assertThat(texts).contains(standing(drafts)).containsAll(earlier(drafts));
   }
 
-  private DraftService drafts(TestDatabase database) {
-    JdbcClient jdbc = database.empty();
+  private DraftService drafts() {
+    JdbcClient jdbc = database().empty();
     return new DraftService(new DraftTable(jdbc), new DraftHistoryTable(jdbc), clock);
   }
 

@@ -12,8 +12,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.UUID;
 import javax.sql.DataSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -28,10 +27,13 @@ class OldRunPurgeTaskTest {
 
   private int submissions;
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void runThatWasFollowedIsLetGoAfterSomeWeeks(TestDatabase database) {
-    DataSource source = database.migratedTo("latest");
+  TestDatabase database() {
+    return TestDatabase.H2;
+  }
+
+  @Test
+  void runThatWasFollowedIsLetGoAfterSomeWeeks() {
+    DataSource source = database().emptySource();
     String old = failed(source, 0, "submit", "old");
     String newest = failed(source, 1, "submit", "newest");
 
@@ -44,10 +46,9 @@ class OldRunPurgeTaskTest {
     assertThat(runs(source, 0).find(old).orElseThrow().says()).isEqualTo(Sentence.of("a.b"));
   }
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void runWhoseAddressWasAskedForStays(TestDatabase database) {
-    DataSource source = database.migratedTo("latest");
+  @Test
+  void runWhoseAddressWasAskedForStays() {
+    DataSource source = database().emptySource();
     String asked = failed(source, 0, "submit", "asked for");
     failed(source, 1, "submit", "newest");
     runs(source, 2).open(asked);
@@ -57,10 +58,9 @@ class OldRunPurgeTaskTest {
     assertThat(isKept(source, asked)).isTrue();
   }
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void runOfASharedVerdictStays(TestDatabase database) {
-    DataSource source = database.migratedTo("latest");
+  @Test
+  void runOfASharedVerdictStays() {
+    DataSource source = database().emptySource();
     JdbcClient jdbc = JdbcClient.create(source);
     jdbc.sql(
             """
@@ -84,10 +84,9 @@ class OldRunPurgeTaskTest {
     assertThat(isKept(source, own)).isFalse();
   }
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void latestOfEachModeStays(TestDatabase database) {
-    DataSource source = database.migratedTo("latest");
+  @Test
+  void latestOfEachModeStays() {
+    DataSource source = database().emptySource();
     String submitted = failed(source, 0, "submit", "submitted");
     String tried = failed(source, 1, "run", "tried");
 
@@ -97,10 +96,9 @@ class OldRunPurgeTaskTest {
     assertThat(isKept(source, tried)).isTrue();
   }
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void runThatIsFoundAgainIsThereAgain(TestDatabase database) {
-    DataSource source = database.migratedTo("latest");
+  @Test
+  void runThatIsFoundAgainIsThereAgain() {
+    DataSource source = database().emptySource();
     String run = failed(source, 0, "submit", "again");
     failed(source, 1, "submit", "other");
     tidy(source, 100);

@@ -8,8 +8,7 @@ import dev.faultline.submission.run.FailingRunTable;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.UUID;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Texts that versions before V5 left are packed, wherever it stopped the last time.
@@ -18,10 +17,13 @@ class OldTextCompressionTaskTest {
   private static final OffsetDateTime START = OffsetDateTime.parse("2026-01-01T00:00:00Z");
   private static final int MANY = 45;
 
-  @ParameterizedTest
-  @EnumSource(TestDatabase.class)
-  void oldTextsArePackedAndReadTheSame(TestDatabase database) {
-    JdbcClient jdbc = database.empty();
+  TestDatabase database() {
+    return TestDatabase.H2;
+  }
+
+  @Test
+  void oldTextsArePackedAndReadTheSame() {
+    JdbcClient jdbc = database().empty();
     for (int i = 1; i <= MANY; i++) {
       store(jdbc, i);
     }

@@ -15,16 +15,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/// The order of the queue and the rules of its leases, on both databases.
-@ParameterizedClass
-@EnumSource(TestDatabase.class)
+/// The order of the queue and the rules of its leases.
 class GradingQueueTest {
 
   private static final UUID ANN = new UUID(0, 1);
@@ -33,20 +29,23 @@ class GradingQueueTest {
   private static final Duration LONG = Duration.ofHours(1);
   private static final Duration EXPIRED = Duration.ofSeconds(-1);
 
-  private final TestDatabase database;
   private final JdbcClient jdbc;
   private final GradingQueue queue;
   private final GradingQueueReader reader;
   private final GradingJobLeases leases;
 
-  GradingQueueTest(TestDatabase database) {
-    this.database = database;
-    DataSource source = database.migratedTo("latest");
+  GradingQueueTest() {
+
+    DataSource source = database().emptySource();
     jdbc = JdbcClient.create(source);
     queue = new GradingQueue(jdbc, new GradingJobSignal(new InMemoryState(InstantSource.system())));
     reader = new GradingQueueReader(jdbc);
     leases =
         new GradingJobLeases(jdbc, new TransactionTemplate(new JdbcTransactionManager(source)));
+  }
+
+  TestDatabase database() {
+    return TestDatabase.H2;
   }
 
   @Test
@@ -183,7 +182,7 @@ class GradingQueueTest {
   void concurrentWorkersClaimEachJobOnce() {
     List<UUID> all = Stream.generate(() -> practice(UUID.randomUUID())).limit(40).toList();
     // The embedded database has one dispatcher.
-    int workers = database == TestDatabase.H2 ? 1 : 6;
+    int workers = database() == TestDatabase.H2 ? 1 : 6;
 
     List<CompletableFuture<List<UUID>>> claims =
         Stream.generate(
@@ -197,7 +196,7 @@ class GradingQueueTest {
 
   @Test
   void migrationQueuesWhatAnEarlierVersionLeftUnfinished() {
-    DataSource old = database.migratedTo("16");
+    DataSource old = database().migratedTo("16");
     JdbcClient sql = JdbcClient.create(old);
     List<UUID> ids = Stream.generate(() -> insert(sql, ANN)).limit(5).toList();
     sql.sql("update submission set superseded_by = ? where id = ?")
