@@ -4,16 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.visitor.AccountRole;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +24,7 @@ import org.springframework.web.reactive.result.method.RequestMappingInfo;
 import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerMapping;
 
 /// Every route, held against everybody who may ask.
+@Tag("slow")
 class AccessTest {
 
   private static final String LANGUAGE = "/{language:zh|en}";
@@ -162,19 +161,14 @@ class AccessTest {
   }
 
   @BeforeAll
-  static void start(@TempDir Path data) {
-    server = TestServer.start(data, ScriptedGrader.willing(FailingRun::verdictOn));
+  static void start() {
+    server = SharedServers.scripted(ScriptedGrader.willing(FailingRun::verdictOn));
     owner = server.browser();
     submission = owner.submitted("paxos/acceptor", "class A {}");
     owner.sendJson("PUT", "/drafts/paxos/acceptor", "{\"source\": \"class Mine {}\"}");
     owner.sendJson("PUT", "/drafts/paxos/acceptor/earlier/a-1", "{\"source\": \"class Old {}\"}");
     owner.get("/en/submissions/" + submission + "/events");
     run = FailingRun.hash();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   static Stream<Row> table() {

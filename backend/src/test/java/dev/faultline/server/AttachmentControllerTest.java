@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// How the files of an instructor's lesson are served.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("slow")
 class AttachmentControllerTest {
 
   private OwnLessons own;

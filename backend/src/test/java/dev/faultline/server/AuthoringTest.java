@@ -5,20 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.submission.grading.BackgroundExerciseValidator;
 import dev.faultline.web.content.ContentWatcher;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// An instructor edits a folder of lessons while the server runs.
+@Tag("slow")
 class AuthoringTest {
 
   private static final String LESSON = "/en/lessons/my-lesson";
@@ -263,40 +265,42 @@ class AuthoringTest {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "Host, faultline.example",
-    "Host, 127.0.0.1.faultline.example",
-    "Referer, https://faultline.example/en/",
-    "HX-Current-URL, https://faultline.example/en/lessons/my-lesson",
-    "Origin, null",
-    "X-Forwarded-For, 203.0.113.7",
-    "X-Forwarded-Proto, http",
-    "Forwarded, for=203.0.113.7",
-    "X-Real-IP, 127.0.0.1",
-    "Via, 1.1 proxy"
-  })
-  void nobodyElseSeesNamesOfFiles(String header, String value) {
+  @Test
+  void nobodyElseSeesNamesOfFiles() {
+    List<Map.Entry<String, String>> headers =
+        List.of(
+            Map.entry("Host", "faultline.example"),
+            Map.entry("Host", "127.0.0.1.faultline.example"),
+            Map.entry("Referer", "https://faultline.example/en/"),
+            Map.entry("HX-Current-URL", "https://faultline.example/en/lessons/my-lesson"),
+            Map.entry("Origin", "null"),
+            Map.entry("X-Forwarded-For", "203.0.113.7"),
+            Map.entry("X-Forwarded-Proto", "http"),
+            Map.entry("Forwarded", "for=203.0.113.7"),
+            Map.entry("X-Real-IP", "127.0.0.1"),
+            Map.entry("Via", "1.1 proxy"));
     own.text(BROKEN);
     try (TestServer server = start()) {
-      Browser stranger = server.browser();
-      EntityExchangeResult<String> page =
-          stranger.send(stranger.to("GET", "/en/problems").header(header, value));
-      EntityExchangeResult<String> news =
-          stranger.send(stranger.to("GET", "/en/problems/news").header(header, value));
-
-      assertThat(page.getStatus()).isEqualTo(HttpStatus.NOT_FOUND);
-      assertThat(page.getResponseBody()).doesNotContain("lesson.en.md");
-      assertThat(news.getStatus().value()).isEqualTo(286);
-      assertThat(news.getResponseBody()).isNull();
+      assertThat(headers)
+          .allSatisfy(it -> assertProblemsHidden(server.browser(), it.getKey(), it.getValue()));
     }
+  }
+
+  private static void assertProblemsHidden(Browser stranger, String header, String value) {
+    EntityExchangeResult<String> page =
+        stranger.send(stranger.to("GET", "/en/problems").header(header, value));
+    EntityExchangeResult<String> news =
+        stranger.send(stranger.to("GET", "/en/problems/news").header(header, value));
+
+    assertThat(page.getStatus()).isEqualTo(HttpStatus.NOT_FOUND);
+    assertThat(page.getResponseBody()).doesNotContain("lesson.en.md");
+    assertThat(news.getStatus().value()).isEqualTo(286);
+    assertThat(news.getResponseBody()).isNull();
   }
 
   @Test
   void pageOfALearnerAsksForNothing() {
-    try (TestServer server = TestServer.start(folder.resolve("data"), grader)) {
-      assertThat(page(server, "/en/lessons/paxos")).doesNotContain("problems/news");
-    }
+    assertThat(page(SharedServers.scripted(), "/en/lessons/paxos")).doesNotContain("problems/news");
   }
 
   private TestServer start() {

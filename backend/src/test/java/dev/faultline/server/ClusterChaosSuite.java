@@ -22,6 +22,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.springframework.util.FileSystemUtils;
 /// Kills random members of a cluster under load, and slows and cuts their connections. No
 /// acknowledged submission or draft may be lost, and no submission may get two verdicts. The grader
 /// is scripted; `KillTest` kills the real one's processes.
+@Tag("full")
 class ClusterChaosSuite {
 
   private static final int LEARNERS = 6;

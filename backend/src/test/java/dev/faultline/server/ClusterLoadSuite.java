@@ -19,11 +19,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// 300 learners read, type and submit for ten minutes on loopback. No request may fail. It prints
 /// the latency percentiles, and each node's memory every minute.
+@Tag("full")
 class ClusterLoadSuite {
 
   private static final int LEARNERS = Integer.getInteger("learners", 300);

@@ -1,5 +1,6 @@
 package dev.faultline.server;
 
+import static dev.faultline.server.TestServer.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,30 +15,30 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Two web nodes behind a round-robin proxy, on real PostgreSQL and Redis. Each test starts the
 /// workers that it needs.
+@Tag("integration")
 class ClusterTest {
 
   private static final String EXERCISE = "paxos/acceptor";
   private static final int QUEUE_LIMIT = 3;
 
-  private static TestCluster cluster;
+  @AutoClose private static TestCluster cluster;
   private static TestServer first;
   private static TestServer second;
-  private static RoundRobinProxy proxy;
+  @AutoClose private static RoundRobinProxy proxy;
 
   @BeforeAll
   static void start(@TempDir Path data) throws IOException {
@@ -45,12 +46,6 @@ class ClusterTest {
     first = web();
     second = web();
     proxy = new RoundRobinProxy(List.of(first.address(), second.address()));
-  }
-
-  @AfterAll
-  static void stop() throws IOException {
-    proxy.close();
-    cluster.close();
   }
 
   @AfterEach
@@ -266,9 +261,5 @@ class ClusterTest {
         .findFirst()
         .orElseThrow()
         .group(1);
-  }
-
-  private static void await(Callable<Boolean> condition) {
-    Awaitility.await().atMost(TestServer.PATIENCE).until(condition);
   }
 }

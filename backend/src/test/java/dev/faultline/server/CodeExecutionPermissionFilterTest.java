@@ -9,9 +9,9 @@ import dev.faultline.submission.grading.CodeExecutionPermissionFilter;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,25 +20,20 @@ import org.springframework.http.MediaType;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Whose code is taken while a wall is missing.
+@Tag("slow")
 class CodeExecutionPermissionFilterTest {
 
   private static final String EXERCISE = "paxos/acceptor";
   private static final String API = "/api/exercises/" + EXERCISE + "/submissions";
   private static final String SOURCE = "class MyAcceptor {}";
 
-  @TempDir private static Path folder;
   private static ScriptedGrader grader;
   private static TestServer server;
 
   @BeforeAll
   static void start() {
     grader = ScriptedGrader.willing();
-    server = TestServer.start(folder, grader);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
+    server = SharedServers.scripted(grader);
   }
 
   @BeforeEach

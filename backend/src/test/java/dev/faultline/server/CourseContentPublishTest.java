@@ -7,118 +7,115 @@ import dev.faultline.web.content.ContentSnapshotHolder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Checking and publishing a draft.
+@Tag("slow")
 class CourseContentPublishTest {
 
   private static final String TASK = TestAuthor.FOLDER + "/call/exercise.yaml";
 
   @Test
-  void onlyADraftThatPassedItsCheckIsPublished(@TempDir Path data) {
+  void onlyADraftThatPassedItsCheckIsPublished() {
     ScriptedGrader grader = ScriptedGrader.willing();
-    try (TestServer server = TestServer.start(data, grader)) {
-      TestAuthor author = TestAuthor.withLesson(server);
-      String passed = author.check().id().toString();
+    TestServer server = SharedServers.scripted(grader);
+    TestAuthor author = TestAuthor.withLesson(server);
+    String passed = author.check().id().toString();
 
-      author.edit(TASK, text -> text.replace("steps: 50000000", "steps: 40000000"));
-      assertThat(author.post("/publish", "check", passed)).isEqualTo(409);
-      grader.complain("Reference.java must pass");
-      String failed = author.check().id().toString();
+    author.edit(TASK, text -> text.replace("steps: 50000000", "steps: 40000000"));
+    assertThat(author.post("/publish", "check", passed)).isEqualTo(409);
+    grader.complain("Reference.java must pass");
+    String failed = author.check().id().toString();
 
-      assertThat(author.browser().body(author.base() + "/publish"))
-          .contains("Reference.java must pass");
-      assertThat(author.post("/publish", "check", failed)).isEqualTo(409);
-      assertThat(author.browser().get("/en/lessons/" + author.published()).getStatus().value())
-          .isEqualTo(404);
-    }
+    assertThat(author.browser().body(author.base() + "/publish"))
+        .contains("Reference.java must pass");
+    assertThat(author.post("/publish", "check", failed)).isEqualTo(409);
+    assertThat(author.browser().get("/en/lessons/" + author.published()).getStatus().value())
+        .isEqualTo(404);
   }
 
   @Test
-  void checkShowsTheGradesThatWouldChange(@TempDir Path data) {
+  void checkShowsTheGradesThatWouldChange() {
     ScriptedGrader grader =
         ScriptedGrader.willing(it ->
             it.exercise().stepBudget() == 40_000_000
                 ? FailingRun.verdictOn(it)
                 : ScriptedGrader.passed(it));
-    try (TestServer server = TestServer.start(data, grader)) {
-      TestAuthor author = TestAuthor.withLesson(server);
-      author.publish();
-      String exercise = author.published() + "/call";
-      author
-          .browser()
-          .sendJson(
-              "POST",
-              "/api/courses/" + author.id() + "/assignments",
-              "{\"title\": \"Own\", \"due\": \"2199-01-01T00:00\", \"items\": [{\"id\": \"%s\"}]}"
-                  .formatted(exercise));
-      Browser learner = author.course().learner().browser();
-      learner.body("/api/submissions/" + learner.submitted(exercise, "class A {}") + "/events");
+    TestServer server = SharedServers.scripted(grader);
+    TestAuthor author = TestAuthor.withLesson(server);
+    author.publish();
+    String exercise = author.published() + "/call";
+    author
+        .browser()
+        .sendJson(
+            "POST",
+            "/api/courses/" + author.id() + "/assignments",
+            "{\"title\": \"Own\", \"due\": \"2199-01-01T00:00\", \"items\": [{\"id\": \"%s\"}]}"
+                .formatted(exercise));
+    Browser learner = author.course().learner().browser();
+    learner.body("/api/submissions/" + learner.submitted(exercise, "class A {}") + "/events");
 
-      author.edit(TASK, text -> text.replace("steps: 50000000", "steps: 40000000"));
-      String check = author.check().id().toString();
+    author.edit(TASK, text -> text.replace("steps: 50000000", "steps: 40000000"));
+    String check = author.check().id().toString();
 
-      assertThat(author.browser().body(author.base() + "/publish"))
-          .contains("Lea · Own", "100% → ");
-      assertThat(learner.body("/en/courses/" + author.id())).contains("10 / 10");
-      learner.body("/api/submissions/" + learner.submitted(exercise, "class B {}") + "/events");
-      assertThat(author.post("/publish", "check", check)).isEqualTo(409);
-      assertThat(author.browser().body(author.base() + "/publish"))
-          .contains("Submissions since the check: 1.", "name=\"late\"");
-      assertThat(author.post("/publish", "check", check, "late", "1")).isEqualTo(303);
-      author.delete(TASK);
-      author.check();
-      assertThat(author.browser().body(author.base() + "/publish"))
-          .contains("my-retries/call is assigned in “Own”");
-    }
+    assertThat(author.browser().body(author.base() + "/publish")).contains("Lea · Own", "100% → ");
+    assertThat(learner.body("/en/courses/" + author.id())).contains("10 / 10");
+    learner.body("/api/submissions/" + learner.submitted(exercise, "class B {}") + "/events");
+    assertThat(author.post("/publish", "check", check)).isEqualTo(409);
+    assertThat(author.browser().body(author.base() + "/publish"))
+        .contains("Submissions since the check: 1.", "name=\"late\"");
+    assertThat(author.post("/publish", "check", check, "late", "1")).isEqualTo(303);
+    author.delete(TASK);
+    author.check();
+    assertThat(author.browser().body(author.base() + "/publish"))
+        .contains("my-retries/call is assigned in “Own”");
   }
 
   @Test
-  void checkFromBeforeAnUpgradeDoesNotPublish(@TempDir Path data) {
-    try (TestServer server = TestServer.start(data, ScriptedGrader.willing())) {
-      TestAuthor author = TestAuthor.withLesson(server);
-      for (String version : List.of("\"grader\":", "\"remote\":")) {
-        String check = author.check().id().toString();
+  void checkFromBeforeAnUpgradeDoesNotPublish() {
+    TestServer server = SharedServers.scripted();
+    TestAuthor author = TestAuthor.withLesson(server);
+    for (String version : List.of("\"grader\":", "\"remote\":")) {
+      String check = author.check().id().toString();
+      server
+          .context()
+          .getBean(JdbcClient.class)
+          .sql("update course_check set report = replace(report, ?, ?)")
+          .params(version, version + "9")
+          .update();
+
+      assertThat(author.post("/publish", "check", check)).isEqualTo(409);
+      assertThat(author.browser().body(author.base() + "/publish")).contains("has been upgraded");
+    }
+    author.publish();
+  }
+
+  @Test
+  void incompleteJailRunsNoStrategyOfACourse() {
+    ScriptedGrader grader = ScriptedGrader.willing();
+    TestServer server = SharedServers.scripted(grader);
+    TestAuthor author = TestAuthor.withLesson(server);
+    String strategy =
         server
             .context()
-            .getBean(JdbcClient.class)
-            .sql("update course_check set report = replace(report, ?, ?)")
-            .params(version, version + "9")
-            .update();
+            .getBean(RecordedRunService.class)
+            .wrongStrategies(author.id(), TestAuthor.TEXT)
+            .getFirst()
+            .strategy()
+            .id();
+    grader.lack("outer landlock");
 
-        assertThat(author.post("/publish", "check", check)).isEqualTo(409);
-        assertThat(author.browser().body(author.base() + "/publish")).contains("has been upgraded");
-      }
-      author.publish();
-    }
-  }
+    EntityExchangeResult<String> panel =
+        author
+            .browser()
+            .get(author.base() + "/panel?engine=remote&preset=calm&strategy=" + strategy);
 
-  @Test
-  void incompleteJailRunsNoStrategyOfACourse(@TempDir Path data) {
-    ScriptedGrader grader = ScriptedGrader.willing();
-    try (TestServer server = TestServer.start(data, grader)) {
-      TestAuthor author = TestAuthor.withLesson(server);
-      String strategy =
-          server
-              .context()
-              .getBean(RecordedRunService.class)
-              .wrongStrategies(author.id(), TestAuthor.TEXT)
-              .getFirst()
-              .strategy()
-              .id();
-      grader.lack("outer landlock");
-
-      EntityExchangeResult<String> panel =
-          author
-              .browser()
-              .get(author.base() + "/panel?engine=remote&preset=calm&strategy=" + strategy);
-
-      assertThat(panel.getStatus().value()).isEqualTo(403);
-      assertThat(panel.getResponseBody()).contains("does not run strategies from a course");
-    }
+    assertThat(panel.getStatus().value()).isEqualTo(403);
+    assertThat(panel.getResponseBody()).contains("does not run strategies from a course");
   }
 
   /// The second server has read nothing of the course, like another node.

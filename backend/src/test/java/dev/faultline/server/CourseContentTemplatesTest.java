@@ -24,12 +24,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Everything that the editor writes for an author loads without a problem.
 class CourseContentTemplatesTest extends WithServer {
 
   @Test
+  @Tag("integration")
   void everyBuiltInLessonCanBeCopied() {
     List<ContentProblem> problems = new ArrayList<>();
     for (Lesson lesson : builtIn().lessons()) {
@@ -75,6 +77,7 @@ class CourseContentTemplatesTest extends WithServer {
   }
 
   @Test
+  @Tag("integration")
   void everyScenarioBecomesAFigure() {
     TestAuthor author = TestAuthor.withLesson(server);
     List<String> figures = new ArrayList<>();

@@ -2,14 +2,17 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.storage.EmbeddedDatabase;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
+@Tag("slow")
 class CrashRecoveryTest {
 
   private static final String EXERCISE = "paxos/acceptor";
@@ -37,6 +40,8 @@ class CrashRecoveryTest {
       assertThat(sources)
           .as("judged by %s", server.address())
           .containsExactlyInAnyOrderElementsOf(sourcesOf(count));
+      JdbcClient jdbc = server.context().getBean(JdbcClient.class);
+      TestServer.await(() -> jdbc.sql("select * from grading_job").query().listOfRows().isEmpty());
     }
     assertThat(verdictsAfterClosing(ids)).allMatch(verdicts -> verdicts == 1);
   }
@@ -84,8 +89,8 @@ class CrashRecoveryTest {
   }
 
   private List<Integer> verdictsAfterClosing(List<UUID> ids) {
-    try (TestServer server = TestServer.start(data, ScriptedGrader.willing())) {
-      JdbcClient jdbc = server.context().getBean(JdbcClient.class);
+    try (EmbeddedDatabase database = EmbeddedDatabase.opening(data).join()) {
+      JdbcClient jdbc = JdbcClient.create(database);
       return ids.stream()
           .map(id ->
               jdbc.sql("select count(*) from verdict where submission = :id")

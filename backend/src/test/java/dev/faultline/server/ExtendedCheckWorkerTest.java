@@ -9,11 +9,13 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What passed is looked at again, and may be taken back.
+@Tag("slow")
 class ExtendedCheckWorkerTest {
 
   private static final String EXERCISE = "paxos/acceptor";
@@ -26,24 +28,23 @@ class ExtendedCheckWorkerTest {
   void whatIsTakenBackIsShownWithItsRunAndNoLongerReached() throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.willing();
     grader.lookAgainWith(ExtendedCheckWorkerTest::found);
-    try (TestServer server = TestServer.start(data, grader)) {
-      Browser learner = server.browser();
-      UUID subtle = judged(learner, SUBTLE);
-      UUID right = judged(server.browser(), RIGHT);
-      awaitLooks(grader, server);
+    TestServer server = SharedServers.scripted(grader);
+    Browser learner = server.browser();
+    UUID subtle = judged(learner, SUBTLE);
+    UUID right = judged(server.browser(), RIGHT);
+    awaitLooks(grader, server);
 
-      assertThat(page(learner, subtle))
-          .contains("data-kind=\"failed\"", "data-look=\"broke\"", "class=\"counterexample\"")
-          .doesNotContain("/comparison");
-      assertThat(learner.get("/api/submissions/" + subtle).getResponseBody())
-          .contains("\"secondLook\":\"broke\"", "\"verdict\":\"failed\"");
-      assertThat(learner.get("/api/progress").getResponseBody())
-          .contains("\"state\":\"begun\"")
-          .doesNotContain("\"state\":\"done\"");
-      assertThat(
-              server.browser().get("/en/submissions/" + right + "/second-look").getStatus().value())
-          .isEqualTo(404);
-    }
+    assertThat(page(learner, subtle))
+        .contains("data-kind=\"failed\"", "data-look=\"broke\"", "class=\"counterexample\"")
+        .doesNotContain("/comparison");
+    assertThat(learner.get("/api/submissions/" + subtle).getResponseBody())
+        .contains("\"secondLook\":\"broke\"", "\"verdict\":\"failed\"");
+    assertThat(learner.get("/api/progress").getResponseBody())
+        .contains("\"state\":\"begun\"")
+        .doesNotContain("\"state\":\"done\"");
+    assertThat(
+            server.browser().get("/en/submissions/" + right + "/second-look").getStatus().value())
+        .isEqualTo(404);
   }
 
   @Test
@@ -51,23 +52,22 @@ class ExtendedCheckWorkerTest {
       throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.willing();
     grader.lookAgainWith(ExtendedCheckWorkerTest::found);
-    try (TestServer server = TestServer.start(data, grader)) {
-      Browser learner = server.browser();
-      UUID right = judged(learner, RIGHT);
-      UUID subtle = judged(learner, SUBTLE);
-      awaitLooks(grader, server);
+    TestServer server = SharedServers.scripted(grader);
+    Browser learner = server.browser();
+    UUID right = judged(learner, RIGHT);
+    UUID subtle = judged(learner, SUBTLE);
+    awaitLooks(grader, server);
 
-      var held = learner.get("/en/submissions/" + right + "/second-look");
-      var broke = learner.get("/en/submissions/" + subtle + "/second-look");
+    var held = learner.get("/en/submissions/" + right + "/second-look");
+    var broke = learner.get("/en/submissions/" + subtle + "/second-look");
 
-      assertThat(held.getResponseBody())
-          .contains("data-look=\"held\"", "The extended check fuzzed")
-          .doesNotContain("hx-get");
-      assertThat(held.getResponseHeaders().containsHeader("HX-Retarget")).isFalse();
-      assertThat(broke.getResponseBody()).contains("data-kind=\"failed\"");
-      assertThat(broke.getResponseHeaders().getFirst("HX-Retarget"))
-          .isEqualTo("#submission-" + subtle);
-    }
+    assertThat(held.getResponseBody())
+        .contains("data-look=\"held\"", "The extended check fuzzed")
+        .doesNotContain("hx-get");
+    assertThat(held.getResponseHeaders().containsHeader("HX-Retarget")).isFalse();
+    assertThat(broke.getResponseBody()).contains("data-kind=\"failed\"");
+    assertThat(broke.getResponseHeaders().getFirst("HX-Retarget"))
+        .isEqualTo("#submission-" + subtle);
   }
 
   @Test
@@ -98,16 +98,14 @@ class ExtendedCheckWorkerTest {
   void passThatFailsInAFreshProcessIsTakenBackWithoutAHunt() throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.willing();
     grader.confirmWith(ExtendedCheckWorkerTest::found);
-    try (TestServer server = TestServer.start(data, grader)) {
-      Browser learner = server.browser();
-      UUID forged = judged(learner, SUBTLE);
-      judged(server.browser(), RIGHT);
+    TestServer server = SharedServers.scripted(grader);
+    Browser learner = server.browser();
+    UUID forged = judged(learner, SUBTLE);
+    judged(server.browser(), RIGHT);
 
-      assertThat(grader.lookedAt().files().getFirst().text()).isEqualTo(RIGHT);
-      assertThat(page(learner, forged)).contains("data-kind=\"failed\"", "data-look=\"broke\"");
-      assertThat(learner.get("/api/progress").getResponseBody())
-          .doesNotContain("\"state\":\"done\"");
-    }
+    assertThat(grader.lookedAt().files().getFirst().text()).isEqualTo(RIGHT);
+    assertThat(page(learner, forged)).contains("data-kind=\"failed\"", "data-look=\"broke\"");
+    assertThat(learner.get("/api/progress").getResponseBody()).doesNotContain("\"state\":\"done\"");
   }
 
   @Test
@@ -144,29 +142,27 @@ class ExtendedCheckWorkerTest {
       return first;
     });
     grader.lookAgainWith(ExtendedCheckWorkerTest::found);
-    try (TestServer server = TestServer.start(data, grader)) {
-      Browser learner = server.browser();
-      UUID lost = judged(learner, SUBTLE);
-      UUID thrown = judged(learner, RIGHT);
-      awaitLooks(grader, server);
+    TestServer server = SharedServers.scripted(grader);
+    Browser learner = server.browser();
+    UUID lost = judged(learner, SUBTLE);
+    UUID thrown = judged(learner, RIGHT);
+    awaitLooks(grader, server);
 
-      assertThat(page(learner, lost)).contains("data-look=\"broke\"");
-      assertThat(page(learner, thrown)).contains("data-look=\"held\"");
-    }
+    assertThat(page(learner, lost)).contains("data-look=\"broke\"");
+    assertThat(page(learner, thrown)).contains("data-look=\"held\"");
   }
 
   @Test
   void whatWasRightBeforeStaysReached() throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.willing();
     grader.lookAgainWith(ExtendedCheckWorkerTest::found);
-    try (TestServer server = TestServer.start(data, grader)) {
-      Browser learner = server.browser();
-      judged(learner, RIGHT);
-      judged(learner, SUBTLE);
-      awaitLooks(grader, server);
+    TestServer server = SharedServers.scripted(grader);
+    Browser learner = server.browser();
+    judged(learner, RIGHT);
+    judged(learner, SUBTLE);
+    awaitLooks(grader, server);
 
-      assertThat(learner.get("/api/progress").getResponseBody()).contains("\"state\":\"done\"");
-    }
+    assertThat(learner.get("/api/progress").getResponseBody()).contains("\"state\":\"done\"");
   }
 
   /// Looks come one after another: when that at a third begins, those at the others are over.

@@ -6,31 +6,25 @@ import dev.faultline.sim.Sentence;
 import dev.faultline.submission.run.ExportedRun;
 import dev.faultline.submission.run.FailingRunTable;
 import dev.faultline.submission.run.StoredFailingRun;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
+@Tag("slow")
 class FailingRunPagesTest {
 
   private static TestServer server;
   private static FailingRunTable runs;
 
   @BeforeAll
-  static void start(@TempDir Path data) {
-    server = TestServer.start(data, ScriptedGrader.willing());
+  static void start() {
+    server = SharedServers.scripted();
     runs = server.context().getBean(FailingRunTable.class);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test

@@ -10,20 +10,19 @@ import dev.faultline.sim.Property;
 import dev.faultline.sim.Sentence;
 import dev.faultline.visitor.UserRecords;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Verdicts by stage, and the help beside a failure. The scripted grader fails every family that
 /// the submitted source names; `hidden:NAME` fails it in a hidden run.
+@Tag("slow")
 class FailureHelpTest {
 
   private static final String COFFEE = "hello-fault/coffee";
@@ -34,13 +33,8 @@ class FailureHelpTest {
   private Browser learner;
 
   @BeforeAll
-  static void start(@TempDir Path data) {
-    server = TestServer.start(data, GRADER);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
+  static void start() {
+    server = SharedServers.scripted(GRADER);
   }
 
   @BeforeEach

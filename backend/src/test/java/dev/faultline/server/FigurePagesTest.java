@@ -2,32 +2,27 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
+import dev.faultline.content.ContentFolders;
+import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.FigureValidator;
+import dev.faultline.content.FigureValidator.NoRunException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Figures that are drawn from runs, in the pages of lessons, with the real grader.
+@Tag("slow")
 class FigurePagesTest {
-
-  /// A page waits for a run for two seconds; a start of everything takes some.
-  private static final int LOOKS = 30;
 
   private static TestServer server;
 
   @BeforeAll
-  static void start(@TempDir Path data) {
-    server = TestServer.start(data);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
+  static void start() {
+    server = SharedServers.real();
   }
 
   @ParameterizedTest
@@ -63,6 +58,19 @@ class FigurePagesTest {
       })
   void figureWithStepsShowsTheValuesOfItsRun(String path, String id, String one, String other) {
     assertThat(figure(path, id)).contains("story-steps", one, other).doesNotContain("??");
+  }
+
+  @Test
+  @Tag("integration")
+  void everyShippedFigureMatchesItsScript() throws NoRunException {
+    CourseCatalogue catalogue = TestServer.catalogue();
+    FigureValidator.Runs runs =
+        server.context().getBean("figureRunCache", FigureValidator.Runs.class);
+    FigureValidator validator =
+        new FigureValidator(catalogue, ContentFolders.only(TestServer.CONTENT), runs);
+
+    assertThat(FigureValidator.count(catalogue.lessons())).isPositive();
+    assertThat(validator.check(catalogue.lessons())).isEmpty();
   }
 
   @Test
@@ -113,10 +121,8 @@ class FigurePagesTest {
 
   /// The figure `id`, once its run is there.
   private static String figure(String path, String id) {
+    TestServer.await(() -> !text(path).contains("shot-missing"));
     String page = text(path);
-    for (int look = 0; look < LOOKS && page.contains("shot-missing"); look++) {
-      page = text(path);
-    }
     int begin = page.indexOf("id=\"" + id + "\"");
     assertThat(begin).as(id).isPositive();
     return page.substring(begin, page.indexOf("</figure>", begin));

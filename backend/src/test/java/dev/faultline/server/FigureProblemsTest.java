@@ -17,10 +17,12 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.assertj.core.groups.Tuple;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An author's figure with a strategy of its own: what becomes of it while the server runs.
+@Tag("slow")
 class FigureProblemsTest {
 
   private static final String FIGURE =
@@ -83,6 +85,7 @@ class FigureProblemsTest {
       watcher.look();
       watcher.look();
 
+      TestServer.await(() -> !text(server).contains("shot-missing"));
       assertThat(text(server)).contains("class=\"spacetime\"").doesNotContain("shot-missing");
       assertThat(text(server)).contains("class=\"spacetime\"");
     }
@@ -104,9 +107,9 @@ class FigureProblemsTest {
   /// The next news in which there are problems, or none.
   private static List<ContentProblem> next(
       BlockingQueue<List<ContentProblem>> news, boolean isEmpty) throws InterruptedException {
-    List<ContentProblem> problems = news.poll(30, TimeUnit.SECONDS);
+    List<ContentProblem> problems = news.poll(TestServer.PATIENCE.toSeconds(), TimeUnit.SECONDS);
     while (problems != null && problems.isEmpty() != isEmpty) {
-      problems = news.poll(30, TimeUnit.SECONDS);
+      problems = news.poll(TestServer.PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }
     if (problems == null) {
       throw new AssertionError("no news came");

@@ -2,27 +2,21 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Search, glossary, and the ways back from pages of their own.
+@Tag("slow")
 class FindingPagesTest {
 
   private static TestServer server;
 
   @BeforeAll
-  static void start(@TempDir Path data) {
-    server = TestServer.start(data, ScriptedGrader.willing(FailingRun::verdictOn));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
+  static void start() {
+    server = SharedServers.scripted(ScriptedGrader.willing(FailingRun::verdictOn));
   }
 
   @ParameterizedTest

@@ -6,13 +6,14 @@ import dev.faultline.visitor.AccountRole;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
-import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// How one node shares its slots, and what becomes of a job that keeps failing.
+@Tag("slow")
 class GradingSchedulingTest {
 
   private static final String EXERCISE = "paxos/acceptor";
@@ -53,14 +54,12 @@ class GradingSchedulingTest {
       grader.begun();
       UUID poison = lostJob(jdbc, 5);
       UUID suspect = lostJob(jdbc, 2);
-      Awaitility.await()
-          .atMost(TestServer.PATIENCE)
-          .until(() ->
-              jdbc.sql("select attempts from grading_job where submission = ?")
-                      .param(suspect)
-                      .query(Integer.class)
-                      .single()
-                  == 3);
+      TestServer.await(() ->
+          jdbc.sql("select attempts from grading_job where submission = ?")
+                  .param(suspect)
+                  .query(Integer.class)
+                  .single()
+              == 3);
       assertThat(learner.body("/api/submissions/" + suspect)).contains("\"state\":\"compiling\"");
       assertThat(grader.begunCount()).as("it waits for the other job to end").isZero();
 

@@ -8,11 +8,9 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +19,7 @@ import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Input that nobody means well with. Each gets a status and two sentences, and never the name of a
 /// class.
+@Tag("slow")
 class HostileInputTest {
 
   private static final String FORM = "/en/exercises/paxos/acceptor/submissions";
@@ -30,15 +29,10 @@ class HostileInputTest {
   private static Browser browser;
 
   @BeforeAll
-  static void start(@TempDir Path data) {
-    server = TestServer.start(data, ScriptedGrader.willing());
+  static void start() {
+    server = SharedServers.scripted();
     browser = server.browser();
     browser.get("/api/lessons");
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @ParameterizedTest

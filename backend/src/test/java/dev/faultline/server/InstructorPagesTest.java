@@ -10,21 +10,20 @@ import dev.faultline.submission.job.GradingQueueReader;
 import dev.faultline.submission.queue.WithholdingService;
 import dev.faultline.visitor.AccountRole;
 import dev.faultline.visitor.records.UserRecordsService;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.http.client.MultipartBodyBuilder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
+@Tag("slow")
 class InstructorPagesTest {
 
   private static final Pattern DRY_RUN = Pattern.compile("name=\"run\" value=\"([^\"]+)\"");
@@ -40,19 +39,13 @@ class InstructorPagesTest {
   private String page;
 
   @BeforeAll
-  static void start(@TempDir Path data) {
+  static void start() {
     server =
-        TestServer.start(
-            data,
+        SharedServers.scripted(
             ScriptedGrader.willing(it ->
                 IS_STRICT.get() || it.files().getFirst().text().contains("Wrong")
                     ? FailingRun.verdictOn(it)
                     : ScriptedGrader.passed(it)));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @BeforeEach

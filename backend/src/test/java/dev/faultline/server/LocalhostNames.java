@@ -17,6 +17,10 @@ public final class LocalhostNames extends InetAddressResolverProvider {
       @Override
       public Stream<InetAddress> lookupByName(String host, LookupPolicy policy)
           throws UnknownHostException {
+        if (host.endsWith(".invalid")) {
+          // These never resolve (RFC 6761), so no test has to wait for a name server.
+          throw new UnknownHostException(host);
+        }
         return host.endsWith(".localhost")
             ? Stream.of(InetAddress.getByAddress(host, new byte[] {127, 0, 0, 1}))
             : builtin.lookupByName(host, policy);

@@ -9,10 +9,12 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A learner's train enters a tunnel while something is being sent.
+@Tag("integration")
 class LostConnectionTest {
 
   private static final String DRAFT = "/drafts/paxos/acceptor";

@@ -11,14 +11,12 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.mock.web.server.MockServerWebExchange;
 import org.springframework.security.oauth2.client.endpoint.OAuth2AuthorizationCodeGrantRequest;
@@ -43,20 +41,16 @@ import org.springframework.web.util.UriComponentsBuilder;
 
 /// Spring Security's client, which nobody here wrote, completes each grant over HTTP. It finds all
 /// endpoints by the realm's metadata.
+@Tag("slow")
 class OAuth2ClientTest {
 
   private static TestServer server;
   private static OAuthRealm realm;
 
   @BeforeAll
-  static void start(@TempDir Path data) {
-    server = TestServer.start(data, ScriptedGrader.willing());
+  static void start() {
+    server = SharedServers.scripted();
     realm = server.context().getBean(OAuthRealmRegistry.class).make(new UUID(0, 1));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test

@@ -11,11 +11,13 @@ import no.nav.security.mock.oauth2.MockOAuth2Server;
 import no.nav.security.mock.oauth2.token.DefaultOAuth2TokenCallback;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Signing in at mock-oauth2-server, a provider that we did not write, on loopback.
+@Tag("slow")
 class OidcSignInTest {
 
   private static final String SITE = "https://faultline.example.edu";

@@ -2,30 +2,27 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.web.reactive.result.method.RequestMappingInfo;
 import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerMapping;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("slow")
 class OpenApiSpecControllerTest {
-
-  @TempDir private Path data;
 
   @Test
   void descriptionNamesEveryRouteOfTheApiAndNoOther() {
-    try (TestServer server = TestServer.start(data, ScriptedGrader.willing())) {
-      JsonNode description =
-          JsonMapper.shared().readTree(server.browser().get("/api/openapi.json").getResponseBody());
+    TestServer server = SharedServers.scripted();
+    JsonNode description =
+        JsonMapper.shared().readTree(server.browser().get("/api/openapi.json").getResponseBody());
 
-      assertThat(description.path("openapi").asString()).startsWith("3.1");
-      assertThat(described(description)).isEqualTo(mapped(server));
-    }
+    assertThat(description.path("openapi").asString()).startsWith("3.1");
+    assertThat(described(description)).isEqualTo(mapped(server));
   }
 
   private static Set<String> described(JsonNode description) {

@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sign-up and password reset through a real SMTP server on loopback.
+@Tag("slow")
 class PasswordMailTest {
 
   private static final String SITE = "https://faultline.example.edu";

@@ -2,34 +2,27 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// What a visitor has done is said beside the pages, and says the same as a verdict does.
+@Tag("slow")
 class ProgressTest {
 
   private static TestServer server;
 
   @BeforeAll
-  static void start(@TempDir Path data) {
+  static void start() {
     server =
-        TestServer.start(
-            data,
+        SharedServers.scripted(
             ScriptedGrader.willing(submission ->
                 submission.files().getFirst().text().contains("wrong")
                     ? FailingRun.verdictOn(submission)
                     : ScriptedGrader.passed(submission)));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test

@@ -1,8 +1,6 @@
 package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.faultline.tidy.Shipped;
 import java.io.File;
@@ -17,11 +15,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Builds the project of an exercise as a learner does, with Maven, offline, from a folder whose
 /// name has a space and Chinese characters.
+@Tag("integration")
 class ProjectBuildTest {
 
   private static final long PATIENCE_SECONDS = 240;
@@ -35,14 +35,14 @@ class ProjectBuildTest {
   private record Build(int exit, String said) {}
 
   @BeforeAll
-  static void unpack(@TempDir Path data) throws IOException {
+  static void unpack() throws IOException {
     Optional<Path> found = maven();
-    assumeTrue(found.isPresent(), "no mvn on the path: the project of an exercise was not built");
+    Prerequisites.require(
+        found.isPresent(), "no mvn on the path: the project of an exercise was not built");
     maven = found.orElseThrow();
-    try (TestServer server = TestServer.start(data, ScriptedGrader.willing())) {
-      project =
-          DownloadedProject.of(server.browser(), "?lang=en").unpackInto(folder.resolve("my 练习"));
-    }
+    TestServer server = SharedServers.scripted();
+    project =
+        DownloadedProject.of(server.browser(), "?lang=en").unpackInto(folder.resolve("my 练习"));
   }
 
   /// Maven has copied the project's own jars into the repository of this machine.
@@ -134,7 +134,7 @@ class ProjectBuildTest {
             .filter(line -> !line.contains("dev.faultline"))
             .findFirst()
             .orElse("");
-    assumeFalse(!missing.isEmpty(), () -> "Maven is offline and lacks an artifact: " + missing);
+    Prerequisites.require(missing.isEmpty(), "Maven is offline and lacks an artifact: " + missing);
     return new Build(process.exitValue(), said);
   }
 

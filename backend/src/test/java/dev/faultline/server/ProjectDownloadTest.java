@@ -2,8 +2,7 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.ContentException;
-import dev.faultline.content.CourseCatalogue;
+import dev.faultline.cluster.ServerKeys;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.WrongStrategy;
 import dev.faultline.grader.GradingSecret;
@@ -22,8 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What an exercise's Maven project holds, and what it must not.
+@Tag("slow")
 class ProjectDownloadTest {
 
   private static DownloadedProject ofAnotherServer;
@@ -40,22 +40,17 @@ class ProjectDownloadTest {
   private static Exercise exercise;
 
   @BeforeAll
-  static void start(@TempDir Path othersData, @TempDir Path data) throws ContentException {
+  static void start(@TempDir Path othersData) {
     try (TestServer other = TestServer.start(othersData, ScriptedGrader.willing())) {
       ofAnotherServer = DownloadedProject.of(other.browser(), "?lang=en");
     }
-    secret = GradingSecret.loadOrCreate(data.resolve("grading.secret"));
-    server = TestServer.start(data);
-    exercise = CourseCatalogue.load(TestServer.CONTENT).exercise("paxos/acceptor").orElseThrow();
+    server = SharedServers.scripted();
+    secret = server.context().getBean(ServerKeys.class).grading();
+    exercise = TestServer.catalogue().exercise("paxos/acceptor").orElseThrow();
   }
 
-  @AfterAll
-  static void stop() {
-    server.close();
-  }
-
-  static Stream<Exercise> exercises() throws ContentException {
-    return CourseCatalogue.load(TestServer.CONTENT).exercises().stream();
+  static Stream<Exercise> exercises() {
+    return TestServer.catalogue().exercises().stream();
   }
 
   @Test

@@ -2,28 +2,26 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.ContentException;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Puzzle;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.manual.ManualActionText;
 import dev.faultline.sim.replay.ShareLinkToken;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 
 /// Exercises that are solved by hand, in a panel with the wrong strategy.
+@Tag("slow")
 class PuzzlePagesTest {
 
   private static final String ID = "hello-fault/told-twice";
@@ -34,19 +32,14 @@ class PuzzlePagesTest {
   private Browser browser;
 
   @BeforeAll
-  static void start(@TempDir Path data) throws ContentException {
-    server = TestServer.start(data);
-    catalogue = CourseCatalogue.load(TestServer.CONTENT);
+  static void start() {
+    server = SharedServers.real();
+    catalogue = TestServer.catalogue();
   }
 
   @BeforeEach
   void visit() {
     browser = server.browser();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test

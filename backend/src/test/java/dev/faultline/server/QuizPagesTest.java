@@ -3,31 +3,28 @@ package dev.faultline.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.ContentException;
-import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
 import dev.faultline.content.Quiz;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Checking and saving the answers to quizzes, as a browser without script does it.
+@Tag("slow")
 class QuizPagesTest {
 
   /// Its second option is correct.
@@ -40,18 +37,13 @@ class QuizPagesTest {
   private Browser browser;
 
   @BeforeAll
-  static void start(@TempDir Path data) {
-    server = TestServer.start(data, ScriptedGrader.willing(FailingRun::verdictOn));
+  static void start() {
+    server = SharedServers.scripted(ScriptedGrader.willing(FailingRun::verdictOn));
   }
 
   @BeforeEach
   void visit() {
     browser = server.browser();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test
@@ -82,8 +74,8 @@ class QuizPagesTest {
   }
 
   @Test
-  void everyShippedQuizAcceptsItsSolutionInBothLanguages() throws ContentException {
-    for (Lesson lesson : CourseCatalogue.load(TestServer.CONTENT).lessons()) {
+  void everyShippedQuizAcceptsItsSolutionInBothLanguages() {
+    for (Lesson lesson : TestServer.catalogue().lessons()) {
       for (Language language : Language.values()) {
         for (Quiz quiz : lesson.text(language).quizzes()) {
           String query =

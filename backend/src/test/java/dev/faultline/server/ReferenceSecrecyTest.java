@@ -2,8 +2,6 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.ContentException;
-import dev.faultline.content.CourseCatalogue;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import java.net.URI;
@@ -12,8 +10,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +20,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// The reference is for whoever passed, hidden runs included, and for nobody else.
+@Tag("slow")
 class ReferenceSecrecyTest {
 
   private static final String EXERCISE = "paxos/acceptor";
@@ -32,14 +31,9 @@ class ReferenceSecrecyTest {
   private static List<String> tellTales;
 
   @BeforeAll
-  static void start(@TempDir Path data) throws ContentException {
-    server = TestServer.start(data, ScriptedGrader.willing(ReferenceSecrecyTest::verdictOn));
+  static void start() {
+    server = SharedServers.scripted(ScriptedGrader.willing(ReferenceSecrecyTest::verdictOn));
     tellTales = linesOfTheReferenceAlone();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @ParameterizedTest
@@ -251,8 +245,8 @@ class ReferenceSecrecyTest {
   }
 
   /// Lines that neither the starter has nor anybody would write by chance.
-  private static List<String> linesOfTheReferenceAlone() throws ContentException {
-    var exercise = CourseCatalogue.load(TestServer.CONTENT).exercise(EXERCISE).orElseThrow();
+  private static List<String> linesOfTheReferenceAlone() {
+    var exercise = TestServer.catalogue().exercise(EXERCISE).orElseThrow();
     List<String> lines =
         Stream.of(exercise.reference().text().split("\n", -1))
             .map(String::strip)

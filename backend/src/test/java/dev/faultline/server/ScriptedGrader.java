@@ -26,6 +26,7 @@ import java.util.function.Function;
 /// given. Every verdict is passed unless the test says otherwise.
 public final class ScriptedGrader implements GraderGateway {
 
+  private static final int UNLIMITED = Integer.MAX_VALUE / 2;
   private static final JailStatus WHOLE =
       new JailStatus(true, List.of("rlimits", "seccomp"), List.of());
 
@@ -51,7 +52,7 @@ public final class ScriptedGrader implements GraderGateway {
 
   /// Judges at once, with verdicts of the test's own.
   public static ScriptedGrader willing(Function<Submission, Verdict> verdicts) {
-    return new ScriptedGrader(verdicts, Integer.MAX_VALUE / 2);
+    return new ScriptedGrader(verdicts, UNLIMITED);
   }
 
   /// Begins with each submission, and ends none before {@link #letPass(int)}.
@@ -62,6 +63,12 @@ public final class ScriptedGrader implements GraderGateway {
   /// Lets `count` submissions end.
   public void letPass(int count) {
     permits.release(count);
+  }
+
+  /// Lets all held and future submissions end.
+  void releaseAll() {
+    permits.drainPermits();
+    permits.release(UNLIMITED);
   }
 
   /// The next submission that it has begun with; waits for one.

@@ -59,7 +59,7 @@ public final class ServedProcess implements AutoCloseable {
       throws IOException {
     return start(
         reports,
-        Stream.concat(command.stream(), Stream.of("--allow-weaker-jail")).toList(),
+        command,
         Map.of(
             "FAULTLINE_DB",
             database,
@@ -70,7 +70,7 @@ public final class ServedProcess implements AutoCloseable {
             "FAULTLINE_REHEARSE",
             "false",
             "JAVA_TOOL_OPTIONS",
-            "-XX:+UseSerialGC -Dfaultline.home=" + home));
+            "-Dfaultline.home=" + home));
   }
 
   private static ServedProcess start(
@@ -79,11 +79,14 @@ public final class ServedProcess implements AutoCloseable {
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx512m",
+            "-XX:+UseSerialGC",
+            "-Dfaultline.lowPriority=" + System.getProperty("faultline.lowPriority", "true"),
             "-XX:TieredStopAtLevel=1",
             "--enable-native-access=ALL-UNNAMED",
             "-cp",
             System.getProperty("java.class.path"));
     builder.command().addAll(words);
+    builder.command().add("--allow-weaker-jail");
     builder.environment().putAll(variables);
     Process process = builder.redirectError(reports.toFile()).start();
     BufferedReader out =

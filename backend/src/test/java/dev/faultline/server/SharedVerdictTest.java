@@ -5,17 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.FamilyResult;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// What a verdict says of stages, and what others see of it.
+@Tag("slow")
 class SharedVerdictTest {
 
   private static final String EXERCISE = "paxos/acceptor";
@@ -26,13 +25,8 @@ class SharedVerdictTest {
   private static TestServer server;
 
   @BeforeAll
-  static void start(@TempDir Path data) {
-    server = TestServer.start(data, ScriptedGrader.willing(SharedVerdictTest::verdict));
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
+  static void start() {
+    server = SharedServers.scripted(ScriptedGrader.willing(SharedVerdictTest::verdict));
   }
 
   @Test

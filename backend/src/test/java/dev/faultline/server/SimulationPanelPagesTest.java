@@ -7,39 +7,33 @@ import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.PowerCutMode;
 import dev.faultline.sim.replay.ShareLinkToken;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
+@Tag("slow")
 class SimulationPanelPagesTest {
 
   private static TestServer server;
   private Browser browser;
 
   @BeforeAll
-  static void start(@TempDir Path data) {
-    server = TestServer.start(data, ScriptedGrader.willing());
+  static void start() {
+    server = SharedServers.scripted();
   }
 
   @BeforeEach
   void visit() {
     browser = server.browser();
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test

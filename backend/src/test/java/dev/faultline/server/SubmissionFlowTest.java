@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.core.ParameterizedTypeReference;
@@ -15,6 +16,7 @@ import org.springframework.test.web.reactive.server.EntityExchangeResult;
 import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
 
+@Tag("slow")
 class SubmissionFlowTest {
 
   private static final String EXERCISE = "paxos/acceptor";
@@ -26,48 +28,45 @@ class SubmissionFlowTest {
 
   @Test
   void formWithoutScriptLeadsToThePageOfTheSubmission() {
-    try (TestServer server = TestServer.start(data, ScriptedGrader.willing())) {
-      Browser browser = server.browser();
-      UUID id = browser.submitted(EXERCISE, SOURCE);
-      last(events(browser, id));
+    TestServer server = SharedServers.scripted();
+    Browser browser = server.browser();
+    UUID id = browser.submitted(EXERCISE, SOURCE);
+    last(events(browser, id));
 
-      assertThat(browser.get("/zh/submissions/" + id).getResponseBody())
-          .contains("data-kind=\"passed\"");
-    }
+    assertThat(browser.get("/zh/submissions/" + id).getResponseBody())
+        .contains("data-kind=\"passed\"");
   }
 
   @Test
   void graderIsGivenWhatWasTyped() throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.willing();
-    try (TestServer server = TestServer.start(data, grader)) {
-      server.browser().submitted(EXERCISE, "class 接受者 { /* <b>&\r\n \uD83D\uDE80 */ }");
+    TestServer server = SharedServers.scripted(grader);
+    server.browser().submitted(EXERCISE, "class 接受者 { /* <b>&\r\n \uD83D\uDE80 */ }");
 
-      assertThat(grader.begun().files().getFirst().text())
-          .isEqualTo("class 接受者 { /* <b>&\r\n \uD83D\uDE80 */ }");
-    }
+    assertThat(grader.begun().files().getFirst().text())
+        .isEqualTo("class 接受者 { /* <b>&\r\n \uD83D\uDE80 */ }");
   }
 
   @Test
   void streamBeginsWithTheLatestAndEndsWithDone() throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.held();
-    try (TestServer server = TestServer.start(data, grader)) {
-      Browser browser = server.browser();
-      UUID id = browser.submitted(EXERCISE, SOURCE);
-      grader.begun();
+    TestServer server = SharedServers.scripted(grader);
+    Browser browser = server.browser();
+    UUID id = browser.submitted(EXERCISE, SOURCE);
+    grader.begun();
 
-      StepVerifier.create(events(browser, id))
-          .assertNext(event -> {
-            assertThat(event.event()).isEqualTo("update");
-            assertThat(event.data()).contains("data-state=\"running\"");
-          })
-          .then(() -> grader.letPass(1))
-          .thenConsumeWhile(event -> "update".equals(event.event()))
-          .assertNext(event -> {
-            assertThat(event.event()).isEqualTo("done");
-            assertThat(event.data()).contains("data-kind=\"passed\"");
-          })
-          .verifyComplete();
-    }
+    StepVerifier.create(events(browser, id))
+        .assertNext(event -> {
+          assertThat(event.event()).isEqualTo("update");
+          assertThat(event.data()).contains("data-state=\"running\"");
+        })
+        .then(() -> grader.letPass(1))
+        .thenConsumeWhile(event -> "update".equals(event.event()))
+        .assertNext(event -> {
+          assertThat(event.event()).isEqualTo("done");
+          assertThat(event.data()).contains("data-kind=\"passed\"");
+        })
+        .verifyComplete();
   }
 
   @Test
@@ -90,44 +89,41 @@ class SubmissionFlowTest {
 
   @Test
   void whoConnectsAgainLaterHasLostNothing() {
-    try (TestServer server = TestServer.start(data, ScriptedGrader.willing())) {
-      Browser browser = server.browser();
-      UUID id = browser.submitted(EXERCISE, SOURCE);
-      last(events(browser, id));
+    TestServer server = SharedServers.scripted();
+    Browser browser = server.browser();
+    UUID id = browser.submitted(EXERCISE, SOURCE);
+    last(events(browser, id));
 
-      assertThat(last(events(browser, id)).data()).contains("data-kind=\"passed\"");
-    }
+    assertThat(last(events(browser, id)).data()).contains("data-kind=\"passed\"");
   }
 
   @Test
   void newerSubmissionTakesThePlaceOfOneThatWaits() throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.held();
-    try (TestServer server = TestServer.start(data, grader)) {
-      occupyAllWorkers(server, grader);
-      Browser browser = server.browser();
-      UUID older = browser.submitted(EXERCISE, "class Old {}");
-      UUID newer = browser.submitted(EXERCISE, "class New {}");
+    TestServer server = SharedServers.scripted(grader);
+    occupyAllWorkers(server, grader);
+    Browser browser = server.browser();
+    UUID older = browser.submitted(EXERCISE, "class Old {}");
+    UUID newer = browser.submitted(EXERCISE, "class New {}");
 
-      assertThat(last(events(browser, older)).data()).contains("data-reason=\"superseded\"");
-      assertThat(browser.get("/en/submissions/" + older).getResponseHeaders().getLocation())
-          .hasPath("/en/submissions/" + newer);
-      grader.letPass(100);
-      assertThat(last(events(browser, newer)).data()).contains("data-kind=\"passed\"");
-    }
+    assertThat(last(events(browser, older)).data()).contains("data-reason=\"superseded\"");
+    assertThat(browser.get("/en/submissions/" + older).getResponseHeaders().getLocation())
+        .hasPath("/en/submissions/" + newer);
+    grader.letPass(100);
+    assertThat(last(events(browser, newer)).data()).contains("data-kind=\"passed\"");
   }
 
   @Test
   void placeInLineIsShown() throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.held();
-    try (TestServer server = TestServer.start(data, grader)) {
-      occupyAllWorkers(server, grader);
-      server.browser().submitted(EXERCISE, SOURCE);
-      Browser second = server.browser();
-      UUID id = second.submitted(EXERCISE, SOURCE);
+    TestServer server = SharedServers.scripted(grader);
+    occupyAllWorkers(server, grader);
+    server.browser().submitted(EXERCISE, SOURCE);
+    Browser second = server.browser();
+    UUID id = second.submitted(EXERCISE, SOURCE);
 
-      assertThat(second.get("/en/submissions/" + id).getResponseBody()).contains("position 2");
-      grader.letPass(100);
-    }
+    assertThat(second.get("/en/submissions/" + id).getResponseBody()).contains("position 2");
+    grader.letPass(100);
   }
 
   @Test
@@ -136,62 +132,59 @@ class SubmissionFlowTest {
         ScriptedGrader.willing(_ -> {
           throw new IllegalStateException("no runner");
         });
-    try (TestServer server = TestServer.start(data, broken)) {
-      Browser browser = server.browser();
-      UUID id = browser.submitted(EXERCISE, SOURCE);
+    TestServer server = SharedServers.scripted(broken);
+    Browser browser = server.browser();
+    UUID id = browser.submitted(EXERCISE, SOURCE);
 
-      assertThat(last(events(browser, id)).data())
-          .contains("data-kind=\"inconclusive\"", "data-reason=\"ours\"")
-          .doesNotContain("IllegalState", "no runner");
-    }
+    assertThat(last(events(browser, id)).data())
+        .contains("data-kind=\"inconclusive\"", "data-reason=\"ours\"")
+        .doesNotContain("IllegalState", "no runner");
   }
 
   @Test
   void htmxGetsTheFragmentAlone() {
     // A verdict that is there at once needs no stream.
     ScriptedGrader grader = ScriptedGrader.held();
-    try (TestServer server = TestServer.start(data, grader)) {
-      Browser browser = server.browser();
-      browser.get("/en/exercises/" + EXERCISE);
+    TestServer server = SharedServers.scripted(grader);
+    Browser browser = server.browser();
+    browser.get("/en/exercises/" + EXERCISE);
 
-      browser
-          .to("POST", "/en/exercises/" + EXERCISE + "/submissions")
-          .header("HX-Request", "true")
-          .header("X-XSRF-TOKEN", browser.csrf())
-          .contentType(MediaType.APPLICATION_FORM_URLENCODED)
-          .bodyValue("source=class+A+%7B%7D&mode=run")
-          .exchange()
-          .expectStatus()
-          .isOk()
-          .expectBody(String.class)
-          .value(fragment ->
-              assertThat(fragment)
-                  .contains("class=\"submission\"", "sse-connect=\"/en/submissions/")
-                  .doesNotContain("<html", "<body"));
-      grader.letPass(1);
-    }
+    browser
+        .to("POST", "/en/exercises/" + EXERCISE + "/submissions")
+        .header("HX-Request", "true")
+        .header("X-XSRF-TOKEN", browser.csrf())
+        .contentType(MediaType.APPLICATION_FORM_URLENCODED)
+        .bodyValue("source=class+A+%7B%7D&mode=run")
+        .exchange()
+        .expectStatus()
+        .isOk()
+        .expectBody(String.class)
+        .value(fragment ->
+            assertThat(fragment)
+                .contains("class=\"submission\"", "sse-connect=\"/en/submissions/")
+                .doesNotContain("<html", "<body"));
+    grader.letPass(1);
   }
 
   @Test
   void apiTakesFilesAndGivesTheVerdictOfTheContract() {
-    try (TestServer server = TestServer.start(data, ScriptedGrader.willing())) {
-      Browser browser = server.browser();
-      browser.get("/api/lessons");
-      EntityExchangeResult<String> accepted =
-          browser.sendJson(
-              "POST",
-              "/api/exercises/" + EXERCISE + "/submissions",
-              """
-              {"files": [{"name": "MyAcceptor.java", "text": "class MyAcceptor {}"}],
-               "mode": "submit"}
-              """);
-      String location = String.valueOf(accepted.getResponseHeaders().getLocation());
-      last(eventsAt(browser, location + "/events"));
+    TestServer server = SharedServers.scripted();
+    Browser browser = server.browser();
+    browser.get("/api/lessons");
+    EntityExchangeResult<String> accepted =
+        browser.sendJson(
+            "POST",
+            "/api/exercises/" + EXERCISE + "/submissions",
+            """
+            {"files": [{"name": "MyAcceptor.java", "text": "class MyAcceptor {}"}],
+             "mode": "submit"}
+            """);
+    String location = String.valueOf(accepted.getResponseHeaders().getLocation());
+    last(eventsAt(browser, location + "/events"));
 
-      assertThat(accepted.getStatus()).isEqualTo(HttpStatus.ACCEPTED);
-      assertThat(browser.get(location).getResponseBody())
-          .contains("\"state\":\"done\"", "\"schema\":1", "\"verdict\":\"passed\"");
-    }
+    assertThat(accepted.getStatus()).isEqualTo(HttpStatus.ACCEPTED);
+    assertThat(browser.get(location).getResponseBody())
+        .contains("\"state\":\"done\"", "\"schema\":1", "\"verdict\":\"passed\"");
   }
 
   /// Every worker has a submission of somebody else's.

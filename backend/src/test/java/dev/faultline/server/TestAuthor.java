@@ -11,14 +11,11 @@ import dev.faultline.authoring.store.CourseFileTable;
 import dev.faultline.content.ContentNamespace;
 import dev.faultline.content.CourseContent;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
-import reactor.core.publisher.Flux;
-import reactor.core.scheduler.Schedulers;
 
 /// The instructor of a [TestCourse], who uses the authoring routes.
 record TestAuthor(TestServer server, TestCourse course) {
@@ -111,11 +108,10 @@ record TestAuthor(TestServer server, TestCourse course) {
   /// Runs the check to its end.
   ContentCheck check() {
     assertThat(post("/check")).isEqualTo(303);
-    return Objects.requireNonNull(
-        Flux.interval(Duration.ZERO, Duration.ofMillis(20), Schedulers.boundedElastic())
-            .map(_ -> server.context().getBean(ContentCheckTable.class).latest(id()).orElseThrow())
-            .filter(it -> it.state() != ContentCheck.CheckState.RUNNING)
-            .blockFirst(TestServer.PATIENCE));
+    ContentCheckTable checks = server.context().getBean(ContentCheckTable.class);
+    TestServer.await(
+        () -> checks.latest(id()).orElseThrow().state() != ContentCheck.CheckState.RUNNING);
+    return checks.latest(id()).orElseThrow();
   }
 
   void publish() {

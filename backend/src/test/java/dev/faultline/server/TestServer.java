@@ -4,9 +4,12 @@ import dev.faultline.cluster.NodeOptions;
 import dev.faultline.content.ContentException;
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.ContentLoader;
+import dev.faultline.content.CourseCatalogue;
 import dev.faultline.panel.simulation.FigureRunProvider;
 import dev.faultline.redis.RealRedis;
+import dev.faultline.sharedstate.SharedState;
 import dev.faultline.storage.EmbeddedDatabase;
+import dev.faultline.storage.EmptyDatabaseFile;
 import dev.faultline.storage.PostgresDatabase;
 import dev.faultline.storage.PostgresUrl;
 import dev.faultline.storage.RealPostgres;
@@ -21,8 +24,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.awaitility.Awaitility;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
@@ -31,7 +36,8 @@ import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.test.web.reactive.server.WebTestClient;
 import reactor.netty.resources.LoopResources;
 
-/// The whole application on free ports, with the lessons of this repository.
+/// The whole application on free ports, with the lessons of this repository. Most tests use one of
+/// the [SharedServers]. With the real grader it also accepts code where the jail is unavailable.
 ///
 /// ```java
 /// try (TestServer server = TestServer.start(temporaryFolder)) {
@@ -46,8 +52,12 @@ public final class TestServer implements AutoCloseable {
   /// A project that is downloaded is larger than what a client keeps unless it is told to.
   private static final int MAX_BODY_BYTES = 4 << 20;
 
-  /// A server that starts makes the caches of its processes first, and machines are noisy.
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  /// Only a hang takes this long, even on a busy machine.
+  static final Duration PATIENCE = Duration.ofMinutes(3);
+
+  static final boolean IS_CLUSTERED = Boolean.getBoolean("faultline.test.cluster");
+
+  private static final ServerOptions.Content FIXED = new ServerOptions.Content(false, false);
 
   /// Read once: no server looks at it again, and it takes longer with each lesson.
   private static final ContentLoader SHIPPED = library(ContentFolders.only(CONTENT));
@@ -64,15 +74,15 @@ public final class TestServer implements AutoCloseable {
   ///
   /// @param data an empty folder, or that of a server that was closed
   public static TestServer start(Path data) {
-    return start(data, TestServer::guard);
+    return start(weakerJail(data, FIXED), TestServer::prepare);
   }
 
   /// A server with the real grader behind a {@link CachingGrader}.
   public static TestServer caching(Path data) {
     return start(
-        data,
+        weakerJail(data, FIXED),
         context -> {
-          guard(context);
+          prepare(context);
           // After the configuration classes: the real grader is only defined if no other one is.
           context.addBeanFactoryPostProcessor(_ ->
               context.registerBean(
@@ -88,7 +98,7 @@ public final class TestServer implements AutoCloseable {
     return start(
         data,
         context -> {
-          guard(context);
+          prepare(context);
           put(context, judging);
         });
   }
@@ -102,6 +112,20 @@ public final class TestServer implements AutoCloseable {
     return start(data, with(Optional.of(grader), settings));
   }
 
+  static TestServer withState(Path data, GraderGateway grader, SharedState state) {
+    return start(
+        data,
+        context -> {
+          prepare(context);
+          put(context, grader);
+          context.registerBean(
+              "stateOfTest",
+              SharedState.class,
+              () -> state,
+              definition -> definition.setPrimary(true));
+        });
+  }
+
   /// A node on PostgreSQL.
   ///
   /// @param grader empty for the real one
@@ -113,7 +137,7 @@ public final class TestServer implements AutoCloseable {
       Map<String, Object> settings) {
     return new TestServer(
         FaultlineServer.start(
-            options(data, new ServerOptions.Content(false, false)),
+            grader.isEmpty() ? weakerJail(data, FIXED) : options(data, FIXED),
             node,
             SHIPPED,
             CompletableFuture.completedFuture(PostgresDatabase.open(database, 10)),
@@ -127,24 +151,17 @@ public final class TestServer implements AutoCloseable {
           .getEnvironment()
           .getPropertySources()
           .addFirst(new MapPropertySource("test", settings));
-      guard(context);
+      prepare(context);
       grader.ifPresent(it -> put(context, it));
     };
   }
 
   /// The same, told to take everybody's code whatever walls are missing.
   public static TestServer trusting(Path data, GraderGateway judging) {
-    ServerOptions options = options(data, new ServerOptions.Content(false, false));
     return start(
-        new ServerOptions(
-            options.port(),
-            options.host(),
-            options.managementPort(),
-            options.data(),
-            options.content(),
-            true),
+        weakerJail(data, FIXED),
         context -> {
-          guard(context);
+          prepare(context);
           put(context, judging);
         });
   }
@@ -154,24 +171,22 @@ public final class TestServer implements AutoCloseable {
   public static TestServer authored(Path data, Path own, GraderGateway judging) {
     ServerOptions.Content still = new ServerOptions.Content(false, true);
     return authored(
-        data,
+        options(data, still),
         own,
-        still,
         context -> {
-          guard(context);
+          prepare(context);
           put(context, judging);
         });
   }
 
-  /// The same, with runs for figures that come from `runner`.
+  /// The same, with runs for figures that come from `runner`. Only this server preloads figures.
   public static TestServer drawing(Path data, Path own, FigureRunProvider runner) {
     ServerOptions.Content still = new ServerOptions.Content(false, true);
     return authored(
-        data,
+        options(data, still),
         own,
-        still,
         context -> {
-          guard(context);
+          isolateEventLoops(context);
           put(context, ScriptedGrader.willing());
           context.registerBean(
               "runnerOfTest",
@@ -183,20 +198,25 @@ public final class TestServer implements AutoCloseable {
 
   /// The same as it is served: it sees by itself what is changed in the folder, and proves it.
   public static TestServer following(Path data, Path own) {
-    return authored(data, own, new ServerOptions.Content(true, true), TestServer::guard);
+    return authored(
+        weakerJail(data, new ServerOptions.Content(true, true)), own, TestServer::prepare);
+  }
+
+  /// The same with a grader of the test's own.
+  public static TestServer following(Path data, Path own, GraderGateway grader) {
+    return authored(
+        options(data, new ServerOptions.Content(true, true)),
+        own,
+        with(Optional.of(grader), Map.of()));
   }
 
   private static TestServer authored(
-      Path data,
-      Path own,
-      ServerOptions.Content content,
-      Consumer<GenericApplicationContext> more) {
-    return start(
-        options(data, content), library(new ContentFolders(CONTENT, Optional.of(own))), more);
+      ServerOptions options, Path own, Consumer<GenericApplicationContext> more) {
+    return start(options, library(new ContentFolders(CONTENT, Optional.of(own))), more);
   }
 
   private static TestServer start(Path data, Consumer<GenericApplicationContext> more) {
-    return start(options(data, new ServerOptions.Content(false, false)), more);
+    return start(options(data, FIXED), more);
   }
 
   private static TestServer start(ServerOptions options, Consumer<GenericApplicationContext> more) {
@@ -207,7 +227,8 @@ public final class TestServer implements AutoCloseable {
   /// that only H2 accepts, and state that cannot be shared.
   private static synchronized TestServer start(
       ServerOptions options, ContentLoader content, Consumer<GenericApplicationContext> more) {
-    if (!Boolean.getBoolean("faultline.test.cluster")) {
+    if (!IS_CLUSTERED) {
+      EmptyDatabaseFile.writeIfAbsent(options.data());
       return new TestServer(
           FaultlineServer.start(
               options,
@@ -231,6 +252,21 @@ public final class TestServer implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /// The lessons of this repository, loaded once.
+  public static CourseCatalogue catalogue() {
+    return SHIPPED.catalogue();
+  }
+
+  /// Polls until `condition` holds.
+  static void await(Callable<Boolean> condition) {
+    Awaitility.await()
+        .dontCatchUncaughtExceptions()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(20))
+        .atMost(PATIENCE)
+        .until(condition);
   }
 
   /// Such as `http://127.0.0.1:43210/`.
@@ -267,6 +303,10 @@ public final class TestServer implements AutoCloseable {
     return new ServerOptions(0, "127.0.0.1", 0, data, content, false);
   }
 
+  private static ServerOptions weakerJail(Path data, ServerOptions.Content content) {
+    return new ServerOptions(0, "127.0.0.1", 0, data, content, true);
+  }
+
   private static ContentLoader library(ContentFolders folders) {
     try {
       return ContentLoader.open(folders);
@@ -275,7 +315,13 @@ public final class TestServer implements AutoCloseable {
     }
   }
 
-  private static void guard(GenericApplicationContext context) {
+  /// Preloading would run every figure at each start. Pages compute theirs on demand instead.
+  private static void prepare(GenericApplicationContext context) {
+    isolateEventLoops(context);
+    context.addBeanFactoryPostProcessor(_ -> context.removeBeanDefinition("figurePreloader"));
+  }
+
+  private static void isolateEventLoops(GenericApplicationContext context) {
     context.registerBean(EventLoopGuard.class);
     context.registerBean("reactorResourceFactory", ReactorResourceFactory.class, TestServer::loops);
   }

@@ -2,30 +2,28 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.ContentException;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Puzzle;
 import dev.faultline.content.flow.TrafficFlowPreset;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.replay.ShareLinkToken;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Panels of flows over HTTP: their links, their form, learners' policies, and puzzles.
+@Tag("slow")
 class TrafficPanelPagesTest {
 
   private static final String PANEL = "/en/flow?engine=traffic&preset=one-slow-server";
@@ -34,15 +32,15 @@ class TrafficPanelPagesTest {
   private static final String KEY =
       "\\?\\?|[>|\"](dial|policy|preset|trouble|station|badge|property)\\.[a-z]";
 
-  @AutoClose private static TestServer server;
+  private static TestServer server;
   private static CourseCatalogue catalogue;
 
   private Browser browser;
 
   @BeforeAll
-  static void start(@TempDir Path data) throws ContentException {
-    server = TestServer.start(data);
-    catalogue = CourseCatalogue.load(TestServer.CONTENT);
+  static void start() {
+    server = SharedServers.real();
+    catalogue = TestServer.catalogue();
   }
 
   @BeforeEach

@@ -9,7 +9,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,27 +17,22 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Whatever is a visitor's can be taken home, moved and deleted, whichever table it is in.
+@Tag("slow")
 class UserRecordsTest {
 
   private static TestServer server;
   private static JdbcClient jdbc;
 
   @BeforeAll
-  static void start(@TempDir Path data) {
-    server = TestServer.start(data, ScriptedGrader.willing(FailingRun::verdictOn));
+  static void start() {
+    server = SharedServers.scripted(ScriptedGrader.willing(FailingRun::verdictOn));
     jdbc = server.context().getBean(JdbcClient.class);
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test
