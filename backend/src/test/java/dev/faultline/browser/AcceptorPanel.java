@@ -3,7 +3,6 @@ package dev.faultline.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.assertions.LocatorAssertions;
 import dev.faultline.tidy.Shipped;
 
 /// The panel of an exercise on an open page, as a visitor uses it: of `paxos/acceptor`, unless the
@@ -11,9 +10,6 @@ import dev.faultline.tidy.Shipped;
 record AcceptorPanel(Visitor visitor) {
 
   static final String ALONE = "exercises/paxos/acceptor";
-
-  private static final LocatorAssertions.IsVisibleOptions PATIENTLY =
-      new LocatorAssertions.IsVisibleOptions().setTimeout(Visitor.TIMEOUT_MILLIS);
 
   /// Opens the exercise's own page.
   static AcceptorPanel open(Visitor visitor, String language) {
@@ -51,7 +47,7 @@ record AcceptorPanel(Visitor visitor) {
   /// Waits for the verdict and returns it.
   Locator verdict() {
     Locator outcome = find(".verdict .outcome");
-    assertThat(outcome).isVisible(PATIENTLY);
+    assertThat(outcome).isVisible();
     return outcome;
   }
 

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.tidy.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The authorization server: from the starter to a first stage, and to all of them.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class AuthorizationServerTest {
 

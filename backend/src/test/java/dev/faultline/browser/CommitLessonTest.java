@@ -5,6 +5,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dev.faultline.tidy.Shipped;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The lesson on two-phase commit: its first exercise, stage by stage, and a coordinator that is
 /// crashed by hand.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class CommitLessonTest {
 
@@ -44,8 +46,7 @@ class CommitLessonTest {
     Page page = visitor.page();
     Locator votes = page.locator(".message:not([hidden]):has-text('Yes 1')");
     for (int steps = 0; steps < 10 && votes.count() < 2; steps++) {
-      page.locator(".step-on").click();
-      page.waitForTimeout(100);
+      visitor.stepForward(Locator::click);
     }
 
     page.locator("button[value='crash.0']").click();

@@ -6,20 +6,20 @@ import com.microsoft.playwright.Keyboard;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.ColorScheme;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// What the editor knows of the API: it offers it, inserts it, and says what it is.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class CompletionTest {
 
-  /// For 75 ms a list that has just opened hears no keys, so that nobody takes what nobody has
-  /// read.
-  private static final String LIST_HEARS_KEYS =
-      "() => new Promise(hears => setTimeout(hears, 100))";
+  /// CodeMirror ignores keys for 75 ms after it opens the list.
+  private static final long INTERACTION_DELAY_MILLIS = 100;
 
-  /// Longer than a pointer has to rest, by the page's own timers, which end in their order.
-  private static final String POINTER_RESTS = "() => new Promise(rests => setTimeout(rests, 700))";
+  /// Longer than the pointer must rest on a name to open its tooltip.
+  private static final long HOVER_DELAY_MILLIS = 700;
 
   /// Both at one moment of the page, however slow the machine is.
   private static final String ESCAPE_BEFORE_POINTER_RESTS =
@@ -243,7 +243,7 @@ class CompletionTest {
     keyboard(panel).press("Shift+Alt+d");
     assertThat(documentation).hasCount(1);
     name.hover();
-    visitor.page().evaluate(POINTER_RESTS);
+    visitor.page().clock().runFor(HOVER_DELAY_MILLIS);
 
     assertThat(documentation).hasCount(1);
     keyboard(panel).press("Escape");
@@ -260,7 +260,7 @@ class CompletionTest {
     assertThat(documentation).hasCount(1);
 
     name.evaluate(ESCAPE_BEFORE_POINTER_RESTS);
-    visitor.page().evaluate(POINTER_RESTS);
+    visitor.page().clock().runFor(HOVER_DELAY_MILLIS);
     assertThat(documentation).hasCount(0);
 
     name.hover(new Locator.HoverOptions().setPosition(20, 5));
@@ -298,8 +298,9 @@ class CompletionTest {
     visitor.takeComplaints();
   }
 
-  /// With the cursor at the end of the comment in `start`.
+  /// With the cursor at the end of the comment in `start`, and a clock that the test can advance.
   private static AcceptorPanel open(Visitor visitor) {
+    visitor.page().clock().install();
     AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
     awaitApi(panel);
     panel.line(13).click();
@@ -326,10 +327,14 @@ class CompletionTest {
   /// Goes down the list until that is chosen.
   private static void choose(AcceptorPanel panel, String text) {
     assertThat(offered(panel).filter(having(text))).isVisible();
-    panel.visitor().page().evaluate(LIST_HEARS_KEYS);
-    while (!String.valueOf(chosen(panel).textContent()).startsWith(text)) {
+    assertThat(panel.find(".cm-tooltip-autocomplete-disabled")).hasCount(0);
+    panel.visitor().page().clock().runFor(INTERACTION_DELAY_MILLIS);
+    for (int left = offered(panel).count();
+        left > 0 && !chosen(panel).textContent().startsWith(text);
+        left--) {
       keyboard(panel).press("ArrowDown");
     }
+    Assertions.assertThat(chosen(panel).textContent()).startsWith(text);
   }
 
   private static Locator.FilterOptions having(String text) {

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
@@ -29,12 +27,14 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Compares the simulated browser's cookie jar with Chromium. All host names resolve to two servers
 /// that the test starts on the loopback interface.
+@Tag("full")
 @EnabledIfSystemProperty(named = "compare-cookies", matches = "true")
 class CookieJarChromiumTest {
 
@@ -76,15 +76,8 @@ class CookieJarChromiumTest {
     String hosts =
         "--host-resolver-rules=MAP *:443 127.0.0.1:%d, MAP * 127.0.0.1:%d"
             .formatted(https.getAddress().getPort(), http.getAddress().getPort());
-    var launch =
-        new BrowserType.LaunchOptions()
-            .setExecutablePath(Site.chromium().orElseThrow())
-            .setArgs(List.of("--no-sandbox", "--disable-gpu", "--no-proxy-server", hosts));
-    var driver =
-        new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1"));
 
-    try (Playwright playwright = Playwright.create(driver);
-        Browser browser = playwright.chromium().launch(launch)) {
+    try (Browser browser = Chromium.launch("--no-proxy-server", hosts)) {
       for (String setter : List.of(SHOP, BLOG, PLAIN_SHOP)) {
         for (String prefix : List.of("", "__Secure-", "__Host-")) {
           compare(browser, setter + "/set", prefix);

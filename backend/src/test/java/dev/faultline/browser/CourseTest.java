@@ -12,10 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A course from its first administrator to its grades, with the learners on phones.
+///
+/// The setup link exists only while there is no administrator, so no other test may create one on
+/// the shared {@link Site}.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class CourseTest {
 
@@ -158,7 +163,7 @@ class CourseTest {
   /// Checks that the open page is accessible and fits its screen.
   private static void look(Visitor visitor, String name) {
     visitor.page().waitForLoadState();
-    Assertions.assertThat(AccessibilityTest.violations(visitor)).as(name).isEmpty();
+    Assertions.assertThat(AccessibilityScanner.violations(visitor)).as(name).isEmpty();
     Assertions.assertThat(
             visitor.page().evaluate("document.documentElement.scrollWidth <= innerWidth"))
         .as(name)

@@ -7,12 +7,14 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.FilePayload;
 import java.nio.charset.Charset;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// The tools of the editor: layout, starter, keys, reference.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class EditorTest {
 
@@ -38,6 +40,7 @@ class EditorTest {
 
   @Test
   void formatLaysOutInOneStepThatCanBeUndone(Visitor visitor) {
+    holdDraftSaves(visitor);
     AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
     panel.write(UGLY);
     panel.line(4).getByText("count").click();
@@ -47,7 +50,7 @@ class EditorTest {
     assertThat(panel.find(".draft-state")).hasText("Formatted");
     Assertions.assertThat(panel.source()).isEqualTo(NEAT);
 
-    keyboard(panel).type("/*here*/");
+    keyboard(panel).insertText("/*here*/");
     Assertions.assertThat(panel.source()).contains("int count = 1;/*here*/\n");
     keyboard(panel).press("ControlOrMeta+z");
     keyboard(panel).press("ControlOrMeta+z");
@@ -71,6 +74,7 @@ class EditorTest {
 
   @Test
   void buttonFormatsAndWhatIsNeatIsSaidToBe(Visitor visitor) {
+    holdDraftSaves(visitor);
     AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
     panel.write(NEAT);
 
@@ -154,6 +158,7 @@ class EditorTest {
 
   @Test
   void fileIsOpenedInWhateverLettersItWasSaved(Visitor visitor) {
+    holdDraftSaves(visitor);
     AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
     byte[] chinese = (NEAT + "// 完成\n").getBytes(Charset.forName("GB18030"));
 
@@ -286,6 +291,7 @@ class EditorTest {
   @ParameterizedTest
   @CsvSource({"en,Java expects", "zh,不是 Java 要的"})
   void whatAnInputMethodPutsInIsMarkedAndNamed(String language, String words, Visitor visitor) {
+    holdDraftSaves(visitor);
     AcceptorPanel panel = AcceptorPanel.open(visitor, language);
 
     panel.write("// 注释里的标点，没有关系。\nclass MyAcceptor {\u00A0}；");
@@ -304,6 +310,19 @@ class EditorTest {
 
     keyboard(panel).type(")");
     Assertions.assertThat(panel.source()).isEqualTo("class A { int[] a = b()}");
+  }
+
+  /// Leaves saves unanswered, so that "Saved" cannot replace the status that a test expects.
+  private static void holdDraftSaves(Visitor visitor) {
+    visitor
+        .page()
+        .route(
+            "**/drafts/**",
+            route -> {
+              if (route.request().method().equals("GET")) {
+                route.resume();
+              }
+            });
   }
 
   private static boolean isOnOneLine(AcceptorPanel panel) {

@@ -7,10 +7,12 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// A thousand nodes, as a reader plays with them.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class EpidemicTest {
 
@@ -30,7 +32,9 @@ class EpidemicTest {
 
     assertThat(drawn).isNotEmpty().isEqualTo(crosses.getAttribute("d"));
     assertThat(page.evaluate("document.documentElement.scrollWidth > innerWidth")).isEqualTo(false);
+    phone.pauseClock();
     page.locator(".epidemic-play").tap();
+    page.clock().runFor(600);
     assertThat(page.locator("[name=round]")).hasValue(Pattern.compile("[1-4]"));
   }
 

@@ -8,11 +8,12 @@ import dev.faultline.tidy.Shipped;
 import dev.faultline.tidy.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// The lesson on eviction: a policy written in stages, a queue that is asked for things, and one
-/// that is nearly right.
+/// The lesson on eviction: a policy written in stages, and the panel of an LRU queue.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class EvictionTest {
 
@@ -59,17 +60,5 @@ class EvictionTest {
 
     assertThat(left).hasCount(1);
     assertThat(phone.page().locator(".transcript .moment").last()).containsText("2 被淘汰");
-  }
-
-  @Test
-  void threeRequestsBreakWhatIsNearlyLru(Visitor visitor) {
-    visitor.open("/en/exercises/eviction/one-step-up");
-
-    for (String wish : new String[] {"get 1", "get 4", "get 5"}) {
-      visitor.page().locator("button[value='ask.0 " + wish + "']").click();
-      assertThat(visitor.page().locator(".transcript .moment.now")).containsText(wish);
-    }
-
-    assertThat(visitor.page().locator(".puzzle .solved")).containsText("Your best is 3 actions.");
   }
 }

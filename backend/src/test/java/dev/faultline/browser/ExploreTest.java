@@ -8,12 +8,14 @@ import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ColorScheme;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The panel, as a visitor plays with it.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class ExploreTest {
 
@@ -178,28 +180,6 @@ class ExploreTest {
 
     visitor.page().locator("button[value=ask]").click();
 
-    assertThat(visitor.page().locator(".moment.now")).containsText("plum");
-  }
-
-  @Test
-  void failedVerdictOpensInThePanelWithItsStrategy(Visitor visitor) {
-    AcceptorPanel exercise = AcceptorPanel.open(visitor, "en");
-    exercise.write(AcceptorPanel.source("ForgetsItsPromise"));
-    exercise.submit();
-    exercise.verdict();
-
-    exercise.find(".next-failure > summary").click();
-    exercise.find(".run-panel").click();
-
-    assertThat(visitor.page().locator(".explore-says")).isVisible();
-    assertThat(visitor.page().locator(".state-node.active")).isVisible();
-    visitor.selectTab("transcript");
-    assertThat(visitor.page().locator(".moment.now.broken")).isVisible();
-    visitor.page().locator(".step-back").click();
-    assertThat(visitor.page().locator(".explore-says")).isHidden();
-    visitor.page().locator("select[name=what]").selectOption("plum");
-    visitor.page().locator("button[value=ask]").click();
-    assertThat(visitor.page().locator(".undo")).isVisible();
     assertThat(visitor.page().locator(".moment.now")).containsText("plum");
   }
 

@@ -6,18 +6,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A failing run's diagram: stepping, scrubbing, causes, filters, and without script.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class FailingRunTest {
 
   private static final String WIDER_THAN_THE_SCREEN =
       "() => document.documentElement.scrollWidth - document.documentElement.clientWidth";
+
+  /// The public link to the run, by language. Tests only read the run, so they share it.
+  private static final Map<String, String> LINKS = new HashMap<>();
 
   @ParameterizedTest
   @ValueSource(strings = {"zh", "en"})
@@ -111,8 +118,11 @@ class FailingRunTest {
     Page page = open(visitor, "en");
     page.locator(".transcript").focus();
     page.keyboard().press("Home");
+    visitor.pauseClock();
 
     page.keyboard().press("Space");
+    // The first step comes after 200 ms, and each later one after 700 ms.
+    page.clock().runFor(1_000);
     assertThat(page.locator(".moment.now")).hasAttribute("data-moment", "2");
     page.keyboard().press("Space");
 
@@ -122,7 +132,7 @@ class FailingRunTest {
   @ParameterizedTest
   @ValueSource(strings = {"zh", "en"})
   void linksStepWithoutScript(String language, Visitor visitor) {
-    String address = open(visitor, language).url();
+    String address = link(visitor, language);
     Visitor plain = visitor.withoutScript();
     plain.open(address);
     int here = now(plain.page());
@@ -137,7 +147,7 @@ class FailingRunTest {
 
   @Test
   void phoneNeedNotScrollSideways(Visitor visitor) {
-    String address = open(visitor, "zh").url();
+    String address = link(visitor, "zh");
     Visitor phone = visitor.withPhone(ColorScheme.DARK);
 
     phone.open(address);
@@ -147,13 +157,21 @@ class FailingRunTest {
   }
 
   private static Page open(Visitor visitor, String language) {
-    AcceptorPanel panel = AcceptorPanel.open(visitor, language);
-    panel.write(AcceptorPanel.source("ForgetsItsPromise"));
-    panel.submit();
-    panel.verdict();
-    visitor.open(panel.find(".run-link").getAttribute("href"));
+    visitor.open(link(visitor, language));
     visitor.page().locator(".spacetime-run.scripted").waitFor();
     return visitor.page();
+  }
+
+  private static String link(Visitor visitor, String language) {
+    return LINKS.computeIfAbsent(
+        language,
+        _ -> {
+          AcceptorPanel panel = AcceptorPanel.open(visitor.stranger(), language);
+          panel.write(AcceptorPanel.source("ForgetsItsPromise"));
+          panel.submit();
+          panel.verdict();
+          return panel.find(".run-link").getAttribute("href");
+        });
   }
 
   private static int now(Page page) {

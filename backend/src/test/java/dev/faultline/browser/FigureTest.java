@@ -10,6 +10,7 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Media;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,10 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Figures that are drawn from runs, as a reader meets them.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class FigureTest {
-
-  private static final int LOOKS = 30;
 
   /// In pixels of the screen, of what is drawn from runs and seen.
   private static final String SMALLEST_LETTERS =
@@ -156,11 +156,6 @@ class FigureTest {
   /// The figure, once its run is there.
   private static Locator figure(Visitor visitor, String path, String id) {
     visitor.open(path);
-    for (int look = 0;
-        look < LOOKS && visitor.page().locator(".shot-missing").count() > 0;
-        look++) {
-      visitor.open(path);
-    }
     Locator figure = visitor.page().locator(id).first();
     assertThat(figure.locator(".shot-story, .shot-picture").first()).isVisible();
     return figure;

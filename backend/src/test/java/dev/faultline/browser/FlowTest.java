@@ -7,8 +7,6 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
-import dev.faultline.content.ContentException;
-import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Puzzle;
 import dev.faultline.server.TestServer;
 import dev.faultline.sim.Engines;
@@ -16,10 +14,12 @@ import dev.faultline.sim.ManualAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The panel of flows, as a reader plays with it.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class FlowTest {
 
@@ -167,9 +167,8 @@ class FlowTest {
   }
 
   @Test
-  void puzzleIsSolvedByItsButtonsAndKept(Visitor visitor) throws ContentException {
-    Puzzle puzzle =
-        CourseCatalogue.load(TestServer.CONTENT).puzzle("monolith/never-a-queue").orElseThrow();
+  void puzzleIsSolvedByItsButtonsAndKept(Visitor visitor) {
+    Puzzle puzzle = TestServer.catalogue().puzzle("monolith/never-a-queue").orElseThrow();
     List<String> words = Engines.named("traffic").preset(puzzle.preset()).orElseThrow().wishes();
     visitor.open("/en/exercises/" + puzzle.id());
     Page page = visitor.page();

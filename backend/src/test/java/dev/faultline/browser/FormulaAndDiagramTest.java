@@ -6,16 +6,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dev.faultline.server.OwnLessons;
+import dev.faultline.server.ScriptedGrader;
 import dev.faultline.server.TestServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// KaTeX and Mermaid draw in the browser. {@link InBrowser} fails the test on any violation of the
 /// content security policy.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class FormulaAndDiagramTest {
 
@@ -40,7 +43,8 @@ class FormulaAndDiagramTest {
     Page page = visitor.page();
     List<String> requests = new ArrayList<>();
     page.onRequest(request -> requests.add(request.url()));
-    try (TestServer server = TestServer.following(folder.resolve("data"), own.root)) {
+    try (TestServer server =
+        TestServer.following(folder.resolve("data"), own.root, ScriptedGrader.willing())) {
       visitor.open(server.address() + "zh/lessons/my-lesson");
       assertThat(requests).noneMatch(url -> url.matches(".*(typeset|katex|mermaid).*"));
 

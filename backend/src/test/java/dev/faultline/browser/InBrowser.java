@@ -1,14 +1,8 @@
 package dev.faultline.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Browser;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Optional;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -28,13 +22,7 @@ final class InBrowser implements ParameterResolver, AfterEachCallback {
 
   @Override
   public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-    Optional<Path> chromium = Site.chromium();
-    assumeTrue(chromium.isPresent(), "no Chromium: install it, or set FAULTLINE_CHROMIUM");
-    Site site =
-        context
-            .getRoot()
-            .getStore(OURS)
-            .computeIfAbsent(Site.class, key -> open(chromium.orElseThrow()), Site.class);
+    Site site = Site.shared();
     return context
         .getStore(OURS)
         .computeIfAbsent(
@@ -48,14 +36,6 @@ final class InBrowser implements ParameterResolver, AfterEachCallback {
     Visitor visitor = context.getStore(OURS).get(Visitor.class, Visitor.class);
     if (visitor != null && context.getExecutionException().isEmpty()) {
       assertThat(visitor.takeComplaints()).as("what the browser complained of").isEmpty();
-    }
-  }
-
-  private static Site open(Path chromium) {
-    try {
-      return Site.open(chromium, Files.createTempDirectory("faultline-browser"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

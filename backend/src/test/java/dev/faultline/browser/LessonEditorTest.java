@@ -19,12 +19,14 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.mock.web.server.MockServerWebExchange;
 
 /// An instructor writes, checks, publishes and assigns a lesson, and a learner passes it.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class LessonEditorTest {
 
@@ -35,7 +37,9 @@ class LessonEditorTest {
 
   @Test
   void emptyCourseGetsALessonThatALearnerPasses(Visitor teacher) {
-    String joinLink = createLesson(teacher);
+    String joinLink = createCourse(teacher);
+    look(teacher, "empty");
+    createLesson(teacher);
     Page page = teacher.page();
 
     append(teacher, "\nA retry needs a request id.\n");
@@ -84,6 +88,7 @@ class LessonEditorTest {
 
   @Test
   void playedRunBecomesAFigureAndAPuzzle(Visitor teacher) {
+    createCourse(teacher);
     createLesson(teacher);
     Page page = teacher.page();
 
@@ -111,6 +116,7 @@ class LessonEditorTest {
 
   @Test
   void secondEditorIsToldOfTheConflictAndKeepsTheirText(Visitor teacher) {
+    createCourse(teacher);
     createLesson(teacher);
     Page second = teacher.page().context().newPage();
     second.navigate(teacher.page().url());
@@ -129,6 +135,7 @@ class LessonEditorTest {
 
   @Test
   void uploadedMarkdownBecomesALesson(Visitor teacher) {
+    createCourse(teacher);
     createLesson(teacher);
     Page page = teacher.page();
     page.navigate(page.url().replaceFirst("/content/.*", "/content"));
@@ -143,8 +150,8 @@ class LessonEditorTest {
     assertThat(preview(teacher).locator("article")).containsText("多数派 overlap.");
   }
 
-  /// Returns the course's join link, and leaves the editor open.
-  private static String createLesson(Visitor teacher) {
+  /// Returns the course's join link, and leaves its empty list of lessons open.
+  private static String createCourse(Visitor teacher) {
     signIn(teacher, "Ida", AccountRole.INSTRUCTOR);
     Page page = teacher.page();
     teacher.open("/en/courses");
@@ -153,11 +160,14 @@ class LessonEditorTest {
     press(teacher, "Create course");
     String joinLink = page.locator("output").textContent();
     follow(teacher, "Write a lesson");
-    look(teacher, "empty");
-    page.getByLabel("Title").fill("Retries");
+    return joinLink;
+  }
+
+  /// Leaves the editor open.
+  private static void createLesson(Visitor teacher) {
+    teacher.page().getByLabel("Title").fill("Retries");
     press(teacher, "Create lesson");
     assertThat(preview(teacher).locator("h1")).hasText("Retries");
-    return joinLink;
   }
 
   private static void play(Visitor teacher, String option, String action) {
@@ -220,13 +230,10 @@ class LessonEditorTest {
     visitor.bean(SignInService.class).signIn(account, /* keepWork= */ false, exchange);
     String session =
         Objects.requireNonNull(exchange.getResponse().getCookies().getFirst("session")).getValue();
-    visitor.open("/en/");
     visitor
         .page()
         .context()
-        .addCookies(
-            List.of(
-                new Cookie("session", session).setUrl(visitor.page().url().replace("/en/", "/"))));
+        .addCookies(List.of(new Cookie("session", session).setUrl(visitor.address().toString())));
   }
 
   private static void append(Visitor teacher, String text) {
@@ -277,6 +284,6 @@ class LessonEditorTest {
           .as(name)
           .isEqualTo(true);
     }
-    Assertions.assertThat(AccessibilityTest.violations(visitor)).as(name).isEmpty();
+    Assertions.assertThat(AccessibilityScanner.violations(visitor)).as(name).isEmpty();
   }
 }

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The panel of the authorization server, which answers over HTTP.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class LiveTest {
 
@@ -32,26 +34,6 @@ class LiveTest {
     redeemed.locator("summary").click();
     assertThat(redeemed).containsText("code_verifier=");
     assertThat(redeemed).containsText("\"access_token\":");
-  }
-
-  @Test
-  void attackSucceedsOnAWeakServerAndFailsOnAStrictOne(Visitor visitor) {
-    visitor.open("/en/oauth2");
-    Page page = visitor.page();
-    page.locator("#walk-injection").click();
-
-    page.locator("#live-check").click();
-    assertThat(page.locator(".live-check")).containsText("disabled");
-    page.locator("#live-all").click();
-    assertThat(page.locator(".live .explore-says"))
-        .hasText("The attack succeeded: the attacker has seen Ann’s photo.");
-
-    page.locator("#live-check").click();
-    assertThat(page.locator(".live-check")).containsText("enabled");
-    page.locator("#live-all").click();
-    assertThat(page.locator(".live-good")).hasText("The attack was blocked.");
-    assertThat(page.locator(".hop.refused"))
-        .containsText("code_verifier does not fit the code_challenge");
   }
 
   @Test

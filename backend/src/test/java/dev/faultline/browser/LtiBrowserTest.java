@@ -1,14 +1,12 @@
 package dev.faultline.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonObject;
+import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
-import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.FrameLocator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.Request;
 import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.SameSiteAttribute;
@@ -23,39 +21,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// LTI across two sites, localhost and 127.0.0.1, with third-party cookies blocked. It has a server
 /// of its own, because the public URL has to name the port.
+@Tag("integration")
 class LtiBrowserTest {
   @Test
   void instructorLinksANewAssignmentAndALearnerOpensIt(@TempDir Path data) throws IOException {
-    assumeTrue(Site.chromium().isPresent(), "no Chromium: install it, or set FAULTLINE_CHROMIUM");
     int port = freePort();
     String tool = "http://127.0.0.1:" + port;
-    try (Playwright playwright =
-            Playwright.create(
-                new Playwright.CreateOptions()
-                    .setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+    try (Browser chromium = Chromium.launch("--test-third-party-cookie-phaseout");
         TestServer server =
             TestServer.configured(data, Map.of("server.port", port, "faultline.public.url", tool));
         TestLtiPlatform platform = new TestLtiPlatform(tool, server.address())) {
       TestAccounts.signedIn(server, "Root", AccountRole.ADMINISTRATOR)
           .browser()
           .post("/en/admin/lti", platform.registration());
-      com.microsoft.playwright.Browser chromium =
-          playwright
-              .chromium()
-              .launch(
-                  new BrowserType.LaunchOptions()
-                      .setExecutablePath(Site.chromium().orElseThrow())
-                      .setArgs(
-                          List.of(
-                              "--no-sandbox",
-                              "--disable-dev-shm-usage",
-                              "--disable-gpu",
-                              "--test-third-party-cookie-phaseout")));
 
       Page teacher =
           open(chromium.newContext(), platform.page(platform.selection("Ida", "Instructor")), tool);
@@ -80,6 +64,7 @@ class LtiBrowserTest {
   /// Opens a page of the platform, and checks that its frame is denied an ordinary third-party
   /// cookie.
   private static Page open(BrowserContext context, String url, String tool) {
+    context.setDefaultTimeout(Visitor.TIMEOUT_MILLIS);
     context.addCookies(
         List.of(
             new Cookie("probe", "1")

@@ -5,18 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import dev.faultline.server.OwnLessons;
+import dev.faultline.server.ScriptedGrader;
 import dev.faultline.server.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.util.FileSystemUtils;
 
 /// An author saves a file while a page of the lesson is open, and does not touch the page.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class OpenPageTest {
 
@@ -26,26 +33,38 @@ class OpenPageTest {
   /// Longer than any screen.
   private static final String LONG = "A paragraph.\n\n".repeat(200);
 
-  @TempDir private Path folder;
-  private OwnLessons own;
+  private static OwnLessons own;
+  private static TestServer server;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) {
+    own = new OwnLessons(folder.resolve("mine"));
+    server = TestServer.following(folder.resolve("data"), own.root, ScriptedGrader.willing());
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
 
   @BeforeEach
-  void write() {
-    own = new OwnLessons(folder.resolve("mine"));
+  void resetLesson(Visitor visitor) throws IOException {
+    FileSystemUtils.deleteRecursively(own.root.resolve(own.file("en")).resolveSibling("assets"));
+    String version = UUID.randomUUID().toString();
+    own.text("The first text. " + version);
+    awaitServed(visitor, "zh", version);
+    awaitServed(visitor, "en", version);
   }
 
   @Test
   void showsWhatIsSaved(Visitor visitor) {
-    try (TestServer server = serve()) {
-      visitor.open(server.address() + "en" + LESSONS);
-      assertThat(article(visitor)).containsText("The first text.");
+    visitor.open(server.address() + "en" + LESSONS);
+    assertThat(article(visitor)).containsText("The first text.");
 
-      own.text("The second text.");
+    own.text("The second text.");
 
-      assertThat(article(visitor)).containsText("The second text.");
-      assertThat(article(visitor)).not().containsText("The first text.");
-      visitor.leave();
-    }
+    assertThat(article(visitor)).containsText("The second text.");
+    assertThat(article(visitor)).not().containsText("The first text.");
   }
 
   @Test
@@ -53,17 +72,15 @@ class OpenPageTest {
     String svg = "<svg width='%d' height='20'><text y='15' style='fill:black'>Leader</text></svg>";
     own.attach("assets/选举 1.svg", svg.formatted(100)).text("![Election](assets/选举 1.svg)");
     Files.delete(own.root.resolve(own.file("zh")));
-    try (TestServer server = serve()) {
-      visitor.open(server.address() + "zh" + LESSONS);
-      Locator image = article(visitor).locator(".prose[lang=en] img");
-      assertThat(article(visitor)).containsText("这一课只有英文版");
-      assertThat(image).hasJSProperty("naturalWidth", 100);
+    awaitServed(visitor, "zh", "这一课只有英文版");
+    visitor.open(server.address() + "zh" + LESSONS);
+    Locator image = article(visitor).locator(".prose[lang=en] img");
+    assertThat(article(visitor)).containsText("这一课只有英文版");
+    assertThat(image).hasJSProperty("naturalWidth", 100);
 
-      own.attach("assets/选举 1.svg", svg.formatted(200));
+    own.attach("assets/选举 1.svg", svg.formatted(200));
 
-      assertThat(image).hasJSProperty("naturalWidth", 200);
-      visitor.leave();
-    }
+    assertThat(image).hasJSProperty("naturalWidth", 200);
   }
 
   @ParameterizedTest
@@ -73,77 +90,73 @@ class OpenPageTest {
   })
   void keepsItsWordsWhileTheFileIsBrokenAndSaysWhere(
       String language, String none, String one, String what, String fix, Visitor visitor) {
-    try (TestServer server = serve()) {
-      Visitor second = visitor.stranger();
-      visitor.open(server.address() + language + LESSONS);
-      second.open(server.address() + language + "/problems");
-      assertThat(second.page().locator("main")).containsText(none);
+    Visitor second = visitor.stranger();
+    visitor.open(server.address() + language + LESSONS);
+    second.open(server.address() + language + "/problems");
+    assertThat(second.page().locator("main")).containsText(none);
 
-      own.text(BROKEN);
+    own.text(BROKEN);
 
-      String place = own.root.resolve(own.file("en")) + ":9";
-      Locator banner = visitor.page().locator(".problem-banner");
-      assertThat(banner).containsText(language.equals("en") ? "2 problems" : "2 处问题");
-      assertThat(banner).containsText(place);
-      assertThat(banner).containsText(what);
-      assertThat(article(visitor)).containsText("The first text.");
-      assertThat(second.page().locator(".problem-list li")).hasCount(2);
-      Locator listed = second.page().locator(".problem-list li").first();
-      assertThat(listed.locator(".problem-place")).hasText(place);
-      assertThat(listed).containsText(what);
-      assertThat(listed.locator(".problem-fix")).containsText(fix);
+    String place = own.root.resolve(own.file("en")) + ":9";
+    Locator banner = visitor.page().locator(".problem-banner");
+    assertThat(banner).containsText(language.equals("en") ? "2 problems" : "2 处问题");
+    assertThat(banner).containsText(place);
+    assertThat(banner).containsText(what);
+    assertThat(article(visitor)).containsText("The first text.");
+    assertThat(second.page().locator(".problem-list li")).hasCount(2);
+    Locator listed = second.page().locator(".problem-list li").first();
+    assertThat(listed.locator(".problem-place")).hasText(place);
+    assertThat(listed).containsText(what);
+    assertThat(listed.locator(".problem-fix")).containsText(fix);
 
-      own.text("zh", "The third text.");
+    own.text("zh", "The third text.");
 
-      assertThat(banner).containsText(one);
-      assertThat(second.page().locator(".problem-list li")).hasCount(1);
-      assertThat(article(visitor)).containsText("The first text.");
+    assertThat(banner).containsText(one);
+    assertThat(second.page().locator(".problem-list li")).hasCount(1);
+    assertThat(article(visitor)).containsText("The first text.");
 
-      own.text("The third text.");
+    own.text("The third text.");
 
-      assertThat(article(visitor)).containsText("The third text.");
-      assertThat(visitor.page().locator(".problem-banner")).hasCount(0);
-      assertThat(second.page().locator("main")).containsText(none);
-      second.leave();
-      visitor.leave();
-    }
+    assertThat(article(visitor)).containsText("The third text.");
+    assertThat(visitor.page().locator(".problem-banner")).hasCount(0);
+    assertThat(second.page().locator("main")).containsText(none);
   }
 
   @Test
   void staysWhereItsReaderWas(Visitor visitor) {
     own.text(LONG);
-    try (TestServer server = serve()) {
-      visitor.open(server.address() + "en" + LESSONS);
-      visitor.page().evaluate("scrollTo(0, 1500)");
+    awaitServed(visitor, "en", "A paragraph.");
+    visitor.open(server.address() + "en" + LESSONS);
+    visitor.page().evaluate("scrollTo(0, 1500)");
 
-      own.text(LONG + "The end.");
+    own.text(LONG + "The end.");
 
-      assertThat(article(visitor)).containsText("The end.");
-      visitor.page().waitForCondition(() -> scrolled(visitor) > 0);
-      assertThat(scrolled(visitor)).isBetween(1_400.0, 1_600.0);
-      visitor.leave();
-    }
+    assertThat(article(visitor)).containsText("The end.");
+    visitor.page().waitForCondition(() -> scrolled(visitor) > 0);
+    assertThat(scrolled(visitor)).isBetween(1_400.0, 1_600.0);
   }
 
   @Test
   void ofALessonThatIsTakenAwayComesBackWithIt(Visitor visitor) {
-    try (TestServer server = serve()) {
-      visitor.openMissing(server.address() + "en" + LESSONS);
-      assertThat(article(visitor)).containsText("The first text.");
+    visitor.openMissing(server.address() + "en" + LESSONS);
+    assertThat(article(visitor)).containsText("The first text.");
 
-      own.takeTextAway();
+    own.takeTextAway();
 
-      assertThat(article(visitor)).not().containsText("The first text.");
+    assertThat(article(visitor)).not().containsText("The first text.");
 
-      own.text("The text is back.");
+    own.text("The text is back.");
 
-      assertThat(article(visitor)).containsText("The text is back.");
-      visitor.leave();
-    }
+    assertThat(article(visitor)).containsText("The text is back.");
   }
 
-  private TestServer serve() {
-    return TestServer.following(folder.resolve("data"), own.root);
+  /// Waits until the server has loaded a version of the lesson that contains `text`.
+  private static void awaitServed(Visitor visitor, String language, String text) {
+    var client = server.browser();
+    visitor
+        .page()
+        .waitForCondition(() ->
+            String.valueOf(client.get("/" + language + LESSONS).getResponseBody()).contains(text));
   }
 
   private static Locator article(Visitor visitor) {

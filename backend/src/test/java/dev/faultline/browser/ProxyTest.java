@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.TlsProxy;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The site as most visitors meet it: behind a reverse proxy that speaks TLS.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class ProxyTest {
 

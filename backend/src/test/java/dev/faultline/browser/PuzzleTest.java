@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.ColorScheme;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// An exercise that is solved by hand: two actions, found by stepping and looking.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class PuzzleTest {
 
@@ -21,10 +24,9 @@ class PuzzleTest {
     visitor.open("/en/lessons/hello-fault");
     visitor.page().locator(CARD + " .open-puzzle").click();
     assertThat(visitor.page().locator(".puzzle-record")).hasText("shortest known: 2 actions");
-    Locator stepOn = visitor.page().locator(".step-on");
 
     for (int dropped = 1; dropped <= 2; dropped++) {
-      stepUntilAReply(visitor, stepOn, false);
+      stepUntilAReply(visitor, Locator::click);
       visitor.page().locator(REPLY + " button[value^=drop]").first().click();
       assertThat(visitor.page().locator(".puzzle-score")).containsText(dropped + " action");
     }
@@ -40,10 +42,9 @@ class PuzzleTest {
   void solvedByThumbsOnAPhone(Visitor visitor) {
     Visitor phone = visitor.withPhone(ColorScheme.DARK);
     phone.open("/zh" + PANEL);
-    Locator stepOn = phone.page().locator(".step-on");
 
     for (int dropped = 1; dropped <= 2; dropped++) {
-      stepUntilAReply(phone, stepOn, true);
+      stepUntilAReply(phone, Locator::tap);
       phone.page().locator(REPLY + " button[value^=drop]").first().tap();
       assertThat(phone.page().locator(".puzzle-score")).containsText("已操作 " + dropped + " 步");
     }
@@ -57,25 +58,21 @@ class PuzzleTest {
   void solvedWithoutScript(Visitor visitor) {
     Visitor plain = visitor.withoutScript();
     plain.open("/en" + PANEL);
-    Locator stepOn = plain.page().locator(".step-on");
 
     for (int dropped = 1; dropped <= 2; dropped++) {
-      stepUntilAReply(plain, stepOn, false);
+      stepUntilAReply(plain, Locator::click);
       plain.page().locator(REPLY + " button[value^=drop]").first().click();
+      assertThat(plain.page().locator(".puzzle-score")).containsText(dropped + " action");
     }
     plain.page().locator(".hand-in button").click();
 
     assertThat(plain.page().locator(".puzzle .solved")).containsText("Your best is 2 actions.");
   }
 
-  private static void stepUntilAReply(Visitor visitor, Locator stepOn, boolean thumb) {
+  private static void stepUntilAReply(Visitor visitor, Consumer<Locator> press) {
+    visitor.page().waitForLoadState();
     for (int steps = 0; steps < 20 && visitor.page().locator(REPLY).count() == 0; steps++) {
-      if (thumb) {
-        stepOn.tap();
-      } else {
-        stepOn.click();
-      }
-      visitor.page().waitForTimeout(100);
+      visitor.stepForward(press);
     }
     assertThat(visitor.page().locator(REPLY)).hasCount(1);
   }

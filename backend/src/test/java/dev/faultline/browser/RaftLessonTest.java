@@ -5,10 +5,12 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dev.faultline.tidy.Shipped;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The lesson on Raft: its logs as strips, and its exercise.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class RaftLessonTest {
 

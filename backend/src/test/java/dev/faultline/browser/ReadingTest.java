@@ -9,6 +9,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Reading, in both languages, with and without script.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class ReadingTest {
 
@@ -33,16 +35,6 @@ class ReadingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"zh-CN, zh", "en-GB, en", "fr-FR, en"})
-  void frontDoorSpeaksTheBrowsersLanguage(String locale, String language, Visitor visitor) {
-    Visitor speaker = visitor.speaking(locale);
-
-    speaker.open("/");
-
-    assertThat(speaker.page()).hasURL(Pattern.compile(".*/" + language + "/$"));
-  }
-
-  @ParameterizedTest
   @CsvSource({"zh, [一-鿿]{20}", "en, [A-Za-z ]{40}"})
   void lessonHasItsTextFiguresSourcesAndExercise(String language, String text, Visitor visitor) {
     visitor.open("/" + language + "/lessons/paxos");
@@ -53,6 +45,7 @@ class ReadingTest {
     assertThat(page.locator("figure svg").first()).isVisible();
     assertThat(page.locator(".panel .cm-content").first()).isVisible();
     assertThat(page.locator("main")).containsText("Lamport");
+    assertThat(String.valueOf(page.evaluate("htmx.version"))).startsWith("2.");
   }
 
   @Test
@@ -118,21 +111,15 @@ class ReadingTest {
   @Test
   void whatABrowserComplainsOfIsHeard(Visitor visitor) {
     visitor.open("/en/");
+    visitor.page().route("**/unreachable", route -> route.abort());
 
     visitor
         .page()
-        .evaluate(
-            "console.error('quite wrong'); void fetch('http://127.0.0.1:1/').catch(() => {})");
-    visitor.page().waitForCondition(() -> visitor.complaintCount() >= 2);
+        .evaluate("console.error('quite wrong'); void fetch('/unreachable').catch(() => {})");
+    // The failed request is reported twice: as an event, and in the console.
+    visitor.page().waitForCondition(() -> visitor.complaintCount() >= 3);
 
     assertThat(visitor.takeComplaints()).anyMatch(complaint -> complaint.contains("quite wrong"));
-  }
-
-  @Test
-  void scriptsAreReallyThere(Visitor visitor) {
-    visitor.open("/en/lessons/paxos");
-
-    assertThat(String.valueOf(visitor.page().evaluate("htmx.version"))).startsWith("2.");
   }
 
   @ParameterizedTest

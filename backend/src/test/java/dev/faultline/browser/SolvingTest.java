@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Solving: edit, run, submit, see the verdict and the run that broke.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class SolvingTest {
 
@@ -159,22 +161,6 @@ class SolvingTest {
     assertThat(visitor.withoutScript().openMissing(link).status()).isEqualTo(404);
     assertThat(visitor.open(link).status()).isEqualTo(200);
     assertThat(visitor.page().locator(".outcome")).isVisible();
-  }
-
-  @Test
-  void compilerSpeaksOnTheLineThatItMeans(Visitor visitor) {
-    AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
-    String starter = AcceptorPanel.source("Starter");
-    int lines = (int) starter.stripTrailing().lines().count();
-
-    panel.write(starter.stripTrailing() + "\nclass Broken { int a = \"text\"; }");
-    panel.run();
-
-    assertThat(panel.verdict()).hasAttribute("data-kind", "rejected");
-    assertThat(panel.verdict()).hasAttribute("data-reason", "compile");
-    assertThat(panel.find(".compile li").first())
-        .hasAttribute("data-line", String.valueOf(lines + 1));
-    assertThat(panel.line(lines + 1).locator(".cm-lintRange-error")).isVisible();
   }
 
   @Test

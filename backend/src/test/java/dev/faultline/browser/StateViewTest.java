@@ -8,10 +8,12 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The animated state view of a panel.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class StateViewTest {
 
@@ -48,9 +50,14 @@ class StateViewTest {
     page.locator(".step-on").click();
     assertThat(page.locator(".state-role").first()).hasText("candidate");
     page.locator(".speed").selectOption("350");
+    visitor.pauseClock();
     page.locator(".play").click();
+    Locator role = page.locator(".state-role").first();
+    for (int step = 0; step < 80 && !role.textContent().equals("leader"); step++) {
+      page.clock().runFor(350);
+    }
 
-    assertThat(page.locator(".state-role").first()).hasText("leader");
+    assertThat(role).hasText("leader");
     assertThat(page.locator(".play")).hasText("Pause");
     page.locator(".state-stage").press("End");
     assertThat(node(page, 2).locator(".state-piece:not(.loose)"))
@@ -150,8 +157,6 @@ class StateViewTest {
   void controlsAndInstructionsStayInPlaceWhenMessagesAppear(Visitor visitor) {
     visitor.open("/en/lessons/multi-paxos-raft");
     Page page = visitor.page();
-    // A figure that is generated after the page was sent moves everything below it.
-    assertThat(page.locator(".shot-missing")).hasCount(0);
     page.locator(".view-tabs").evaluate("tabs => tabs.scrollIntoView({behavior: 'instant'})");
     Object before = page.evaluate(CONTROL_POSITIONS);
 

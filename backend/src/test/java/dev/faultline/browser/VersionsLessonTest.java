@@ -7,10 +7,12 @@ import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.replay.ShareLinkToken;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The panel of the lesson on versions.
+@Tag("integration")
 @ExtendWith(InBrowser.class)
 class VersionsLessonTest {
 

@@ -1,7 +1,10 @@
 package dev.faultline.browser;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Clock;
 import com.microsoft.playwright.ConsoleMessage;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -9,51 +12,83 @@ import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Somebody with a browser of their own, who hears all that it complains of.
 final class Visitor implements AutoCloseable {
 
-  static final double TIMEOUT_MILLIS = 30_000;
+  /// Only detects a hang: no test may depend on it.
+  static final double TIMEOUT_MILLIS = 120_000;
 
   private static final String ABORTED = "net::ERR_ABORTED";
 
   private final Site site;
-  private final BrowserContext context;
+  private final Supplier<BrowserContext> contextSource;
   private final List<String> complaints = new ArrayList<>();
   private final List<Visitor> others = new ArrayList<>();
   private final Set<String> missing = new HashSet<>();
-  private Page page;
+  private @Nullable Page page;
 
   Visitor(Site site, Browser.NewContextOptions options) {
     this(
         site,
-        site.browser()
-            .newContext(
-                options
-                    .setBaseURL(Objects.requireNonNullElse(options.baseURL, site.url()))
-                    .setPermissions(List.of("clipboard-read", "clipboard-write"))));
+        () ->
+            site.browser()
+                .newContext(
+                    options
+                        .setBaseURL(Objects.requireNonNullElse(options.baseURL, site.url()))
+                        .setPermissions(List.of("clipboard-read", "clipboard-write"))));
   }
 
-  private Visitor(Site site, BrowserContext context) {
+  private Visitor(Site site, Supplier<BrowserContext> contextSource) {
     this.site = site;
-    this.context = context;
-    this.context.setDefaultTimeout(TIMEOUT_MILLIS);
-    this.page = newPage();
+    this.contextSource = contextSource;
   }
 
-  /// The page that is open.
+  /// The page that is open. It is created on first use, because each page costs a process and many
+  /// tests use only a derived visitor, such as a phone.
   Page page() {
+    if (page == null) {
+      page = newPage(contextSource.get());
+    }
     return page;
   }
 
-  /// Opens `path` in the page that is open.
+  /// Opens `path` in the page that is open. For a shipped lesson, first waits until the server has
+  /// generated all its figures, because a late figure moves everything below it.
   Response open(String path) {
-    return page.navigate(path);
+    if (path.matches("/(en|zh)/lessons/.*")) {
+      var client = site.server().browser();
+      page()
+          .waitForCondition(
+              () -> !String.valueOf(client.get(path).getResponseBody()).contains("shot-missing"));
+    }
+    return page().navigate(path);
+  }
+
+  /// Advances the page's only run by one step, and waits until that step is shown.
+  ///
+  /// @param press clicks or taps the button
+  void stepForward(Consumer<Locator> press) {
+    Locator position = page().locator(".step-place");
+    String before = position.textContent();
+    press.accept(page().locator(".step-on"));
+    assertThat(position).not().hasText(before);
+    page().waitForLoadState();
+  }
+
+  /// Stops the page's timers. They then advance only with `page().clock().runFor(millis)`.
+  void pauseClock() {
+    page().clock().install(new Clock.InstallOptions().setTime(0));
+    page().clock().pauseAt(Duration.ofDays(1).toMillis());
   }
 
   /// Opens `path`, which is not there for this visitor: the browser may say so.
@@ -64,7 +99,7 @@ final class Visitor implements AutoCloseable {
 
   /// Selects a tab in every panel of the page: `state`, `diagram` or `transcript`.
   void selectTab(String view) {
-    page.locator(".view-tabs [data-view=" + view + "]").all().forEach(Locator::click);
+    page().locator(".view-tabs [data-view=" + view + "]").all().forEach(Locator::click);
   }
 
   /// Leaves the page, whose server is about to stop.
@@ -74,21 +109,22 @@ final class Visitor implements AutoCloseable {
 
   /// Puts `text` into the clipboard and pastes it.
   void paste(String text) {
-    page.evaluate("text => navigator.clipboard.writeText(text)", text);
-    page.keyboard().press("ControlOrMeta+v");
+    page().evaluate("text => navigator.clipboard.writeText(text)", text);
+    page().keyboard().press("ControlOrMeta+v");
   }
 
   /// Loses the page without a word, as in a crash, and opens `path` in a new one of the same
   /// browser.
   void crashAndOpen(String path) {
-    page.close();
-    page = newPage();
+    BrowserContext context = page().context();
+    page().close();
+    page = newPage(context);
     open(path);
   }
 
   /// The same visitor in a second tab.
   Visitor inAnotherTab() {
-    Visitor tab = new Visitor(site, context);
+    Visitor tab = new Visitor(site, page()::context);
     others.add(tab);
     return tab;
   }
@@ -96,7 +132,7 @@ final class Visitor implements AutoCloseable {
   /// The same visitor on a second device, which knows who it is and nothing else.
   Visitor onAnotherDevice() {
     Visitor device = another(new Browser.NewContextOptions());
-    device.context.addCookies(context.cookies());
+    device.page().context().addCookies(page().context().cookies());
     return device;
   }
 
@@ -130,16 +166,6 @@ final class Visitor implements AutoCloseable {
         new Browser.NewContextOptions().setBaseURL(proxy.toString()).setIgnoreHTTPSErrors(true));
   }
 
-  /// Somebody whose browser asks for pages in `locale`.
-  Visitor speaking(String locale) {
-    return another(new Browser.NewContextOptions().setLocale(locale));
-  }
-
-  /// Somebody who likes it so.
-  Visitor preferring(ColorScheme scheme) {
-    return another(new Browser.NewContextOptions().setColorScheme(scheme));
-  }
-
   /// Somebody with a small screen, who likes it dark.
   Visitor withPhone(ColorScheme scheme) {
     return another(
@@ -167,7 +193,9 @@ final class Visitor implements AutoCloseable {
   @Override
   public void close() {
     others.forEach(Visitor::close);
-    context.close();
+    if (page != null) {
+      page.context().close();
+    }
   }
 
   private Visitor another(Browser.NewContextOptions options) {
@@ -176,7 +204,8 @@ final class Visitor implements AutoCloseable {
     return other;
   }
 
-  private Page newPage() {
+  private Page newPage(BrowserContext context) {
+    context.setDefaultTimeout(TIMEOUT_MILLIS);
     Page opened = context.newPage();
     opened.onConsoleMessage(this::hear);
     opened.onPageError(error -> complaints.add("exception: " + error));

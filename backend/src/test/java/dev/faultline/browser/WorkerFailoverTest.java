@@ -2,9 +2,8 @@ package dev.faultline.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.BrowserType;
+import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Playwright;
 import dev.faultline.cluster.NodeOptions;
 import dev.faultline.server.RoundRobinProxy;
 import dev.faultline.server.ServedProcess;
@@ -17,34 +16,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A learner watches a verdict arrive through a round-robin proxy, although the worker process that
 /// claimed the submission is killed. Then the learner's code runs in a panel on both web nodes.
+@Tag("integration")
 class WorkerFailoverTest {
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   @Test
   void verdictArrivesAlthoughItsWorkerIsKilled(@TempDir Path folder) throws Exception {
-    Assumptions.assumeTrue(
-        Site.chromium().isPresent(), "no Chromium: install it, or set FAULTLINE_CHROMIUM");
-    try (Playwright playwright =
-            Playwright.create(
-                new Playwright.CreateOptions()
-                    .setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
+    try (Browser chromium = Chromium.launch();
         TestCluster cluster = new TestCluster(folder.resolve("data"));
         RoundRobinProxy proxy = new RoundRobinProxy(List.of(web(cluster), web(cluster)))) {
-      Page page =
-          playwright
-              .chromium()
-              .launch(
-                  new BrowserType.LaunchOptions()
-                      .setExecutablePath(Site.chromium().orElseThrow())
-                      .setArgs(List.of("--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu")))
-              .newPage();
+      Page page = chromium.newPage();
       page.setDefaultTimeout((double) PATIENCE.toMillis());
 
       // The lock keeps the worker from storing its verdict before it is killed.

@@ -1,7 +1,9 @@
 /// The whole path in a real browser: read, edit, run, submit, see what broke.
 ///
 /// Needs Chromium: `FAULTLINE_CHROMIUM`, which the launcher sets, or one at a usual place. Without
-/// one the tests are skipped.
+/// one the tests are skipped, or fail in CI.
+///
+/// `JourneyTest` is in the default tier. Tag any other class `integration`.
 @NullMarked
 package dev.faultline.browser;
 
