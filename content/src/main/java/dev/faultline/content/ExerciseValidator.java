@@ -25,15 +25,8 @@ import java.util.stream.IntStream;
 public final class ExerciseValidator {
 
   private final int strategiesAtOnce;
-  private final Care care;
+  private final boolean runsExtendedCheck;
   private final int thoroughSecrets;
-
-  /// How often each strategy is judged.
-  private enum Care {
-    ONCE,
-    TWICE,
-    TWICE_AND_A_SECOND_LOOK
-  }
 
   /// Judges as many strategies at once as there are processors.
   public ExerciseValidator() {
@@ -42,29 +35,24 @@ public final class ExerciseValidator {
 
   /// Judges so many strategies at once.
   public ExerciseValidator(int strategiesAtOnce) {
-    this(strategiesAtOnce, Care.TWICE, Integer.MAX_VALUE);
+    this(strategiesAtOnce, /* runsExtendedCheck= */ false, Integer.MAX_VALUE);
   }
 
-  private ExerciseValidator(int strategiesAtOnce, Care care, int thoroughSecrets) {
+  private ExerciseValidator(int strategiesAtOnce, boolean runsExtendedCheck, int thoroughSecrets) {
     this.strategiesAtOnce = strategiesAtOnce;
-    this.care = care;
+    this.runsExtendedCheck = runsExtendedCheck;
     this.thoroughSecrets = thoroughSecrets;
   }
 
   /// The same, but that it also looks again at what passes, under the first secret.
   public ExerciseValidator lookingAgain() {
-    return new ExerciseValidator(strategiesAtOnce, Care.TWICE_AND_A_SECOND_LOOK, thoroughSecrets);
+    return new ExerciseValidator(strategiesAtOnce, /* runsExtendedCheck= */ true, thoroughSecrets);
   }
 
   /// The same, but that under the secrets after the first `count` it only counts errors: each
   /// strategy is judged once, and not much further than to the family that catches it.
   public ExerciseValidator quickAfter(int count) {
-    return new ExerciseValidator(strategiesAtOnce, care, count);
-  }
-
-  /// The same, for whoever holds the digests against those of an earlier time.
-  ExerciseValidator judgingOnce() {
-    return new ExerciseValidator(strategiesAtOnce, Care.ONCE, thoroughSecrets);
+    return new ExerciseValidator(strategiesAtOnce, runsExtendedCheck, count);
   }
 
   /// Has processes of `judge` start faster, before it is asked to check `exercises`.
@@ -137,14 +125,12 @@ public final class ExerciseValidator {
     List<GradingSecret> further = all.subList(secrets.size(), all.size());
     return () -> {
       List<Verdict> first = judge.judgeUnder(secrets, submission, author);
-      List<Verdict> second =
-          care == Care.ONCE ? first : judge.judgeUnder(secrets.reversed(), submission).reversed();
+      List<Verdict> second = judge.judgeUnder(secrets.reversed(), submission).reversed();
       List<SingleSecretValidation.Judgements> judged = new ArrayList<>();
       for (int i = 0; i < secrets.size(); i++) {
         judged.add(new SingleSecretValidation.Judgements(first.get(i), second.get(i)));
       }
-      if (care == Care.TWICE_AND_A_SECOND_LOOK
-          && first.getFirst().verdict() == Verdict.Kind.PASSED) {
+      if (runsExtendedCheck && first.getFirst().verdict() == Verdict.Kind.PASSED) {
         judge
             .lookAgain(submission, secrets.getFirst(), first.getFirst())
             .filter(last -> last.verdict() != Verdict.Kind.PASSED)

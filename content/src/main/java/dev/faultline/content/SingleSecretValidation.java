@@ -21,7 +21,6 @@ final class SingleSecretValidation {
 
   private final Exercise exercise;
   private final Function<SourceFile, Judgements> judge;
-  private final List<Row> rows = new ArrayList<>();
 
   /// Two judgements of one strategy, made in different order; or one that stands for both.
   record Judgements(Verdict first, Verdict second) {
@@ -40,15 +39,23 @@ final class SingleSecretValidation {
 
   /// One row for each strategy.
   List<Row> rows() {
-    check(Part.STARTER, exercise.starterFile(), "failed");
-    check(Part.REFERENCE, exercise.reference(), "passed");
+    List<Row> rows = new ArrayList<>();
+    rows.add(check(Part.STARTER, exercise.starterFile(), "failed"));
+    rows.add(referenceRow());
     for (WrongStrategy wrong : exercise.wrong()) {
-      check(Part.WRONG, wrong.source(), "failed on " + wrong.property());
+      rows.add(check(Part.WRONG, wrong.source(), "failed on " + wrong.property()));
     }
-    for (SourceFile right : exercise.right()) {
-      check(Part.RIGHT, right, "passed");
-    }
+    rows.addAll(rightRows());
     return rows;
+  }
+
+  Row referenceRow() {
+    return check(Part.REFERENCE, exercise.reference(), "passed");
+  }
+
+  /// One row for each correct strategy other than the reference.
+  List<Row> rightRows() {
+    return exercise.right().stream().map(right -> check(Part.RIGHT, right, "passed")).toList();
   }
 
   /// The row of a worked solution that does not pass its stages.
@@ -71,7 +78,7 @@ final class SingleSecretValidation {
         "");
   }
 
-  private void check(Part part, SourceFile source, String expected) {
+  private Row check(Part part, SourceFile source, String expected) {
     Judgements judgements = judge.apply(source);
     Verdict first = judgements.first();
     Verdict second = judgements.second();
@@ -89,7 +96,7 @@ final class SingleSecretValidation {
             broke(first),
             "",
             note(part, first));
-    rows.add(row.saying(String.join("; ", complaints(row, first, second))));
+    return row.saying(String.join("; ", complaints(row, first, second)));
   }
 
   private List<String> complaints(Row row, Verdict first, Verdict second) {

@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What lesson and task say of floors and of policies is what runs show.
+@Tag("slow")
 class AdmissionTableTest {
 
   private static Path folder;
@@ -23,7 +25,7 @@ class AdmissionTableTest {
 
   @BeforeAll
   static void measure(@TempDir Path classes) throws Exception {
-    CourseCatalogue catalogue = CourseCatalogue.load(ShippedContentTest.CONTENT);
+    CourseCatalogue catalogue = ShippedContent.catalogue();
     Exercise exercise = catalogue.exercise("tinylfu/policy").orElseThrow();
     folder = catalogue.folderOf(exercise);
     rows = AdmissionTable.rows(exercise, classes);

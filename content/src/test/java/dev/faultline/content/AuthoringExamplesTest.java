@@ -25,8 +25,7 @@ class AuthoringExamplesTest {
   @ParameterizedTest
   @ValueSource(strings = {"authoring.md", "authoring.zh.md"})
   void everyTraceOfTheGuideIsAsItsLinesSay(String guide) throws Exception {
-    String text =
-        Files.readString(ShippedContentTest.CONTENT.resolveSibling("docs").resolve(guide));
+    String text = Files.readString(ShippedContent.FOLDER.resolveSibling("docs").resolve(guide));
     List<String> examples =
         EXAMPLE.matcher(text).results().map((MatchResult found) -> found.group(1)).toList();
     ContentFolder folder = new ContentFolder(directory);
@@ -45,8 +44,7 @@ class AuthoringExamplesTest {
   @ParameterizedTest
   @ValueSource(strings = {"authoring.md", "authoring.zh.md"})
   void guideNamesAllPresetsAndLevelsOfSessions(String guide) throws IOException {
-    String text =
-        Files.readString(ShippedContentTest.CONTENT.resolveSibling("docs").resolve(guide));
+    String text = Files.readString(ShippedContent.FOLDER.resolveSibling("docs").resolve(guide));
 
     assertThat(SqlScriptPresets.names()).allMatch(name -> text.contains("`" + name + "`"));
     assertThat(H2IsolationLevel.values()).allMatch(level -> text.contains("`" + level.id() + "`"));

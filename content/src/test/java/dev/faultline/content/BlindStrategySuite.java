@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,8 +27,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Grades the model-written strategies in `tried/`, to detect regressions of the grader: correct
 /// strategies must pass, and most wrong ones must fail. It grades about 1,800 strategies, so only
-/// `./faultline test --full` runs it. `-Dexercise=paxos/` limits it to ids with that prefix.
+/// `./faultline test --full` runs it. [ShippedContent] says how to select exercises.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class BlindStrategySuite {
 
   private static final Path ARCHIVES = Path.of("src", "test", "resources", "tried");
@@ -45,9 +47,9 @@ class BlindStrategySuite {
   private final List<Exercise> exercises;
   private final Judge judge;
 
-  BlindStrategySuite() throws ContentException {
-    exercises = CourseCatalogue.load(ShippedContentTest.CONTENT).exercises();
-    judge = Judges.trainedOn(exercises);
+  BlindStrategySuite() {
+    exercises = ShippedContent.catalogue().exercises();
+    judge = Judges.withProductionLimits();
   }
 
   @AfterAll
@@ -57,8 +59,8 @@ class BlindStrategySuite {
 
   Stream<String> exerciseIds() {
     return exercises.stream()
+        .filter(exercise -> ShippedContent.isSelected(exercise.spec()))
         .map(Exercise::id)
-        .filter(id -> id.startsWith(System.getProperty("exercise", "")))
         .filter(id -> Files.exists(archive(id, "right")) || Files.exists(archive(id, "wrong")));
   }
 
@@ -76,7 +78,7 @@ class BlindStrategySuite {
     }
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("exerciseIds")
   void correctStrategiesPassTheFirstVerdict(String id) throws IOException {
     SoftAssertions softly = new SoftAssertions();
@@ -94,7 +96,7 @@ class BlindStrategySuite {
     softly.assertAll();
   }
 
-  @ParameterizedTest
+  @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("exerciseIds")
   void mostWrongStrategiesFailByTheEndOfTheExtendedCheck(String id) throws IOException {
     List<SourceFile> strategies = strategies(archive(id, "wrong"));

@@ -14,10 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Grades the strategies of the latest blind trial, and prints the figures of `docs/trust.md`.
 /// Every correct strategy must pass, and every wrong one must get a verdict.
+@Tag("full")
 class BlindTrialSuite {
 
   private static final Path ARCHIVES =
@@ -34,9 +37,13 @@ class BlindTrialSuite {
   private final List<String> unexpected = new ArrayList<>();
 
   @Test
-  void correctStrategiesPassAndWrongOnesGetAVerdict() throws ContentException, IOException {
-    List<Exercise> exercises = CourseCatalogue.load(ShippedContentTest.CONTENT).exercises();
-    try (Judge judge = Judges.trainedOn(exercises)) {
+  void correctStrategiesPassAndWrongOnesGetAVerdict() throws IOException {
+    List<Exercise> exercises = ShippedContent.catalogue().exercises();
+    assertThat(
+            exercises.stream().flatMap(it -> Stream.of(archive(it, "right"), archive(it, "wrong"))))
+        .anyMatch(Files::exists);
+
+    try (Judge judge = Judges.withProductionLimits()) {
       for (Exercise exercise : exercises) {
         gradeArchive(judge, exercise, "right");
         gradeArchive(judge, exercise, "wrong");
@@ -44,13 +51,16 @@ class BlindTrialSuite {
     }
 
     System.out.println(counts);
-    assertThat(counts).isNotEmpty();
     assertThat(unexpected).isEmpty();
   }
 
+  private static Path archive(Exercise exercise, String kind) {
+    return ARCHIVES.resolve(exercise.id().replace('/', '-') + "-" + kind + ".zip");
+  }
+
   private void gradeArchive(Judge judge, Exercise exercise, String kind) throws IOException {
-    Path archive = ARCHIVES.resolve(exercise.id().replace('/', '-') + "-" + kind + ".zip");
-    if (!Files.exists(archive)) {
+    Path archive = archive(exercise, kind);
+    if (!ShippedContent.isSelected(exercise.spec()) || !Files.exists(archive)) {
       return;
     }
     for (SourceFile strategy : BlindStrategySuite.strategies(archive)) {

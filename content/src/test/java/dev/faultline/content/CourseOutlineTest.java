@@ -31,7 +31,7 @@ class CourseOutlineTest {
   private static CourseOutline read() {
     List<ContentProblem> problems = new ArrayList<>();
     CourseOutline outline =
-        CourseOutline.read(ShippedContentTest.CONTENT, CourseOutline.EMPTY, problems).orElseThrow();
+        CourseOutline.read(ShippedContent.FOLDER, CourseOutline.EMPTY, problems).orElseThrow();
     assertThat(problems).isEmpty();
     return outline;
   }

@@ -2,7 +2,6 @@ package dev.faultline.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.grader.Judge;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Property;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Stages with their own rules, hints and worked solutions.
+@Tag("slow")
 class ExerciseStageReaderTest {
 
   /// The shop checks these on its provided services; they are not rules for the orchestrator.
@@ -157,18 +158,14 @@ class ExerciseStageReaderTest {
             Map.of(),
             true);
 
-    try (Judge judge = Judges.trainedOn(List.of())) {
-      ExerciseValidationReport report =
-          new ExerciseValidator(1)
-              .judgingOnce()
-              .check(broken, judge, ExerciseValidator.fixedSecrets(1));
+    ExerciseValidationReport report =
+        new ExerciseValidator(1).check(broken, Judges.shared(), ExerciseValidator.fixedSecrets(1));
 
-      assertThat(report.rows())
-          .filteredOn(row -> !row.ok())
-          .singleElement()
-          .satisfies(row ->
-              assertThat(row.message()).contains("failed on answered", "solutions/Stage1.java"));
-    }
+    assertThat(report.rows())
+        .filteredOn(row -> !row.ok())
+        .singleElement()
+        .satisfies(row ->
+            assertThat(row.message()).contains("failed on answered", "solutions/Stage1.java"));
   }
 
   private Exercise exercise() throws ContentException {
@@ -176,7 +173,7 @@ class ExerciseStageReaderTest {
   }
 
   private static Exercise shipped(String id) {
-    return ExerciseLoader.withoutProse(ContentFolders.only(ShippedContentTest.CONTENT), id)
+    return ExerciseLoader.withoutProse(ContentFolders.only(ShippedContent.FOLDER), id)
         .orElseThrow();
   }
 }

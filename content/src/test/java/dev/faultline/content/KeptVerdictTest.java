@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Who hands in one thing after another gets the verdicts of processes that have served the same
 /// one before; they are those of fresh ones, to the last digit.
+@Tag("slow")
 class KeptVerdictTest {
 
   private static final GradingSecret SECRET =
@@ -29,29 +31,28 @@ class KeptVerdictTest {
   private static final int MAX_STATES = 500;
 
   @Test
-  void verdictIsThatOfAFreshProcess() throws ContentException {
+  void verdictIsThatOfAFreshProcess() {
     UUID learner = new UUID(0, 1);
-    List<Exercise> exercises = List.copyOf(oneForEachEngine());
-    try (Judge judge = Judges.trainedOn(exercises)) {
-      for (Exercise exercise : exercises) {
-        for (SourceFile source : strategies(exercise)) {
-          Submission submission =
-              new Submission(few(exercise.spec()), List.of(source), Submission.Mode.SUBMIT);
+    Judge judge = Judges.shared();
+    for (Exercise exercise : oneForEachEngine()) {
+      for (SourceFile source : strategies(exercise)) {
+        Submission submission =
+            new Submission(few(exercise.spec()), List.of(source), Submission.Mode.SUBMIT);
 
-          Verdict fresh = judge.judge(submission, SECRET, GradingProgressListener.NONE);
-          Verdict kept = judge.judge(submission, SECRET, learner, GradingProgressListener.NONE);
+        Verdict fresh = judge.judge(submission, SECRET, GradingProgressListener.NONE);
+        Verdict kept = judge.judge(submission, SECRET, learner, GradingProgressListener.NONE);
 
-          assertThat(kept.withMillis(NO_TIME))
-              .as(exercise.id() + " " + source.name())
-              .isEqualTo(fresh.withMillis(NO_TIME));
-        }
+        assertThat(kept.withMillis(NO_TIME))
+            .as(exercise.id() + " " + source.name())
+            .isEqualTo(fresh.withMillis(NO_TIME));
       }
     }
+    judge.dismiss(learner);
   }
 
-  private static Collection<Exercise> oneForEachEngine() throws ContentException {
+  private static Collection<Exercise> oneForEachEngine() {
     Map<String, Exercise> found = new LinkedHashMap<>();
-    CourseCatalogue.load(ShippedContentTest.CONTENT)
+    ShippedContent.catalogue()
         .exercises()
         .forEach(exercise -> found.putIfAbsent(exercise.spec().engine(), exercise));
     return found.values();

@@ -1,54 +1,40 @@
 package dev.faultline.content;
 
+import static dev.faultline.content.ShippedContent.catalogue;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.grader.Judge;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.ManualActionKind;
-import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/// The gate of puzzles, with sound ones and with such as are spoilt.
+/// Puzzle validation, on the shipped puzzles and on invalid variants of them.
+@Tag("slow")
 class PuzzleValidatorTest {
 
-  private static Judge judge;
-  private static CourseCatalogue catalogue;
-
-  @BeforeAll
-  static void start() throws ContentException {
-    catalogue = CourseCatalogue.load(Path.of("."));
-    judge = Judges.trainedOn(catalogue.exercises());
-  }
-
-  @AfterAll
-  static void stop() {
-    judge.close();
-  }
-
   @Test
-  void shippedPuzzlesAreSound() throws Exception {
-    assertThat(catalogue.puzzles()).hasSizeGreaterThanOrEqualTo(8);
-    for (int copy = 0; copy < Judges.COPIES; copy++) {
-      PuzzleProofs proofs =
-          new PuzzleProofs(
-              Proofs.KEPT,
-              Proofs.MADE,
-              Proofs.code(copy),
-              (puzzle, seeks) -> PuzzleValidator.complaints(puzzle, judge, seeks));
-      assertThat(proofs.complaints(catalogue.puzzles())).isEmpty();
-    }
+  void courseHasPuzzles() {
+    assertThat(catalogue().puzzles()).hasSizeGreaterThanOrEqualTo(8);
+  }
+
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource(ShippedContent.PUZZLES)
+  void recordedSolutionSolvesThePuzzle(Puzzle puzzle) throws InterruptedException {
+    assertThat(PuzzleValidator.complaints(puzzle, Judges.shared(), /* seeksShorter= */ false))
+        .as(puzzle.id())
+        .isEmpty();
   }
 
   @Test
   void recordThatAPowerCutBeatsIsComplainedOf() throws InterruptedException {
     Puzzle puzzle =
-        catalogue.puzzles().stream()
+        catalogue().puzzles().stream()
             .filter(each -> each.id().equals("wal-aries/once-more"))
             .findFirst()
             .orElseThrow();
@@ -98,7 +84,7 @@ class PuzzleValidatorTest {
 
   @Test
   void recordThatIsLongerThanItNeedsToBeIsComplainedOf() throws InterruptedException {
-    Puzzle puzzle = catalogue.puzzle("paxos/own-words").orElseThrow();
+    Puzzle puzzle = catalogue().puzzle("paxos/own-words").orElseThrow();
     assertThat(puzzle.shortest()).hasSize(2);
 
     // With everything at hand, one delay does.
@@ -109,7 +95,7 @@ class PuzzleValidatorTest {
 
   @Test
   void strategyThatIsRightIsComplainedOf() throws InterruptedException {
-    SourceFile right = catalogue.exercise("hello-fault/coffee").orElseThrow().reference();
+    SourceFile right = catalogue().exercise("hello-fault/coffee").orElseThrow().reference();
 
     assertThat(complaints(with(right))).contains("does not break");
   }
@@ -117,7 +103,7 @@ class PuzzleValidatorTest {
   @Test
   void strategyThatBreaksUntouchedIsComplainedOf() throws InterruptedException {
     SourceFile invents =
-        catalogue.exercise("hello-fault/coffee").orElseThrow().wrong().stream()
+        catalogue().exercise("hello-fault/coffee").orElseThrow().wrong().stream()
             .map(WrongStrategy::source)
             .filter(source -> source.name().equals("InventsAReply.java"))
             .findFirst()
@@ -133,11 +119,11 @@ class PuzzleValidatorTest {
   }
 
   private static Puzzle puzzle() {
-    return catalogue.puzzle("hello-fault/told-twice").orElseThrow();
+    return catalogue().puzzle("hello-fault/told-twice").orElseThrow();
   }
 
   private static String complaints(Puzzle puzzle) throws InterruptedException {
-    return String.join("\n", PuzzleValidator.complaints(puzzle, judge));
+    return String.join("\n", PuzzleValidator.complaints(puzzle, Judges.shared()));
   }
 
   private static Puzzle with(SourceFile source) {

@@ -20,8 +20,8 @@ class ReferenceSolutionSourceTest {
   }
 
   @Test
-  void exerciseWithoutAFileUsesTheReferenceOfItsRole() throws ContentException {
-    Exercise lru = CourseCatalogue.load(Path.of(".")).exercise("eviction/lru").orElseThrow();
+  void exerciseWithoutAFileUsesTheReferenceOfItsRole() {
+    Exercise lru = ShippedContent.catalogue().exercise("eviction/lru").orElseThrow();
 
     assertThat(lru.reference().text())
         .contains("public class MyLru ")

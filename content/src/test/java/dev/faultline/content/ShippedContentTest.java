@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.trace.FigureRunSpec;
 import dev.faultline.sql.H2IsolationLevel;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,20 +14,17 @@ import org.junit.jupiter.api.Test;
 /// The lessons that stand in this repository.
 class ShippedContentTest {
 
-  /// Tests run in the module's folder, which is the content folder.
-  static final Path CONTENT = Path.of("").toAbsolutePath();
-
   @Test
-  void shippedContentIsWithoutAProblem() throws ContentException {
-    CourseCatalogue catalogue = CourseCatalogue.load(CONTENT);
+  void shippedContentIsWithoutAProblem() {
+    CourseCatalogue catalogue = ShippedContent.catalogue();
 
     assertThat(catalogue.lessons()).isNotEmpty();
     assertThat(catalogue.exercise("paxos/acceptor")).isPresent();
   }
 
   @Test
-  void whoFollowsTheWayOnComesThroughEveryLesson() throws ContentException {
-    CourseCatalogue catalogue = CourseCatalogue.load(CONTENT);
+  void whoFollowsTheWayOnComesThroughEveryLesson() {
+    CourseCatalogue catalogue = ShippedContent.catalogue();
     List<String> way = new ArrayList<>();
     Optional<Lesson> at = Optional.of(catalogue.lessons().getFirst());
     while (at.isPresent() && !way.contains(at.get().id())) {
@@ -40,8 +36,8 @@ class ShippedContentTest {
   }
 
   @Test
-  void whatHasAPageOfItsOwnLeadsBackToItsPlace() throws ContentException {
-    CourseCatalogue catalogue = CourseCatalogue.load(CONTENT);
+  void whatHasAPageOfItsOwnLeadsBackToItsPlace() {
+    CourseCatalogue catalogue = ShippedContent.catalogue();
     for (Language language : Language.values()) {
       LessonBacklinks ways = new LessonBacklinks(catalogue, language);
       for (Lesson lesson : catalogue.lessons()) {
@@ -74,8 +70,8 @@ class ShippedContentTest {
   }
 
   @Test
-  void pagesHoldNothingThatRuns() throws ContentException {
-    for (Lesson lesson : CourseCatalogue.load(CONTENT).lessons()) {
+  void pagesHoldNothingThatRuns() {
+    for (Lesson lesson : ShippedContent.catalogue().lessons()) {
       for (Language language : Language.values()) {
         for (LessonBlock block : lesson.text(language).blocks()) {
           assertThat(onThePage(block).toLowerCase(Locale.ROOT))

@@ -18,9 +18,11 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Which of the strategies beside the acceptor die in the searches that the exercise asks for.
+@Tag("slow")
 class ShippedSearchTest {
 
   private static final String HOLDS = "holds";
@@ -30,15 +32,14 @@ class ShippedSearchTest {
   private static Exercise acceptor;
 
   @BeforeAll
-  static void start() throws ContentException {
-    acceptor =
-        CourseCatalogue.load(ShippedContentTest.CONTENT).exercise("paxos/acceptor").orElseThrow();
-    judge = Judges.trainedOn(List.of(acceptor));
+  static void start() {
+    acceptor = ShippedContent.catalogue().exercise("paxos/acceptor").orElseThrow();
+    judge = Judges.shared();
   }
 
   @AfterAll
   static void stop() {
-    judge.close();
+    judge.dismiss(AUTHOR);
   }
 
   /// Those that hold here decide too little, which no search sees; and the one that does not bind

@@ -59,8 +59,7 @@ class StillsTest {
   @ParameterizedTest
   @ValueSource(strings = {"authoring.md", "authoring.zh.md"})
   void stillOfTheGuideIsAsItsLinesSay(String guide) throws Exception {
-    String text =
-        Files.readString(ShippedContentTest.CONTENT.resolveSibling("docs").resolve(guide));
+    String text = Files.readString(ShippedContent.FOLDER.resolveSibling("docs").resolve(guide));
     int from = text.indexOf("\n:::flow ");
 
     assertThat(folder(text.substring(from, text.indexOf("```", from))).problems()).isEmpty();

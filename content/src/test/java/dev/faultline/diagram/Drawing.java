@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import javax.xml.parsers.DocumentBuilder;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
@@ -15,19 +17,26 @@ import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 
 /// What was drawn, read again.
-record Drawing(Element root) {
+///
+/// @param all its elements, in document order
+record Drawing(List<Element> all) {
 
   private static final Pattern POINT = Pattern.compile("[MLQ ](-?[\\d.]+) (-?[\\d.]+)");
 
+  /// Shared, because creating a parser costs more than parsing a small picture.
+  private static final DocumentBuilder PARSER = newParser();
+
   /// Reads `xml`, which has one or more elements.
-  static Drawing read(String xml) {
+  static synchronized Drawing read(String xml) {
     try {
-      return new Drawing(
-          DocumentBuilderFactory.newInstance()
-              .newDocumentBuilder()
+      NodeList found =
+          PARSER
               .parse(new InputSource(new StringReader("<all>" + xml + "</all>")))
-              .getDocumentElement());
-    } catch (ParserConfigurationException | SAXException | IOException e) {
+              .getDocumentElement()
+              .getElementsByTagName("*");
+      return new Drawing(
+          IntStream.range(0, found.getLength()).mapToObj(i -> (Element) found.item(i)).toList());
+    } catch (SAXException | IOException e) {
       throw new AssertionError("not well-formed: " + e.getMessage(), e);
     }
   }
@@ -35,6 +44,7 @@ record Drawing(Element root) {
   /// The elements that have one of their classes so.
   List<Element> ofClass(String css) {
     return all().stream()
+        .filter(element -> element.getAttribute("class").contains(css))
         .filter(element -> List.of(element.getAttribute("class").split(" ", -1)).contains(css))
         .toList();
   }
@@ -45,16 +55,6 @@ record Drawing(Element root) {
         .filter(element -> element.hasAttribute(attribute))
         .map(element -> element.getAttribute(attribute))
         .toList();
-  }
-
-  List<Element> all() {
-    List<Element> all = new ArrayList<>();
-    NodeList found = root.getElementsByTagName("*");
-    int count = found.getLength(); // Each call searches the tree.
-    for (int i = 0; i < count; i++) {
-      all.add((Element) found.item(i));
-    }
-    return all;
   }
 
   /// What lies outside of the box of the first `svg`.
@@ -79,6 +79,16 @@ record Drawing(Element root) {
       }
     }
     return outside;
+  }
+
+  private static DocumentBuilder newParser() {
+    try {
+      DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
+      factory.setFeature("http://apache.org/xml/features/dom/defer-node-expansion", false);
+      return factory.newDocumentBuilder();
+    } catch (ParserConfigurationException e) {
+      throw new IllegalStateException("the JDK's XML parser cannot be configured", e);
+    }
   }
 
   /// The text of `element` without its `title`, which is a tooltip and takes no room.

@@ -17,12 +17,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 
 /// In every picture that is shown, wide and narrow, no message runs through words, and no words
 /// stand on others.
+@Tag("slow")
 class LegibleTest {
 
   private static final List<String> WORDS = List.of("what", "said", "cell", "broke", "lit", "gap");
@@ -113,6 +115,9 @@ class LegibleTest {
 
   /// Whether any of a hundred points of a line (x1, y1, x2, y2) lies within `box`.
   private static boolean crosses(double[] line, TextBounds box) {
+    if (Math.max(line[1], line[3]) < box.top() || Math.min(line[1], line[3]) > box.bottom()) {
+      return false;
+    }
     double x = line[0];
     double y = line[1];
     double dx = line[2] - x;

@@ -12,11 +12,13 @@ import dev.faultline.sim.Trace;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The data of the state view.
+@Tag("slow")
 class StateTimelineTest {
 
   @Test

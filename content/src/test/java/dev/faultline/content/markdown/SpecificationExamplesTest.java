@@ -19,11 +19,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Renders the examples of a CommonMark or GFM `spec.txt` as an instructor's lesson, and counts how
 /// they differ from the specified HTML. The file is not in the repository: see `docs/markdown.md`.
+@Tag("full")
 @EnabledIfSystemProperty(named = "markdown.spec", matches = ".+")
 class SpecificationExamplesTest {
 

@@ -1,0 +1,162 @@
+package dev.faultline.content;
+
+import static dev.faultline.content.Judges.HANG_TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.grader.ExerciseSpec;
+import dev.faultline.grader.GradingSecret;
+import dev.faultline.grader.JudgeOptions;
+import dev.faultline.grader.ScenarioFamilySpec;
+import dev.faultline.grader.SourceFile;
+import dev.faultline.grader.compile.CompileReply;
+import dev.faultline.grader.compile.CompileRequest;
+import dev.faultline.grader.compile.CompilerSource;
+import dev.faultline.grader.process.ChildProcessClassPath;
+import dev.faultline.grader.process.ChildProcessException;
+import dev.faultline.grader.process.CompilerPool;
+import dev.faultline.grader.process.ProcessEnvironment;
+import dev.faultline.grader.process.ProcessJail;
+import dev.faultline.grader.process.ProcessTimeouts;
+import dev.faultline.grader.process.RunnerPool;
+import dev.faultline.runner.GradingJob;
+import dev.faultline.runner.NextRunnerInstruction;
+import dev.faultline.runner.RunnerReport;
+import dev.faultline.sim.Engines;
+import dev.faultline.sim.Role;
+import dev.faultline.sim.RunOutcome;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+
+/// Replays and searches for counterexamples in one warm compiler and one warm runner. It uses the
+/// grader's process pools directly, because a `Judge` does not accept explicit seeds.
+final class CounterexampleRunner implements AutoCloseable {
+
+  /// The secret of the hidden runs.
+  static final GradingSecret SECRET = ExerciseValidator.fixedSecrets(1).getFirst();
+
+  private static final Optional<UUID> AUTHOR = Optional.of(new UUID(0, 1));
+
+  private final ProcessEnvironment environment;
+  private final CompilerPool compilers;
+  private final RunnerPool runners;
+
+  /// A run that did not pass.
+  ///
+  /// @param maxSteps the most steps that this or an earlier run used
+  record FailedRun(SavedCounterexample counterexample, RunOutcome outcome, long maxSteps) {}
+
+  CounterexampleRunner() {
+    Optional<Path> cacheFolder = JudgeOptions.defaults().cacheFolder();
+    Path meteredJdk = ChildProcessClassPath.shadows(cacheFolder);
+    ProcessTimeouts timeouts = new ProcessTimeouts(HANG_TIMEOUT, HANG_TIMEOUT, HANG_TIMEOUT);
+    environment =
+        new ProcessEnvironment(
+            ProcessJail.system(), ProcessEnvironment.clock("replay-clock"), cacheFolder);
+    compilers = new CompilerPool(environment, meteredJdk, 1, timeouts);
+    runners = new RunnerPool(environment, meteredJdk, 1, timeouts);
+  }
+
+  /// Repeats `saved`; empty if the run passes, or the exercise no longer has its family.
+  Optional<FailedRun> replay(ExerciseSpec spec, SourceFile source, SavedCounterexample saved)
+      throws ChildProcessException, InterruptedException {
+    List<Long> seeds = saved.seed().stream().boxed().toList();
+    List<GradingJob.Family> families =
+        spec.only(saved.family()).families().stream()
+            .filter(family -> family.isSearched() == seeds.isEmpty())
+            .map(family -> withSeeds(family, seeds))
+            .toList();
+    return firstFailure(compile(spec, source, families));
+  }
+
+  /// Makes the runs of a submission under [#SECRET], up to the first one that does not pass.
+  Optional<FailedRun> search(ExerciseSpec spec, SourceFile source)
+      throws ChildProcessException, InterruptedException {
+    List<GradingJob.Family> families = new ArrayList<>();
+    for (ScenarioFamilySpec family : spec.families()) {
+      List<Long> seeds = new ArrayList<>();
+      seeds.addAll(
+          GradingSecret.PUBLIC.seeds(spec.id(), spec.version(), family.id(), family.visibleRuns()));
+      seeds.addAll(SECRET.seeds(spec.id(), spec.version(), family.id(), family.hiddenRuns()));
+      families.add(withSeeds(family, seeds));
+    }
+    return firstFailure(compile(spec, source, families));
+  }
+
+  @Override
+  public void close() {
+    compilers.close();
+    runners.close();
+    environment.clock().shutdownNow();
+  }
+
+  private static GradingJob.Family withSeeds(ScenarioFamilySpec family, List<Long> seeds) {
+    return new GradingJob.Family(family.id(), List.of(), seeds, family.mostStates());
+  }
+
+  private GradingJob compile(ExerciseSpec spec, SourceFile source, List<GradingJob.Family> families)
+      throws ChildProcessException, InterruptedException {
+    Role role =
+        Engines.named(spec.engine()).roles().stream()
+            .filter(it -> it.id().equals(spec.role()))
+            .findFirst()
+            .orElseThrow();
+    List<CompilerSource> sources = List.of(new CompilerSource(source.name(), source.text()));
+    CompileReply reply =
+        compilers.compile(
+            new CompileRequest(spec.className(), role.strategyType().getName(), sources));
+    if (!(reply instanceof CompileReply.Compiled compiled)) {
+      throw new AssertionError("%s: %s is rejected: %s".formatted(spec.id(), source.name(), reply));
+    }
+    return new GradingJob(
+        spec.engine(),
+        spec.role(),
+        spec.className(),
+        compiled.classes(),
+        families,
+        spec.stepBudget(),
+        /* hiddenMayBeShown= */ false,
+        /* isShown= */ false);
+  }
+
+  private Optional<FailedRun> firstFailure(GradingJob job)
+      throws ChildProcessException, InterruptedException {
+    List<RunnerReport> reports = new ArrayList<>();
+    List<RunnerReport.FamilyEnded> ended = new ArrayList<>();
+    RunnerPool.Listener listener =
+        report -> {
+          reports.add(report);
+          if (report instanceof RunnerReport.FamilyEnded family) {
+            ended.add(family);
+          }
+        };
+    RunnerPool.Turns untilFailure =
+        () ->
+            allPassed(ended) && ended.size() < job.families().size()
+                ? new NextRunnerInstruction(ended.size(), /* mayShow= */ false)
+                : NextRunnerInstruction.OVER;
+    runners.run(List.of(new RunnerPool.Work(job, 1, listener, untilFailure)), AUTHOR);
+    assertThat(reports.getLast()).isInstanceOf(RunnerReport.Done.class);
+    if (allPassed(ended)) {
+      return Optional.empty();
+    }
+
+    RunnerReport.FamilyEnded last = ended.getLast();
+    GradingJob.Family family = job.families().get(last.family());
+    OptionalLong seed =
+        family.isSearched()
+            ? OptionalLong.empty()
+            : OptionalLong.of(family.hiddenSeeds().get(last.digests().size() - 1));
+    long maxSteps =
+        ended.stream().mapToLong(RunnerReport.FamilyEnded::maxSteps).max().orElseThrow();
+    return Optional.of(
+        new FailedRun(new SavedCounterexample(family.id(), seed), last.outcome(), maxSteps));
+  }
+
+  private static boolean allPassed(List<RunnerReport.FamilyEnded> ended) {
+    return ended.stream().allMatch(family -> family.outcome() instanceof RunOutcome.Passed);
+  }
+}

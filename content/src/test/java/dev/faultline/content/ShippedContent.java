@@ -1,0 +1,54 @@
+package dev.faultline.content;
+
+import dev.faultline.grader.ExerciseSpec;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Named;
+
+/// The lessons of this repository, loaded once per JVM.
+///
+/// `-Dfaultline.engines=cache,store` selects the exercises and puzzles of those engines, and
+/// `-Dexercise=paxos/` selects the ids with that prefix.
+final class ShippedContent {
+
+  /// Tests run in the module's folder, which is the content folder.
+  static final Path FOLDER = Path.of("").toAbsolutePath();
+
+  static final String EXERCISES = "dev.faultline.content.ShippedContent#selectedExercises";
+  static final String PUZZLES = "dev.faultline.content.ShippedContent#selectedPuzzles";
+
+  private static @Nullable CourseCatalogue catalogue;
+
+  private ShippedContent() {}
+
+  static synchronized CourseCatalogue catalogue() {
+    if (catalogue == null) {
+      try {
+        catalogue = CourseCatalogue.load(FOLDER);
+      } catch (ContentException e) {
+        throw new AssertionError(e.getMessage(), e);
+      }
+    }
+    return catalogue;
+  }
+
+  static Stream<Named<Exercise>> selectedExercises() {
+    return catalogue().exercises().stream()
+        .filter(exercise -> isSelected(exercise.spec()))
+        .map(exercise -> Named.of(exercise.id(), exercise));
+  }
+
+  static Stream<Named<Puzzle>> selectedPuzzles() {
+    return catalogue().puzzles().stream()
+        .filter(puzzle -> isSelected(puzzle.strategy().spec()))
+        .map(puzzle -> Named.of(puzzle.id(), puzzle));
+  }
+
+  static boolean isSelected(ExerciseSpec spec) {
+    String engines = System.getProperty("faultline.engines", spec.engine());
+    return List.of(engines.split(",")).contains(spec.engine())
+        && spec.id().startsWith(System.getProperty("exercise", ""));
+  }
+}
