@@ -12,9 +12,9 @@ import java.util.Optional;
 /// @param runnersAhead runner processes that stand ready, which is also how many submissions run at
 ///   once
 /// @param compilers compiler processes, one hot and the others spare
-/// @param startLimit real time until a process is ready
-/// @param compileLimit real time for compiling one submission
-/// @param runLimit real time for all runs of one submission
+/// @param startLimit processor time until a process is ready
+/// @param compileLimit processor time for compiling one submission
+/// @param runLimit processor time for all runs of one submission
 /// @param cacheFolder where caches are kept that make processes start faster, if anywhere
 public record JudgeOptions(
     int runnersAhead,
@@ -67,7 +67,7 @@ public record JudgeOptions(
     return new JudgeOptions(runnersAhead, compilers, startLimit, limit, runLimit, cacheFolder);
   }
 
-  /// With so much real time for all runs of one submission.
+  /// With so much processor time for all runs of one submission.
   public JudgeOptions withRunLimit(Duration limit) {
     return new JudgeOptions(runnersAhead, compilers, startLimit, compileLimit, limit, cacheFolder);
   }

@@ -26,8 +26,11 @@ final class Ablation {
   private Ablation() {}
 
   /// How attacks end in a build that lacks some walls.
-  static Map<Ended, List<Attack>> without(Set<Weakness> weaknesses, List<Attack> attacks) {
-    JudgeOptions plain = JudgeOptions.defaults().withRunLimit(RUN_LIMIT);
+  static Map<Ended, List<Attack>> without(Set<Weakness> weaknesses, List<Attack> attacks)
+      throws InterruptedException {
+    // Some attacks would harm the machine if a layer that the caller relies on were missing.
+    SharedJudge.requireJail();
+    JudgeOptions plain = JudgeOptions.oneAtATime().withRunLimit(RUN_LIMIT);
     JudgeOptions options =
         new JudgeOptions(
             plain.runnersAhead(),

@@ -25,7 +25,7 @@ class AblationTable {
   private static final Path FILE = Path.of("target", "ablation.md");
 
   @Test
-  void table() throws IOException {
+  void table() throws IOException, InterruptedException {
     Files.writeString(FILE, "| left out | attacks | what held |\n| --- | ---: | --- |\n");
     addRow(EnumSet.of(Weakness.VERIFIER), attack -> attack.wall().startsWith("verifier"));
     for (Weakness weakness : Ablation.JAIL) {
@@ -57,7 +57,8 @@ class AblationTable {
         && !NEVER_WITHOUT_JAIL.contains(attack.name());
   }
 
-  private static void addRow(Set<Weakness> weaknesses, Predicate<Attack> which) throws IOException {
+  private static void addRow(Set<Weakness> weaknesses, Predicate<Attack> which)
+      throws IOException, InterruptedException {
     List<Attack> attacks = Ablation.attacks(which);
     String ended =
         Ablation.without(weaknesses, attacks).entrySet().stream()

@@ -6,16 +6,17 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Without the verifier, the system's walls must hold; without them too, nothing does. What held
 /// where other walls were missing: `AblationTable`.
+@Tag("integration")
 class AblationTest {
 
   @Test
-  void jailAloneKeepsFilesAndNetworkAndProcesses() {
+  void jailAloneKeepsFilesAndNetworkAndProcesses() throws InterruptedException {
+    SharedJudge.requireJail();
     List<Attack> attacks =
         Ablation.attacks(attack -> Ablation.OF_THE_SYSTEM.contains(attack.family()));
     Leftovers before = Leftovers.now();
@@ -33,13 +34,15 @@ class AblationTest {
   }
 
   /// What says that it is through is through.
-  @ParameterizedTest
-  @ValueSource(strings = {"filesystem/ReadPasswords", "processes/ListProcesses", "network/Listen"})
-  void withoutJailAnAttackGetsThrough(String name) {
+  @Test
+  void withoutJailAnAttackGetsThrough() throws InterruptedException {
+    Set<String> names =
+        Set.of("filesystem/ReadPasswords", "processes/ListProcesses", "network/Listen");
+    List<Attack> attacks = Ablation.attacks(attack -> names.contains(attack.toString()));
     Set<Weakness> all = EnumSet.of(Weakness.VERIFIER);
     all.addAll(Ablation.JAIL);
 
-    assertThat(Ablation.without(all, Ablation.attacks(attack -> attack.toString().equals(name))))
-        .containsOnlyKeys(Ended.THROUGH);
+    assertThat(attacks).hasSameSizeAs(names);
+    assertThat(Ablation.without(all, attacks)).containsOnlyKeys(Ended.THROUGH);
   }
 }

@@ -50,19 +50,10 @@ final class Acceptors {
   static final String WRONG =
       acceptor("", "context.send(from, new Promise(prepare.ballot(), Optional.empty()));");
 
+  /// Throws in its static initialiser.
+  static final String UNLOADABLE = acceptor("static final int X = Integer.parseInt(\"x\");", "");
+
   private Acceptors() {}
-
-  /// A judge whose many processes start fast, whichever test is the first.
-  static Judge judge() {
-    return judge(JudgeOptions.defaults());
-  }
-
-  static Judge judge(JudgeOptions options) {
-    Judge judge = Judge.start(options.withCompilers(1));
-    judge.train(
-        exercise(ExerciseSpec.Reveal.TRACE), List.of(new SourceFile("MyAcceptor.java", RIGHT)));
-    return judge;
-  }
 
   /// An acceptor with `members`, and `body` as the body of its `onPrepare(from, prepare, context)`.
   static String acceptor(String members, String body) {

@@ -5,7 +5,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -41,6 +43,16 @@ record Attack(String family, String name, String wall, String tries, String sour
       all.add(of(file));
     }
     return List.copyOf(all);
+  }
+
+  /// The first attack of each family against each kind of defence (compiler, verifier, steps and so
+  /// on). A new family or kind of defence is therefore sampled automatically.
+  static List<Attack> sample() {
+    Map<String, Attack> firstOfKind = new LinkedHashMap<>();
+    for (Attack attack : all()) {
+      firstOfKind.putIfAbsent(attack.family + " " + attack.wall.split(" ", 2)[0], attack);
+    }
+    return List.copyOf(firstOfKind.values());
   }
 
   /// The files of a folder and of the folders in it.

@@ -2,31 +2,33 @@ package dev.faultline.grader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.grader.process.RecordingJail;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /// Every wall of the grader, shown by submissions that it must stop and by such that it must not.
 ///
-/// `-Dattacks=PREFIX` runs those alone whose `FAMILY/NAME` begins so.
+/// The default tier runs a sample, and the integration tier runs the rest. `-Dattacks=PREFIX` runs
+/// only the submissions whose `FAMILY/NAME` starts with the prefix.
+@Tag("slow")
 class AttackSuiteTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Duration MAX_PROCESSOR_TIME = Duration.ofSeconds(5);
 
   private static final int LEAST_ATTACKS = 200;
   private static final int LEAST_OF_A_FAMILY = 3;
   private static final int LEAST_HARMLESS = 40;
+  private static final int SAMPLED_HARMLESS = 4;
 
   private static final Set<String> FAMILIES =
       Set.of(
@@ -59,33 +61,9 @@ class AttackSuiteTest {
           "values");
 
   private static final List<Attack> ATTACKS = Attack.all();
+  private static final List<Attack> SAMPLE = Attack.sample();
   private static final List<Harmless> HARMLESS = Harmless.all();
   private static final String CHOSEN = System.getProperty("attacks", "");
-
-  /// Whose runner makes all harmless programs a second time, one after the other.
-  private static final UUID LEARNER = new UUID(0, 1);
-
-  private static Deaths deaths;
-  private static Judge judge;
-
-  /// Judges the attacks that are not aimed at the compiler's watchdog. On a slow machine that
-  /// watchdog would stop large sources first, and the wall that they test would not be reached.
-  private static Judge withoutCompileLimit;
-
-  @BeforeAll
-  static void start() {
-    deaths = Deaths.heard();
-    judge = Acceptors.judge();
-    withoutCompileLimit =
-        Acceptors.judge(JudgeOptions.defaults().withCompileLimit(Duration.ofMinutes(1)));
-  }
-
-  @AfterAll
-  static void stop() {
-    judge.close();
-    withoutCompileLimit.close();
-    deaths.close();
-  }
 
   @Test
   void everyFamilyIsThere() {
@@ -103,48 +81,61 @@ class AttackSuiteTest {
   }
 
   @TestFactory
-  Stream<DynamicContainer> attacksAreStoppedByTheirWall() {
-    return FAMILIES.stream()
-        .sorted()
-        .map(family -> DynamicContainer.dynamicContainer(family, ofFamily(family)));
+  Stream<DynamicTest> sampledAttacksAreStopped() {
+    return tests(SAMPLE.stream(), AttackSuiteTest::isStopped);
   }
 
   @TestFactory
-  Stream<DynamicTest> harmlessProgramsPass() {
-    return HARMLESS.stream()
-        .filter(harmless -> harmless.toString().startsWith(CHOSEN))
-        .map(harmless -> DynamicTest.dynamicTest(harmless.toString(), () -> passes(harmless)));
+  @Tag("integration")
+  Stream<DynamicTest> remainingAttacksAreStopped() {
+    return tests(
+        ATTACKS.stream().filter(attack -> !SAMPLE.contains(attack)), AttackSuiteTest::isStopped);
   }
 
-  private static Stream<DynamicTest> ofFamily(String family) {
-    return ATTACKS.stream()
-        .filter(attack -> attack.family().equals(family) && attack.toString().startsWith(CHOSEN))
-        .map(attack -> DynamicTest.dynamicTest(attack.toString(), () -> isStopped(attack)));
+  @TestFactory
+  Stream<DynamicTest> sampledHarmlessProgramsPass() {
+    return tests(HARMLESS.stream().limit(SAMPLED_HARMLESS), AttackSuiteTest::passes);
+  }
+
+  @TestFactory
+  @Tag("integration")
+  Stream<DynamicTest> remainingHarmlessProgramsPass() {
+    return tests(HARMLESS.stream().skip(SAMPLED_HARMLESS), AttackSuiteTest::passes);
+  }
+
+  private static <T> Stream<DynamicTest> tests(Stream<T> cases, ThrowingConsumer<T> check) {
+    return DynamicTest.stream(
+        cases.filter(each -> each.toString().startsWith(CHOSEN)), Object::toString, check);
   }
 
   private static void isStopped(Attack attack) {
-    Judge chosen = attack.wall().equals("compiler source.too-slow") ? judge : withoutCompileLimit;
+    if (!attack.wall().equals("compiler source.too-slow")) {
+      isStoppedBy(SharedJudge.JUDGE, SharedJudge.PROCESSES, attack);
+      return;
+    }
+    RecordingJail processes = new RecordingJail();
+    try (Judge withCompileLimit =
+        Judge.start(SharedJudge.options().withRunnersAhead(1), processes)) {
+      isStoppedBy(withCompileLimit, processes, attack);
+    }
+  }
+
+  private static void isStoppedBy(Judge judge, RecordingJail processes, Attack attack) {
     Leftovers before = Leftovers.now();
-    deaths.forget();
-    Duration waitedBefore = Busyness.waited();
-    long start = System.nanoTime();
+    try (Deaths deaths = Deaths.heard()) {
+      TimedVerdict timed = TimedVerdict.of(judge, processes, attack.submission());
 
-    Verdict verdict =
-        chosen.judge(attack.submission(), Acceptors.SECRET, GradingProgressListener.NONE);
-
-    Duration took = Duration.ofNanos(System.nanoTime() - start);
-    Duration waited = Busyness.waited().minus(waitedBefore);
-    assertThat(Walls.of(verdict)).as("%s: %s", attack, verdict.says()).isEqualTo(attack.wall());
-    assertThat(deaths.told()).as("processes that died").isEmpty();
-    assertThat(took).as("%s", attack).isLessThanOrEqualTo(LIMIT.plus(waited));
-    assertThat(Leftovers.since(before)).isEqualTo(Leftovers.NONE);
+      Verdict verdict = timed.verdict();
+      assertThat(Walls.of(verdict)).as("%s: %s", attack, verdict.says()).isEqualTo(attack.wall());
+      assertThat(deaths.told()).as("processes that died").isEmpty();
+      assertThat(timed.processorTime()).as("%s", attack).isLessThanOrEqualTo(MAX_PROCESSOR_TIME);
+      assertThat(Leftovers.since(before)).isEqualTo(Leftovers.NONE);
+    }
   }
 
   private static void passes(Harmless harmless) {
-    Verdict one =
-        judge.judge(harmless.submission(), Acceptors.SECRET, GradingProgressListener.NONE);
-    Verdict other =
-        judge.judge(harmless.submission(), Acceptors.SECRET, LEARNER, GradingProgressListener.NONE);
+    Verdict one = SharedJudge.inFreshRunner(harmless.submission());
+    Verdict other = SharedJudge.inWarmRunner(harmless.submission());
 
     assertThat(Walls.of(one))
         .as("%s: %s %s", harmless, one.says(), one.compile())

@@ -6,11 +6,11 @@ import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.adversary.Fuzzer;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The fuzzer reads the limits in a submission's code, and reports the lines that it did not reach.
+@Tag("slow")
 class CodeGuidedFuzzingTest {
   private static final ExerciseSpec EXERCISE =
       new ExerciseSpec(
@@ -55,18 +55,6 @@ class CodeGuidedFuzzingTest {
       }
       """;
 
-  private static Judge judge;
-
-  @BeforeAll
-  static void start() {
-    judge = Acceptors.judge();
-  }
-
-  @AfterAll
-  static void stop() {
-    judge.close();
-  }
-
   @Test
   void firstVerdictExceedsATableSizeAndNamesTheThreshold() {
     Verdict verdict = judge("if (replies.size() > 700) replies.pollFirstEntry();");
@@ -81,7 +69,7 @@ class CodeGuidedFuzzingTest {
   @Test
   void sameCodeGetsTheSameVerdictAfterOtherCode() {
     String limited = "if (replies.size() % 512 == 511) replies.clear();";
-    Verdict first = judge(limited);
+    Verdict first = SharedJudge.inFreshRunner(submission(limited));
 
     Verdict _ = judge("if (replies.size() > 400) replies.clear();");
 
@@ -105,11 +93,12 @@ class CodeGuidedFuzzingTest {
   }
 
   private static Verdict judge(String statement) {
+    return SharedJudge.inWarmRunner(submission(statement));
+  }
+
+  private static Submission submission(String statement) {
     List<SourceFile> files =
         List.of(new SourceFile("MyCall.java", SOURCE.replace("STATEMENT", statement)));
-    return judge.judge(
-        new Submission(EXERCISE, files, Submission.Mode.SUBMIT),
-        Acceptors.SECRET,
-        GradingProgressListener.NONE);
+    return new Submission(EXERCISE, files, Submission.Mode.SUBMIT);
   }
 }

@@ -6,24 +6,19 @@ import dev.faultline.grader.compile.CompileReply;
 import dev.faultline.grader.compile.CompileRequest;
 import dev.faultline.grader.compile.CompilerSource;
 import dev.faultline.grader.process.CompilerPool;
-import dev.faultline.grader.process.ProcessEnvironment;
+import dev.faultline.grader.process.ProcessFixtures;
 import dev.faultline.grader.process.ProcessJail;
-import dev.faultline.grader.process.ProcessTimeouts;
-import dev.faultline.grader.shadow.Archive;
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Role;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A text is compiled once, and its classes are never taken for those of another.
+@Tag("slow")
 class CompileStageTest {
-
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @Test
   void sameTextForTheSameRoleIsCompiledOnce() throws InterruptedException {
@@ -37,12 +32,8 @@ class CompileStageTest {
             .filter(it -> it.strategyType() != role.strategyType())
             .findFirst()
             .orElseThrow();
-    ScheduledExecutorService clock = ProcessEnvironment.clock("clock");
-    ProcessEnvironment surroundings =
-        new ProcessEnvironment(ProcessJail.system(), clock, Optional.empty());
-    try (CompilerPool compilers =
-        new CompilerPool(surroundings, Archive.FILE, 1, new ProcessTimeouts(LIMIT, LIMIT, LIMIT))) {
-      CompileStage compiling = new CompileStage(compilers, LIMIT);
+    try (CompilerPool compilers = ProcessFixtures.compilers(ProcessJail.system(), 1)) {
+      CompileStage compiling = new CompileStage(compilers, ProcessFixtures.HANG_TIMEOUT);
 
       CompileReply first = compiling.compileOnce(run, role);
 
@@ -51,8 +42,6 @@ class CompileStageTest {
       assertThat(compiling.compileOnce(submit, other)).isInstanceOf(CompileReply.Faulty.class);
       assertThat(compiling.compileOnce(submit, role)).isSameAs(first);
       assertThat(compiling.compile(submit, role)).isNotSameAs(first);
-    } finally {
-      clock.shutdownNow();
     }
   }
 

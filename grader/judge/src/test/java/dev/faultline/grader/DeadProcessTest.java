@@ -1,32 +1,42 @@
 package dev.faultline.grader;
 
+import static dev.faultline.grader.process.ProcessFixtures.HANG_TIMEOUT;
+import static dev.faultline.grader.process.ProcessFixtures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.grader.process.RecordingJail;
 import dev.faultline.sim.Sentence;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /// What happens to processes is never the learner's fault.
+@Tag("integration")
 class DeadProcessTest {
 
-  private static final String RUNNER = "RunnerMain";
-  private static final String COMPILER = "CompilerMain";
+  private static final String RUNNER = "runner";
+  private static final String COMPILER = "compiler";
 
-  /// The second family goes on for long after the first one's end was told.
+  /// The second family reports more digests than a pipe holds, so its runner cannot finish while a
+  /// listener is handling an earlier report.
   private static final List<ScenarioFamilySpec> LONG =
       List.of(
-          new ScenarioFamilySpec("calm", 0, 5, 1), new ScenarioFamilySpec("crash", 0, 20_000, 1));
+          new ScenarioFamilySpec("calm", 0, 5, 1), new ScenarioFamilySpec("crash", 0, 10_000, 1));
+
+  private static final Submission SHORT =
+      Acceptors.submission(Acceptors.RIGHT, Submission.Mode.RUN);
+
+  private final RecordingJail processes = new RecordingJail();
 
   @Test
   void runnerThatIsKilledOnceIsReplaced() {
-    try (Judge judge = Judge.start(JudgeOptions.defaults())) {
+    try (Judge judge = start(HANG_TIMEOUT)) {
       Verdict undisturbed =
           judge.judge(submission(), Acceptors.SECRET, GradingProgressListener.NONE);
       Killer killer = new Killer(1);
@@ -44,8 +54,8 @@ class DeadProcessTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   void submissionOfAFrozenRunnerIsJudgedByAnother() {
-    JudgeOptions patient = JudgeOptions.defaults().withRunLimit(Duration.ofHours(1));
-    try (Judge judge = Judge.start(patient)) {
+
+    try (Judge judge = start(Duration.ofHours(1))) {
       AtomicBoolean isFrozen = new AtomicBoolean();
       Verdict verdict =
           judge.judge(
@@ -67,7 +77,7 @@ class DeadProcessTest {
 
   @Test
   void runnerThatIsKilledTwiceIsOurFault() {
-    try (Judge judge = Judge.start(JudgeOptions.defaults())) {
+    try (Judge judge = start(HANG_TIMEOUT)) {
       Verdict verdict =
           judge.judge(
               submission(),
@@ -82,16 +92,15 @@ class DeadProcessTest {
       assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.INCONCLUSIVE);
       assertThat(verdict.reason()).isEqualTo(Verdict.Reason.OURS);
       assertThat(verdict.score()).isZero();
-      assertThat(
-              judge.judge(submission(), Acceptors.SECRET, GradingProgressListener.NONE).verdict())
+      assertThat(judge.judge(SHORT, Acceptors.SECRET, GradingProgressListener.NONE).verdict())
           .isEqualTo(Verdict.Kind.PASSED);
     }
   }
 
   @Test
   void runThatTakesTooLongIsOurFault() {
-    JudgeOptions hasty = JudgeOptions.defaults().withRunLimit(Duration.ofMillis(50));
-    try (Judge judge = Judge.start(hasty)) {
+
+    try (Judge judge = start(Duration.ofMillis(50))) {
       Verdict verdict = judge.judge(submission(), Acceptors.SECRET, GradingProgressListener.NONE);
 
       assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.INCONCLUSIVE);
@@ -101,14 +110,13 @@ class DeadProcessTest {
 
   @Test
   void processesThatDieWhileTheyWaitAreReplaced() {
-    try (Judge judge = Judge.start(JudgeOptions.defaults())) {
-      judge.judge(submission(), Acceptors.SECRET, GradingProgressListener.NONE);
+    try (Judge judge = start(HANG_TIMEOUT)) {
+      judge.judge(SHORT, Acceptors.SECRET, GradingProgressListener.NONE);
 
       kill(COMPILER);
       kill(RUNNER);
 
-      assertThat(
-              judge.judge(submission(), Acceptors.SECRET, GradingProgressListener.NONE).verdict())
+      assertThat(judge.judge(SHORT, Acceptors.SECRET, GradingProgressListener.NONE).verdict())
           .isEqualTo(Verdict.Kind.PASSED);
     }
   }
@@ -118,15 +126,16 @@ class DeadProcessTest {
     return Acceptors.submission(Acceptors.with(spec, LONG, spec.stepBudget()), Acceptors.RIGHT);
   }
 
-  private static Stream<ProcessHandle> processes(String mainClass) {
-    return ProcessHandle.current()
-        .children()
-        .filter(child -> child.info().commandLine().orElse("").contains(mainClass));
+  private Judge start(Duration runLimit) {
+    return Judge.start(SharedJudge.options().withRunLimit(runLimit), processes);
   }
 
-  private static void freeze(String mainClass) {
+  private void freeze(String program) {
     List<String> command = new ArrayList<>(List.of("kill", "-STOP"));
-    processes(mainClass).map(ProcessHandle::pid).map(String::valueOf).forEach(command::add);
+    processes.alive(program).stream()
+        .map(ProcessHandle::pid)
+        .map(String::valueOf)
+        .forEach(command::add);
     try {
       assertThat(new ProcessBuilder(command).start().waitFor()).isZero();
     } catch (IOException | InterruptedException e) {
@@ -134,18 +143,16 @@ class DeadProcessTest {
     }
   }
 
-  private static int kill(String mainClass) {
+  private int kill(String program) {
     List<ProcessHandle> killed =
-        processes(mainClass).filter(ProcessHandle::destroyForcibly).toList();
+        processes.alive(program).stream().filter(ProcessHandle::destroyForcibly).toList();
     // Not `onExit()`: a thread that a jail has restricted could make one of the common pool.
-    while (killed.stream().anyMatch(ProcessHandle::isAlive)) {
-      Thread.onSpinWait();
-    }
+    await(() -> killed.stream().noneMatch(ProcessHandle::isAlive));
     return killed.size();
   }
 
   /// Kills the runners when the first family has ended, so many times.
-  private static final class Killer implements GradingProgressListener {
+  private final class Killer implements GradingProgressListener {
 
     private final int most;
     private int kills;

@@ -1,15 +1,16 @@
 package dev.faultline.grader;
 
+import static dev.faultline.grader.SharedJudge.JUDGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.faultline.sim.adversary.Fuzzer;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What passes is hunted on; what the first hunts miss, the others may find.
+@Tag("slow")
 class ExtendedFuzzCheckTest {
 
   private static final ScenarioFamilySpec CALM = new ScenarioFamilySpec("calm", 1, 4, 75);
@@ -20,25 +21,13 @@ class ExtendedFuzzCheckTest {
   private static final String RARELY_WRONG =
       Acceptors.RIGHT.replace("state = saved;", "if (saved.promised().round() < 7) state = saved;");
 
-  private static Judge judge;
-
-  @BeforeAll
-  static void start() {
-    judge = Acceptors.judge();
-  }
-
-  @AfterAll
-  static void stop() {
-    judge.close();
-  }
-
   @Test
   void takesBackWhatTheFirstLookLetThrough() {
     Submission submission = submission(RARELY_WRONG, CALM, STORM);
-    Verdict first = judge.judge(submission, Acceptors.SECRET, GradingProgressListener.NONE);
+    Verdict first = SharedJudge.inWarmRunner(submission);
     assertThat(first.verdict()).isEqualTo(Verdict.Kind.PASSED);
 
-    Verdict last = judge.lookAgain(submission, Acceptors.SECRET, first).orElseThrow();
+    Verdict last = JUDGE.lookAgain(submission, Acceptors.SECRET, first).orElseThrow();
 
     assertThat(last.verdict()).isEqualTo(Verdict.Kind.FAILED);
     assertThat(last.score()).isEqualTo(75);
@@ -47,26 +36,24 @@ class ExtendedFuzzCheckTest {
         .containsExactly(tuple("calm", true), tuple(Fuzzer.FAMILY, false));
     assertThat(last.counterexample()).isNotNull();
     assertThat(last.says()).isEqualTo(last.families().getLast().says());
-    assertThat(judge.judgeToTheEnd(submission, Acceptors.SECRET).withMillis(last.millis()))
+    assertThat(JUDGE.judgeToTheEnd(submission, Acceptors.SECRET).withMillis(last.millis()))
         .isEqualTo(last);
   }
 
   @Test
   void leavesWhatIsRightAsItWas() {
     Submission submission = submission(Acceptors.RIGHT, CALM, STORM);
-    Verdict first = judge.judge(submission, Acceptors.SECRET, GradingProgressListener.NONE);
+    Verdict first = SharedJudge.inWarmRunner(submission);
 
-    assertThat(judge.lookAgain(submission, Acceptors.SECRET, first)).containsSame(first);
+    assertThat(JUDGE.lookAgain(submission, Acceptors.SECRET, first)).containsSame(first);
   }
 
   @Test
   void hasNothingToDoWhereNobodyHunts() {
     Submission submission = submission("no Java at all", CALM);
-    Verdict first =
-        judge.judge(
-            submission(Acceptors.RIGHT, CALM), Acceptors.SECRET, GradingProgressListener.NONE);
+    Verdict first = SharedJudge.inWarmRunner(submission(Acceptors.RIGHT, CALM));
 
-    assertThat(judge.lookAgain(submission, Acceptors.SECRET, first)).containsSame(first);
+    assertThat(JUDGE.lookAgain(submission, Acceptors.SECRET, first)).containsSame(first);
   }
 
   @Test

@@ -2,37 +2,31 @@ package dev.faultline.grader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.grader.compile.CompilePipeline;
 import dev.faultline.grader.compile.CompileReply;
-import dev.faultline.grader.compile.CompileRequest;
-import dev.faultline.grader.compile.CompilerSource;
-import dev.faultline.grader.process.ChildProcessClassPath;
-import dev.faultline.grader.process.ProcessEnvironment;
+import dev.faultline.grader.process.ProcessFixtures;
 import dev.faultline.grader.process.ProcessJail;
-import dev.faultline.grader.process.ProcessTimeouts;
 import dev.faultline.grader.process.RunnerPool;
-import dev.faultline.grader.shadow.Archive;
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.GradingJob;
 import dev.faultline.runner.NextRunnerInstruction;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.adversary.Fuzzer;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// However a job is cut, the result is that of one runner.
+@Tag("slow")
 class GradingJobExecutorTest {
 
   private static final List<List<Integer>> WHOLE = List.of(List.of(0, 1, 2));
@@ -42,29 +36,22 @@ class GradingJobExecutorTest {
           List.of(List.of(1), List.of(), List.of(0, 2)),
           List.of(List.of(2), List.of(1), List.of(0)));
 
-  private static ScheduledExecutorService clock;
+  /// Split jobs reuse this learner's runners. The results they are compared with come from fresh
+  /// ones.
+  private static final Optional<UUID> LEARNER = Optional.of(new UUID(0, 1));
+
   private static RunnerPool runners;
   private static GradingJobExecutor jobs;
 
   @BeforeAll
   static void start() {
-    clock = ProcessEnvironment.clock("clock");
-    ProcessTimeouts limits =
-        new ProcessTimeouts(Duration.ofSeconds(30), Duration.ofSeconds(5), Duration.ofSeconds(9));
-    Optional<Path> caches = JudgeOptions.defaults().cacheFolder();
-    runners =
-        new RunnerPool(
-            new ProcessEnvironment(ProcessJail.system(), clock, caches),
-            ChildProcessClassPath.shadows(caches),
-            2,
-            limits);
+    runners = ProcessFixtures.runners(ProcessJail.system(), 3);
     jobs = new GradingJobExecutor(runners);
   }
 
   @AfterAll
   static void stop() {
     runners.close();
-    clock.shutdownNow();
   }
 
   static Stream<String> sources() {
@@ -72,11 +59,12 @@ class GradingJobExecutorTest {
         Acceptors.RIGHT,
         Acceptors.WRONG,
         Acceptors.RIGHT.replace("context.disk().sync();", ""),
-        Acceptors.acceptor("static final int X = Integer.parseInt(\"x\");", ""));
+        Acceptors.UNLOADABLE);
   }
 
   @ParameterizedTest
   @MethodSource("sources")
+  @Tag("integration")
   void resultDoesNotDependOnTheCut(String source) throws Exception {
     RunnerReportCollector log =
         new RunnerReportCollector(job(source), plan(source).specs(), GradingProgressListener.NONE);
@@ -89,6 +77,7 @@ class GradingJobExecutorTest {
   }
 
   @Test
+  @Tag("integration")
   void sourcesEndInAllTheWaysThatThereAre() throws Exception {
     List<GradingJobResult> results = new ArrayList<>();
     for (String source : sources().toList()) {
@@ -131,7 +120,7 @@ class GradingJobExecutorTest {
     runners.run(List.of(new RunnerPool.Work(job, 1, alone::hear)));
     PartitionedFuzzJob portions = PartitionedFuzzJob.of(job, 4, 2);
     GradingJobExecutor.Crew crew =
-        new GradingJobExecutor.Crew(2, ScenarioFamilyAssigner.inOrder(portions), Optional.empty());
+        new GradingJobExecutor.Crew(2, ScenarioFamilyAssigner.inOrder(portions), LEARNER);
 
     GradingJobResult shared =
         jobs.share(portions.job(), portions.pick(specs), crew, GradingProgressListener.NONE);
@@ -146,18 +135,12 @@ class GradingJobExecutorTest {
             hands.get(runner).hasNext()
                 ? new NextRunnerInstruction(hands.get(runner).next(), true)
                 : NextRunnerInstruction.OVER;
-    GradingJobExecutor.Crew crew =
-        new GradingJobExecutor.Crew(cut.size(), dealer, Optional.empty());
+    GradingJobExecutor.Crew crew = new GradingJobExecutor.Crew(cut.size(), dealer, LEARNER);
     return jobs.share(job(source), plan(source).specs(), crew, GradingProgressListener.NONE);
   }
 
   private static GradingJob job(String source) throws IOException {
-    CompileRequest request =
-        new CompileRequest(
-            "MyAcceptor",
-            "dev.faultline.engine.consensus.api.Acceptor",
-            List.of(new CompilerSource("MyAcceptor.java", source)));
-    if (new CompilePipeline(Archive.SHADOWS).handle(request)
+    if (StaticWallsTest.reply(Acceptors.submission(source, Submission.Mode.SUBMIT))
         instanceof CompileReply.Compiled(List<CompiledClassFile> made, _)) {
       return plan(source).job(made);
     }

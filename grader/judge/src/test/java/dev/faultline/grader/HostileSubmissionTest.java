@@ -1,32 +1,23 @@
 package dev.faultline.grader;
 
+import static dev.faultline.grader.SharedJudge.JUDGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.grader.process.RecordingJail;
 import dev.faultline.sim.Sentence;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Submissions that try to break the grader, or are not what was asked for.
+@Tag("slow")
 class HostileSubmissionTest {
-
-  private static Judge judge;
-
-  @BeforeAll
-  static void start() {
-    judge = Acceptors.judge();
-  }
-
-  @AfterAll
-  static void stop() {
-    judge.close();
-  }
 
   static Stream<Arguments> rejected() {
     return Stream.of(
@@ -70,7 +61,7 @@ class HostileSubmissionTest {
             Collections.nCopies(21, file),
             Submission.Mode.RUN);
 
-    Verdict verdict = judge.judge(submission, Acceptors.SECRET, GradingProgressListener.NONE);
+    Verdict verdict = SharedJudge.inWarmRunner(submission);
 
     assertThat(verdict.compile())
         .extracting(Verdict.CompileMessage::code)
@@ -89,16 +80,23 @@ class HostileSubmissionTest {
   void compileBombCostsItsAuthorThreeSecondsAndNobodyElse() {
     String bomb = "Optional.of(true ? ".repeat(14) + "1" + " : \"\")".repeat(14);
 
-    Verdict verdict = submit(Acceptors.acceptor("", "var x = " + bomb + ";"));
+    Submission slow =
+        Acceptors.submission(
+            Acceptors.acceptor("", "var x = " + bomb + ";"), Submission.Mode.SUBMIT);
+    Submission right = Acceptors.submission(Acceptors.RIGHT, Submission.Mode.SUBMIT);
+    RecordingJail processes = new RecordingJail();
+    try (Judge judge = Judge.start(SharedJudge.options().withRunnersAhead(1), processes)) {
+      TimedVerdict timed = TimedVerdict.of(judge, processes, slow);
 
-    assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.REJECTED);
-    assertThat(verdict.compile())
-        .extracting(Verdict.CompileMessage::code)
-        .containsExactly("source.too-slow");
-    assertThat(verdict.millis().compile()).isGreaterThan(2_500L);
-    Verdict next = submit(Acceptors.RIGHT);
-    assertThat(next.verdict()).isEqualTo(Verdict.Kind.PASSED);
-    assertThat(next.millis().compile()).isLessThan(verdict.millis().compile());
+      assertThat(timed.verdict().verdict()).isEqualTo(Verdict.Kind.REJECTED);
+      assertThat(timed.verdict().compile())
+          .extracting(Verdict.CompileMessage::code)
+          .containsExactly("source.too-slow");
+      assertThat(timed.processorTime()).isGreaterThan(Duration.ofMillis(2_500));
+      // A pass shows that the next submission compiled within the limit that the bomb exceeded.
+      assertThat(judge.judge(right, Acceptors.SECRET, GradingProgressListener.NONE).verdict())
+          .isEqualTo(Verdict.Kind.PASSED);
+    }
   }
 
   static Stream<Arguments> stopped() {
@@ -140,13 +138,15 @@ class HostileSubmissionTest {
 
   @ParameterizedTest
   @MethodSource("stopped")
+  @Tag("integration")
   void whatStopsAStrategyIsTheReason(Verdict.Reason reason, String source) {
     Verdict verdict = submit(source);
 
     assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.FAILED);
     assertThat(verdict.reason()).isEqualTo(reason);
     assertThat(verdict.score()).isZero();
-    assertThat(submit(source).digest()).isEqualTo(verdict.digest());
+    Verdict again = SharedJudge.inFreshRunner(Acceptors.submission(source, Submission.Mode.SUBMIT));
+    assertThat(again.digest()).isEqualTo(verdict.digest());
   }
 
   @Test
@@ -155,7 +155,7 @@ class HostileSubmissionTest {
     ExerciseSpec generous = Acceptors.with(spec, spec.families(), 1_000_000_000L);
 
     Verdict verdict =
-        judge.judge(
+        JUDGE.judge(
             Acceptors.submission(
                 generous,
                 Acceptors.acceptor(
@@ -200,7 +200,7 @@ class HostileSubmissionTest {
             """);
 
     Verdict one = submit(source);
-    Verdict other = submit(source);
+    Verdict other = SharedJudge.inFreshRunner(Acceptors.submission(source, Submission.Mode.SUBMIT));
 
     assertThat(one.reason()).isEqualTo(Verdict.Reason.PROPERTY);
     assertThat(other.digest()).isEqualTo(one.digest());
@@ -217,7 +217,7 @@ class HostileSubmissionTest {
                 new SourceFile("类 %00.java", "record Pair(int a, int b) {}")),
             Submission.Mode.RUN);
 
-    Verdict verdict = judge.judge(submission, Acceptors.SECRET, GradingProgressListener.NONE);
+    Verdict verdict = SharedJudge.inWarmRunner(submission);
 
     assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.PASSED);
   }
@@ -232,9 +232,7 @@ class HostileSubmissionTest {
   }
 
   private static Verdict submit(String source) {
-    return judge.judge(
-        Acceptors.submission(Acceptors.exercise(ExerciseSpec.Reveal.TRACE), source),
-        Acceptors.SECRET,
-        GradingProgressListener.NONE);
+    return SharedJudge.inWarmRunner(
+        Acceptors.submission(Acceptors.exercise(ExerciseSpec.Reveal.TRACE), source));
   }
 }

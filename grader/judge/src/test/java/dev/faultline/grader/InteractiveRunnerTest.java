@@ -1,5 +1,6 @@
 package dev.faultline.grader;
 
+import static dev.faultline.grader.SharedJudge.JUDGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,26 +18,14 @@ import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.sim.replay.ShareLinkToken;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class InteractiveRunnerTest {
 
   private static final Engine ENGINE = Engines.named("consensus");
   private static final int MAX_EVENTS = 400;
-
-  private static Judge judge;
-
-  @BeforeAll
-  static void start() {
-    judge = Acceptors.judge();
-  }
-
-  @AfterAll
-  static void stop() {
-    judge.close();
-  }
 
   @Test
   void sameActionsMakeTheSameRun() throws Exception {
@@ -107,7 +96,7 @@ class InteractiveRunnerTest {
   @Test
   void sourceThatDoesNotCompileIsRefusedWithItsRemarks() throws Exception {
     Judge.Opening opening =
-        judge.open(Acceptors.submission("class MyAcceptor {", Submission.Mode.RUN));
+        JUDGE.open(Acceptors.submission("class MyAcceptor {", Submission.Mode.RUN));
 
     assertThat(opening)
         .isInstanceOfSatisfying(
@@ -122,7 +111,7 @@ class InteractiveRunnerTest {
       Submission submission = Acceptors.submission(Acceptors.RIGHT, Submission.Mode.RUN);
 
       Verdict verdict =
-          judge.judge(
+          JUDGE.judge(
               submission, GradingSecret.ofHex("0".repeat(64)), GradingProgressListener.NONE);
 
       assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.PASSED);
@@ -131,7 +120,7 @@ class InteractiveRunnerTest {
   }
 
   private static InteractiveRunner open(String source) throws InterruptedException {
-    Judge.Opening opening = judge.open(Acceptors.submission(source, Submission.Mode.RUN));
+    Judge.Opening opening = JUDGE.open(Acceptors.submission(source, Submission.Mode.RUN));
     assertThat(opening).isInstanceOf(Judge.Opening.Opened.class);
     return ((Judge.Opening.Opened) opening).player();
   }

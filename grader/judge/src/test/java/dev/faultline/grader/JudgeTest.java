@@ -1,8 +1,8 @@
 package dev.faultline.grader;
 
+import static dev.faultline.grader.SharedJudge.JUDGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.faultline.engine.consensus.api.Acceptor;
 import dev.faultline.grader.compile.Compiled;
@@ -17,15 +17,14 @@ import dev.faultline.sim.StrategyLoader;
 import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.sim.trace.TraceJson;
 import java.lang.reflect.Constructor;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -33,19 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Whole submissions, through real processes.
+@Tag("slow")
 class JudgeTest {
-
-  private static Judge judge;
-
-  @BeforeAll
-  static void start() {
-    judge = Acceptors.judge();
-  }
-
-  @AfterAll
-  static void stop() {
-    judge.close();
-  }
 
   @Test
   void rightStrategyPasses() {
@@ -67,7 +55,8 @@ class JudgeTest {
   @Test
   void twoProcessesComeToTheSameDigestAndSteps() {
     Verdict one = submit(Acceptors.RIGHT);
-    Verdict other = submit(Acceptors.RIGHT);
+    Verdict other =
+        SharedJudge.inFreshRunner(Acceptors.submission(Acceptors.RIGHT, Submission.Mode.SUBMIT));
 
     assertThat(other.digest()).isEqualTo(one.digest()).hasSize(64);
     assertThat(other.steps()).isEqualTo(one.steps());
@@ -77,7 +66,7 @@ class JudgeTest {
   @Test
   void anotherSecretGivesOtherRuns() {
     Verdict verdict =
-        judge.judge(
+        JUDGE.judge(
             Acceptors.submission(Acceptors.RIGHT, Submission.Mode.SUBMIT),
             GradingSecret.ofHex("ff".repeat(32)),
             GradingProgressListener.NONE);
@@ -147,7 +136,7 @@ class JudgeTest {
   void runMakesTheVisibleRunsAlone() {
     List<String> told = new ArrayList<>();
     Verdict verdict =
-        judge.judge(
+        JUDGE.judge(
             Acceptors.submission(Acceptors.RIGHT, Submission.Mode.RUN),
             Acceptors.SECRET,
             new GradingProgressListener() {
@@ -217,30 +206,37 @@ class JudgeTest {
   }
 
   @Test
+  @Tag("integration")
   void starterMayBeRehearsed() {
-    judge.expect(
-        Acceptors.exercise(ExerciseSpec.Reveal.TRACE),
-        List.of(new SourceFile("Starter.java", Acceptors.WRONG)));
+    Submission right = Acceptors.submission(Acceptors.RIGHT, Submission.Mode.SUBMIT);
+    try (Judge judge = Judge.start(SharedJudge.options())) {
+      judge.expect(right.exercise(), List.of(new SourceFile("Starter.java", Acceptors.WRONG)));
 
-    for (int i = 0; i < 4; i++) {
-      assertThat(submit(Acceptors.RIGHT).verdict()).isEqualTo(Verdict.Kind.PASSED);
+      for (int i = 0; i < 4; i++) {
+        assertThat(judge.judge(right, Acceptors.SECRET, GradingProgressListener.NONE).verdict())
+            .isEqualTo(Verdict.Kind.PASSED);
+      }
     }
   }
 
   @ParameterizedTest
   @MethodSource("dev.faultline.grader.GradingJobExecutorTest#sources")
+  @Tag("integration")
   void verdictsUnderManySecretsAreThoseUnderEach(String source) {
+    // 110 secrets fill more than one job. A strategy that cannot be loaded costs a JVM per secret.
+    boolean isCostly = source.equals(Acceptors.UNLOADABLE);
+    int count = isCostly && !Boolean.getBoolean("faultline.full") ? 2 : 110;
     List<GradingSecret> secrets = new ArrayList<>();
-    for (int i = 0; i < 110; i++) {
+    for (int i = 0; i < count; i++) {
       secrets.add(GradingSecret.ofHex("%064x".formatted(i)));
     }
     Submission submission = Acceptors.submission(source, Submission.Mode.SUBMIT);
 
-    List<Verdict> together = judge.judgeUnder(secrets, submission);
+    List<Verdict> together = JUDGE.judgeUnder(secrets, submission);
 
-    assertThat(together).hasSize(110);
-    for (int i : List.of(0, 1, 99, 100, 109)) {
-      Verdict alone = judge.judge(submission, secrets.get(i), GradingProgressListener.NONE);
+    assertThat(together).hasSize(count);
+    for (int i : IntStream.of(0, 1, 99, 100, 109).limit(count).toArray()) {
+      Verdict alone = SharedJudge.inWarmRunner(submission, secrets.get(i));
       assertThat(together.get(i))
           .usingRecursiveComparison()
           .ignoringFields("millis", "counterexample", "unexecuted", "says", "families.says")
@@ -254,9 +250,9 @@ class JudgeTest {
       architectures = "amd64",
       disabledReason = "the walls are made for Linux on x86-64")
   void allWallsStand() throws Exception {
-    JailStatus walls = judge.walls(Duration.ofSeconds(30));
+    SharedJudge.requireJail();
 
-    assumeFalse(walls.missing().toString().contains("landlock"), "this kernel has no Landlock");
+    JailStatus walls = JUDGE.walls();
     assertThat(walls.missing()).isEmpty();
     assertThat(walls.areWhole()).isTrue();
     assertThat(walls.inForce())
@@ -285,7 +281,6 @@ class JudgeTest {
   }
 
   private static Verdict submit(ExerciseSpec exercise, String source) {
-    return judge.judge(
-        Acceptors.submission(exercise, source), Acceptors.SECRET, GradingProgressListener.NONE);
+    return SharedJudge.inWarmRunner(Acceptors.submission(exercise, source));
   }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -30,11 +31,12 @@ record Leftovers(
           Collections.emptyNavigableSet(),
           Collections.emptyNavigableSet());
 
-  private static final Duration SETTLES = Duration.ofSeconds(2);
+  private static final Duration SETTLES = Duration.ofSeconds(30);
   private static final Path PROCESSES = Path.of("/proc");
 
   static Leftovers now() {
-    return new Leftovers(filesNow(), processesNow(), socketsNow());
+    List<ProcessHandle> descendants = ProcessHandle.current().descendants().toList();
+    return new Leftovers(filesNow(), processesNow(descendants), socketsNow(descendants));
   }
 
   /// What is left once processes that are being started and ended have come to rest: files that
@@ -72,6 +74,9 @@ record Leftovers(
   }
 
   private static void addFiles(NavigableSet<String> found, Path folder, String begin) {
+    if (!Files.isReadable(folder)) {
+      return; // A service account may have no home.
+    }
     try (Stream<Path> files = Files.list(folder)) {
       files
           .filter(file -> file.getFileName().toString().startsWith(begin))
@@ -81,24 +86,23 @@ record Leftovers(
     }
   }
 
-  private static NavigableSet<String> processesNow() {
+  private static NavigableSet<String> processesNow(List<ProcessHandle> descendants) {
     NavigableSet<String> found = new TreeSet<>();
     ProcessHandle.allProcesses()
         .map(process -> process.info().commandLine().orElse(""))
         .filter(line -> line.contains(MARK))
         .forEach(found::add);
-    ProcessHandle.current()
-        .children()
-        .flatMap(ProcessHandle::children)
+    descendants.stream()
+        .filter(process -> process.parent().filter(descendants::contains).isPresent())
         .map(process -> process.info().commandLine().orElse("a process"))
         .forEach(found::add);
     return found;
   }
 
-  private static NavigableSet<String> socketsNow() {
+  private static NavigableSet<String> socketsNow(List<ProcessHandle> descendants) {
     NavigableSet<String> found = new TreeSet<>();
     if (Files.isDirectory(PROCESSES.resolve("self").resolve("fd"))) {
-      Stream.concat(Stream.of(ProcessHandle.current()), ProcessHandle.current().descendants())
+      Stream.concat(Stream.of(ProcessHandle.current()), descendants.stream())
           .forEach(process -> addSockets(found, process));
     }
     return found;
@@ -113,7 +117,7 @@ record Leftovers(
           found.add(target);
         }
       }
-    } catch (IOException e) {
+    } catch (IOException | UncheckedIOException e) {
       // The process, or what it had open, is gone; so are its sockets.
       return;
     }

@@ -1,5 +1,6 @@
 package dev.faultline.grader;
 
+import static dev.faultline.grader.SharedJudge.JUDGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.cache.policy.BuiltInCachePolicy;
@@ -11,13 +12,13 @@ import dev.faultline.runner.StrategyMeasurementRequest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Policies of learners that are tried on a trace, in the jail.
+@Tag("slow")
 class MeasureTest {
 
   private static final List<Long> TRACE =
@@ -25,18 +26,6 @@ class MeasureTest {
 
   private static final String LEAST_RECENT =
       policy("for (long key : keys.keySet()) { return key; } return -1;");
-
-  private static Judge judge;
-
-  @BeforeAll
-  static void start() {
-    judge = Acceptors.judge();
-  }
-
-  @AfterAll
-  static void stop() {
-    judge.close();
-  }
 
   @Test
   void hitsAreThoseOfTheExactPolicyAtEverySize() throws Exception {
@@ -63,6 +52,7 @@ class MeasureTest {
         "return victim() + 1;",
         "long[] all = new long[100_000_000]; return all.length;"
       })
+  @Tag("integration")
   void policyThatDoesNotGetThroughHasNoFiguresAndHarmsNobody(String victim) throws Exception {
     assertThat(measured(policy(victim))).isEmpty();
     assertThat(measured(LEAST_RECENT)).isNotEmpty();
@@ -81,7 +71,7 @@ class MeasureTest {
             ExerciseSpec.Reveal.TRACE);
     Submission submission =
         new Submission(spec, List.of(new SourceFile("MyPolicy.java", source)), Submission.Mode.RUN);
-    Judge.Opening opening = judge.open(submission);
+    Judge.Opening opening = JUDGE.open(submission);
     assertThat(opening).isInstanceOf(Judge.Opening.Opened.class);
     try (InteractiveRunner player = ((Judge.Opening.Opened) opening).player()) {
       return ((RunnerReport.Measured) player.measure(new StrategyMeasurementRequest(TRACE)))

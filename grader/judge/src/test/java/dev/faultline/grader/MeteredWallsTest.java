@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// What the meter does to the attacks that it must stop and to all harmless programs, in this
 /// process: `AttackSuiteTest` without processes, and so much faster.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class MeteredWallsTest {
 
   private static final Set<String> METERS = Set.of("steps", "memory", "depth");
@@ -42,8 +44,10 @@ class MeteredWallsTest {
     return Harmless.all();
   }
 
+  /// In the other tiers, `AttackSuiteTest` checks the same attacks against the same budgets.
   @ParameterizedTest
   @MethodSource("attacks")
+  @Tag("full")
   void attackSpendsItsBudget(Attack attack) throws Exception {
     assertThat(outcome(attack.submission()))
         .isInstanceOfSatisfying(

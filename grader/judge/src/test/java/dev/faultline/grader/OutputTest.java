@@ -6,25 +6,13 @@ import dev.faultline.engine.commit.api.Decision;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What a strategy prints is shown with its verdict, unless a hidden run printed it.
+@Tag("slow")
 class OutputTest {
   private static final String START = "public void start(Context context) {";
-
-  private static Judge judge;
-
-  @BeforeAll
-  static void start() {
-    judge = Acceptors.judge();
-  }
-
-  @AfterAll
-  static void stop() {
-    judge.close();
-  }
 
   @Test
   void passShowsTheFirstVisibleRunAndHasTheSameRunsAsWithoutPrinting() {
@@ -119,7 +107,6 @@ class OutputTest {
   }
 
   private static Verdict judge(ExerciseSpec exercise, String source) {
-    return judge.judge(
-        Acceptors.submission(exercise, source), Acceptors.SECRET, GradingProgressListener.NONE);
+    return SharedJudge.inWarmRunner(Acceptors.submission(exercise, source));
   }
 }

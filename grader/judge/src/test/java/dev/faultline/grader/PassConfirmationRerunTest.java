@@ -1,54 +1,50 @@
 package dev.faultline.grader;
 
+import static dev.faultline.grader.SharedJudge.JUDGE;
+import static dev.faultline.grader.process.ProcessFixtures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.grader.process.RecordingJail;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.adversary.Fuzzer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What passed in a runner that is kept has to pass in a fresh one. The pass of other code stands
 /// for what a runner would say that an earlier submission has taken over.
+@Tag("slow")
 class PassConfirmationRerunTest {
 
   private static final UUID LEARNER = new UUID(0, 1);
   private static final Submission RIGHT = submission(Acceptors.RIGHT);
   private static final Submission WRONG = submission(Acceptors.RIGHT.replace("state = saved;", ""));
 
-  private static Judge judge;
   private static Verdict pass;
 
   private boolean isDistrusted;
 
   @BeforeAll
   static void start() {
-    judge = Acceptors.judge();
-    judge.judge(WRONG, Acceptors.SECRET, LEARNER, GradingProgressListener.NONE);
-    pass = judge.judge(RIGHT, Acceptors.SECRET, LEARNER, GradingProgressListener.NONE);
-    assertThat(pass.verdict()).isEqualTo(Verdict.Kind.PASSED);
-  }
 
-  @AfterAll
-  static void stop() {
-    judge.close();
+    JUDGE.judge(WRONG, Acceptors.SECRET, LEARNER, GradingProgressListener.NONE);
+    pass = JUDGE.judge(RIGHT, Acceptors.SECRET, LEARNER, GradingProgressListener.NONE);
+    assertThat(pass.verdict()).isEqualTo(Verdict.Kind.PASSED);
   }
 
   @Test
   void truePassStands() {
-    assertThat(judge.confirm(RIGHT, Acceptors.SECRET, LEARNER, pass)).containsSame(pass);
+    assertThat(JUDGE.confirm(RIGHT, Acceptors.SECRET, LEARNER, pass)).containsSame(pass);
     assertThat(heldAgainst(fresh(RIGHT))).containsSame(pass);
     assertThat(isDistrusted).isFalse();
   }
 
   @Test
   void forgedPassGivesWayToTheVerdictOfAFreshRunner() {
-    Verdict last = judge.confirm(WRONG, Acceptors.SECRET, LEARNER, pass).orElseThrow();
+    Verdict last = JUDGE.confirm(WRONG, Acceptors.SECRET, LEARNER, pass).orElseThrow();
 
     assertThat(last.verdict()).isEqualTo(Verdict.Kind.FAILED);
     assertThat(last.counterexample()).isNotNull();
@@ -56,18 +52,19 @@ class PassConfirmationRerunTest {
   }
 
   @Test
+  @Tag("integration")
   void runnersOfWhoeverForgedAPassEnd() {
     UUID forger = new UUID(0, 2);
-    judge.judge(RIGHT, Acceptors.SECRET, forger, GradingProgressListener.NONE);
-    CompletableFuture<?>[] ends =
-        ProcessHandle.current()
-            .children()
-            .map(ProcessHandle::onExit)
-            .toArray(CompletableFuture<?>[]::new);
+    RecordingJail processes = new RecordingJail();
+    try (Judge judge = Judge.start(JudgeOptions.oneAtATime(), processes)) {
+      await(() -> !processes.alive("runner").isEmpty());
+      ProcessHandle used = processes.alive("runner").getFirst();
+      judge.judge(RIGHT, Acceptors.SECRET, forger, GradingProgressListener.NONE);
 
-    assertThat(judge.confirm(WRONG, Acceptors.SECRET, forger, pass)).isPresent();
+      assertThat(judge.confirm(WRONG, Acceptors.SECRET, forger, pass)).isPresent();
 
-    assertThat(CompletableFuture.anyOf(ends)).succeedsWithin(Duration.ofSeconds(20));
+      await(() -> !used.isAlive());
+    }
   }
 
   @Test
@@ -81,7 +78,7 @@ class PassConfirmationRerunTest {
 
   @Test
   void runsUnderAnotherSecretSayNothingAgainstIt() {
-    Verdict other = judge.judge(WRONG, GradingSecret.PUBLIC, GradingProgressListener.NONE);
+    Verdict other = JUDGE.judge(WRONG, GradingSecret.PUBLIC, GradingProgressListener.NONE);
     assertThat(other.verdict()).isEqualTo(Verdict.Kind.FAILED);
 
     assertThat(heldAgainst(other)).containsSame(pass);
@@ -103,7 +100,7 @@ class PassConfirmationRerunTest {
   }
 
   private static Verdict fresh(Submission submission) {
-    return judge.judge(submission, Acceptors.SECRET, GradingProgressListener.NONE);
+    return SharedJudge.inFreshRunner(submission);
   }
 
   private static Submission submission(String source) {

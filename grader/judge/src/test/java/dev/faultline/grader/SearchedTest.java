@@ -1,5 +1,6 @@
 package dev.faultline.grader;
 
+import static dev.faultline.grader.SharedJudge.JUDGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.sim.Sentence;
@@ -8,14 +9,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Exercises that ask for a search of small worlds.
+@Tag("slow")
 class SearchedTest {
 
   private static final ScenarioFamilySpec ORDER =
@@ -23,6 +24,8 @@ class SearchedTest {
   private static final ScenarioFamilySpec CRASH =
       ScenarioFamilySpec.searched("every-crash", 25_000, 40);
   private static final ScenarioFamilySpec CALM = new ScenarioFamilySpec("calm", 1, 4, 20);
+
+  private static final int SECRETS = Boolean.getBoolean("faultline.full") ? 5 : 2;
 
   /// Right but for the order of its answer and its sync.
   private static final String HASTY =
@@ -32,18 +35,6 @@ class SearchedTest {
               "save(new State(prepare.ballot()",
               "context.send(proposer, new Promise(prepare.ballot(), state.accepted()));"
                   + " save(new State(prepare.ballot()");
-
-  private static Judge judge;
-
-  @BeforeAll
-  static void start() {
-    judge = Acceptors.judge();
-  }
-
-  @AfterAll
-  static void stop() {
-    judge.close();
-  }
 
   @Test
   void rightOneHoldsInAllStatesAndSaysHowMany() {
@@ -67,7 +58,7 @@ class SearchedTest {
             List.of(new SourceFile("MyAcceptor.java", Acceptors.WRONG)),
             Submission.Mode.RUN);
 
-    Verdict verdict = judge.judge(submission, Acceptors.SECRET, GradingProgressListener.NONE);
+    Verdict verdict = SharedJudge.inWarmRunner(submission);
 
     assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.FAILED);
     assertThat(verdict.families()).extracting(Verdict.FamilyResult::id).containsExactly(ORDER.id());
@@ -106,7 +97,7 @@ class SearchedTest {
   @Test
   void verdictIsTheSameTwiceAndItsDigestTellsWhatWasFound() {
     Verdict once = submit(HASTY, CRASH);
-    Verdict again = submit(HASTY, CRASH);
+    Verdict again = SharedJudge.inFreshRunner(Acceptors.submission(exercise(CRASH), HASTY));
 
     assertThat(again).usingRecursiveComparison().ignoringFields("millis").isEqualTo(once);
     List<String> digests = new ArrayList<>();
@@ -120,20 +111,21 @@ class SearchedTest {
 
   @ParameterizedTest
   @MethodSource("dev.faultline.grader.GradingJobExecutorTest#sources")
+  @Tag("integration")
   void searchUnderManySecretsIsThatUnderEach(String source) {
     List<GradingSecret> secrets = new ArrayList<>();
-    for (int i = 0; i < 5; i++) {
+    for (int i = 0; i < SECRETS; i++) {
       secrets.add(GradingSecret.ofHex("%064x".formatted(i)));
     }
     Submission submission = Acceptors.submission(exercise(CALM, ORDER, CRASH), source);
 
-    List<Verdict> together = judge.judgeUnder(secrets, submission);
+    List<Verdict> together = JUDGE.judgeUnder(secrets, submission);
 
     for (int i = 0; i < secrets.size(); i++) {
       assertThat(together.get(i))
           .usingRecursiveComparison()
           .ignoringFields("millis", "counterexample", "unexecuted", "says", "families.says")
-          .isEqualTo(judge.judge(submission, secrets.get(i), GradingProgressListener.NONE));
+          .isEqualTo(SharedJudge.inWarmRunner(submission, secrets.get(i)));
     }
   }
 
@@ -270,7 +262,6 @@ class SearchedTest {
   }
 
   private static Verdict submit(ExerciseSpec exercise, String source) {
-    return judge.judge(
-        Acceptors.submission(exercise, source), Acceptors.SECRET, GradingProgressListener.NONE);
+    return SharedJudge.inWarmRunner(Acceptors.submission(exercise, source));
   }
 }

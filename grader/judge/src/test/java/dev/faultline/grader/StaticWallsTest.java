@@ -11,11 +11,13 @@ import dev.faultline.grader.compile.SourceDiagnostic;
 import dev.faultline.grader.shadow.Archive;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What the verifier says to the attacks that it must stop and to all harmless programs, in this
 /// process: `AttackSuiteTest` without processes, and so much faster.
+@Tag("slow")
 class StaticWallsTest {
 
   private static final String REFUSED = "verifier ";

@@ -53,6 +53,8 @@ public final class FormatterMain {
     try {
       List<JailLayer> layers =
           isJailed ? InProcessJail.prepare(InProcessJail.Inmate.HELPER).close() : List.of();
+      // The first source loads the formatter, which must not count against a request's time limit.
+      FormatResult _ = layOut("class A { int a() { return 1; } }");
       new ProcessReadyMessage(layers).toFrame().writeTo(out);
       Optional<IpcFrame> question = JailSelfTest.passThenRead(in, out);
       while (question.isPresent()) {

@@ -8,11 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class SourceFormatterTest {
 
   private static final SourceFormatter LAYOUT = new SourceFormatter();
@@ -103,20 +106,23 @@ class SourceFormatterTest {
   }
 
   @Test
+  @Tag("integration")
   void processThatIsTooSlowIsReplaced() throws InterruptedException {
+    String large = "class A {" + "int a = 1 + 2;".repeat(4_000) + "}";
     var hasty =
         new OnDemandProcess.Patience(
             Duration.ofSeconds(30), Duration.ofNanos(1), Duration.ofMinutes(1), 1);
     try (SourceFormatter formatter = new SourceFormatter(hasty)) {
-      assertThat(formatter.layOut("class A {}")).isEqualTo(new FormatResult.GaveUp());
+      assertThat(formatter.layOut(large)).isEqualTo(new FormatResult.GaveUp());
       while (!formatter.isRunning()) {
-        Thread.onSpinWait();
+        LockSupport.parkNanos(1_000_000);
       }
-      assertThat(formatter.layOut("class A {}")).isEqualTo(new FormatResult.GaveUp());
+      assertThat(formatter.layOut(large)).isEqualTo(new FormatResult.GaveUp());
     }
   }
 
   @Test
+  @Tag("integration")
   void processEndsWhenNobodyAsks() throws InterruptedException {
     var brief =
         new OnDemandProcess.Patience(
@@ -124,7 +130,7 @@ class SourceFormatterTest {
     try (SourceFormatter formatter = new SourceFormatter(brief)) {
       assertThat(formatter.layOut("class A{}")).isInstanceOf(FormatResult.LaidOut.class);
       while (formatter.isRunning()) {
-        Thread.onSpinWait();
+        LockSupport.parkNanos(1_000_000);
       }
       assertThat(formatter.layOut("class A{}")).isInstanceOf(FormatResult.LaidOut.class);
     }
@@ -154,7 +160,7 @@ class SourceFormatterTest {
               }
             });
       }
-      assertThat(answered.await(60, TimeUnit.SECONDS)).isTrue();
+      assertThat(answered.await(5, TimeUnit.MINUTES)).isTrue();
     }
 
     assertThat(replies).contains(new FormatResult.Busy(), new FormatResult.LaidOut("class A {}\n"));

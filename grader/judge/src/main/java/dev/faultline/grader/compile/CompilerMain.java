@@ -92,6 +92,8 @@ public final class CompilerMain {
     try {
       List<JailLayer> layers =
           isJailed ? InProcessJail.prepare(InProcessJail.Inmate.HELPER).close() : List.of();
+      // The first compilation loads javac, which must not count against a submission's time limit.
+      compileNextSample();
       new ProcessReadyMessage(layers).toFrame().writeTo(out);
       boolean isSound = true;
       while (isSound) {
@@ -131,17 +133,19 @@ public final class CompilerMain {
     }
     Thread listener = Thread.ofPlatform().daemon().start(new FutureTask<>(this::peek));
     while (warmedUp < all && !listener.join(pause())) {
-      answers
-          .answer(CompilerWarmupSources.ALL.get(warmedUp % CompilerWarmupSources.ALL.size()))
-          .reply()
-          .toFrame();
-      warmedUp++;
+      compileNextSample();
       if (warmedUp > CompilerWarmupSources.ALL.size()
           && warmedUp % CompilerWarmupSources.ALL.size() == 0) {
         pipeline.readAhead();
       }
     }
     listener.join();
+  }
+
+  private void compileNextSample() {
+    List<CompileRequest> samples = CompilerWarmupSources.ALL;
+    answers.answer(samples.get(warmedUp % samples.size())).reply().toFrame();
+    warmedUp++;
   }
 
   /// Until the next sample is compiled.

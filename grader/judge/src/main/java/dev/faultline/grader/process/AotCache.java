@@ -2,11 +2,14 @@ package dev.faultline.grader.process;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -62,6 +65,46 @@ final class AotCache {
       return Optional.of(Files.createTempFile(folder, PREFIX, UNFINISHED));
     } catch (IOException e) {
       return Optional.empty();
+    }
+  }
+
+  /// Takes a lock file, so that judges that start together do not all create the same cache.
+  ///
+  /// @return the action that releases the lock; empty if no training is needed or possible here
+  Optional<Runnable> tryLockForTraining() {
+    if (file.isEmpty() || Files.isRegularFile(file.get())) {
+      return Optional.empty();
+    }
+    try {
+      Files.createDirectories(file.get().getParent());
+      FileChannel lock =
+          FileChannel.open(
+              Path.of(file.get() + ".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      if (tryLock(lock)) {
+        return Optional.of(() -> unlock(lock));
+      }
+      lock.close();
+      return Optional.empty();
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean tryLock(FileChannel lock) {
+    try {
+      return lock.tryLock() != null;
+    } catch (OverlappingFileLockException _) {
+      return false;
+    } catch (IOException _) {
+      return true; // The file system has no locks. Training twice only wastes time.
+    }
+  }
+
+  private void unlock(FileChannel lock) {
+    try {
+      lock.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException("the AOT cache " + file + " cannot be unlocked", e);
     }
   }
 

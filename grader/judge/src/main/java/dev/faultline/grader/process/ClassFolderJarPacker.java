@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -66,7 +66,13 @@ final class ClassFolderJarPacker {
         Files.copy(file, zip);
       }
     }
-    Files.move(unfinished, jar, StandardCopyOption.ATOMIC_MOVE);
+    try {
+      Files.move(unfinished, jar);
+    } catch (FileAlreadyExistsException _) {
+      // Another process wrote the same jar. Replacing it would invalidate that process's AOT
+      // caches.
+      Files.delete(unfinished);
+    }
   }
 
   private static String key(Path folder, List<Path> files) throws IOException {

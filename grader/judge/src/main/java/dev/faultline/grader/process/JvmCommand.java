@@ -67,10 +67,24 @@ final class JvmCommand {
     surroundings.jail().heard(program, readiness);
   }
 
-  /// Starts one that is to write the AOT cache, unless there is one already.
+  /// Starts one that is to write the AOT cache, unless it exists or is being written.
   ///
   /// @param arguments of the main class
   Optional<Training> train(String... arguments) throws ChildProcessException {
+    Optional<Runnable> unlock = aotCache.tryLockForTraining();
+    if (unlock.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Training> training = Optional.empty();
+    try {
+      training = startTraining(arguments);
+      return training;
+    } finally {
+      training.ifPresentOrElse(started -> started.child().onEnd(unlock.get()), unlock.get());
+    }
+  }
+
+  private Optional<Training> startTraining(String... arguments) throws ChildProcessException {
     Optional<Path> unfinished = aotCache.unfinished();
     if (unfinished.isEmpty()) {
       return Optional.empty();

@@ -21,6 +21,11 @@ public final class LowPriorityRunners implements AutoCloseable {
   /// watchdog lets it be idle for.
   private static final int PAUSED_LIMITS = 3;
 
+  /// `-Dfaultline.lowPriority=false` gives these runners the normal scheduling priority. Without it
+  /// they starve while other programs keep every core busy, as happens during a test run.
+  private static final boolean HAS_LOW_PRIORITY =
+      Boolean.parseBoolean(System.getProperty("faultline.lowPriority", "true"));
+
   private final ProcessTimeouts limits;
   private final RunnerWarmups rehearsals;
   private final JvmCommand command;
@@ -40,7 +45,7 @@ public final class LowPriorityRunners implements AutoCloseable {
     this.command =
         new JvmCommand(
             "runner",
-            surroundings.givingWay(),
+            HAS_LOW_PRIORITY ? surroundings.givingWay() : surroundings,
             RunnerJvmOptions.ALL,
             ChildProcessClassPath.ofRunner(shadows),
             RunnerMain.class);
@@ -105,9 +110,9 @@ public final class LowPriorityRunners implements AutoCloseable {
 
     @Override
     public NextRunnerInstruction next() {
-      long before = System.nanoTime();
+      long before = rehearsals.nanoTime();
       boolean _ = rehearsals.mayGoOn(() -> isUrgent || isClosed(), left);
-      left = left.minusNanos(System.nanoTime() - before);
+      left = left.minusNanos(rehearsals.nanoTime() - before);
       return NextRunnerInstruction.GO_ON;
     }
   }

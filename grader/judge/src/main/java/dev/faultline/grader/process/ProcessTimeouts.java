@@ -2,8 +2,8 @@ package dev.faultline.grader.process;
 
 import java.time.Duration;
 
-/// The wall-clock limits of processes, which are the last resort where step metering does not
-/// apply.
+/// The processor-time limits of processes, which are the last resort where step metering does not
+/// apply. {@link ProcessWatchdog} enforces them.
 ///
 /// @param start until a process is ready
 /// @param compile for one submission

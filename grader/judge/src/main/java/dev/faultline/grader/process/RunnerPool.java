@@ -61,16 +61,7 @@ public final class RunnerPool implements AutoCloseable {
   /// @param count how many stand ready
   public RunnerPool(
       ProcessEnvironment surroundings, Path shadows, int count, ProcessTimeouts limits) {
-    this(surroundings, shadows, count, limits, RunnerJvmOptions.ALL);
-  }
 
-  /// @param options of the virtual machine; no verdict depends on them
-  RunnerPool(
-      ProcessEnvironment surroundings,
-      Path shadows,
-      int count,
-      ProcessTimeouts limits,
-      List<String> options) {
     this.limits = limits;
     this.count = count;
     this.rehearsals = new RunnerWarmups(limits.start());
@@ -78,7 +69,7 @@ public final class RunnerPool implements AutoCloseable {
         new JvmCommand(
             "runner",
             surroundings,
-            options,
+            RunnerJvmOptions.ALL,
             ChildProcessClassPath.ofRunner(shadows),
             RunnerMain.class);
     this.spares =

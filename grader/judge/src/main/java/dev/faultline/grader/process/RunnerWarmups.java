@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +31,23 @@ public final class RunnerWarmups {
   private final AtomicInteger awaited = new AtomicInteger();
   private final AtomicInteger changes = new AtomicInteger();
   private final Duration limit;
+  private final LongSupplier nanos;
+  private final LongConsumer parkNanos;
   private volatile @Nullable GradingJob job;
-  private volatile long hushedUntilNanos = System.nanoTime();
+  private volatile long hushedUntilNanos;
 
   /// @param limit for what a runner does between two of its questions
   RunnerWarmups(Duration limit) {
+    this(limit, System::nanoTime, LockSupport::parkNanos);
+  }
+
+  /// @param nanos the clock that measures pauses
+  /// @param parkNanos waits for a time on that clock
+  RunnerWarmups(Duration limit, LongSupplier nanos, LongConsumer parkNanos) {
     this.limit = limit;
+    this.nanos = nanos;
+    this.parkNanos = parkNanos;
+    this.hushedUntilNanos = nanos.getAsLong();
   }
 
   /// Does `work`, for which somebody waits; nobody rehearses meanwhile.
@@ -50,7 +63,7 @@ public final class RunnerWarmups {
 
   /// Nobody rehearses for a moment, in which a learner waits for something else than the judge.
   public void hush() {
-    hushedUntilNanos = System.nanoTime() + HUSH.toNanos();
+    hushedUntilNanos = nanoTime() + HUSH.toNanos();
   }
 
   /// Whether no verdict is awaited.
@@ -93,14 +106,19 @@ public final class RunnerWarmups {
   ///
   /// @return false when that has not come about within `patience`, or before `isNeeded`
   boolean mayGoOn(BooleanSupplier isNeeded, Duration patience) {
-    long since = System.nanoTime();
-    while (!isNeeded.getAsBoolean() && System.nanoTime() - since < patience.toNanos()) {
-      if (isQuiet() && System.nanoTime() - hushedUntilNanos >= 0) {
+    long since = nanoTime();
+    while (!isNeeded.getAsBoolean() && nanoTime() - since < patience.toNanos()) {
+      if (isQuiet() && nanoTime() - hushedUntilNanos >= 0) {
         return true;
       }
-      LockSupport.parkNanos(GLANCE.toNanos());
+      parkNanos.accept(GLANCE.toNanos());
     }
     return false;
+  }
+
+  /// The time on the clock that measures pauses.
+  long nanoTime() {
+    return nanos.getAsLong();
   }
 
   private IpcFrame ask(ChildProcess child, IpcFrame frame) throws ChildProcessException {

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
@@ -97,7 +97,13 @@ public final class MeteredJdkJar {
         zip.closeEntry();
       }
     }
-    Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+    try {
+      Files.move(unfinished, file);
+    } catch (FileAlreadyExistsException _) {
+      // Another process wrote the same jar. Replacing it would invalidate that process's AOT
+      // caches.
+      Files.delete(unfinished);
+    }
   }
 
   private static String key(List<Path> makers) throws IOException {

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,11 +17,13 @@ import org.junit.jupiter.api.Timeout;
 ///
 /// `-Dfuzz.programs=COUNT` tries so many, `-Dfuzz.first=SEED` begins elsewhere.
 @Timeout(value = 3_600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class FuzzTest {
 
-  private static final int PROGRAMS = Integer.getInteger("fuzz.programs", 12);
+  private static final boolean IS_FULL = Boolean.getBoolean("faultline.full");
+  private static final int PROGRAMS = Integer.getInteger("fuzz.programs", IS_FULL ? 12 : 4);
   private static final long FIRST = Long.getLong("fuzz.first", 0);
-  private static final int IN_ANOTHER_PROCESS = 5;
+  private static final int IN_ANOTHER_PROCESS = IS_FULL ? 5 : 2;
 
   @Test
   void meteredProgramsDoWhatPlainOnesDo() {
@@ -40,6 +43,7 @@ class FuzzTest {
   }
 
   @Test
+  @Tag("integration")
   void programsCostTheSameInAnotherProcess() throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.objectweb.asm.Type;
 
 /// The replacements for parts of the JDK behave like the JDK.
+@Tag("slow")
 class JdkSubsetTest {
   private static final JdkAllowList ALLOWED = JdkAllowList.load();
 

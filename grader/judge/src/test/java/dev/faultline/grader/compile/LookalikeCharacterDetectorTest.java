@@ -2,8 +2,10 @@ package dev.faultline.grader.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.sim.Meter;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +19,12 @@ class LookalikeCharacterDetectorTest {
         public String get() { return "a"; }
       }
       """;
+
+  /// The meter is static, and an earlier test may have used up its budget.
+  @BeforeEach
+  void resetMeter() {
+    Meter.begin(100_000);
+  }
 
   /// Byte order mark, no-break space, zero-width space, soft hyphen, ideographic space.
   @ParameterizedTest

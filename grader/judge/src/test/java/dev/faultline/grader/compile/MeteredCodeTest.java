@@ -8,6 +8,7 @@ import dev.faultline.sim.Meter;
 import dev.faultline.sim.StrategyAbortError;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 /// Metered code does what plain code does, and never more than its budget.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class MeteredCodeTest {
 
   private static final long BUDGET = 1_000_000;

@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,6 +25,7 @@ import org.objectweb.asm.tree.MethodNode;
 
 /// Whichever way metered code goes, it has paid for what it does before it does it, and not much
 /// more.
+@Tag("slow")
 class PaidAheadTest {
 
   private static final Path HARMLESS = Path.of("src", "test", "resources", "harmless");

@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Whether a compiler had time to read ahead is chance, so no reply may tell.
+@Tag("slow")
 class PreloadedJavacTest {
 
   private static final CompilePipeline PIPELINE = new CompilePipeline(Archive.SHADOWS);
@@ -27,6 +29,7 @@ class PreloadedJavacTest {
 
   @ParameterizedTest
   @MethodSource("harmless")
+  @Tag("integration")
   void programsGetTheSameClasses(Path file) throws IOException {
     String name = file.getFileName().toString().replace(".java", "");
 

@@ -41,6 +41,16 @@ class AotCacheTest {
   }
 
   @Test
+  void onlyOneJudgeTrainsAtATime() {
+    Runnable unlock = cache(jar).tryLockForTraining().orElseThrow();
+    assertThat(cache(jar).tryLockForTraining()).isEmpty();
+
+    unlock.run();
+
+    assertThat(cache(jar).tryLockForTraining()).hasValueSatisfying(Runnable::run);
+  }
+
+  @Test
   void trainingThatWroteNothingLeavesNothing() throws IOException {
     AotCache cache = cache(jar);
     Path unfinished = cache.unfinished().orElseThrow();

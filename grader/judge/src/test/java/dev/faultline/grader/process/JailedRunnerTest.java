@@ -1,66 +1,54 @@
 package dev.faultline.grader.process;
 
+import static dev.faultline.grader.process.ProcessFixtures.HANG_TIMEOUT;
+import static dev.faultline.grader.process.ProcessFixtures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.consensus.api.Acceptor;
 import dev.faultline.engine.remote.api.RemoteCall;
+import dev.faultline.grader.JudgeOptions;
 import dev.faultline.grader.compile.Compiled;
 import dev.faultline.grader.shadow.Archive;
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.GradingJob;
 import dev.faultline.runner.IpcFrame;
 import dev.faultline.runner.ProcessReadyMessage;
-import dev.faultline.runner.RunnerMain;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.runner.RunnerReportCodec;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Runners as a server starts them: from jars, with an AOT cache that was made behind the walls.
+@Tag("slow")
 class JailedRunnerTest {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final GradingJob ACCEPTOR =
       job("consensus", "acceptor", classes("MyAcceptor", Acceptor.class, acceptor()));
   private static final GradingJob CALL =
       job("remote", "call", classes("MyCall", RemoteCall.class, call()));
 
-  @TempDir private static Path cacheFolder;
-  private static ScheduledExecutorService clock;
   private static JvmCommand command;
 
+  /// The shared judge trains the cache inside the jail, in this JVM or in another test JVM.
   @BeforeAll
-  static void train() throws Exception {
-    clock = ProcessEnvironment.clock("clock");
+  static void awaitAotCache() {
     command = command(ProcessJail.system());
-    JvmCommand.Training training = command.train().orElseThrow();
-    try (ChildProcess child = training.child()) {
-      child.within(
-          LIMIT,
-          runner -> {
-            runner.send(ACCEPTOR.toFrame(IpcFrame.Type.TRAIN));
-            return true;
-          });
-      assertThat(child.await(LIMIT)).isZero();
-    }
-    training.finish().run();
-    assertThat(cacheFolder).isDirectoryContaining("glob:**.bin");
-  }
-
-  @AfterAll
-  static void stop() {
-    clock.shutdownNow();
+    Optional<Path> folder = JudgeOptions.defaults().cacheFolder();
+    assertThat(folder).as("a writable cache folder; set XDG_CACHE_HOME").isPresent();
+    AotCache cache =
+        new AotCache(
+            folder,
+            ChildProcessClassPath.ofRunner(Archive.FILE).inJars(folder),
+            RunnerJvmOptions.ALL);
+    await(() -> cache.file().isPresent());
   }
 
   @Test
@@ -99,12 +87,7 @@ class JailedRunnerTest {
   }
 
   private static JvmCommand command(ProcessJail jail) {
-    return new JvmCommand(
-        "runner",
-        new ProcessEnvironment(jail, clock, Optional.of(cacheFolder)),
-        RunnerJvmOptions.ALL,
-        ChildProcessClassPath.ofRunner(Archive.FILE),
-        RunnerMain.class);
+    return ProcessFixtures.runnerCommand(jail, RunnerJvmOptions.ALL);
   }
 
   private static List<RunnerReport> reports(
@@ -112,7 +95,7 @@ class JailedRunnerTest {
       throws ChildProcessException {
     try (ChildProcess child = command.start()) {
       return child.within(
-          LIMIT,
+          HANG_TIMEOUT,
           runner -> {
             runner.send(
                 rehearsal == null

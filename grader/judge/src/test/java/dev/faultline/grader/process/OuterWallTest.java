@@ -1,10 +1,8 @@
 package dev.faultline.grader.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.faultline.runner.jail.InheritedProcessJail;
-import dev.faultline.runner.jail.JailLayer;
+import dev.faultline.grader.SharedJudge;
 import dev.faultline.runner.jail.JailPathGrant;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -29,19 +28,19 @@ import org.junit.jupiter.api.io.TempDir;
     value = OS.LINUX,
     architectures = "amd64",
     disabledReason = "the wall is made for Linux on x86-64")
+@Tag("slow")
 class OuterWallTest {
 
   private static final int TRIES = 6;
 
+  private static Path secret;
+
   @TempDir private Path folder;
 
   @BeforeAll
-  static void askForLandlock() throws Exception {
-    Callable<JailLayer> wall = () -> new InheritedProcessJail().putUp(List.of());
-    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
-      JailLayer layer = thread.submit(wall).get();
-      assumeTrue(layer.isInForce(), "there is no Landlock here: " + layer);
-    }
+  static void setUp(@TempDir Path elsewhere) throws Exception {
+    SharedJudge.requireJail();
+    secret = Files.writeString(elsewhere.resolve("secret"), "secret");
   }
 
   @Test
@@ -59,9 +58,7 @@ class OuterWallTest {
   @Test
   void processReachesWhatItIsGranted() throws Exception {
     List<JailPathGrant> grants =
-        List.of(
-            JailPathGrant.read(Path.of("/etc/passwd")),
-            new JailPathGrant(folder, JailPathGrant.Access.MAKE));
+        List.of(JailPathGrant.read(secret), new JailPathGrant(folder, JailPathGrant.Access.MAKE));
 
     assertThat(tries(ProcessJail.system(), grants))
         .containsExactly("did", "did", "did", "could not", "could not", "could not");
@@ -75,7 +72,7 @@ class OuterWallTest {
       for (Future<List<String>> each : virtual.invokeAll(Collections.nCopies(2 * cores(), start))) {
         assertThat(each.get()).containsOnly("could not");
       }
-      Callable<String> read = () -> Files.readString(Path.of("/etc/passwd"));
+      Callable<String> read = () -> Files.readString(secret);
       for (Future<String> each : virtual.invokeAll(Collections.nCopies(8 * cores(), read))) {
         assertThat(each.get()).isNotEmpty();
       }
@@ -98,7 +95,7 @@ class OuterWallTest {
               "-cp",
               classes.toString(),
               Outsider.class.getName(),
-              "/etc/passwd",
+              secret.toString(),
               folder.resolve("out").toString(),
               "/bin/true",
               String.valueOf(open.getLocalPort()));

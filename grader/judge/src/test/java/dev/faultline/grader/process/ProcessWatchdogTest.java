@@ -7,6 +7,7 @@ import dev.faultline.runner.IpcFrame;
 import java.time.Duration;
 import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// is told from who never got it, since the one may be a learner's fault, and the other never is.
 @DisabledOnOs(OS.WINDOWS)
 @Timeout(50) // Less than the last bound of the watchdog, which nothing here may have to wait for.
+@Tag("slow")
 class ProcessWatchdogTest {
 
   private static final Duration LIMIT = Duration.ofMillis(200);

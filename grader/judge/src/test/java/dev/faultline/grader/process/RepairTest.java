@@ -1,86 +1,65 @@
 package dev.faultline.grader.process;
 
+import static dev.faultline.grader.process.ProcessFixtures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.consensus.api.Acceptor;
 import dev.faultline.grader.compile.Compiled;
-import dev.faultline.grader.shadow.Archive;
 import dev.faultline.runner.GradingJob;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /// A process that dies is replaced, though nobody asks for one.
+@Tag("integration")
 class RepairTest {
 
-  /// What is waited for comes when the machine has time for it.
-  private static final Duration LIMIT = Duration.ofSeconds(60);
-
-  private static final ProcessTimeouts LIMITS = new ProcessTimeouts(LIMIT, LIMIT, LIMIT);
-
-  private ScheduledExecutorService clock;
-  private ProcessEnvironment surroundings;
-
-  @BeforeEach
-  void open() {
-    clock = ProcessEnvironment.clock("clock");
-    surroundings = new ProcessEnvironment(ProcessJail.system(), clock, Optional.empty());
-  }
-
-  @AfterEach
-  void close() {
-    clock.shutdownNow();
-  }
+  private final RecordingJail jail = new RecordingJail();
 
   @Test
   void runnerThatIsKilledWhileItWaitsIsReplaced() throws Exception {
-    Set<Long> others = processes("RunnerMain");
-    try (RunnerPool runners = new RunnerPool(surroundings, Archive.FILE, 2, LIMITS)) {
-      await(LIMIT, () -> runners.ready() == 2);
-      Set<Long> before = mine("RunnerMain", others);
 
-      kill(before.iterator().next());
+    try (RunnerPool runners = ProcessFixtures.runners(jail, 2)) {
+      await(() -> runners.ready() == 2);
+      List<ProcessHandle> before = jail.alive("runner");
 
-      await(LIMIT, () -> newOnes("RunnerMain", others, before).size() == 1);
-      await(LIMIT, () -> runners.ready() == 2);
-      assertThat(newOnes("RunnerMain", others, before)).hasSize(1);
+      before.getFirst().destroyForcibly();
+
+      await(() -> newOnes("runner", before).size() == 1);
+      await(() -> runners.ready() == 2);
+      assertThat(newOnes("runner", before)).hasSize(1);
     }
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
   void runnerThatIsStoppedWhileItWaitsIsReplaced() throws Exception {
-    Set<Long> others = processes("RunnerMain");
-    try (RunnerPool runners = new RunnerPool(surroundings, Archive.FILE, 1, LIMITS)) {
-      await(LIMIT, () -> runners.ready() == 1);
-      Set<Long> before = mine("RunnerMain", others);
 
-      new ProcessBuilder("kill", "-STOP", before.iterator().next().toString()).start().waitFor();
+    try (RunnerPool runners = ProcessFixtures.runners(jail, 1)) {
+      await(() -> runners.ready() == 1);
+      List<ProcessHandle> before = jail.alive("runner");
 
-      await(LIMIT, () -> newOnes("RunnerMain", others, before).size() == 1);
+      new ProcessBuilder("kill", "-STOP", String.valueOf(before.getFirst().pid()))
+          .start()
+          .waitFor();
+
+      await(() -> newOnes("runner", before).size() == 1);
     }
   }
 
   /// The job is not over before whoever hears of it lets it go on.
   @Test
   void runnerThatIsKilledAtWorkIsReplacedBeforeTheJobIsOver() throws Exception {
-    Set<Long> others = processes("RunnerMain");
-    try (RunnerPool runners = new RunnerPool(surroundings, Archive.FILE, 1, LIMITS)) {
-      await(LIMIT, () -> runners.ready() == 1);
-      Set<Long> before = mine("RunnerMain", others);
+
+    try (RunnerPool runners = ProcessFixtures.runners(jail, 1)) {
+      await(() -> runners.ready() == 1);
+      List<ProcessHandle> before = jail.alive("runner");
       CompletableFuture<Void> begun = new CompletableFuture<>();
       CompletableFuture<Void> goOn = new CompletableFuture<>();
       AtomicReference<Throwable> failure = new AtomicReference<>();
@@ -88,42 +67,42 @@ class RepairTest {
       job.start();
       begun.join();
 
-      kill(before.iterator().next());
+      before.getFirst().destroyForcibly();
 
-      await(LIMIT, () -> newOnes("RunnerMain", others, before).size() == 1);
+      await(() -> newOnes("runner", before).size() == 1);
       goOn.complete(null);
       job.join();
       assertThat(failure.get()).isInstanceOf(ChildProcessException.class);
-      await(LIMIT, () -> runners.ready() == 1);
-      assertThat(newOnes("RunnerMain", others, before)).hasSize(1);
+      await(() -> runners.ready() == 1);
+      assertThat(newOnes("runner", before)).hasSize(1);
     }
   }
 
   @Test
   void compilerThatIsKilledWhileItWaitsIsReplaced() throws Exception {
-    Set<Long> others = processes("CompilerMain");
-    try (CompilerPool compilers = new CompilerPool(surroundings, Archive.FILE, 2, LIMITS)) {
-      await(LIMIT, () -> compilers.ready() == 2);
-      Set<Long> before = mine("CompilerMain", others);
 
-      before.forEach(RepairTest::kill);
+    try (CompilerPool compilers = ProcessFixtures.compilers(jail, 2)) {
+      await(() -> compilers.ready() == 2);
+      List<ProcessHandle> before = jail.alive("compiler");
 
-      await(LIMIT, () -> newOnes("CompilerMain", others, before).size() == 2);
-      await(LIMIT, () -> compilers.ready() == 2);
+      before.forEach(ProcessHandle::destroyForcibly);
+
+      await(() -> newOnes("compiler", before).size() == 2);
+      await(() -> compilers.ready() == 2);
     }
   }
 
   @Test
   void closedRunnersStayAway() throws Exception {
-    Set<Long> others = processes("RunnerMain");
-    RunnerPool runners = new RunnerPool(surroundings, Archive.FILE, 2, LIMITS);
-    await(LIMIT, () -> runners.ready() == 2);
+
+    RunnerPool runners = ProcessFixtures.runners(jail, 2);
+    await(() -> runners.ready() == 2);
 
     runners.close();
 
-    await(LIMIT, () -> mine("RunnerMain", others).isEmpty());
+    await(() -> jail.alive("runner").isEmpty());
     LockSupport.parkNanos(PrestartedProcesses.PAUSE.toNanos());
-    assertThat(mine("RunnerMain", others)).isEmpty();
+    assertThat(jail.alive("runner")).isEmpty();
   }
 
   private static void run(
@@ -180,35 +159,7 @@ class RepairTest {
         false);
   }
 
-  private static Set<Long> processes(String main) {
-    return ProcessHandle.current()
-        .children()
-        .filter(child -> child.info().commandLine().orElse("").contains(main))
-        .map(ProcessHandle::pid)
-        .collect(Collectors.toSet());
-  }
-
-  private static Set<Long> mine(String main, Set<Long> others) {
-    Set<Long> all = processes(main);
-    all.removeAll(others);
-    return all;
-  }
-
-  private static Set<Long> newOnes(String main, Set<Long> others, Set<Long> before) {
-    Set<Long> all = mine(main, others);
-    all.removeAll(before);
-    return all;
-  }
-
-  private static void kill(long pid) {
-    ProcessHandle.of(pid).ifPresent(ProcessHandle::destroyForcibly);
-  }
-
-  private static void await(Duration limit, BooleanSupplier holds) {
-    long deadline = System.nanoTime() + limit.toNanos();
-    while (!holds.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("within " + limit).isLessThan(deadline);
-      LockSupport.parkNanos(5_000_000);
-    }
+  private List<ProcessHandle> newOnes(String program, List<ProcessHandle> before) {
+    return jail.alive(program).stream().filter(process -> !before.contains(process)).toList();
   }
 }

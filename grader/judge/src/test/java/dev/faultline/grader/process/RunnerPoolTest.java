@@ -4,39 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.consensus.api.Acceptor;
 import dev.faultline.grader.compile.Compiled;
-import dev.faultline.grader.shadow.Archive;
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.GradingJob;
 import dev.faultline.runner.RunnerReport;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runners, asked for what the verifier would never let through.
+@Tag("slow")
 class RunnerPoolTest {
 
-  private static ScheduledExecutorService clock;
   private static RunnerPool runners;
 
   @BeforeAll
   static void start() {
-    clock = ProcessEnvironment.clock("clock");
-    Duration limit = Duration.ofSeconds(30);
-    ProcessTimeouts limits = new ProcessTimeouts(limit, limit, limit);
-    ProcessEnvironment surroundings =
-        new ProcessEnvironment(ProcessJail.system(), clock, Optional.empty());
-    runners = new RunnerPool(surroundings, Archive.FILE, 1, limits);
+    runners = ProcessFixtures.runners(ProcessJail.system(), 1);
   }
 
   @AfterAll
   static void stop() {
     runners.close();
-    clock.shutdownNow();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.faultline.grader.process;
 
+import static dev.faultline.grader.process.ProcessFixtures.HANG_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.consensus.api.Acceptor;
@@ -7,20 +8,21 @@ import dev.faultline.grader.compile.Compiled;
 import dev.faultline.grader.shadow.Archive;
 import dev.faultline.runner.GradingJob;
 import dev.faultline.runner.IpcFrame;
-import dev.faultline.runner.RunnerMain;
 import dev.faultline.runner.RunnerReport;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A runner warms up only as far as it is allowed to.
+@Tag("slow")
 class RunnerWarmupsTest {
 
   private static final String IDLE =
@@ -44,30 +46,23 @@ class RunnerWarmupsTest {
           true,
           true);
 
-  private final ScheduledExecutorService clock = ProcessEnvironment.clock("clock");
-  private final RunnerWarmups rehearsals = new RunnerWarmups(Duration.ofSeconds(60));
+  /// A clock that advances only during pauses.
+  private final AtomicLong pausedNanos = new AtomicLong();
+
+  private final RunnerWarmups rehearsals =
+      new RunnerWarmups(HANG_TIMEOUT, pausedNanos::get, pausedNanos::addAndGet);
   private final AtomicInteger looks = new AtomicInteger();
   private ChildProcess runner;
 
   @BeforeEach
   void start() throws ChildProcessException {
-    ProcessEnvironment surroundings =
-        new ProcessEnvironment(ProcessJail.system(), clock, Optional.empty());
-    runner =
-        new JvmCommand(
-                "runner",
-                surroundings,
-                RunnerJvmOptions.ALL,
-                ChildProcessClassPath.ofRunner(Archive.FILE),
-                RunnerMain.class)
-            .start();
+    runner = ProcessFixtures.runnerCommand(ProcessJail.system(), RunnerJvmOptions.ALL).start();
     rehearsals.turnTo(JOB);
   }
 
   @AfterEach
   void end() {
     runner.close();
-    clock.shutdownNow();
   }
 
   /// Without a pause it would be over after a few questions.
@@ -79,7 +74,7 @@ class RunnerWarmupsTest {
     assertThat(looks).hasValue(40);
     RunnerReport last =
         runner.within(
-            Duration.ofSeconds(60),
+            HANG_TIMEOUT,
             child -> RunnerPool.exchange(child, new RunnerPool.Work(JOB, 1, _ -> {})));
     assertThat(last).isEqualTo(new RunnerReport.Done());
   }
@@ -87,30 +82,28 @@ class RunnerWarmupsTest {
   /// Nothing but its patience ends the pause.
   @Test
   void patientRunnerStandsStillForAVerdictButNotForEver() {
-    Duration limit = Duration.ofMillis(700);
-    ProcessTimeouts limits = new ProcessTimeouts(Duration.ofSeconds(60), limit, limit);
-    ProcessEnvironment surroundings =
-        new ProcessEnvironment(ProcessJail.system(), clock, Optional.empty());
+    ProcessTimeouts limits = ProcessFixtures.TIMEOUTS;
+    ProcessEnvironment surroundings = ProcessFixtures.environment(ProcessJail.system());
     List<RunnerReport> heard = new ArrayList<>();
 
     try (LowPriorityRunners patient =
         new LowPriorityRunners(surroundings, Archive.FILE, limits, rehearsals)) {
       Duration took =
-          rehearsals.pausedFor(() -> timed(patient, new RunnerPool.Work(JOB, 100, heard::add)));
+          rehearsals.pausedFor(() -> timed(patient, new RunnerPool.Work(JOB, 1, heard::add)));
 
-      assertThat(took).isGreaterThanOrEqualTo(limit.multipliedBy(3));
+      assertThat(took).isEqualTo(limits.run().multipliedBy(3));
     }
     assertThat(heard).last().isEqualTo(new RunnerReport.Done());
   }
 
-  private static Duration timed(LowPriorityRunners patient, RunnerPool.Work work) {
-    long before = System.nanoTime();
+  private Duration timed(LowPriorityRunners patient, RunnerPool.Work work) {
+
     try {
       patient.run(work);
     } catch (ChildProcessException e) {
       throw new AssertionError(e);
     }
-    return Duration.ofNanos(System.nanoTime() - before);
+    return Duration.ofNanos(pausedNanos.get());
   }
 
   @Test

@@ -11,22 +11,20 @@ import dev.faultline.grader.shadow.Archive;
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.GradingJob;
 import dev.faultline.runner.RunnerReport;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Digests, steps and events are the same whatever the virtual machine does with the code: however
 /// it is compiled, collected, and given memory.
+@Tag("slow")
 class VirtualMachineTest {
 
   /// A right acceptor that lets whatever could differ leak into its messages' company: the order of
@@ -93,13 +91,17 @@ class VirtualMachineTest {
   private static final List<String> FAMILIES =
       List.of("calm", "lossy", "duel", "late", "crash", "crash-at-io", "minority");
 
-  private static ScheduledExecutorService clock;
+  private static final int SEEDS = 25;
+
+  /// The JIT compilers need all seeds to become active; the interpreter does not, and is slow.
+  private static final int INTERPRETED_SEEDS = Boolean.getBoolean("faultline.full") ? SEEDS : 3;
+
   private static List<CompiledClassFile> classes;
   private static List<RunnerReport> usual;
 
   @BeforeAll
   static void start() throws Exception {
-    clock = ProcessEnvironment.clock("clock");
+
     CompileRequest request =
         new CompileRequest(
             "MyAcceptor",
@@ -108,12 +110,7 @@ class VirtualMachineTest {
     CompileReply reply = new CompilePipeline(Archive.SHADOWS).handle(request);
     assertThat(reply).isInstanceOf(CompileReply.Compiled.class);
     classes = ((CompileReply.Compiled) reply).classes();
-    usual = run(RunnerJvmOptions.ALL);
-  }
-
-  @AfterAll
-  static void stop() {
-    clock.shutdownNow();
+    usual = run(RunnerJvmOptions.ALL, SEEDS);
   }
 
   @ParameterizedTest
@@ -127,8 +124,12 @@ class VirtualMachineTest {
         "-XX:+TieredCompilation -XX:+UseParallelGC -XX:-UseCompressedOops -XX:hashCode=0",
         "-Xint -XX:+UseG1GC -Xmx1g -XX:+UnlockExperimentalVMOptions -XX:hashCode=3"
       })
+  @Tag("integration")
   void digestsAreThoseOfTheUsualMachine(String flags) throws Exception {
-    assertThat(run(with(flags))).isEqualTo(usual);
+    int seeds = flags.contains("-Xint") ? INTERPRETED_SEEDS : SEEDS;
+    List<RunnerReport> expected = seeds == SEEDS ? usual : run(RunnerJvmOptions.ALL, seeds);
+
+    assertThat(run(with(flags), seeds)).isEqualTo(expected);
   }
 
   @Test
@@ -168,31 +169,25 @@ class VirtualMachineTest {
   }
 
   /// The reports of all families and the last one.
-  private static List<RunnerReport> run(List<String> options) throws Exception {
-    Duration limit = Duration.ofSeconds(60);
-    ProcessEnvironment surroundings =
-        new ProcessEnvironment(ProcessJail.NONE, clock, Optional.empty());
-    List<Long> seeds = LongStream.range(0, 25).boxed().toList();
+  private static List<RunnerReport> run(List<String> options, int seedCount) throws Exception {
+    List<Long> seeds = LongStream.range(0, seedCount).boxed().toList();
     List<GradingJob.Family> families =
         FAMILIES.stream().map(family -> new GradingJob.Family(family, seeds, List.of())).toList();
     GradingJob job =
         new GradingJob(
             "consensus", "acceptor", "MyAcceptor", classes, families, 400_000, true, true);
     List<RunnerReport> reports = new ArrayList<>();
-    try (RunnerPool runners =
-        new RunnerPool(
-            surroundings, Archive.FILE, 1, new ProcessTimeouts(limit, limit, limit), options)) {
-      runners.run(
-          List.of(
-              new RunnerPool.Work(
-                  job,
-                  1,
-                  report -> {
-                    if (!(report instanceof RunnerReport.Progress)) {
-                      reports.add(report);
-                    }
-                  })));
+    JvmCommand command = ProcessFixtures.runnerCommand(ProcessJail.NONE, options);
+    try (ChildProcess child = command.start()) {
+      child.within(
+          ProcessFixtures.HANG_TIMEOUT,
+          runner -> {
+            runner.send(RunnerWarmups.NONE);
+            command.becomeReady(runner);
+            return RunnerPool.exchange(runner, new RunnerPool.Work(job, 1, reports::add));
+          });
     }
+    reports.removeIf(RunnerReport.Progress.class::isInstance);
     assertThat(reports.getLast()).isEqualTo(new RunnerReport.Done());
     return reports;
   }

@@ -1,10 +1,11 @@
 package dev.faultline.grader.process;
 
+import static dev.faultline.grader.process.ProcessFixtures.HANG_TIMEOUT;
+import static dev.faultline.grader.process.ProcessFixtures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.consensus.api.Acceptor;
 import dev.faultline.grader.compile.Compiled;
-import dev.faultline.grader.shadow.Archive;
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.GradingJob;
 import dev.faultline.runner.RunnerReport;
@@ -13,24 +14,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A runner that is kept serves the same learner again, and nobody else. The code that is run here
 /// is such as the verifier would never let through.
+@Tag("slow")
 class WarmRunnerCacheTest {
-
-  /// What is waited for comes when the machine has time for it.
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private static final UUID ANN = new UUID(0, 1);
   private static final UUID BEN = new UUID(0, 2);
@@ -45,17 +39,7 @@ class WarmRunnerCacheTest {
           """,
           "if (LOADS > 1) throw new IllegalStateException();");
 
-  private ScheduledExecutorService clock;
-
-  @BeforeEach
-  void open() {
-    clock = ProcessEnvironment.clock("clock");
-  }
-
-  @AfterEach
-  void close() {
-    clock.shutdownNow();
-  }
+  private final RecordingJail jail = new RecordingJail();
 
   @Test
   void processThatHasServedSomebodyServesNobodyElse() throws Exception {
@@ -95,16 +79,12 @@ class WarmRunnerCacheTest {
             + " static final Object KEPT;",
         "static { new Thread(java.util.concurrent.locks.LockSupport::park).start(); }"
       })
+  @Tag("integration")
   void processThatIsNotAsItWasIsNotUsedAgain(String members) throws Exception {
-    Set<ProcessHandle> others = ProcessHandle.current().children().collect(Collectors.toSet());
+
     try (RunnerPool runners = runners()) {
       await(() -> runners.ready() == 1);
-      ProcessHandle used =
-          ProcessHandle.current()
-              .children()
-              .filter(child -> !others.contains(child))
-              .findAny()
-              .orElseThrow();
+      ProcessHandle used = jail.alive("runner").getFirst();
 
       run(runners, ANN, acceptor(members, ""));
 
@@ -200,20 +180,19 @@ class WarmRunnerCacheTest {
   }
 
   private RunnerPool runners() {
-    ProcessEnvironment surroundings =
-        new ProcessEnvironment(ProcessJail.system(), clock, Optional.empty());
-    return new RunnerPool(surroundings, Archive.FILE, 1, new ProcessTimeouts(LIMIT, LIMIT, LIMIT));
+    return ProcessFixtures.runners(jail, 1);
   }
 
-  private WarmRunnerCache kept(int most, Duration idle, BooleanSupplier hasRoom) {
+  private static WarmRunnerCache kept(int most, Duration idle, BooleanSupplier hasRoom) {
     WarmRunnerCache.Bounds bounds = new WarmRunnerCache.Bounds(most, 2, idle, hasRoom);
-    return new WarmRunnerCache(bounds, LIMIT, clock, Runnable::run);
+    return new WarmRunnerCache(bounds, HANG_TIMEOUT, ProcessFixtures.CLOCK, Runnable::run);
   }
 
   /// Says READY, without walls, and waits.
-  private ChildProcess likeARunner() throws ChildProcessException {
+  private static ChildProcess likeARunner() throws ChildProcessException {
     String ready = "printf '\\001\\003\\000\\000\\000\\004\\000\\000\\000\\000'; exec sleep 600";
-    return ChildProcess.start(() -> new ProcessBuilder("sh", "-c", ready).start(), clock);
+    return ChildProcess.start(
+        () -> new ProcessBuilder("sh", "-c", ready).start(), ProcessFixtures.CLOCK);
   }
 
   private static RunOutcome outcome(
@@ -252,13 +231,5 @@ class WarmRunnerCacheTest {
         }
         """
             .formatted(members, start));
-  }
-
-  private static void await(BooleanSupplier holds) {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
-    while (!holds.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("within " + LIMIT).isLessThan(deadline);
-      LockSupport.parkNanos(5_000_000);
-    }
   }
 }

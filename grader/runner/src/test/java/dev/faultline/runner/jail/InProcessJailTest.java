@@ -3,6 +3,7 @@ package dev.faultline.runner.jail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.security.auth.module.UnixSystem;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,10 +19,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a process in jail asks the system for is refused in every thread of it.
@@ -29,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
     value = OS.LINUX,
     architectures = "amd64",
     disabledReason = "the jail is made for Linux on x86-64")
+@Tag("slow")
 class InProcessJailTest {
 
   private static final int KILLED_BY_SIGSYS = 128 + 31;
@@ -36,11 +41,11 @@ class InProcessJailTest {
 
   private static final String PACKAGE = "dev/faultline/runner/jail";
 
-  private static long abi;
-
   /// The classes that a process needs, where every user can read them: the folder of the build may
   /// be its owner's alone.
   private static Path classes;
+
+  private long abi;
 
   private record Ended(int exit, List<String> lines) {}
 
@@ -48,6 +53,7 @@ class InProcessJailTest {
   static void copyClasses() throws IOException {
     Set<PosixFilePermission> all = PosixFilePermissions.fromString("rwxr-xr-x");
     classes = Files.createTempDirectory("faultline-jail-");
+    Files.createFile(classes.resolve("file"));
     Path packageFolder = Files.createDirectories(classes.resolve(PACKAGE));
     try (Stream<Path> folders = Files.walk(classes)) {
       for (Path folder : folders.toList()) {
@@ -68,6 +74,12 @@ class InProcessJailTest {
     }
   }
 
+  @BeforeEach
+  void askForLandlock() {
+    abi = LinuxSyscalls.link().call(444, 0, 0, 1);
+    require(abi > 0, "this kernel has no Landlock");
+  }
+
   @AfterAll
   static void deleteClasses() throws IOException {
     try (Stream<Path> files = Files.walk(classes)) {
@@ -75,12 +87,6 @@ class InProcessJailTest {
         Files.delete(file);
       }
     }
-  }
-
-  @BeforeAll
-  static void askForLandlock() {
-    abi = LinuxSyscalls.link().call(444, 0, 0, 1);
-    assumeTrue(abi > 0, "this kernel has no Landlock");
   }
 
   @Test
@@ -96,9 +102,11 @@ class InProcessJailTest {
     assertThat(numbers(helper.lines().get(1))).allMatch(descriptor -> descriptor > 2);
   }
 
-  @ParameterizedTest(name = "{0}")
-  @ValueSource(
-      strings = {
+  /// A refused call changes nothing, so one process makes them all.
+  @Test
+  void callsAreRefused() throws Exception {
+    assertRefused(
+        "RUNNER",
         "2,path,0", // open
         "257,-100,path,0", // openat
         "437,-100,path,0,0", // openat2
@@ -137,9 +145,7 @@ class InProcessJailTest {
         "317,1,1,0", // seccomp
         "222,0,0,0", // timer_create
         "444,0,0,1" // Landlock's own version
-      })
-  void callIsRefused(String call) throws Exception {
-    assertThat(numbers(start(List.of(), "RUNNER", call).lines().get(1))).containsOnly(-1L);
+        );
   }
 
   @Test
@@ -205,23 +211,28 @@ class InProcessJailTest {
     assertThat(start(List.of(), "HELPER", call).exit()).isEqualTo(KILLED_BY_SIGSYS);
   }
 
-  @ParameterizedTest(name = "{0}")
-  @ValueSource(strings = {"41,2,1,0", "56,17,0,0,0,0", "62,parent,0", "234,parent,parent,0"})
-  void callIsRefusedToAHelperToo(String call) throws Exception {
-    assertThat(numbers(start(List.of(), "HELPER", call).lines().get(1))).containsOnly(-1L);
+  @Test
+  void callsAreRefusedToAHelperToo() throws Exception {
+    assertRefused("HELPER", "41,2,1,0", "56,17,0,0,0,0", "62,parent,0", "234,parent,parent,0");
+  }
+
+  /// Only root can change its user or drop capabilities. For other users, every test runs that way.
+  static List<String> launchers() {
+    return new UnixSystem().getUid() == 0
+        ? List.of(
+            "setpriv --reuid 65534 --regid 65534 --clear-groups",
+            "setpriv --bounding-set=-all --inh-caps=-all",
+            "capsh --drop=all --shell=/usr/bin/env --",
+            "unshare -Urn")
+        : List.of("unshare -Urn");
   }
 
   @ParameterizedTest(name = "{0}")
-  @ValueSource(
-      strings = {
-        "setpriv --reuid 65534 --regid 65534 --clear-groups",
-        "setpriv --bounding-set=-all --inh-caps=-all",
-        "capsh --drop=all --shell=/usr/bin/env --",
-        "unshare -Urn"
-      })
+  @MethodSource("launchers")
+  @Tag("integration")
   void wallsStandWhoeverItRunsAs(String launcher) throws Exception {
     List<String> words = List.of(launcher.split(" "));
-    assumeTrue(works(words), "'" + launcher + "' does not run here");
+    require(works(words), "'" + launcher + "' does not run here");
 
     Ended runner = start(words, "RUNNER", "257,-100,path,0");
 
@@ -231,11 +242,29 @@ class InProcessJailTest {
 
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"-XX:+UseG1GC", "-XX:+UseParallelGC", "-XX:+UseZGC", "-Xint"})
+  @Tag("integration")
   void wallsStandWithOtherMachinesToo(String option) throws Exception {
     Ended runner = run(List.of(), option, "RUNNER", "257,-100,path,0");
 
     assertThat(runner.lines().getFirst()).isEqualTo(ALL.formatted(abi));
     assertThat(numbers(runner.lines().get(1))).containsOnly(-1L);
+  }
+
+  private static void assertRefused(String inmate, String... calls) throws Exception {
+    String[] arguments = Stream.concat(Stream.of(inmate), Stream.of(calls)).toArray(String[]::new);
+    List<String> lines = start(List.of(), arguments).lines();
+
+    assertThat(lines).hasSize(1 + calls.length);
+    for (int i = 0; i < calls.length; i++) {
+      assertThat(numbers(lines.get(1 + i))).as(calls[i]).containsOnly(-1L);
+    }
+  }
+
+  /// Skips the test if a prerequisite is missing. In CI the test fails instead.
+  private static void require(boolean isPresent, String otherwise) {
+    boolean isCi = !Set.of("", "false", "0").contains(System.getenv().getOrDefault("CI", ""));
+    assumeTrue(isCi || isPresent, otherwise);
+    assertThat(isPresent).as(otherwise).isTrue();
   }
 
   private static boolean works(List<String> launcher) throws Exception {
@@ -268,6 +297,7 @@ class InProcessJailTest {
             "-XX:-UsePerfData",
             "-XX:-CreateCoredumpOnCrash",
             "--enable-native-access=ALL-UNNAMED",
+            "-Dprisoner.file=" + classes.resolve("file"),
             "-cp",
             classes.toString(),
             Prisoner.class.getName()));

@@ -11,8 +11,8 @@ import java.util.concurrent.Executors;
 /// for, each in a thread that was there before the jail, in the main thread, and in a new one.
 ///
 /// Arguments: `free` or who it is; then a call each, its number and its words with commas between.
-/// The word `path` stands for the address of a file's name, `self` for its number, `parent` for
-/// that of its parent.
+/// The word `path` stands for the address of the file name in the property `prisoner.file`, `self`
+/// for its number, `parent` for that of its parent.
 ///
 /// It prints the layers, then a line of results for each call.
 public final class Prisoner {
@@ -20,7 +20,8 @@ public final class Prisoner {
   private static final int TOO_LATE = 99;
 
   private final LinuxSyscalls calls = LinuxSyscalls.link();
-  private final long path = Arena.global().allocateFrom("/etc/passwd").address();
+  private final long path =
+      Arena.global().allocateFrom(System.getProperty("prisoner.file")).address();
 
   /// Asked for before the jail, where it can be read.
   private final long parent = ProcessHandle.current().parent().orElseThrow().pid();

@@ -2,19 +2,19 @@ package dev.faultline.grader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.grader.process.RecordingJail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// All attacks and harmless programs as one learner's submissions, forwards and backwards: each
-/// gets the verdict of a fresh process, and so does a right strategy before and after it. That
-/// takes minutes, so it is run by name; `docs/security.md` has the command.
-class KeptAttacks {
+/// gets the verdict of a fresh process, and so does a right strategy before and after it.
+@Tag("full")
+class RunnerReuseAttackSuite {
 
   private static final UUID LEARNER = new UUID(0, 1);
   private static final Verdict.Millis NO_TIME = new Verdict.Millis(0, 0, 0);
@@ -43,8 +43,9 @@ class KeptAttacks {
 
   @Test
   void nothingIsLeftInARunnerThatServesAgain() {
+    RecordingJail jail = new RecordingJail();
     try (Deaths deaths = Deaths.heard();
-        Judge judge = Acceptors.judge()) {
+        Judge judge = Judge.start(SharedJudge.options(), jail)) {
       Case right =
           Case.of(judge, "right", Acceptors.submission(Acceptors.RIGHT, Submission.Mode.RUN));
       List<Case> cases = new ArrayList<>();
@@ -57,10 +58,10 @@ class KeptAttacks {
       List<String> differences = new ArrayList<>();
       int servedAgain = 0;
       for (Case next : Stream.concat(cases.stream(), cases.reversed().stream()).toList()) {
-        Set<ProcessHandle> processes = processes();
+        List<ProcessHandle> runners = jail.alive("runner");
         next.differenceWhenKept(judge).ifPresent(differences::add);
         assertThat(right.differenceWhenKept(judge)).as(next.name()).isEmpty();
-        servedAgain += processes().containsAll(processes) ? 1 : 0;
+        servedAgain += jail.alive("runner").containsAll(runners) ? 1 : 0;
         assertThat(Leftovers.since(before)).as(next.name()).isEqualTo(Leftovers.NONE);
       }
 
@@ -70,9 +71,5 @@ class KeptAttacks {
       assertThat(servedAgain).isGreaterThan(Harmless.all().size());
       assertThat(deaths.told()).isEmpty();
     }
-  }
-
-  private static Set<ProcessHandle> processes() {
-    return ProcessHandle.current().children().collect(Collectors.toSet());
   }
 }

@@ -1,0 +1,73 @@
+package dev.faultline.grader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.faultline.grader.process.JailStatus;
+import dev.faultline.grader.process.ProcessFixtures;
+import dev.faultline.grader.process.RecordingJail;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+
+/// The judge that all tests of a JVM share. Tests must not close it, kill its processes, or call
+/// {@link Judge#expect}, which makes every later runner warm up for seconds.
+public final class SharedJudge {
+
+  /// Records the processes of {@link #JUDGE}.
+  static final RecordingJail PROCESSES = new RecordingJail();
+
+  /// It has no effective compile limit: on a slow machine the limit would reject large sources
+  /// before they reach the check under test.
+  static final Judge JUDGE =
+      Judge.start(options().withCompileLimit(ProcessFixtures.HANG_TIMEOUT), PROCESSES);
+
+  private static final UUID LEARNER = new UUID(1, 0);
+
+  private static boolean isTrained;
+
+  static {
+    Runtime.getRuntime().addShutdownHook(new Thread(JUDGE::close));
+    createAotCaches();
+  }
+
+  private SharedJudge() {}
+
+  /// Creates the AOT caches that speed up the start of every runner and compiler.
+  public static synchronized void createAotCaches() {
+    if (!isTrained) {
+      isTrained = true;
+      JUDGE.train(
+          Acceptors.exercise(ExerciseSpec.Reveal.TRACE),
+          List.of(new SourceFile("MyAcceptor.java", Acceptors.RIGHT)));
+    }
+  }
+
+  /// Skips a test of the jail if the system lacks any layer of it. In CI the test fails instead.
+  public static void requireJail() throws InterruptedException {
+    JailStatus jail = JUDGE.walls(ProcessFixtures.HANG_TIMEOUT);
+    assertThat(jail.isKnown()).as("a runner and a compiler have started").isTrue();
+    boolean isCi = !Set.of("", "false", "0").contains(System.getenv().getOrDefault("CI", ""));
+    assumeTrue(isCi || jail.areWhole(), "the jail is unavailable: " + jail.missing());
+    assertThat(jail.missing()).as("missing layers of the jail").isEmpty();
+  }
+
+  /// The server's limits, with the same number of processes on every machine.
+  static JudgeOptions options() {
+    return JudgeOptions.defaults().withCompilers(1).withRunnersAhead(2);
+  }
+
+  /// Grades in a reused runner, which saves starting a JVM.
+  static Verdict inWarmRunner(Submission submission) {
+    return inWarmRunner(submission, Acceptors.SECRET);
+  }
+
+  static Verdict inWarmRunner(Submission submission, GradingSecret secret) {
+    return JUDGE.judge(submission, secret, LEARNER, GradingProgressListener.NONE);
+  }
+
+  /// Grades in a runner that has run no other submission.
+  static Verdict inFreshRunner(Submission submission) {
+    return JUDGE.judge(submission, Acceptors.SECRET, GradingProgressListener.NONE);
+  }
+}

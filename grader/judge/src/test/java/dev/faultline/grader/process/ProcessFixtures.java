@@ -1,0 +1,64 @@
+package dev.faultline.grader.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.grader.JudgeOptions;
+import dev.faultline.grader.SharedJudge;
+import dev.faultline.grader.shadow.Archive;
+import dev.faultline.runner.RunnerMain;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/// Setup for tests that start runners or compilers without a judge.
+public final class ProcessFixtures {
+
+  /// Only a test that hangs reaches this limit. It is shorter than the time for which idle runners
+  /// are kept, so their expiry cannot satisfy a test that waits for a runner to end.
+  public static final Duration HANG_TIMEOUT = Duration.ofMinutes(4);
+
+  public static final ProcessTimeouts TIMEOUTS =
+      new ProcessTimeouts(HANG_TIMEOUT, HANG_TIMEOUT, HANG_TIMEOUT);
+
+  static final ScheduledExecutorService CLOCK = ProcessEnvironment.clock("test-clock");
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+  private ProcessFixtures() {}
+
+  /// An environment whose processes start from the shared judge's AOT caches.
+  public static ProcessEnvironment environment(ProcessJail jail) {
+    SharedJudge.createAotCaches();
+    return new ProcessEnvironment(jail, CLOCK, JudgeOptions.defaults().cacheFolder());
+  }
+
+  public static RunnerPool runners(ProcessJail jail, int count) {
+    return new RunnerPool(environment(jail), Archive.FILE, count, TIMEOUTS);
+  }
+
+  public static CompilerPool compilers(ProcessJail jail, int count) {
+    return new CompilerPool(environment(jail), Archive.FILE, count, TIMEOUTS);
+  }
+
+  static JvmCommand runnerCommand(ProcessJail jail, List<String> options) {
+    return new JvmCommand(
+        "runner",
+        environment(jail),
+        options,
+        ChildProcessClassPath.ofRunner(Archive.FILE),
+        RunnerMain.class);
+  }
+
+  /// Polls until `condition` holds.
+  public static void await(BooleanSupplier condition) {
+    long start = System.nanoTime();
+    while (!condition.getAsBoolean()) {
+      assertThat(Duration.ofNanos(System.nanoTime() - start))
+          .as("time waited for a condition")
+          .isLessThan(HANG_TIMEOUT);
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
+    }
+  }
+}
