@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The files that a class was loaded with: those of its jar, or of its folder where it was built
@@ -19,26 +20,31 @@ final class ClasspathEntryReader {
   private ClasspathEntryReader() {}
 
   /// Contents by path, such as `dev/faultline/api/Context.class`.
-  static Map<String, byte[]> of(Class<?> type) {
+  ///
+  /// @param isWanted selects the paths to read
+  static Map<String, byte[]> of(Class<?> type, Predicate<String> isWanted) {
     Path place = placeOf(type);
     try {
       if (Files.isDirectory(place)) {
-        return read(place);
+        return read(place, isWanted);
       }
       try (FileSystem jar = FileSystems.newFileSystem(place)) {
-        return read(jar.getPath("/"));
+        return read(jar.getPath("/"), isWanted);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(place + " cannot be read", e);
     }
   }
 
-  private static Map<String, byte[]> read(Path root) throws IOException {
+  private static Map<String, byte[]> read(Path root, Predicate<String> isWanted)
+      throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
     try (Stream<Path> walk = Files.walk(root)) {
       for (Path file : walk.filter(Files::isRegularFile).toList()) {
         String path = root.relativize(file).toString().replace('\\', '/');
-        files.put(path, Files.readAllBytes(file));
+        if (isWanted.test(path)) {
+          files.put(path, Files.readAllBytes(file));
+        }
       }
     }
     return files;

@@ -33,8 +33,10 @@ record EngineJars(byte[] api, byte[] apiSources, byte[] simulator) {
   /// @param engine name of the engine, of the form `[a-z]+`
   /// @param role the role that the learner implements
   static EngineJars of(String engine, String role) {
-    Map<String, byte[]> files = ClasspathEntryReader.of(Engine.class);
     String home = ENGINES + engine + "/";
+    Map<String, byte[]> files =
+        ClasspathEntryReader.of(
+            Engine.class, path -> path.contains(home) || !path.contains(ENGINES));
     List<String> api = List.of("dev/faultline/api/", home + "api/");
     List<String> simulator = List.of("dev/faultline/sim/", "dev/faultline/check/", home);
     Set<String> answers = new HashSet<>(answers(engine, files));
