@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `grade-all` on the downloads of learning platforms. Only the first test has anything to judge.
+@Tag("slow")
 class ClassDownloadTest {
 
   private static final Path REFERENCE =

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+@Tag("slow")
 class CommandTest {
 
   private static final Path CONTENT = Path.of("..", "content");
@@ -140,6 +142,7 @@ class CommandTest {
   }
 
   @Test
+  @Tag("integration")
   void fileIsReadInWhateverLettersItWasSavedAndOutOfAZipFile() throws Exception {
     String source = Files.readString(ACCEPTOR.resolve("Reference.java")) + "// 完成\n";
     byte[] chinese = source.getBytes(Charset.forName("GB18030"));

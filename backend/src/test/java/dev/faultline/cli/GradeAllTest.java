@@ -2,14 +2,13 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.ContentFolders;
-import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.exercise.upload.Bundle;
 import dev.faultline.exercise.upload.StudentSubmission;
 import dev.faultline.exercise.upload.SubmissionReader;
 import dev.faultline.exercise.upload.SubmittedFileOrFolder;
+import dev.faultline.server.TestServer;
 import dev.faultline.tidy.Shipped;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,11 +20,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class GradeAllTest {
 
   private static final Path ACCEPTOR =
@@ -41,6 +42,7 @@ class GradeAllTest {
   @TempDir private Path elsewhere;
 
   @Test
+  @Tag("integration")
   void everySubmissionHasALineWhateverIsInIt() throws Exception {
     Path table = elsewhere.resolve("out.csv");
     copy("Reference.java", folder.resolve("zoë.java"));
@@ -87,6 +89,7 @@ class GradeAllTest {
   }
 
   @Test
+  @Tag("integration")
   void workOfAClassIsReadAsItsPeopleSavedIt() throws Exception {
     String answer = Files.readString(COFFEE.resolve("Reference.java")) + "// 完成\n";
     Path zip = folder.resolve("class.zip");
@@ -149,10 +152,7 @@ class GradeAllTest {
     List<StudentSubmission> people =
         ((SubmittedFileOrFolder.Folder) SubmissionReader.read(folder))
             .items().stream().map(StudentSubmission::of).toList();
-    Exercise exercise =
-        CourseCatalogue.load(ContentFolders.only(Path.of("..", "content")))
-            .exercise("paxos/acceptor")
-            .orElseThrow();
+    Exercise exercise = TestServer.catalogue().exercise("paxos/acceptor").orElseThrow();
     CommandOutput console =
         new CommandOutput(new PrintStream(out, true), new PrintStream(err, true));
 

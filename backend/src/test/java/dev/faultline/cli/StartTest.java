@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,7 @@ class StartTest {
   }
 
   @Test
+  @Tag("integration")
   void brokenDatabaseIsOneLineOfTheWholeProcess() throws Exception {
     Files.writeString(folder.resolve("faultline.mv.db"), "no database");
 

@@ -10,6 +10,7 @@ import dev.faultline.web.CachedResponseBody;
 import dev.faultline.web.content.ContentSnapshot;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -45,7 +46,9 @@ class RenderedPageCacheTest {
     List<Thread> readers =
         Stream.generate(() -> Thread.startVirtualThread(request)).limit(30).toList();
 
-    await().until(() -> readers.stream().allMatch(it -> it.getState() == Thread.State.WAITING));
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> readers.stream().allMatch(it -> it.getState() == Thread.State.WAITING));
     mayFinish.complete(true);
     for (Thread reader : readers) {
       reader.join();

@@ -1,5 +1,6 @@
 package dev.faultline.server;
 
+import static dev.faultline.server.TextOrder.inOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.submission.grading.BackgroundExerciseValidator;
@@ -39,7 +40,7 @@ class AuthoringTest {
   @Test
   void ownLessonsStandBehindTheBuiltInOnes() {
     try (TestServer server = start()) {
-      assertThat(page(server, "/en/")).containsSubsequence("Paxos", "Week one", "My lesson");
+      assertThat(page(server, "/en/")).has(inOrder("Paxos", "Week one", "My lesson"));
       assertThat(page(server, LESSON)).contains("The first text.");
     }
   }

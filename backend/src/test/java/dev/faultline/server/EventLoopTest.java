@@ -3,18 +3,14 @@ package dev.faultline.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Path;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 @Tag("slow")
 class EventLoopTest {
-
-  @TempDir private Path data;
 
   @Test
   void threadThatMustNotWaitGetsNoConnection() {

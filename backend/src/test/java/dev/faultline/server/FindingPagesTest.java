@@ -1,5 +1,6 @@
 package dev.faultline.server;
 
+import static dev.faultline.server.TextOrder.inOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -54,8 +55,8 @@ class FindingPagesTest {
   @Test
   void glossaryLeadsToTheSectionsThatUseATerm() {
     assertThat(get("/en/glossary"))
-        .containsSubsequence(
-            "<div id=\"livelock\">", "活锁", "<a href=\"/en/lessons/paxos#duel\">Paxos</a>");
+        .has(
+            inOrder("<div id=\"livelock\">", "活锁", "<a href=\"/en/lessons/paxos#duel\">Paxos</a>"));
     assertThat(get("/en/lessons/paxos"))
         .contains("<a class=\"term\" href=\"/en/glossary#livelock\"");
   }
@@ -63,8 +64,9 @@ class FindingPagesTest {
   @Test
   void glossaryHasAnIndexAndNamesTheExplainingLessonFirst() {
     assertThat(get("/zh/glossary"))
-        .containsSubsequence(
-            "href=\"#Letter-N\"", "id=\"Letter-N\"", "id=\"split-brain\"", "id=\"Letter-P\"");
+        .has(
+            inOrder(
+                "href=\"#Letter-N\"", "id=\"Letter-N\"", "id=\"split-brain\"", "id=\"Letter-P\""));
     assertThat(get("/en/glossary"))
         .containsPattern(
             "(?s)id=\"linearizability\".*?In lessons:</span> <a href=\"/en/lessons/cap#");

@@ -1,5 +1,6 @@
 package dev.faultline.server;
 
+import static dev.faultline.server.TextOrder.inOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.sim.Engines;
@@ -21,10 +22,10 @@ class PanelReachTest extends WithServer {
   void cutsComeFirstWhereTheyAreWhatTheRoleIsAbout() {
     assertThat(opened("consensus/cap-both"))
         .containsOnlyOnce("value=\"cut\"")
-        .containsSubsequence("value=\"cut\"", "class=\"under-way\"");
+        .has(inOrder("value=\"cut\"", "class=\"under-way\""));
     assertThat(opened("consensus/duel"))
         .containsOnlyOnce("value=\"cut\"")
-        .containsSubsequence("class=\"under-way\"", "value=\"cut\"");
+        .has(inOrder("class=\"under-way\"", "value=\"cut\""));
   }
 
   @Test

@@ -13,13 +13,16 @@ import dev.faultline.tidy.Tree;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -126,7 +129,7 @@ class ProjectDownloadTest {
   void visibleSeedsAreThereAndHiddenOnesAreNot() {
     DownloadedProject project = plain("en");
     String test = project.text("src/test/java/VisibleScenariosTest.java");
-    List<String> files = project.files().values().stream().map(ProjectDownloadTest::latin).toList();
+    Set<Long> hidden = new HashSet<>();
     int visible = 0;
     for (ScenarioFamilySpec family : exercise.spec().families()) {
       for (long seed : seeds(GradingSecret.PUBLIC, family, family.visibleRuns())) {
@@ -135,11 +138,14 @@ class ProjectDownloadTest {
       }
       for (long seed : seeds(secret, family, family.hiddenRuns())) {
         assertThat(test).doesNotContain("%016x".formatted(seed), Long.toString(seed));
-        assertThat(files).noneMatch(file -> file.contains(octets(seed, ByteOrder.BIG_ENDIAN)));
-        assertThat(files).noneMatch(file -> file.contains(octets(seed, ByteOrder.LITTLE_ENDIAN)));
+        hidden.addAll(List.of(seed, Long.reverseBytes(seed)));
       }
     }
     assertThat(test.split("Arguments\\.of\\(", -1)).hasSize(visible + 1);
+    project
+        .files()
+        .forEach((path, bytes) ->
+            assertThat(longsAtEveryOffset(bytes).filter(hidden::contains)).as(path).isEmpty());
   }
 
   @ParameterizedTest
@@ -155,8 +161,9 @@ class ProjectDownloadTest {
             .toList();
 
     assertThat(answers).hasSizeGreaterThan(20);
+    Set<String> distinct = Set.copyOf(answers);
     texts(DownloadedProject.ofExercise(server.browser(), any.id()))
-        .forEach((path, text) -> assertThat(text).as(path).doesNotContain(answers));
+        .forEach((path, text) -> assertThat(text).as(path).doesNotContain(distinct));
   }
 
   /// An editor shows what implements an interface. One side of two-phase commit cannot run without
@@ -246,12 +253,9 @@ class ProjectDownloadTest {
     return from.seeds(exercise.id(), exercise.spec().version(), family.id(), count);
   }
 
-  private static String octets(long seed, ByteOrder order) {
-    return latin(ByteBuffer.allocate(Long.BYTES).order(order).putLong(seed).array());
-  }
-
-  private static String latin(byte[] bytes) {
-    return new String(bytes, StandardCharsets.ISO_8859_1);
+  private static LongStream longsAtEveryOffset(byte[] bytes) {
+    return IntStream.rangeClosed(0, bytes.length - Long.BYTES)
+        .mapToLong(ByteBuffer.wrap(bytes)::getLong);
   }
 
   private static Map<String, String> texts(DownloadedProject project) {

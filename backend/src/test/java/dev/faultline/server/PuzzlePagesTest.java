@@ -217,8 +217,19 @@ class PuzzlePagesTest {
   }
 
   @Test
+  void pagesHoldNeitherTheSourceNorTheShortestSolution() {
+    assertNothingRevealed(List.of(puzzle(ID), puzzle(OTHER)));
+  }
+
+  /// Starts a runner for every puzzle, and for every figure in its lesson.
+  @Test
+  @Tag("integration")
   void noPageOrAnswerHoldsASourceOrAShortestWay() {
-    for (Puzzle puzzle : catalogue.puzzles()) {
+    assertNothingRevealed(catalogue.puzzles());
+  }
+
+  private void assertNothingRevealed(List<Puzzle> puzzles) {
+    for (Puzzle puzzle : puzzles) {
       String lesson = browser.body("/en/lessons/" + puzzle.lessonId());
       String panel = browser.body("/en/explore/" + token(puzzle.id(), List.of()));
 

@@ -13,15 +13,18 @@ import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
+import dev.faultline.server.TestServer;
 import dev.faultline.tidy.Tree;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What `new lesson` and `new exercise` write loads and passes the gate.
+@Tag("slow")
 class ContentScaffoldTest {
 
   private static final Path HOME = Tree.root();
@@ -165,8 +168,9 @@ class ContentScaffoldTest {
   }
 
   @Test
+  @Tag("integration")
   void exercisesOfAKnownAndOfANewRolePassTheGate() throws Exception {
-    List<Exercise> shipped = CourseCatalogue.load(BUILT_IN).exercises();
+    List<Exercise> shipped = TestServer.catalogue().exercises();
     lesson("course/week-one");
     exercise("week-one/copied", shipped);
     exercise("week-one/made", List.of());
@@ -192,7 +196,7 @@ class ContentScaffoldTest {
   @Test
   void puzzleIsAReferenceOfItsLessonSpoilt() throws Exception {
     lesson("course/week-one");
-    exercise("week-one/first", CourseCatalogue.load(BUILT_IN).exercises());
+    exercise("week-one/first", TestServer.catalogue().exercises());
 
     puzzle("week-one/game", Optional.of("first"));
 
@@ -209,7 +213,7 @@ class ContentScaffoldTest {
         .isInstanceOf(ScaffoldException.class)
         .hasMessageContaining("the lesson 'week-one' has none");
 
-    exercise("week-one/first", CourseCatalogue.load(BUILT_IN).exercises());
+    exercise("week-one/first", TestServer.catalogue().exercises());
     assertThatThrownBy(() -> puzzle("week-one/game", Optional.of("last")))
         .isInstanceOf(ScaffoldException.class)
         .hasMessageContaining("it has: first");

@@ -26,6 +26,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What `new engine` writes compiles without a warning, and its own tests pass.
+@Tag("slow")
 class EngineScaffoldTest {
 
   private static final String CLASS_PATH = System.getProperty("java.class.path");
@@ -57,6 +59,7 @@ class EngineScaffoldTest {
   }
 
   @Test
+  @Tag("integration")
   void secondRoleIsFoundWithoutEditingTheEngine() throws Exception {
     new EngineScaffold(home).of("lantern", NAMES).write();
     new EngineScaffold(home).role("lantern", new Names("keeper", "Ask", "Light")).write();
@@ -89,6 +92,7 @@ class EngineScaffoldTest {
   }
 
   @Test
+  @Tag("integration")
   void namesAreOnesOwn() throws Exception {
     Names names = Names.of(Optional.of("asker"), Optional.of("Order,Meal"));
 

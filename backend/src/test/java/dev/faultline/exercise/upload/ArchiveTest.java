@@ -3,13 +3,11 @@ package dev.faultline.exercise.upload;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.ContentException;
-import dev.faultline.content.ContentFolders;
-import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.exercise.upload.UploadReadFailure.Reason;
 import dev.faultline.grader.SourceFile;
+import dev.faultline.server.TestServer;
 import dev.faultline.tidy.Allocation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,6 +21,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Zip files that are unusual, damaged, or built to exhaust the reader.
+@Tag("slow")
 class ArchiveTest {
 
   private static final String ANSWER = "public class MyCall implements RemoteCall { Key key; }";
@@ -43,11 +43,8 @@ class ArchiveTest {
   @TempDir private Path folder;
 
   @BeforeAll
-  static void load() throws ContentException {
-    exercise =
-        CourseCatalogue.load(ContentFolders.only(Path.of("..", "content")))
-            .exercise("hello-fault/coffee")
-            .orElseThrow();
+  static void load() {
+    exercise = TestServer.catalogue().exercise("hello-fault/coffee").orElseThrow();
   }
 
   @ParameterizedTest

@@ -2,13 +2,11 @@ package dev.faultline.exercise.upload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.ContentException;
-import dev.faultline.content.ContentFolders;
-import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.exercise.upload.UploadReadFailure.Reason;
 import dev.faultline.grader.SourceFile;
+import dev.faultline.server.TestServer;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -33,11 +31,8 @@ class SubmissionReaderTest {
   @TempDir private Path folder;
 
   @BeforeAll
-  static void load() throws ContentException {
-    exercise =
-        CourseCatalogue.load(ContentFolders.only(Path.of("..", "content")))
-            .exercise("hello-fault/coffee")
-            .orElseThrow();
+  static void load() {
+    exercise = TestServer.catalogue().exercise("hello-fault/coffee").orElseThrow();
   }
 
   @ParameterizedTest

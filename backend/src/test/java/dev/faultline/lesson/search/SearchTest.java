@@ -2,12 +2,11 @@ package dev.faultline.lesson.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.ContentException;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.GlossaryTerm;
 import dev.faultline.content.Language;
+import dev.faultline.server.TestServer;
 import dev.faultline.tidy.Allocation;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.support.ResourceBundleMessageSource;
 
 /// What people type, and what they look for, in the lessons of this repository.
+@Tag("slow")
 class SearchTest {
 
   private static final Map<Language, SiteSearchIndex> INDEXES = new EnumMap<>(Language.class);
@@ -32,8 +33,8 @@ class SearchTest {
   private static CourseCatalogue catalogue;
 
   @BeforeAll
-  static void read() throws ContentException {
-    catalogue = CourseCatalogue.load(Path.of("../content").toAbsolutePath().normalize());
+  static void read() {
+    catalogue = TestServer.catalogue();
     ResourceBundleMessageSource messages = new ResourceBundleMessageSource();
     messages.setBasenames("i18n/ui", "i18n/web");
     messages.setDefaultEncoding("UTF-8");

@@ -11,9 +11,11 @@ import dev.faultline.redis.RedisClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What a real Redis makes of locks. Nothing here depends on how fast the machine is.
+@Tag("integration")
 class RedisFleetTest {
 
   private static final long FOR_EVER_SO_LONG = 120_000_000;

@@ -19,10 +19,12 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.support.ResourceBundleMessageSource;
 
 /// Pictures of films, whoever made them.
+@Tag("slow")
 class TrafficPanelViewFactoryTest {
 
   private static final TrafficFlowPreset PRESET =

@@ -17,15 +17,28 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Learners' policies that decide who gets in, and strategies that are no policies at all.
+@Tag("slow")
 class AdmittingGuestsTest {
 
-  @TempDir private Path folder;
+  private static final OpenStrategies STRATEGIES = new OpenStrategies();
+
+  /// Shared, so that the built-in policies are replayed once per trace.
+  private static PolicyComparisonResultCache shared;
+
+  @BeforeAll
+  static void createCache(@TempDir Path noTraces) {
+    shared =
+        new PolicyComparisonResultCache(
+            new DownloadedAccessTraces(noTraces), new LearnerCachePolicyRunner(STRATEGIES));
+  }
 
   @Test
   void whoAdmitsEverybodyToAnLruRacesAsLruDoesAndClosesNoGap() {
@@ -102,10 +115,9 @@ class AdmittingGuestsTest {
   }
 
   private CacheComparisonView race(String role, Strategy strategy, NamedAccessTrace trace) {
-    return new PolicyComparisonResultCache(
-            new DownloadedAccessTraces(folder),
-            new LearnerCachePolicyRunner(new OpenStrategies(role, strategy)))
-        .view(CacheComparisonSettings.opening(trace, Set.of()).with("a".repeat(32)), Language.EN);
+    return shared.view(
+        CacheComparisonSettings.opening(trace, Set.of()).with(STRATEGIES.add(role, strategy)),
+        Language.EN);
   }
 
   private static PolicyScoreTableView.Row row(CacheComparisonView race, AccessTraceFamily family) {

@@ -8,10 +8,24 @@ import dev.faultline.runner.SingleRunRequest;
 import dev.faultline.runner.StrategyMeasurementRequest;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.replay.ShareLinkToken;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
-/// Measures a test's own strategy here, without a jail.
-record OpenStrategies(String role, Strategy strategy) implements PanelStrategyRunner {
+/// Measures the tests' own strategies in this process, without a jail.
+final class OpenStrategies implements PanelStrategyRunner {
+
+  private record Registration(String role, Strategy strategy) {}
+
+  private final Map<ShareLinkToken.Whose, Registration> registered = new HashMap<>();
+
+  /// Registers a strategy, and returns the id of its submission.
+  String add(String role, Strategy strategy) {
+    String id = "%032x".formatted(registered.size());
+    registered.put(new ShareLinkToken.Whose.Submission(id), new Registration(role, strategy));
+    return id;
+  }
 
   @Override
   public RunnerReport.Played play(
@@ -23,7 +37,7 @@ record OpenStrategies(String role, Strategy strategy) implements PanelStrategyRu
   public List<Long> measure(
       ShareLinkToken.Whose whose, String engine, StrategyMeasurementRequest measure) {
     try {
-      return new CacheEngine().measure(role, strategy, measure.data());
+      return new CacheEngine().measure(find(whose).role(), find(whose).strategy(), measure.data());
     } catch (AdmissionControlledCache.NotHere _) {
       // As a runner answers.
       return List.of();
@@ -32,6 +46,10 @@ record OpenStrategies(String role, Strategy strategy) implements PanelStrategyRu
 
   @Override
   public String role(ShareLinkToken.Whose whose, String engine) {
-    return role;
+    return find(whose).role();
+  }
+
+  private Registration find(ShareLinkToken.Whose whose) {
+    return Objects.requireNonNull(registered.get(whose));
   }
 }

@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,18 +27,28 @@ import org.springframework.web.util.UriComponentsBuilder;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
 
+@Tag("slow")
 class PolicyComparisonResultCacheTest {
 
+  private static final OpenStrategies STRATEGIES = new OpenStrategies();
+
+  /// Shared, so that the built-in policies are replayed once per trace.
+  private static PolicyComparisonResultCache shared;
+
   @TempDir private Path folder;
+
+  @BeforeAll
+  static void createCache(@TempDir Path noTraces) {
+    shared = races(noTraces);
+  }
 
   @Test
   void optimumComesFirstAndALoopBeatsWhatKeepsTheNewest() {
     CacheComparisonView race =
-        races()
-            .view(
-                new CacheComparisonSettings(
-                    NamedAccessTrace.LOOP, 17, Set.of(BuiltInCachePolicy.LRU), ""),
-                Language.EN);
+        shared.view(
+            new CacheComparisonSettings(
+                NamedAccessTrace.LOOP, 17, Set.of(BuiltInCachePolicy.LRU), ""),
+            Language.EN);
 
     assertThat(race.runners().getFirst().id()).isEqualTo("optimum");
     assertThat(race.runners())
@@ -51,7 +63,7 @@ class PolicyComparisonResultCacheTest {
 
   @Test
   void recordedTraceTakesItsPlaceAsSoonAsItIsThere() throws IOException {
-    PolicyComparisonResultCache races = races();
+    PolicyComparisonResultCache races = races(folder);
     CacheComparisonView before = races.opened(place(NamedAccessTrace.WEB12), Language.ZH);
 
     record("web12", 5_000, i -> i % 50);
@@ -68,9 +80,12 @@ class PolicyComparisonResultCacheTest {
   void learnersPolicyRacesAmongTheOthers() {
     CacheComparisonSettings choice =
         new CacheComparisonSettings(
-            NamedAccessTrace.LOOP, 15, Set.of(BuiltInCachePolicy.LRU), "a".repeat(32));
+            NamedAccessTrace.LOOP,
+            15,
+            Set.of(BuiltInCachePolicy.LRU),
+            STRATEGIES.add("lru", Newest::new));
 
-    CacheComparisonView race = races().view(choice, Language.EN);
+    CacheComparisonView race = shared.view(choice, Language.EN);
 
     assertThat(race.stopped()).isFalse();
     assertThat(race.families()).isNull();
@@ -85,7 +100,7 @@ class PolicyComparisonResultCacheTest {
 
   @Test
   void raceThatNamesNoPolicyDrawsThoseWithoutASketchAndListsAll() {
-    CacheComparisonView race = races().opened(place(NamedAccessTrace.LOOP), Language.EN);
+    CacheComparisonView race = shared.opened(place(NamedAccessTrace.LOOP), Language.EN);
 
     assertThat(race.bySize().lines())
         .extracting(CacheComparisonView.Line::id)
@@ -100,10 +115,9 @@ class PolicyComparisonResultCacheTest {
   @Test
   void lessonChoosesWhoseLinesAreDrawnAtFirst() {
     CacheComparisonView race =
-        races()
-            .opened(
-                place(NamedAccessTrace.LOOP, BuiltInCachePolicy.W_TINYLFU, BuiltInCachePolicy.LRU),
-                Language.EN);
+        shared.opened(
+            place(NamedAccessTrace.LOOP, BuiltInCachePolicy.W_TINYLFU, BuiltInCachePolicy.LRU),
+            Language.EN);
 
     assertThat(race.bySize().lines())
         .extracting(CacheComparisonView.Line::id)
@@ -123,7 +137,7 @@ class PolicyComparisonResultCacheTest {
   void longTraceIsCut() throws IOException {
     record("orm-busy", DownloadedAccessTraces.LONGEST + 7, i -> i % 3);
 
-    assertThat(races().opened(place(NamedAccessTrace.ORM_BUSY), Language.EN).length())
+    assertThat(races(folder).opened(place(NamedAccessTrace.ORM_BUSY), Language.EN).length())
         .isEqualTo("100,000");
   }
 
@@ -167,10 +181,9 @@ class PolicyComparisonResultCacheTest {
     return new LessonBlock.RacePlace(trace, Set.of(shown));
   }
 
-  private PolicyComparisonResultCache races() {
+  private static PolicyComparisonResultCache races(Path folder) {
     return new PolicyComparisonResultCache(
-        new DownloadedAccessTraces(folder),
-        new LearnerCachePolicyRunner(new OpenStrategies("lru", Newest::new)));
+        new DownloadedAccessTraces(folder), new LearnerCachePolicyRunner(STRATEGIES));
   }
 
   private void record(String name, int length, IntUnaryOperator key) throws IOException {

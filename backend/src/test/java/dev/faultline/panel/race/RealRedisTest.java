@@ -12,6 +12,7 @@ import dev.faultline.redis.RedisClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// How what is shown of Redis comes about, on a part of a trace and as fast as can be.
@@ -21,6 +22,7 @@ class RealRedisTest {
   private static final int ROOM = 500;
 
   @Test
+  @Tag("integration")
   void realServerKeepsAboutAsManyKeysAsItHasRoomForAndIsNoBetterThanTheOptimum()
       throws IOException {
     CacheAccessSequence all = SyntheticAccessTraces.of(NamedAccessTrace.ZIPF);

@@ -2,7 +2,6 @@ package dev.faultline.panel.race;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Exercise;
 import dev.faultline.engine.cache.admission.CacheAdmissionRole;
 import dev.faultline.engine.cache.policy.CacheAccessSequence;
@@ -17,13 +16,15 @@ import dev.faultline.grader.Submission;
 import dev.faultline.grader.process.InteractiveRunner;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.runner.StrategyMeasurementRequest;
-import dev.faultline.tidy.Tree;
+import dev.faultline.server.TestServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Whoever has solved an exercise on who is in a cache can let the solution race.
+@Tag("integration")
 class SolvedPoliciesTest {
 
   /// Enough for every structure to be full; a tenth of what races are about.
@@ -39,7 +40,7 @@ class SolvedPoliciesTest {
         CacheTraceReplay.capacities(trace, CacheTraceReplay.SIZES).length * CacheTraceReplay.PARTS;
 
     try (Judge judge = Judge.start(JudgeOptions.defaults().withCompilers(1))) {
-      for (Exercise exercise : CourseCatalogue.load(Tree.root().resolve("content")).exercises()) {
+      for (Exercise exercise : TestServer.catalogue().exercises()) {
         if (PolicyComparisonResultCache.takes(exercise.spec().engine(), exercise.spec().role())) {
           List<SourceFile> strategies = new ArrayList<>(List.of(exercise.reference()));
           strategies.addAll(exercise.right());

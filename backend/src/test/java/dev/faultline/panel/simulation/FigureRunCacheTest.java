@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs of authors' strategies: made once, kept, and no page hangs on one.
+@Tag("slow")
 class FigureRunCacheTest {
 
   private static final FigureRunInputs MAKING =

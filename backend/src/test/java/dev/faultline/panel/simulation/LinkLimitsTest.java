@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What a forged link makes the server allocate: panel tokens, and the scripts of flows.
 /// `-Dlinks.rounds=50` tries more.
+@Tag("slow")
 class LinkLimitsTest {
 
   private static final int ROUNDS = Integer.getInteger("links.rounds", 1);

@@ -38,11 +38,12 @@ final class BadPrograms {
     }
   }
 
-  /// Tells what it reaches.
+  /// Reports its environment, and whether it can read the requested file or load the server.
   public static final class Reaches implements UnaryOperator<byte[]> {
     @Override
     public byte[] apply(byte[] question) {
-      String told = System.getenv() + " " + reads(Path.of("/etc/passwd")) + " " + hasServer();
+      Path file = Path.of(new String(question, StandardCharsets.UTF_8));
+      String told = System.getenv() + " " + reads(file) + " " + hasServer();
       return told.getBytes(StandardCharsets.UTF_8);
     }
 

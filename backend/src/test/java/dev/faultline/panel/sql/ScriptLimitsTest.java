@@ -13,11 +13,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a visitor's SQL makes the server itself allocate. H2 runs in another process.
+@Tag("slow")
 class ScriptLimitsTest {
 
   private static final String SETUP =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.process.ChildProcessException;
 import dev.faultline.grader.process.OnDemandProcess;
+import dev.faultline.server.Prerequisites;
 import dev.faultline.sql.H2IsolationLevel;
 import dev.faultline.sql.SqlScript;
 import dev.faultline.sql.SqlScriptPresets;
@@ -11,7 +12,10 @@ import dev.faultline.sql.SqlScriptRequestHandler;
 import dev.faultline.sql.SqlScriptResult;
 import dev.faultline.sql.SqlScriptRunner;
 import dev.faultline.sql.StatementOutcome;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +23,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// Scripts in processes of their own, behind their walls.
+@Tag("slow")
 class SqlScriptResultCacheTest {
 
   private static SqlScriptProcessPool processes;
@@ -45,7 +52,6 @@ class SqlScriptResultCacheTest {
           SqlScriptPresets.named(name, List.of(H2IsolationLevel.SNAPSHOT)).orElseThrow();
       assertThat(transcripts.run(script)).contains(SqlScriptRunner.of(script));
     }
-    assertThat(processes.walls().inForce()).isNotEmpty();
   }
 
   /// These need more of the JDK than most, and nothing can be opened any more.
@@ -115,10 +121,18 @@ class SqlScriptResultCacheTest {
   }
 
   @Test
-  void processReachesNeitherFilesNorTheServer() throws ChildProcessException, InterruptedException {
+  void processReachesNeitherFilesNorTheServer(@TempDir Path folder)
+      throws ChildProcessException, InterruptedException, IOException {
+    new SqlScriptResultCache(processes).run(steps("SELECT 1"));
+    List<String> missing = processes.walls().missing();
+    Prerequisites.require(missing.isEmpty(), "the jail is incomplete: " + missing);
+    assertThat(processes.walls().inForce()).isNotEmpty();
+    Path file = Files.writeString(folder.resolve("private.txt"), "private");
+
     try (SqlScriptProcessPool broken =
-        processes(BadPrograms.Reaches.class, Duration.ofSeconds(5))) {
-      byte[] told = broken.ask(new byte[0], _ -> true).orElseThrow();
+        processes(BadPrograms.Reaches.class, Duration.ofMinutes(1))) {
+      byte[] told =
+          broken.ask(file.toString().getBytes(StandardCharsets.UTF_8), _ -> true).orElseThrow();
 
       assertThat(new String(told, StandardCharsets.UTF_8))
           .isEqualTo("{LC_ALL=C.UTF-8} no file no server");

@@ -2,10 +2,8 @@ package dev.faultline.submission.grading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.content.ContentException;
-import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Exercise;
-import dev.faultline.tidy.Tree;
+import dev.faultline.server.TestServer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -21,8 +19,8 @@ class WarmupSchedulerTest {
   private final Exercise coffee;
   private final Exercise acceptor;
 
-  WarmupSchedulerTest() throws ContentException {
-    List<Exercise> exercises = CourseCatalogue.load(Tree.root().resolve("content")).exercises();
+  WarmupSchedulerTest() {
+    List<Exercise> exercises = TestServer.catalogue().exercises();
     coffee = exercises.getFirst();
     acceptor = exercises.getLast();
   }
