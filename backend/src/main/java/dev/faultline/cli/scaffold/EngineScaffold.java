@@ -191,6 +191,8 @@ public final class EngineScaffold {
         "./faultline format formats the new files",
         "./faultline test " + engine + " runs the engine's tests",
         "edit the interface in api/, then the scenarios, the monitor and the Plain class; see 'A role' in CONTRIBUTING.md",
+        "after a test run, record the golden digests, which CI requires: cp sandboxes/engines/target/digests/%s.txt sandboxes/engines/src/test/resources/digests/"
+            .formatted(engine),
         "./faultline new exercise LESSON/NAME --engine %s --role %s creates a graded exercise"
             .formatted(engine, names.role()));
   }

@@ -1,6 +1,7 @@
 package dev.faultline.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.EngineNames;
@@ -10,40 +11,30 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Scenario;
+import dev.faultline.sim.SeedCounts;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.adversary.Fuzzable;
 import dev.faultline.sim.adversary.Fuzzer;
-import dev.faultline.sim.kit.RoleDiscovery;
 import dev.faultline.sim.trial.EngineConformance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// What every engine owes, of all that there are.
+/// Checks the texts, the built-in strategies and the golden digests of every engine.
+@Tag("slow")
 class EveryEngineTest {
 
   private static final long STEPS = 100_000_000;
-  private static final int HUNTS = 12;
-  private static final int EVENTS_OF_A_HUNT = 60_000;
-
-  /// `-Dgate.copies=5` proves each so often, to see what more roles would cost.
-  private static final int COPIES = Math.max(1, Integer.getInteger("gate.copies", 1));
-
-  /// The committed results, or for `./faultline test --full` a folder that does not exist.
-  private static final Path KEPT =
-      Path.of(
-          Boolean.getBoolean("faultline.full") ? "target/no-proofs" : "src/test/resources/proofs");
-
-  private static final Path MADE = Path.of("target", "proofs");
+  private static final int SEEDS_PER_FAMILY = SeedCounts.of(5, EngineConformance.SEEDS);
+  private static final int FUZZING_SEEDS = SeedCounts.of(1, 12);
+  private static final int EVENTS_PER_FUZZING_SEED = 60_000;
 
   /// Excuses nothing that the plain strategy does not survive.
   private static final Fuzzer.Runs NOBODY =
@@ -58,60 +49,48 @@ class EveryEngineTest {
   @ParameterizedTest
   @MethodSource("selectedEngines")
   void explainsWhateverHasAName(String name) {
-    assertThat(EngineConformance.ofWords(Engines.named(name))).isEmpty();
+    Engine engine = Engines.named(name);
+
+    assertThat(EngineConformance.ofWords(engine, engine.getClass())).isEmpty();
   }
 
   @ParameterizedTest
   @MethodSource("selectedEngines")
-  void survivesItsFamiliesAndWhateverComesOfItsArenas(String name) throws IOException {
+  void builtInStrategiesPassEveryFamily(String name) {
     Engine engine = Engines.named(name);
     for (Role role : engine.roles()) {
-      String file = name + "-" + role.id() + ".txt";
-      EngineSeedSweep sweep =
-          new EngineSeedSweep(KEPT.resolve(file), MADE.resolve(file), parts(engine, role));
-      String sources =
-          EngineSeedSweep.sourcesOf(
-              Path.of("src", "main"), engine.getClass().getPackageName(), packageOf(engine, role));
-      for (int copy = 0; copy < COPIES; copy++) {
-        assertThat(sweep.complaints(sources, copy)).isEmpty();
+      for (String family : role.families()) {
+        if (!EngineConformance.ofFamily(engine, role.id(), family, SEEDS_PER_FAMILY).isEmpty()) {
+          // A few seeds can trigger too few faults by chance. The sweep includes them, and decides.
+          assertThat(EngineConformance.ofFamily(engine, role.id(), family, EngineConformance.SEEDS))
+              .isEmpty();
+        }
       }
     }
   }
 
-  private static Map<String, Supplier<EngineConformance.Finding>> parts(Engine engine, Role role) {
-    Map<String, Supplier<EngineConformance.Finding>> parts = new LinkedHashMap<>();
-    for (String family : role.families()) {
-      parts.put(
-          role.id() + "/" + family, () -> EngineConformance.ofFamily(engine, role.id(), family));
+  @ParameterizedTest
+  @MethodSource("selectedEngines")
+  void builtInStrategiesSurviveFuzzing(String name) {
+    Engine engine = Engines.named(name);
+    for (Role role : engine.roles()) {
+      if (Fuzzable.arena(engine, role.id()).isPresent()) {
+        IntStream.range(0, FUZZING_SEEDS).forEach(seed -> fuzz(engine, role.id(), seed));
+      }
     }
-    if (Fuzzable.arena(engine, role.id()).isPresent()) {
-      IntStream.range(0, HUNTS)
-          .forEach(seed -> parts.put(role.id() + "#" + seed, () -> hunt(engine, role.id(), seed)));
-    }
-    return parts;
   }
 
-  /// The package that declares `role`. An engine that lists its roles imports them itself.
-  private static String packageOf(Engine engine, Role role) {
-    return RoleDiscovery.providersOf(engine.getClass()).stream()
-        .filter(provider -> provider.definition().id().equals(role.id()))
-        .map(provider -> provider.getClass().getPackageName())
-        .findFirst()
-        .orElse(engine.getClass().getPackageName());
-  }
-
-  private static EngineConformance.Finding hunt(Engine engine, String role, int seed) {
+  private static void fuzz(Engine engine, String role, int seed) {
     Strategy plain = engine.plain(role);
     Fuzzer.Runs runs = (setting, options) -> engine.runIfValid(setting, plain, options);
-    Fuzzer.Found found = new Fuzzer(engine, role, runs, NOBODY, STEPS).hunt(seed, EVENTS_OF_A_HUNT);
-    return new EngineConformance.Finding(
-        found.outcome() instanceof RunOutcome.Passed
-            ? List.of()
-            : List.of("%s, hunt %d: %s in %s".formatted(role, seed, found.outcome(), found.last())),
-        found.digest());
+    Fuzzer.Found found =
+        new Fuzzer(engine, role, runs, NOBODY, STEPS).hunt(seed, EVENTS_PER_FUZZING_SEED);
+    assertThat(found.outcome())
+        .as("%s, seed %d: %s", role, seed, found.last())
+        .isInstanceOf(RunOutcome.Passed.class);
   }
 
-  /// One run of each family. A new engine has none to keep yet.
+  /// One run of each family. Outside CI, a new engine is skipped until its digests are recorded.
   @ParameterizedTest
   @MethodSource("selectedEngines")
   void digestsAreGolden(String name) throws IOException {
@@ -133,10 +112,17 @@ class EveryEngineTest {
     Files.write(made, digests);
     Path kept = Path.of("src/test/resources/digests", name + ".txt");
 
-    if (Files.exists(kept)) {
-      assertThat(kept)
-          .as("where runs change, raise the engine's version; then: cp %s %s", made, kept)
-          .hasSameTextualContentAs(made);
+    String command = "cp sandboxes/engines/%s sandboxes/engines/%s".formatted(made, kept);
+    if (!Files.exists(kept)) {
+      String advice = name + " has no golden digests; record them with: " + command;
+      boolean isCi = !List.of("", "false", "0").contains(System.getenv().getOrDefault("CI", ""));
+      assumeTrue(isCi || engine.version() > 1, advice);
+      throw new AssertionError(advice);
     }
+    assertThat(kept)
+        .as(
+            "if an existing line changed, raise the engine's VERSION and rerun; record with: %s",
+            command)
+        .hasSameTextualContentAs(made);
   }
 }

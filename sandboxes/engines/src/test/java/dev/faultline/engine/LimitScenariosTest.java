@@ -21,11 +21,13 @@ import dev.faultline.sim.replay.ReplayableRun;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every limit scenario is within its task's promises, and the built-in strategy passes it.
+@Tag("slow")
 class LimitScenariosTest {
   /// `-Dlimits.seeds=20` tries more.
   private static final int SEEDS = Integer.getInteger("limits.seeds", 1);

@@ -14,23 +14,26 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
+import dev.faultline.sim.SeedCounts;
 import dev.faultline.sim.flow.FlowEngine;
 import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.sim.replay.ShareLinkToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// What a person may ask for by hand, in every engine.
+@Tag("slow")
 class ManualRequestsTest {
 
   private static final List<Engine> ENGINES =
       EngineNames.all().stream().map(Engines::named).toList();
 
   private static final int MAX_EVENTS = 600;
-  private static final int SEEDS = Boolean.getBoolean("faultline.full") ? 3 : 1;
+  private static final int SEEDS = SeedCounts.of(1, 3);
 
   /// A run that a panel can begin with, and what may be asked for in it.
   record World(Engine engine, ReplayableRun replay, Asking asking) {
@@ -77,7 +80,14 @@ class ManualRequestsTest {
   }
 
   @ParameterizedTest
-  @MethodSource({"presets", "graded"})
+  @MethodSource("graded")
+  @Tag("integration")
+  void offeredRequestsAreHarmlessInGradedRuns(World world) {
+    whatIsOfferedCanBeAskedForTwiceAndDoesNoHarm(world);
+  }
+
+  @ParameterizedTest
+  @MethodSource("presets")
   void whatIsOfferedCanBeAskedForTwiceAndDoesNoHarm(World world) {
     assertThat(world.asking().nodes()).isNotEmpty();
     assertThat(world.asking().wishes()).isNotEmpty();

@@ -18,11 +18,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every role has a validity check, and the plans that the role generates pass it. A check that
 /// rejected generated plans would silently weaken the fuzzer.
+@Tag("slow")
 class PlanValidityTest {
 
   private static final int SEEDS_PER_FAMILY = 20;

@@ -27,11 +27,14 @@ import java.util.TreeSet;
 /// has a text in both languages.
 public final class EngineConformance {
 
-  private static final int SEEDS = 300;
-  private static final int RECORDED_SEEDS = 20;
+  /// The number of seeds per family in a complete check.
+  public static final int SEEDS = 300;
 
-  /// A family of long runs need not make all of them.
-  private static final int MAX_EVENTS = 300_000;
+  /// One in this many seeds is also run with recording, and with fewer requests.
+  private static final int SEEDS_PER_RECORDING = 15;
+
+  /// The event budget per requested seed. A family of long runs gets fewer seeds.
+  private static final long EVENTS_PER_SEED = 1_000;
 
   private static final int MAX_LEFT_OUT = 6;
   private static final RunOptions PLAIN = new RunOptions(100_000_000, false);
@@ -41,11 +44,6 @@ public final class EngineConformance {
   private final Class<? extends Engine> messageOwner;
   private final List<String> complaints = new ArrayList<>();
 
-  /// What came of some runs.
-  ///
-  /// @param digest of all of them, which only who has made them can know
-  public record Finding(List<String> complaints, long digest) {}
-
   private EngineConformance(Engine engine, Class<? extends Engine> messageOwner) {
     this.engine = engine;
     this.messageOwner = messageOwner;
@@ -53,40 +51,34 @@ public final class EngineConformance {
 
   /// What `engine` owes and does not do; nothing when all is well.
   public static List<String> complaints(Engine engine) {
-    return complaints(engine, engine.getClass());
-  }
-
-  /// The same for an engine that wraps a `messageOwner` and uses its message bundles.
-  public static List<String> complaints(Engine engine, Class<? extends Engine> messageOwner) {
-    EngineConformance contract = new EngineConformance(engine, messageOwner);
+    EngineConformance contract = new EngineConformance(engine, engine.getClass());
     for (Role role : engine.roles()) {
-      role.families().forEach(family -> contract.runs(role.id(), family));
+      role.families().forEach(family -> contract.runs(role.id(), family, SEEDS));
     }
     contract.words();
     return contract.complaints;
   }
 
-  /// The part of it that is about the runs of one family.
-  public static Finding ofFamily(Engine engine, String role, String family) {
+  /// The part of it that is about the runs of one family, with the first `seeds` seeds.
+  public static List<String> ofFamily(Engine engine, String role, String family, int seeds) {
     EngineConformance contract = new EngineConformance(engine, engine.getClass());
-    return new Finding(contract.complaints, contract.runs(role, family));
+    contract.runs(role, family, seeds);
+    return contract.complaints;
   }
 
-  /// The part of it that is about words.
-  public static List<String> ofWords(Engine engine) {
-    EngineConformance contract = new EngineConformance(engine, engine.getClass());
+  /// The part of it that is about words, which are in the message bundles of `messageOwner`.
+  public static List<String> ofWords(Engine engine, Class<? extends Engine> messageOwner) {
+    EngineConformance contract = new EngineConformance(engine, messageOwner);
     contract.words();
     return contract.complaints;
   }
 
-  /// @return a digest of them
-  private long runs(String role, String family) {
+  private void runs(String role, String family, int seeds) {
     String what = role + "/" + family;
     int planned = 0;
     int armed = 0;
     long events = 0;
-    long digest = 0;
-    for (int seed = 0; seed < SEEDS && events < MAX_EVENTS; seed++) {
+    for (int seed = 0; seed < seeds && events < seeds * EVENTS_PER_SEED; seed++) {
       Scenario scenario = new Scenario(role, family, seed);
       RunSpec setting =
           new RunSpec(role, family, engine.plan(role, family, seed), RandomSource.ofSeed(seed));
@@ -97,8 +89,7 @@ public final class EngineConformance {
       planned += result.faultsPlanned();
       armed += result.faultsArmed();
       events += result.events();
-      digest = Long.rotateLeft(digest, 1) ^ result.digest();
-      if (seed < RECORDED_SEEDS) {
+      if (seed * SEEDS_PER_RECORDING < seeds) {
         recorded(what, scenario, result.digest());
         smaller(what, scenario);
       }
@@ -106,7 +97,6 @@ public final class EngineConformance {
     if (armed < planned * 9 / 10) {
       complaints.add(what + ": only " + armed + " of " + planned + " faults came to pass");
     }
-    return digest;
   }
 
   private void recorded(String what, Scenario scenario, long digest) {

@@ -20,6 +20,7 @@ import dev.faultline.check.isolation.TransactionHistory.Condition;
 import dev.faultline.check.isolation.TransactionHistory.Order;
 import dev.faultline.check.isolation.TransactionOperation.Abort;
 import dev.faultline.check.isolation.TransactionOperation.Write;
+import dev.faultline.sim.SeedCounts;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /// What must hold between the phenomena of any history.
 class PhenomenonRelationsTest {
 
-  private static final int HISTORIES = 5_000;
+  private static final int HISTORIES = SeedCounts.of(1_000, 5_000);
 
   @Test
   void phenomenaBringOthersAlong() {

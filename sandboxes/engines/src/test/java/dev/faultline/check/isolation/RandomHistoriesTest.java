@@ -2,6 +2,7 @@ package dev.faultline.check.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.sim.SeedCounts;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /// Histories made by chance, judged a second time by other means.
 class RandomHistoriesTest {
 
-  private static final int HISTORIES = 2_500;
+  private static final int HISTORIES = SeedCounts.of(500, 2_500);
 
   @Test
   void everyCycleIsFoundAndNoneIsShorter() {
@@ -58,7 +59,9 @@ class RandomHistoriesTest {
           .isEqualTo(BruteForceAnomalyFinder.in(history));
       found.keySet().forEach(named -> histories.merge(named, 1, Integer::sum));
     }
-    assertThat(histories).hasSize(3).allSatisfy((_, count) -> assertThat(count).isGreaterThan(20));
+    assertThat(histories)
+        .hasSize(3)
+        .allSatisfy((_, count) -> assertThat(count).isGreaterThan(HISTORIES / 125));
   }
 
   @Test
@@ -93,7 +96,7 @@ class RandomHistoriesTest {
           .isEqualTo(expected);
       skewed += expected && !judgement.allows(IsolationLevel.SERIALIZABLE) ? 1 : 0;
     }
-    assertThat(skewed).isGreaterThan(20);
+    assertThat(skewed).isGreaterThan(HISTORIES / 125);
   }
 
   private static int length(AnomalyFinding finding) {

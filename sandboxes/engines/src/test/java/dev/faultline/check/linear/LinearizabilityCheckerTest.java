@@ -9,17 +9,19 @@ import dev.faultline.check.linear.LinearizabilityResult.Unexplained;
 import dev.faultline.check.linear.RegisterAccess.Append;
 import dev.faultline.check.linear.RegisterAccess.Read;
 import dev.faultline.check.linear.RegisterAccess.Write;
+import dev.faultline.sim.SeedCounts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LinearizabilityCheckerTest {
 
-  private static final int HISTORIES = 20_000;
+  private static final int HISTORIES = SeedCounts.of(4_000, 20_000);
   private static final LinearizabilityChecker USUAL = LinearizabilityChecker.USUAL;
 
   @Test
@@ -74,6 +76,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
+  @Tag("integration")
   void millionCallsAreJudgedAndTheLastOneCounts() {
     List<TimedHistoryOperation> history = new ArrayList<>();
     for (int i = 0; i < 1_000_000; i++) {

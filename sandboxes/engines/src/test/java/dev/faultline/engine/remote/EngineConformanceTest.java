@@ -36,8 +36,9 @@ class EngineConformanceTest {
           }
         };
 
-    assertThat(EngineConformance.complaints(engine, RemoteEngine.class))
-        .anyMatch(it -> it.startsWith("call/calm, seed 0: the plain strategy Broken"))
+    assertThat(EngineConformance.ofFamily(engine, "call", "calm", 1))
+        .anyMatch(it -> it.startsWith("call/calm, seed 0: the plain strategy Broken"));
+    assertThat(EngineConformance.ofFamily(engine, "call", "clients", 1))
         .anyMatch(it -> it.startsWith("call/clients, seed 0, where only "));
   }
 
@@ -55,7 +56,7 @@ class EngineConformanceTest {
           }
         };
 
-    assertThat(EngineConformance.complaints(engine, RemoteEngine.class))
+    assertThat(EngineConformance.ofFamily(engine, "call", "calm", EngineConformance.SEEDS))
         .contains("call/calm: only 0 of 300 faults came to pass");
   }
 
@@ -71,7 +72,7 @@ class EngineConformanceTest {
           }
         };
 
-    assertThat(EngineConformance.complaints(engine, RemoteEngine.class))
+    assertThat(EngineConformance.ofWords(engine, RemoteEngine.class))
         .containsExactly(
             "messages_en.properties has no preset.nameless",
             "messages_en.properties has no preset.nameless.about");

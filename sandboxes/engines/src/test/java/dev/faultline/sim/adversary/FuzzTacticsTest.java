@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What each tactic finds by itself.
+@Tag("slow")
 class FuzzTacticsTest {
 
   private static final Engine ENGINE = Engines.named("consensus");
@@ -52,6 +54,7 @@ class FuzzTacticsTest {
   /// Chance alone finds these too, in four and in fifteen times as many events.
   @ParameterizedTest
   @CsvSource({"ADDS_UP_ITS_VOTES, 26000000", "IDLES_AFTER_A_CRASH, 2000000"})
+  @Tag("full")
   void ambushAimsWellEnoughToFindItEightTimes(Flaw flaw, int events) {
     int left = events;
     for (int seed = 1; seed <= 8; seed++) {
@@ -62,6 +65,7 @@ class FuzzTacticsTest {
   }
 
   @Test
+  @Tag("integration")
   void acceptorOfThePaperIsSafeOnlyWhileItKeepsTheHighestProposal() {
     breaks(huntWithAll(Flaw.KEEPS_THE_LAST), "agreement");
     assertThat(huntWithAll(Flaw.AS_IN_THE_PAPER).outcome()).isInstanceOf(RunOutcome.Passed.class);

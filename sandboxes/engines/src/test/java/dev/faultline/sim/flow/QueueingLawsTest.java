@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Flows agree with what is known of queues. Each figure is a mean over independent days, and may
 /// be off by four of its standard errors, which in turn have to be small.
+@Tag("integration")
 class QueueingLawsTest {
 
   private static final int DAYS = 16;

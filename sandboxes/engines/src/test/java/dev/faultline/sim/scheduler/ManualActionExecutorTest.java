@@ -17,6 +17,7 @@ import dev.faultline.sim.RandomStreamName;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
+import dev.faultline.sim.SeedCounts;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.StrategyAbortError;
 import dev.faultline.sim.TraceEvent;
@@ -26,17 +27,19 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class ManualActionExecutorTest {
 
   private static final Engine CONSENSUS = Engines.named("consensus");
   private static final int FIRST_ACCEPTOR = 2;
   private static final int MAX_EVENTS = 400;
-  private static final int SEEDS = Boolean.getBoolean("faultline.full") ? 200 : 40;
+  private static final int SEEDS = SeedCounts.of(5, 200);
   private static final List<ManualAction.Strike> STRIKES = List.of(ManualAction.Strike.values());
 
   @Test

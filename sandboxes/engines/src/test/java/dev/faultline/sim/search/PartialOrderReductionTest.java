@@ -9,6 +9,7 @@ import dev.faultline.api.Payload;
 import dev.faultline.sim.NodeSpec;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.RandomStreamName;
+import dev.faultline.sim.SeedCounts;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
 import java.util.ArrayList;
@@ -134,7 +135,8 @@ class PartialOrderReductionTest {
   void answersAreTheSameInManyWorlds() {
     int broken = 0;
     int fewer = 0;
-    for (long seed = 0; seed < 300; seed++) {
+    int seeds = SeedCounts.of(60, 300);
+    for (long seed = 0; seed < seeds; seed++) {
       for (int most = 0; most < NODES; most++) {
         ModelChecker explorer =
             new ModelChecker(
@@ -152,8 +154,8 @@ class PartialOrderReductionTest {
         }
       }
     }
-    assertThat(broken).isGreaterThan(100);
-    assertThat(fewer).isGreaterThan(100);
+    assertThat(broken).isGreaterThan(seeds / 3);
+    assertThat(fewer).isGreaterThan(seeds / 3);
   }
 
   @ParameterizedTest

@@ -16,6 +16,7 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Scenario;
+import dev.faultline.sim.SeedCounts;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.View;
@@ -85,7 +86,9 @@ class CacheEngineTest {
   @EnumSource
   void ruleIsThatWhichAHistoryGives(EvictionRule rule) {
     for (EvictionScenarioFamily family : EvictionScenarioFamily.values()) {
-      for (int seed = 0; seed < (family == EvictionScenarioFamily.LARGE ? 0 : 100); seed++) {
+      for (int seed = 0;
+          seed < (family == EvictionScenarioFamily.LARGE ? 0 : SeedCounts.of(20, 100));
+          seed++) {
         RunResult result = run(rule, family, seed, () -> new Historian(rule), PLAIN);
         assertThat(result.outcome())
             .as("%s %d", family, seed)

@@ -79,8 +79,12 @@ class RepeatedHitsTest {
             (setting, options) -> engine.run(setting, PlainLru::new, options),
             80 * STEPS);
 
-    assertThat(LongStream.range(0, 12).mapToObj(seed -> hunt.hunt(seed, Fuzzer.LONG_EVENTS)))
-        .anyMatch(found -> found.outcome() instanceof RunOutcome.Broken);
+    boolean isFound =
+        LongStream.range(0, 12)
+            .mapToObj(seed -> hunt.hunt(seed, Fuzzer.LONG_EVENTS))
+            .anyMatch(found -> found.outcome() instanceof RunOutcome.Broken);
+
+    assertThat(isFound).isTrue();
   }
 
   @Test

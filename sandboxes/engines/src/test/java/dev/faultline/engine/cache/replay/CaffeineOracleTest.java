@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.cache.policy.BuiltInCachePolicy;
 import dev.faultline.engine.cache.policy.CacheAccessSequence;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The [CaffeineOracle] counts the same hits, one by one. For policies that hash see
 /// [SketchOracleTest].
+@Tag("integration")
 class CaffeineOracleTest {
 
   @ParameterizedTest

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// short trace. So both sides replay each trace with its keys named in several ways, and means are
 /// compared. Sizes are powers of two: the oracle rounds its sketch and its sample up to one, and
 /// the paper does not.
+@Tag("integration")
 class SketchOracleTest {
 
   private static final double MAX_POINTS = 0.5;

@@ -9,11 +9,13 @@ import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.ManualActionKind;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("slow")
 class TransactionProtocolComparisonTest {
 
   private static final Engine ENGINE = Engines.named("commit");

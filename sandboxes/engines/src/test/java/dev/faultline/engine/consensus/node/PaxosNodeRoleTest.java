@@ -13,6 +13,7 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Scenario;
+import dev.faultline.sim.SeedCounts;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.Trace;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class PaxosNodeRoleTest {
 
-  private static final int SEEDS = 300;
+  private static final int SEEDS = SeedCounts.of(50, 300);
   private static final RunOptions PLAIN = new RunOptions(1_000_000, false);
   private static final RunOptions RECORDED = new RunOptions(1_000_000, true);
 

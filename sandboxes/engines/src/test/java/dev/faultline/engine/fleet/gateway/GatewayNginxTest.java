@@ -13,12 +13,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs the gateway lesson's configuration in nginx, on Unix sockets in a temporary folder.
 /// `-Dnginx=EXECUTABLE` enables it.
+@Tag("full")
 @EnabledIfSystemProperty(named = "nginx", matches = ".+")
 class GatewayNginxTest {
 

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -55,6 +56,7 @@ class GatewayReferenceTest {
 
   /// `-Dgatewayapi=CHECKOUT` enables it.
   @Test
+  @Tag("full")
   @EnabledIfSystemProperty(named = "gatewayapi", matches = ".+")
   void referenceDiffersFromGatewayApiOnlyInATrailingSlash() throws IOException {
     Path folder = Path.of(System.getProperty("gatewayapi"), "conformance/tests");

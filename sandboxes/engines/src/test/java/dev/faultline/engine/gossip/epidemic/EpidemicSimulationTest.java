@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +79,7 @@ class EpidemicSimulationTest {
     "RUMOUR, UPDATE, 1, 0, 0", "RUMOUR, UPDATE, 3, 20, 20", "BLIND, UPDATE, 3, 0, 0",
     "PUSH_PULL, CERTIFICATE, 1, 0, 0", "PUSH, REMOVAL, 1, 5, 10"
   })
+  @Tag("integration")
   void middleRunFollowsTheEquation(
       DisseminationMode way, EpidemicUpdate news, int fanOut, int loss, int churn) {
     EpidemicConfig setup =

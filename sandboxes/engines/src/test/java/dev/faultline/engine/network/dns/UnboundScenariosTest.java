@@ -23,11 +23,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Replays Unbound's iterator scenarios against the reference, and compares the addresses that
 /// clients get. `-Dunbound=CHECKOUT` enables it.
+@Tag("full")
 @EnabledIfSystemProperty(named = "unbound", matches = ".+")
 class UnboundScenariosTest {
 

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Feeds the ACKs of packetdrill's slow-start scripts to the reference, and compares its window
 /// with the one that they expect of Linux. `-Dpacketdrill=CHECKOUT` enables it.
+@Tag("full")
 @EnabledIfSystemProperty(named = "packetdrill", matches = ".+")
 class PacketdrillSlowStartTest {
 

@@ -14,6 +14,7 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Scenario;
+import dev.faultline.sim.SeedCounts;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.Trace;
@@ -39,7 +40,7 @@ class SecurityEngineTest {
   void rightServerPassesAndArmsTheFaults(OAuthScenarioFamily family) {
     int planned = 0;
     int armed = 0;
-    for (int seed = 0; seed < 300; seed++) {
+    for (int seed = 0; seed < SeedCounts.of(30, 300); seed++) {
       RunResult result = run(family.id(), seed, PlainServer::new, PLAIN);
       assertThat(result.outcome()).as("seed %d", seed).isInstanceOf(RunOutcome.Passed.class);
       planned += result.faultsPlanned();

@@ -8,6 +8,7 @@ import dev.faultline.engine.store.transactions.Ask;
 import dev.faultline.engine.store.transactions.TableRows;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.RandomStreamName;
+import dev.faultline.sim.SeedCounts;
 import dev.faultline.sim.SeededRandom;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,8 @@ class SerializabilityCheckTest {
   @Test
   void whatIsPlainIsSerializableToTheJudge() {
     int plain = 0;
-    for (int seed = 0; seed < 2_000; seed++) {
+    int seeds = SeedCounts.of(400, 2_000);
+    for (int seed = 0; seed < seeds; seed++) {
       SeededRandom random = SeededRandom.stream(seed, STREAM);
       LockWorkload clients = new LockWorkload(random, 4, 3, LockWorkload.Habit.SEARCHING);
       TableRows rows = new TableRows(2);
@@ -41,7 +43,7 @@ class SerializabilityCheckTest {
         assertThat(isAllowed).as("seed %d: %s", seed, rows.deeds()).isTrue();
       }
     }
-    assertThat(plain).isBetween(500, 1_900);
+    assertThat(plain).isBetween(seeds / 4, seeds * 19 / 20);
   }
 
   private static boolean isOver(TableRows rows, int transaction) {

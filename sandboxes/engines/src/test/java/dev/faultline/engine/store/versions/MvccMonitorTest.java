@@ -19,6 +19,7 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
+import dev.faultline.sim.SeedCounts;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.View;
@@ -217,7 +218,8 @@ class MvccMonitorTest {
   void orderOfCommitsExplainsWhatTheJudgeAllows() {
     int plain = 0;
     int wrong = 0;
-    for (int seed = 0; seed < 1_000; seed++) {
+    int seeds = SeedCounts.of(200, 1_000);
+    for (int seed = 0; seed < seeds; seed++) {
       SeededRandom random = SeededRandom.stream(seed, RandomStreamName.of("test"));
       MvccWorkload clients = new MvccWorkload(random, 3, 4, MvccWorkload.Habit.SERIALIZABLE);
       Plan plan = DatabasePlanFactory.plan(3, List.of(clients.next(0)), List.of(), 1);
@@ -237,7 +239,7 @@ class MvccMonitorTest {
       }
       wrong += isAllowed ? 0 : 1;
     }
-    assertThat(plain).isBetween(100, 900);
+    assertThat(plain).isBetween(seeds / 10, seeds * 9 / 10);
     assertThat(wrong).isPositive();
   }
 

@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /// Runs the parser cases of the IETF http-state working group, from a checkout of
 /// `abarth/http-state` that `-Dhttp-state=FOLDER` names.
+@Tag("full")
 @EnabledIfSystemProperty(named = "http-state", matches = ".+")
 class HttpStateSuiteTest {
 

@@ -14,6 +14,7 @@ import java.security.spec.RSAPublicKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -48,6 +49,7 @@ class JwsVectorsTest {
   /// Needs a checkout of `C2SP/wycheproof`, which `-Dwycheproof=FOLDER` names. Its payloads are not
   /// JSON, so this covers only the encoding and the signature.
   @Test
+  @Tag("full")
   @EnabledIfSystemProperty(named = "wycheproof", matches = ".+")
   void wycheproofCasesForRs256Agree() throws GeneralSecurityException {
     File file =
