@@ -180,8 +180,12 @@ public record LessonBacklinks(CourseCatalogue catalogue, Language language) {
 
   private Optional<Way> fromTerm(GlossaryTerm term, Lesson lesson) {
     String link = " href=\"" + term.url(language) + "\"";
+    List<LessonBlock> blocks = lesson.text(language).blocks();
+    if (blocks.stream().noneMatch(it -> it instanceof Prose(String html) && html.contains(link))) {
+      return Optional.empty(); // The usual case, and much cheaper than matching the headings.
+    }
     String heading = "";
-    for (LessonBlock block : lesson.text(language).blocks()) {
+    for (LessonBlock block : blocks) {
       if (block instanceof Prose(String html)) {
         int at = html.indexOf(link);
         Matcher headings = HEADING.matcher(at < 0 ? html : html.substring(0, at));
