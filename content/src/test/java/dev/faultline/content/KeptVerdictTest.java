@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /// Who hands in one thing after another gets the verdicts of processes that have served the same
 /// one before; they are those of fresh ones, to the last digit.
-@Tag("slow")
+@Tag("integration")
 class KeptVerdictTest {
 
   private static final GradingSecret SECRET =
