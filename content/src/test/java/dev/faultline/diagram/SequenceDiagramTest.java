@@ -42,6 +42,7 @@ class SequenceDiagramTest {
 
   @ParameterizedTest
   @MethodSource("runs")
+  @Tag("integration")
   void nothingLiesOutsideOfThePicture(Trace run) {
     for (boolean whole : List.of(true, false)) {
       SequenceDiagram.Drawn drawn = draw(run, run.events().size() / 2, whole, Locale.ENGLISH);
@@ -53,6 +54,7 @@ class SequenceDiagramTest {
 
   @ParameterizedTest
   @MethodSource("runs")
+  @Tag("integration")
   void phoneShowsTheSameInLargerLetters(Trace run) {
     SequenceDiagram.Drawn drawn = draw(run, SequenceDiagram.NONE, true, Locale.CHINESE);
     Drawing wide = Drawing.read(drawn.pictureHtml());

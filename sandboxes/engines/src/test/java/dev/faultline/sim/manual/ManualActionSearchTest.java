@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -111,6 +112,7 @@ class ManualActionSearchTest {
 
   @ParameterizedTest
   @EnumSource(Flaw.class)
+  @Tag("integration")
   void findsAsFewActionsAsASearchThatLeavesNothingOut(Flaw flaw) {
     Preset preset = ENGINE.preset("calm").orElseThrow();
 
