@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -78,6 +77,6 @@ class DeterminismTest {
   }
 
   private static JavaClass imported(Class<?> type) {
-    return new ClassFileImporter().importClass(type);
+    return CLASSES.get(type);
   }
 }
