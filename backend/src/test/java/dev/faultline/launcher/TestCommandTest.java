@@ -19,6 +19,7 @@ class TestCommandTest {
       """
       [ "$2" != -v ] || { echo 'Apache Maven 3.9.9'; exit; }
       echo "$*" >mvn-arguments
+      echo "$LC_CTYPE" >mvn-locale
       mkdir -p content/target/surefire-reports backend/target/faultline
       cp reports/* content/target/surefire-reports
       """;
@@ -149,6 +150,13 @@ class TestCommandTest {
     assertThat(project.resolve("mvn-arguments"))
         .content()
         .endsWith(" -DexcludedGroups=full verify\n");
+  }
+
+  @Test
+  void testsCanUseChineseFileNamesWhereNoLocaleIsSet() throws Exception {
+    test("");
+
+    assertThat(project.resolve("mvn-locale")).hasContent("C.UTF-8");
   }
 
   private void report(String name, String seconds, int failures) throws IOException {
