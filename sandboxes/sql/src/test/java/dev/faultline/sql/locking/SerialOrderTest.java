@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// At *serializable*, transactions come out as if they had run one after the other.
 class SerialOrderTest {
 
-  private static final int SCRIPTS = Boolean.getBoolean("faultline.full") ? 1_000 : 200;
+  private static final int SCRIPTS = 1_000;
   private static final List<String> TABLES = List.of("SELECT * FROM item", "SELECT * FROM stock");
 
   @ParameterizedTest
