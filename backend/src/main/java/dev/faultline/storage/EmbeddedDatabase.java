@@ -51,12 +51,12 @@ public final class EmbeddedDatabase extends AbstractDataSource implements AutoCl
         () -> open(data), Thread.ofPlatform().name("database-start")::start);
   }
 
-  /// The database in the folder `data` for reading alone: nothing is made or migrated. Only
-  /// [LegacyH2Recovery] may write to the file, and it changes no committed data.
+  /// The database in the folder `data` for reading alone: nothing is made or migrated. Only crash
+  /// recovery may write to the file, and it changes no committed data.
   ///
   /// @throws SQLException when there is none, or another process has it
   public static Connection openedForReading(Path data) throws SQLException {
-    LegacyH2Recovery.recoverIfNeeded(data);
+    recover(data);
     return DriverManager.getConnection(
         url(data) + ";IFEXISTS=TRUE;ACCESS_MODE_DATA=r;TRACE_LEVEL_FILE=0", "faultline", "");
   }
@@ -127,7 +127,7 @@ public final class EmbeddedDatabase extends AbstractDataSource implements AutoCl
   static EmbeddedDatabase open(Path data) {
     EmbeddedDatabase database = new EmbeddedDatabase(data);
     try {
-      LegacyH2Recovery.recoverIfNeeded(data);
+      recover(data);
       if (new DatabaseMigrator(data, EmbeddedDatabase::migrations).migrate(database)) {
         database.close();
         database = new EmbeddedDatabase(data);
@@ -143,6 +143,11 @@ public final class EmbeddedDatabase extends AbstractDataSource implements AutoCl
       database.close();
       throw e;
     }
+  }
+
+  private static void recover(Path data) throws SQLException {
+    LastCommitRecovery.recoverIfNeeded(file(data));
+    LegacyH2Recovery.recoverIfNeeded(data);
   }
 
   /// The names of the application's tables and of Flyway's.

@@ -1,0 +1,61 @@
+package dev.faultline.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+
+/// A copy of an open database file is what a kill leaves behind, and what a backup contains.
+@Tag("slow")
+class LastCommitRecoveryTest {
+
+  private static final int COMMITS = 50;
+
+  @TempDir private Path data;
+
+  @Test
+  void copyOfAnOpenFileHasEveryCommittedRowAndNoOther() throws Exception {
+    Random random = new Random(1);
+    try (Connection writer = connect();
+        Connection unfinished = connect()) {
+      LegacyH2Recovery.markAsCurrent(writer);
+      jdbc(writer).sql("create table note (body varchar)").update();
+      unfinished.setAutoCommit(false);
+      jdbc(unfinished).sql("insert into note values ('uncommitted')").update();
+
+      for (int rows = 1; rows <= COMMITS; rows++) {
+        String body = "x".repeat(random.nextInt(9_000));
+        jdbc(writer).sql("insert into note values (?)").param(body).update();
+
+        assertThat(rowsInACopy()).isEqualTo(rows);
+      }
+    }
+  }
+
+  /// H2 normally reuses free space only after 45 seconds.
+  private Connection connect() throws SQLException {
+    return DriverManager.getConnection(
+        EmbeddedDatabase.url(data) + ";RETENTION_TIME=0", "faultline", "");
+  }
+
+  private int rowsInACopy() throws Exception {
+    Path copy = Files.createTempDirectory(data, "copy");
+    Files.copy(EmbeddedDatabase.file(data), EmbeddedDatabase.file(copy));
+    try (Connection connection = EmbeddedDatabase.openedForReading(copy)) {
+      return jdbc(connection).sql("select body from note").query(String.class).list().size();
+    }
+  }
+
+  private static JdbcClient jdbc(Connection connection) {
+    return JdbcClient.create(new SingleConnectionDataSource(connection, true));
+  }
+}
