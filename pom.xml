@@ -328,6 +328,8 @@
             <include>**/*Test.java</include>
             <include>**/*Suite.java</include>
           </includes>
+          <!-- The same on every file system. It also starts the longest classes early. -->
+          <runOrder>alphabetical</runOrder>
           <!-- Who ends Maven ends the tests, not only those that have not begun. -->
           <shutdown>exit</shutdown>
           <trimStackTrace>true</trimStackTrace>
