@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.springframework.test.web.reactive.server.WebTestClient;
 
 /// A whole server in a process of its own, as `serve` starts it.
 public final class ServedProcess implements AutoCloseable {
@@ -102,12 +101,7 @@ public final class ServedProcess implements AutoCloseable {
 
   /// A visitor whom it does not know yet.
   Browser browser() {
-    WebTestClient client =
-        WebTestClient.bindToServer()
-            .baseUrl(address.toString())
-            .responseTimeout(TestServer.PATIENCE)
-            .build();
-    return new Browser(client, address);
+    return new Browser(TestServer.clientOf(address), address);
   }
 
   /// Its resident memory, and after a plus that of its compilers and runners. Linux only.

@@ -49,7 +49,7 @@ public final class TestServer implements AutoCloseable {
   /// Where tests of this module find the content.
   public static final Path CONTENT = Path.of("..", "content");
 
-  /// A project that is downloaded is larger than what a client keeps unless it is told to.
+  /// A downloaded project, or the progress events of a slow job, exceed the client's default.
   private static final int MAX_BODY_BYTES = 4 << 20;
 
   /// Only a hang takes this long, even on a busy machine.
@@ -278,8 +278,12 @@ public final class TestServer implements AutoCloseable {
 
   /// A client of its own, without cookies.
   public WebTestClient client() {
+    return clientOf(address());
+  }
+
+  static WebTestClient clientOf(URI address) {
     return WebTestClient.bindToServer()
-        .baseUrl(address().toString())
+        .baseUrl(address.toString())
         .codecs(codecs -> codecs.defaultCodecs().maxInMemorySize(MAX_BODY_BYTES))
         .responseTimeout(PATIENCE)
         .build();
