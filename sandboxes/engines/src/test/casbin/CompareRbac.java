@@ -21,7 +21,7 @@ import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.AuthorityUtils;
 
 /// Compares the reference solution of `access-control/policy` with jCasbin and with Spring
-/// Security's `RoleHierarchy`, on seeded random models. `docs/trust.md` has the command.
+/// Security's `RoleHierarchy`, on seeded random models. `../README.md` has the command.
 final class CompareRbac {
 
   private static final int MODELS = 2_000;

@@ -38,7 +38,7 @@ class BlindStrategySuite {
   /// Some "wrong" strategies do what the task allows. The lowest rate in `docs/trust.md` is 85 %.
   private static final double MIN_CATCH_RATE = 0.8;
 
-  /// Written as correct, but wrong; see `docs/trust.md`.
+  /// Written as correct, but wrong; see `content/src/test/README.md`.
   private static final Set<String> MISLABELLED =
       Set.of(
           "two-phase-commit/participant KeysWithIndexNoFields.java",

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The limits of the monitor leave a margin for standard algorithms. With `-Dcc.seeds=500`, this
-/// test makes the measurement of docs/trust.md.
+/// test makes the measurement of `src/test/README.md`.
 class CongestionLimitsTest {
 
   private static final int SEEDS = Integer.getInteger("cc.seeds", 3);
