@@ -8,9 +8,9 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ReducedMotion;
 import dev.faultline.content.Puzzle;
-import dev.faultline.server.TestServer;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.ManualAction;
+import dev.faultline.tidy.Shipped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -168,7 +168,7 @@ class FlowTest {
 
   @Test
   void puzzleIsSolvedByItsButtonsAndKept(Visitor visitor) {
-    Puzzle puzzle = TestServer.catalogue().puzzle("monolith/never-a-queue").orElseThrow();
+    Puzzle puzzle = Shipped.catalogue().puzzle("monolith/never-a-queue").orElseThrow();
     List<String> words = Engines.named("traffic").preset(puzzle.preset()).orElseThrow().wishes();
     visitor.open("/en/exercises/" + puzzle.id());
     Page page = visitor.page();

@@ -8,7 +8,6 @@ import dev.faultline.exercise.upload.Bundle;
 import dev.faultline.exercise.upload.StudentSubmission;
 import dev.faultline.exercise.upload.SubmissionReader;
 import dev.faultline.exercise.upload.SubmittedFileOrFolder;
-import dev.faultline.server.TestServer;
 import dev.faultline.tidy.Shipped;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -152,7 +151,7 @@ class GradeAllTest {
     List<StudentSubmission> people =
         ((SubmittedFileOrFolder.Folder) SubmissionReader.read(folder))
             .items().stream().map(StudentSubmission::of).toList();
-    Exercise exercise = TestServer.catalogue().exercise("paxos/acceptor").orElseThrow();
+    Exercise exercise = Shipped.catalogue().exercise("paxos/acceptor").orElseThrow();
     CommandOutput console =
         new CommandOutput(new PrintStream(out, true), new PrintStream(err, true));
 

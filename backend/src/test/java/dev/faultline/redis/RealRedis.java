@@ -2,7 +2,7 @@ package dev.faultline.redis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.faultline.server.Prerequisites;
+import dev.faultline.tidy.Prerequisites;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import dev.faultline.content.ContentFolders;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.FigureValidator;
 import dev.faultline.content.FigureValidator.NoRunException;
+import dev.faultline.tidy.Shipped;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
@@ -63,7 +64,7 @@ class FigurePagesTest {
   @Test
   @Tag("integration")
   void everyShippedFigureMatchesItsScript() throws NoRunException {
-    CourseCatalogue catalogue = TestServer.catalogue();
+    CourseCatalogue catalogue = Shipped.catalogue();
     FigureValidator.Runs runs =
         server.context().getBean("figureRunCache", FigureValidator.Runs.class);
     FigureValidator validator =

@@ -2,6 +2,7 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.tidy.Prerequisites;
 import dev.faultline.tidy.Shipped;
 import java.io.File;
 import java.io.IOException;

@@ -9,6 +9,7 @@ import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.ScenarioFamilySpec;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.sim.Engines;
+import dev.faultline.tidy.Shipped;
 import dev.faultline.tidy.Tree;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -49,11 +50,11 @@ class ProjectDownloadTest {
     }
     server = SharedServers.scripted();
     secret = server.context().getBean(ServerKeys.class).grading();
-    exercise = TestServer.catalogue().exercise("paxos/acceptor").orElseThrow();
+    exercise = Shipped.catalogue().exercise("paxos/acceptor").orElseThrow();
   }
 
   static Stream<Exercise> exercises() {
-    return TestServer.catalogue().exercises().stream();
+    return Shipped.catalogue().exercises().stream();
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.faultline.content.Puzzle;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.manual.ManualActionText;
 import dev.faultline.sim.replay.ShareLinkToken;
+import dev.faultline.tidy.Shipped;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ class PuzzlePagesTest {
   @BeforeAll
   static void start() {
     server = SharedServers.real();
-    catalogue = TestServer.catalogue();
+    catalogue = Shipped.catalogue();
   }
 
   @BeforeEach

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
 import dev.faultline.content.Quiz;
+import dev.faultline.tidy.Shipped;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Objects;
@@ -75,7 +76,7 @@ class QuizPagesTest {
 
   @Test
   void everyShippedQuizAcceptsItsSolutionInBothLanguages() {
-    for (Lesson lesson : TestServer.catalogue().lessons()) {
+    for (Lesson lesson : Shipped.catalogue().lessons()) {
       for (Language language : Language.values()) {
         for (Quiz quiz : lesson.text(language).quizzes()) {
           String query =

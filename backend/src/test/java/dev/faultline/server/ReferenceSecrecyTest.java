@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
+import dev.faultline.tidy.Shipped;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -246,7 +247,7 @@ class ReferenceSecrecyTest {
 
   /// Lines that neither the starter has nor anybody would write by chance.
   private static List<String> linesOfTheReferenceAlone() {
-    var exercise = TestServer.catalogue().exercise(EXERCISE).orElseThrow();
+    var exercise = Shipped.catalogue().exercise(EXERCISE).orElseThrow();
     List<String> lines =
         Stream.of(exercise.reference().text().split("\n", -1))
             .map(String::strip)

@@ -4,7 +4,6 @@ import dev.faultline.cluster.NodeOptions;
 import dev.faultline.content.ContentException;
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.ContentLoader;
-import dev.faultline.content.CourseCatalogue;
 import dev.faultline.panel.simulation.FigureRunProvider;
 import dev.faultline.redis.RealRedis;
 import dev.faultline.sharedstate.SharedState;
@@ -14,6 +13,7 @@ import dev.faultline.storage.PostgresDatabase;
 import dev.faultline.storage.PostgresUrl;
 import dev.faultline.storage.RealPostgres;
 import dev.faultline.submission.grading.GraderGateway;
+import dev.faultline.tidy.Shipped;
 import dev.faultline.web.ServerOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -58,9 +58,6 @@ public final class TestServer implements AutoCloseable {
   static final boolean IS_CLUSTERED = Boolean.getBoolean("faultline.test.cluster");
 
   private static final ServerOptions.Content FIXED = new ServerOptions.Content(false, false);
-
-  /// Read once: no server looks at it again, and it takes longer with each lesson.
-  private static final ContentLoader SHIPPED = library(ContentFolders.only(CONTENT));
 
   private static final Map<Path, String> DATABASES = new HashMap<>();
 
@@ -139,7 +136,7 @@ public final class TestServer implements AutoCloseable {
         FaultlineServer.start(
             grader.isEmpty() ? weakerJail(data, FIXED) : options(data, FIXED),
             node,
-            SHIPPED,
+            Shipped.LOADER,
             CompletableFuture.completedFuture(PostgresDatabase.open(database, 10)),
             with(grader, settings)));
   }
@@ -220,7 +217,7 @@ public final class TestServer implements AutoCloseable {
   }
 
   private static TestServer start(ServerOptions options, Consumer<GenericApplicationContext> more) {
-    return start(options, SHIPPED, more);
+    return start(options, Shipped.LOADER, more);
   }
 
   /// With `-Dfaultline.test.cluster=true` the server runs on PostgreSQL and Redis. That finds SQL
@@ -252,11 +249,6 @@ public final class TestServer implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  /// The lessons of this repository, loaded once.
-  public static CourseCatalogue catalogue() {
-    return SHIPPED.catalogue();
   }
 
   /// Polls until `condition` holds.

@@ -8,6 +8,7 @@ import dev.faultline.content.Puzzle;
 import dev.faultline.content.flow.TrafficFlowPreset;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.replay.ShareLinkToken;
+import dev.faultline.tidy.Shipped;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -40,7 +41,7 @@ class TrafficPanelPagesTest {
   @BeforeAll
   static void start() {
     server = SharedServers.real();
-    catalogue = TestServer.catalogue();
+    catalogue = Shipped.catalogue();
   }
 
   @BeforeEach

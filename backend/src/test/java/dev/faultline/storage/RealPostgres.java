@@ -1,6 +1,6 @@
 package dev.faultline.storage;
 
-import dev.faultline.server.Prerequisites;
+import dev.faultline.tidy.Prerequisites;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,24 +1,27 @@
 package dev.faultline.tidy;
 
 import dev.faultline.content.ContentException;
+import dev.faultline.content.ContentFolders;
+import dev.faultline.content.ContentLoader;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.WrongStrategy;
 import dev.faultline.grader.SourceFile;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The strategies that stand beside the built-in exercises.
+/// The built-in content, loaded once per JVM.
 public final class Shipped {
 
-  private static final CourseCatalogue CATALOGUE = catalogue();
+  public static final ContentLoader LOADER = load();
 
   private Shipped() {}
 
   /// The source of the strategy `name` beside `exercise`, whether it is a file or a change of the
   /// reference.
   public static String strategy(String exercise, String name) {
-    Exercise beside = CATALOGUE.exercise(exercise).orElseThrow();
+    Exercise beside = catalogue().exercise(exercise).orElseThrow();
     List<SourceFile> all = new ArrayList<>(beside.right());
     all.add(new SourceFile("Starter.java", beside.starter()));
     all.add(beside.reference());
@@ -30,9 +33,13 @@ public final class Shipped {
         .text();
   }
 
-  private static CourseCatalogue catalogue() {
+  public static CourseCatalogue catalogue() {
+    return LOADER.catalogue();
+  }
+
+  private static ContentLoader load() {
     try {
-      return CourseCatalogue.load(Tree.root().resolve("content"));
+      return ContentLoader.open(ContentFolders.only(Path.of("..", "content")));
     } catch (ContentException e) {
       throw new IllegalStateException(e);
     }

@@ -1,9 +1,12 @@
 package dev.faultline.content;
 
-import dev.faultline.content.CounterexampleRunner.FailedRun;
 import dev.faultline.grader.ExerciseSpec;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.process.ChildProcessException;
+import dev.faultline.grader.replay.CounterexampleRunner;
+import dev.faultline.grader.replay.CounterexampleRunner.FailedRun;
+import dev.faultline.grader.replay.SavedCounterexample;
 import dev.faultline.sim.RunOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +21,9 @@ import java.util.stream.Stream;
 ///
 /// @param isUpdating whether missing, stale and orphaned entries are repaired instead of reported
 record CounterexampleFolder(Path folder, CounterexampleRunner runner, boolean isUpdating) {
+
+  /// The secret of the hidden runs.
+  static final GradingSecret SECRET = ExerciseValidator.fixedSecrets(1).getFirst();
 
   private static final String COMMAND = "./faultline test --update-counterexamples";
   private static final String HEADER = "# Strategy, family, seed. Written by " + COMMAND;
@@ -45,7 +51,7 @@ record CounterexampleFolder(Path folder, CounterexampleRunner runner, boolean is
       Optional<FailedRun> run =
           saved.isEmpty() ? Optional.empty() : runner.replay(spec, expected.source(), saved.get());
       if (isUpdating && run.filter(expected::matches).isEmpty()) {
-        run = runner.search(spec, expected.source());
+        run = runner.search(spec, expected.source(), SECRET);
       }
       if (run.isPresent() && expected.matches(run.get())) {
         updated.add(expected.name() + " " + run.get().counterexample().format());

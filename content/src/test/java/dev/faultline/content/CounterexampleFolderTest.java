@@ -3,6 +3,7 @@ package dev.faultline.content;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.SourceFile;
+import dev.faultline.grader.replay.CounterexampleRunner;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +31,7 @@ class CounterexampleFolderTest {
           .findFirst()
           .orElseThrow();
   private final Exercise exercise = withWrong(wrong.source(), wrong.property());
-  private final CounterexampleRunner runner = new CounterexampleRunner();
+  private final CounterexampleRunner runner = new CounterexampleRunner(Judges.HANG_TIMEOUT);
 
   private CounterexampleFolder checking;
   private CounterexampleFolder updating;

@@ -8,6 +8,7 @@ import dev.faultline.grader.Judge;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
+import dev.faultline.grader.replay.CounterexampleRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ class EveryExerciseTest {
 
   private final UUID author = UUID.randomUUID();
   private final Judge judge = Judges.shared();
-  private final CounterexampleRunner runner = new CounterexampleRunner();
+  private final CounterexampleRunner runner = new CounterexampleRunner(Judges.HANG_TIMEOUT);
   private final CounterexampleFolder counterexamples =
       new CounterexampleFolder(
           Path.of("src/test/resources/counterexamples"),
@@ -82,6 +83,6 @@ class EveryExerciseTest {
 
   private Verdict grade(ExerciseSpec spec, SourceFile source) {
     Submission submission = new Submission(spec, List.of(source), Submission.Mode.SUBMIT);
-    return judge.judgeUnder(List.of(CounterexampleRunner.SECRET), submission, author).getFirst();
+    return judge.judgeUnder(List.of(CounterexampleFolder.SECRET), submission, author).getFirst();
   }
 }

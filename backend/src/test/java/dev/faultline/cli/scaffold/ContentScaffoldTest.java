@@ -13,7 +13,7 @@ import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
-import dev.faultline.server.TestServer;
+import dev.faultline.tidy.Shipped;
 import dev.faultline.tidy.Tree;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -170,7 +170,7 @@ class ContentScaffoldTest {
   @Test
   @Tag("integration")
   void exercisesOfAKnownAndOfANewRolePassTheGate() throws Exception {
-    List<Exercise> shipped = TestServer.catalogue().exercises();
+    List<Exercise> shipped = Shipped.catalogue().exercises();
     lesson("course/week-one");
     exercise("week-one/copied", shipped);
     exercise("week-one/made", List.of());
@@ -196,7 +196,7 @@ class ContentScaffoldTest {
   @Test
   void puzzleIsAReferenceOfItsLessonSpoilt() throws Exception {
     lesson("course/week-one");
-    exercise("week-one/first", TestServer.catalogue().exercises());
+    exercise("week-one/first", Shipped.catalogue().exercises());
 
     puzzle("week-one/game", Optional.of("first"));
 
@@ -213,7 +213,7 @@ class ContentScaffoldTest {
         .isInstanceOf(ScaffoldException.class)
         .hasMessageContaining("the lesson 'week-one' has none");
 
-    exercise("week-one/first", TestServer.catalogue().exercises());
+    exercise("week-one/first", Shipped.catalogue().exercises());
     assertThatThrownBy(() -> puzzle("week-one/game", Optional.of("last")))
         .isInstanceOf(ScaffoldException.class)
         .hasMessageContaining("it has: first");

@@ -7,8 +7,8 @@ import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.exercise.upload.UploadReadFailure.Reason;
 import dev.faultline.grader.SourceFile;
-import dev.faultline.server.TestServer;
 import dev.faultline.tidy.Allocation;
+import dev.faultline.tidy.Shipped;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -44,7 +44,7 @@ class ArchiveTest {
 
   @BeforeAll
   static void load() {
-    exercise = TestServer.catalogue().exercise("hello-fault/coffee").orElseThrow();
+    exercise = Shipped.catalogue().exercise("hello-fault/coffee").orElseThrow();
   }
 
   @ParameterizedTest

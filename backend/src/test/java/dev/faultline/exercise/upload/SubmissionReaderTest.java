@@ -6,7 +6,7 @@ import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.exercise.upload.UploadReadFailure.Reason;
 import dev.faultline.grader.SourceFile;
-import dev.faultline.server.TestServer;
+import dev.faultline.tidy.Shipped;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -32,7 +32,7 @@ class SubmissionReaderTest {
 
   @BeforeAll
   static void load() {
-    exercise = TestServer.catalogue().exercise("hello-fault/coffee").orElseThrow();
+    exercise = Shipped.catalogue().exercise("hello-fault/coffee").orElseThrow();
   }
 
   @ParameterizedTest

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.GlossaryTerm;
 import dev.faultline.content.Language;
-import dev.faultline.server.TestServer;
 import dev.faultline.tidy.Allocation;
+import dev.faultline.tidy.Shipped;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -34,7 +34,7 @@ class SearchTest {
 
   @BeforeAll
   static void read() {
-    catalogue = TestServer.catalogue();
+    catalogue = Shipped.catalogue();
     ResourceBundleMessageSource messages = new ResourceBundleMessageSource();
     messages.setBasenames("i18n/ui", "i18n/web");
     messages.setDefaultEncoding("UTF-8");

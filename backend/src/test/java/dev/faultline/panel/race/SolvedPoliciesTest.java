@@ -16,7 +16,7 @@ import dev.faultline.grader.Submission;
 import dev.faultline.grader.process.InteractiveRunner;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.runner.StrategyMeasurementRequest;
-import dev.faultline.server.TestServer;
+import dev.faultline.tidy.Shipped;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -40,7 +40,7 @@ class SolvedPoliciesTest {
         CacheTraceReplay.capacities(trace, CacheTraceReplay.SIZES).length * CacheTraceReplay.PARTS;
 
     try (Judge judge = Judge.start(JudgeOptions.defaults().withCompilers(1))) {
-      for (Exercise exercise : TestServer.catalogue().exercises()) {
+      for (Exercise exercise : Shipped.catalogue().exercises()) {
         if (PolicyComparisonResultCache.takes(exercise.spec().engine(), exercise.spec().role())) {
           List<SourceFile> strategies = new ArrayList<>(List.of(exercise.reference()));
           strategies.addAll(exercise.right());

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.process.ChildProcessException;
 import dev.faultline.grader.process.OnDemandProcess;
-import dev.faultline.server.Prerequisites;
 import dev.faultline.sql.H2IsolationLevel;
 import dev.faultline.sql.SqlScript;
 import dev.faultline.sql.SqlScriptPresets;
@@ -12,6 +11,7 @@ import dev.faultline.sql.SqlScriptRequestHandler;
 import dev.faultline.sql.SqlScriptResult;
 import dev.faultline.sql.SqlScriptRunner;
 import dev.faultline.sql.StatementOutcome;
+import dev.faultline.tidy.Prerequisites;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.faultline.submission.grading;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.Exercise;
-import dev.faultline.server.TestServer;
+import dev.faultline.tidy.Shipped;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -20,7 +20,7 @@ class WarmupSchedulerTest {
   private final Exercise acceptor;
 
   WarmupSchedulerTest() {
-    List<Exercise> exercises = TestServer.catalogue().exercises();
+    List<Exercise> exercises = Shipped.catalogue().exercises();
     coffee = exercises.getFirst();
     acceptor = exercises.getLast();
   }

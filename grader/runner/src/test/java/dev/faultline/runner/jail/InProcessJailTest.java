@@ -3,7 +3,6 @@ package dev.faultline.runner.jail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.sun.security.auth.module.UnixSystem;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -218,7 +217,7 @@ class InProcessJailTest {
 
   /// Only root can change its user or drop capabilities. For other users, every test runs that way.
   static List<String> launchers() {
-    return new UnixSystem().getUid() == 0
+    return "root".equals(System.getProperty("user.name"))
         ? List.of(
             "setpriv --reuid 65534 --regid 65534 --clear-groups",
             "setpriv --bounding-set=-all --inh-caps=-all",

@@ -1,4 +1,4 @@
-package dev.faultline.server;
+package dev.faultline.tidy;
 
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,7 +1,4 @@
-package dev.faultline.content;
-
-import static dev.faultline.content.Judges.HANG_TIMEOUT;
-import static org.assertj.core.api.Assertions.assertThat;
+package dev.faultline.grader.replay;
 
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.GradingSecret;
@@ -25,6 +22,7 @@ import dev.faultline.sim.Engines;
 import dev.faultline.sim.Role;
 import dev.faultline.sim.RunOutcome;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,10 +31,7 @@ import java.util.UUID;
 
 /// Replays and searches for counterexamples in one warm compiler and one warm runner. It uses the
 /// grader's process pools directly, because a `Judge` does not accept explicit seeds.
-final class CounterexampleRunner implements AutoCloseable {
-
-  /// The secret of the hidden runs.
-  static final GradingSecret SECRET = ExerciseValidator.fixedSecrets(1).getFirst();
+public final class CounterexampleRunner implements AutoCloseable {
 
   private static final Optional<UUID> AUTHOR = Optional.of(new UUID(0, 1));
 
@@ -47,12 +42,13 @@ final class CounterexampleRunner implements AutoCloseable {
   /// A run that did not pass.
   ///
   /// @param maxSteps the most steps that this or an earlier run used
-  record FailedRun(SavedCounterexample counterexample, RunOutcome outcome, long maxSteps) {}
+  public record FailedRun(SavedCounterexample counterexample, RunOutcome outcome, long maxSteps) {}
 
-  CounterexampleRunner() {
+  /// @param timeout the processor time for starting a process, for compiling, and for running
+  public CounterexampleRunner(Duration timeout) {
     Optional<Path> cacheFolder = JudgeOptions.defaults().cacheFolder();
     Path meteredJdk = ChildProcessClassPath.shadows(cacheFolder);
-    ProcessTimeouts timeouts = new ProcessTimeouts(HANG_TIMEOUT, HANG_TIMEOUT, HANG_TIMEOUT);
+    ProcessTimeouts timeouts = new ProcessTimeouts(timeout, timeout, timeout);
     environment =
         new ProcessEnvironment(
             ProcessJail.system(), ProcessEnvironment.clock("replay-clock"), cacheFolder);
@@ -61,7 +57,7 @@ final class CounterexampleRunner implements AutoCloseable {
   }
 
   /// Repeats `saved`; empty if the run passes, or the exercise no longer has its family.
-  Optional<FailedRun> replay(ExerciseSpec spec, SourceFile source, SavedCounterexample saved)
+  public Optional<FailedRun> replay(ExerciseSpec spec, SourceFile source, SavedCounterexample saved)
       throws ChildProcessException, InterruptedException {
     List<Long> seeds = saved.seed().stream().boxed().toList();
     List<GradingJob.Family> families =
@@ -72,15 +68,15 @@ final class CounterexampleRunner implements AutoCloseable {
     return firstFailure(compile(spec, source, families));
   }
 
-  /// Makes the runs of a submission under [#SECRET], up to the first one that does not pass.
-  Optional<FailedRun> search(ExerciseSpec spec, SourceFile source)
+  /// Makes the runs of a submission under `secret`, up to the first one that does not pass.
+  public Optional<FailedRun> search(ExerciseSpec spec, SourceFile source, GradingSecret secret)
       throws ChildProcessException, InterruptedException {
     List<GradingJob.Family> families = new ArrayList<>();
     for (ScenarioFamilySpec family : spec.families()) {
       List<Long> seeds = new ArrayList<>();
       seeds.addAll(
           GradingSecret.PUBLIC.seeds(spec.id(), spec.version(), family.id(), family.visibleRuns()));
-      seeds.addAll(SECRET.seeds(spec.id(), spec.version(), family.id(), family.hiddenRuns()));
+      seeds.addAll(secret.seeds(spec.id(), spec.version(), family.id(), family.hiddenRuns()));
       families.add(withSeeds(family, seeds));
     }
     return firstFailure(compile(spec, source, families));
@@ -109,7 +105,8 @@ final class CounterexampleRunner implements AutoCloseable {
         compilers.compile(
             new CompileRequest(spec.className(), role.strategyType().getName(), sources));
     if (!(reply instanceof CompileReply.Compiled compiled)) {
-      throw new AssertionError("%s: %s is rejected: %s".formatted(spec.id(), source.name(), reply));
+      throw new IllegalArgumentException(
+          "%s: %s is rejected: %s".formatted(spec.id(), source.name(), reply));
     }
     return new GradingJob(
         spec.engine(),
@@ -139,7 +136,9 @@ final class CounterexampleRunner implements AutoCloseable {
                 ? new NextRunnerInstruction(ended.size(), /* mayShow= */ false)
                 : NextRunnerInstruction.OVER;
     runners.run(List.of(new RunnerPool.Work(job, 1, listener, untilFailure)), AUTHOR);
-    assertThat(reports.getLast()).isInstanceOf(RunnerReport.Done.class);
+    if (!(reports.getLast() instanceof RunnerReport.Done)) {
+      throw new IllegalStateException("the runner did not finish: " + reports.getLast());
+    }
     if (allPassed(ended)) {
       return Optional.empty();
     }

@@ -1,4 +1,4 @@
-package dev.faultline.server;
+package dev.faultline.tidy;
 
 import java.util.Locale;
 import java.util.Map;

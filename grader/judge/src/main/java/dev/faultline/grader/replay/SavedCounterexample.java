@@ -1,4 +1,4 @@
-package dev.faultline.content;
+package dev.faultline.grader.replay;
 
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -6,10 +6,10 @@ import java.util.OptionalLong;
 /// Identifies a run in which a wrong strategy fails.
 ///
 /// @param seed of the scenario or fuzzing session; empty for an exhaustive search
-record SavedCounterexample(String family, OptionalLong seed) {
+public record SavedCounterexample(String family, OptionalLong seed) {
 
   /// The inverse of [#format]; empty if `text` is malformed.
-  static Optional<SavedCounterexample> parse(String text) {
+  public static Optional<SavedCounterexample> parse(String text) {
     String[] words = text.split(" ", 2);
     try {
       OptionalLong seed =
@@ -20,7 +20,7 @@ record SavedCounterexample(String family, OptionalLong seed) {
     }
   }
 
-  String format() {
+  public String format() {
     return seed.isPresent() ? family + " " + seed.getAsLong() : family;
   }
 }
