@@ -1,18 +1,16 @@
 package dev.faultline.grader;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.faultline.grader.process.JailStatus;
 import dev.faultline.grader.process.ProcessFixtures;
 import dev.faultline.grader.process.RecordingJail;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 
 /// The judge that all tests of a JVM share. Tests must not close it, kill its processes, or call
 /// {@link Judge#expect}, which makes every later runner warm up for seconds.
-public final class SharedJudge {
+final class SharedJudge {
 
   /// Records the processes of {@link #JUDGE}.
   static final RecordingJail PROCESSES = new RecordingJail();
@@ -24,32 +22,20 @@ public final class SharedJudge {
 
   private static final UUID LEARNER = new UUID(1, 0);
 
-  private static boolean isTrained;
-
   static {
     Runtime.getRuntime().addShutdownHook(new Thread(JUDGE::close));
-    createAotCaches();
+    JUDGE.train(
+        Acceptors.exercise(ExerciseSpec.Reveal.TRACE),
+        List.of(new SourceFile("MyAcceptor.java", Acceptors.RIGHT)));
   }
 
   private SharedJudge() {}
 
-  /// Creates the AOT caches that speed up the start of every runner and compiler.
-  public static synchronized void createAotCaches() {
-    if (!isTrained) {
-      isTrained = true;
-      JUDGE.train(
-          Acceptors.exercise(ExerciseSpec.Reveal.TRACE),
-          List.of(new SourceFile("MyAcceptor.java", Acceptors.RIGHT)));
-    }
-  }
-
   /// Skips a test of the jail if the system lacks any layer of it. In CI the test fails instead.
-  public static void requireJail() throws InterruptedException {
+  static void requireJail() throws InterruptedException {
     JailStatus jail = JUDGE.walls(ProcessFixtures.HANG_TIMEOUT);
     assertThat(jail.isKnown()).as("a runner and a compiler have started").isTrue();
-    boolean isCi = !Set.of("", "false", "0").contains(System.getenv().getOrDefault("CI", ""));
-    assumeTrue(isCi || jail.areWhole(), "the jail is unavailable: " + jail.missing());
-    assertThat(jail.missing()).as("missing layers of the jail").isEmpty();
+    ProcessFixtures.requireJail(jail.areWhole(), jail.missing());
   }
 
   /// The server's limits, with the same number of processes on every machine.

@@ -1,12 +1,10 @@
 package dev.faultline.grader.process;
 
 import static dev.faultline.grader.process.ProcessFixtures.HANG_TIMEOUT;
-import static dev.faultline.grader.process.ProcessFixtures.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.consensus.api.Acceptor;
 import dev.faultline.engine.remote.api.RemoteCall;
-import dev.faultline.grader.JudgeOptions;
 import dev.faultline.grader.compile.Compiled;
 import dev.faultline.grader.shadow.Archive;
 import dev.faultline.runner.CompiledClassFile;
@@ -37,18 +35,19 @@ class JailedRunnerTest {
 
   private static JvmCommand command;
 
-  /// The shared judge trains the cache inside the jail, in this JVM or in another test JVM.
   @BeforeAll
-  static void awaitAotCache() {
+  static void train() throws Exception {
     command = command(ProcessJail.system());
-    Optional<Path> folder = JudgeOptions.defaults().cacheFolder();
-    assertThat(folder).as("a writable cache folder; set XDG_CACHE_HOME").isPresent();
+    try (RunnerPool runners = ProcessFixtures.runners(ProcessJail.system(), 1)) {
+      runners.train(ACCEPTOR);
+    }
+    Optional<Path> folder = Optional.of(ProcessFixtures.CACHE_FOLDER);
     AotCache cache =
         new AotCache(
             folder,
             ChildProcessClassPath.ofRunner(Archive.FILE).inJars(folder),
             RunnerJvmOptions.ALL);
-    await(() -> cache.file().isPresent());
+    assertThat(cache.file()).isPresent();
   }
 
   @Test

@@ -2,7 +2,8 @@ package dev.faultline.grader.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.grader.SharedJudge;
+import dev.faultline.runner.jail.InheritedProcessJail;
+import dev.faultline.runner.jail.JailLayer;
 import dev.faultline.runner.jail.JailPathGrant;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -39,7 +40,11 @@ class OuterWallTest {
 
   @BeforeAll
   static void setUp(@TempDir Path elsewhere) throws Exception {
-    SharedJudge.requireJail();
+    Callable<JailLayer> wall = () -> new InheritedProcessJail().putUp(List.of());
+    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+      JailLayer layer = thread.submit(wall).get();
+      ProcessFixtures.requireJail(layer.isInForce(), layer);
+    }
     secret = Files.writeString(elsewhere.resolve("secret"), "secret");
   }
 

@@ -1,13 +1,15 @@
 package dev.faultline.grader.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.faultline.grader.JudgeOptions;
-import dev.faultline.grader.SharedJudge;
 import dev.faultline.grader.shadow.Archive;
 import dev.faultline.runner.RunnerMain;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -22,16 +24,25 @@ public final class ProcessFixtures {
   public static final ProcessTimeouts TIMEOUTS =
       new ProcessTimeouts(HANG_TIMEOUT, HANG_TIMEOUT, HANG_TIMEOUT);
 
+  /// `JailedRunnerTest` leaves an AOT cache here, which speeds up later runners.
+  static final Path CACHE_FOLDER = Path.of("target/process-cache").toAbsolutePath();
+
   static final ScheduledExecutorService CLOCK = ProcessEnvironment.clock("test-clock");
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
   private ProcessFixtures() {}
 
-  /// An environment whose processes start from the shared judge's AOT caches.
+  /// Skips a test of the jail if the system lacks a layer of it. In CI the test fails instead.
+  public static void requireJail(boolean isAvailable, Object missingLayers) {
+    boolean isCi = !Set.of("", "false", "0").contains(System.getenv().getOrDefault("CI", ""));
+    String problem = "the jail is unavailable: " + missingLayers;
+    assumeTrue(isCi || isAvailable, problem);
+    assertThat(isAvailable).as(problem).isTrue();
+  }
+
   public static ProcessEnvironment environment(ProcessJail jail) {
-    SharedJudge.createAotCaches();
-    return new ProcessEnvironment(jail, CLOCK, JudgeOptions.defaults().cacheFolder());
+    return new ProcessEnvironment(jail, CLOCK, Optional.of(CACHE_FOLDER));
   }
 
   public static RunnerPool runners(ProcessJail jail, int count) {
