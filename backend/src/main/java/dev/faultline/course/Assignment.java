@@ -2,13 +2,15 @@ package dev.faultline.course;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /// Exercises, puzzles and quizzes with a deadline.
 ///
-/// @param opensAt learners see it from then on. Work that they did earlier counts too.
+/// @param opensAt learners see it from then on. In a practice assignment, earlier work counts too.
 /// @param weight its share of the course total, relative to the other assignments
 /// @param withholds whether solutions and hidden results are withheld until it is due
+/// @param assessment empty for a practice assignment
 public record Assignment(
     UUID id,
     UUID course,
@@ -18,7 +20,8 @@ public record Assignment(
     LatePolicy latePolicy,
     int weight,
     boolean withholds,
-    List<AssignmentItem> items) {
+    List<AssignmentItem> items,
+    Optional<AssessmentLimits> assessment) {
 
   public Assignment {
     items = List.copyOf(items);
@@ -27,5 +30,13 @@ public record Assignment(
   /// The points of all items.
   public int points() {
     return items.stream().mapToInt(AssignmentItem::points).sum();
+  }
+
+  public boolean isAssessed() {
+    return assessment.isPresent();
+  }
+
+  public AssessmentLimits limits() {
+    return assessment.orElse(AssessmentLimits.NONE);
   }
 }

@@ -1,14 +1,14 @@
 package dev.faultline.course;
 
+import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.ItemKind;
+
 /// One thing to solve in an assignment.
 ///
 /// @param id such as `paxos/acceptor`
 public record AssignmentItem(ItemKind kind, String id, int points) {
 
-  /// An exercise earns its verdict's score. A puzzle or a quiz earns all or nothing.
-  public enum ItemKind {
-    EXERCISE,
-    PUZZLE,
-    QUIZ
+  public ItemKey key() {
+    return new ItemKey(kind, id);
   }
 }

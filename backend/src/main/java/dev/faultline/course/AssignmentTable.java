@@ -1,9 +1,11 @@
 package dev.faultline.course;
 
+import dev.faultline.coursework.ItemKind;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// The tables of assignments, their items and individual extensions.
+/// The tables of assignments, their items, and individual extensions and timers.
 @Repository
 public final class AssignmentTable {
 
@@ -33,14 +35,17 @@ public final class AssignmentTable {
       String update =
           """
           update assignment set title = :title, opens_at = :opens, due_at = :due, late_days = :days,
-              late_percent = :percent, weight = :weight, withholds = :withholds
+              late_percent = :percent, weight = :weight, withholds = :withholds, late_zone = :zone,
+            is_assessed = :assessed, max_attempts = :attempts, limit_minutes = :minutes
           where id = :id and course = :course
           """;
       String insert =
           """
           insert into assignment
-              (id, course, title, opens_at, due_at, late_days, late_percent, weight, withholds)
-          values (:id, :course, :title, :opens, :due, :days, :percent, :weight, :withholds)
+              (id, course, title, opens_at, due_at, late_days, late_percent, weight, withholds,
+             late_zone, is_assessed, max_attempts, limit_minutes)
+          values (:id, :course, :title, :opens, :due, :days, :percent, :weight, :withholds,
+            :zone, :assessed, :attempts, :minutes)
           """;
       if (bind(update, assignment).update() == 0) {
         bind(insert, assignment).update();
@@ -75,7 +80,7 @@ public final class AssignmentTable {
               .computeIfAbsent(row.getObject("assignment", UUID.class), _ -> new ArrayList<>())
               .add(
                   new AssignmentItem(
-                      AssignmentItem.ItemKind.valueOf(row.getString("kind")),
+                      ItemKind.valueOf(row.getString("kind")),
                       row.getString("item"),
                       row.getInt("points")));
         });
@@ -112,9 +117,51 @@ public final class AssignmentTable {
             .update());
   }
 
-  /// Deletes the assignment with its extensions and overrides.
+  /// The schedule of the members in `scope`.
+  public CourseSchedule schedule(MemberScope scope) {
+    Map<MemberAssignment, CourseSchedule.AssignmentTimer> timers = new HashMap<>();
+    scope
+        .select(jdbc, "assignment_timer")
+        .query(row -> {
+          timers.put(
+              new MemberAssignment(
+                  row.getObject("member", UUID.class), row.getObject("assignment", UUID.class)),
+              new CourseSchedule.AssignmentTimer(
+                  Optional.ofNullable(row.getObject("started_at", OffsetDateTime.class))
+                      .map(OffsetDateTime::toInstant),
+                  row.getInt("extra_minutes")));
+        });
+    Map<MemberItem, Instant> frozen = new HashMap<>();
+    scope
+        .select(jdbc, "frozen_item")
+        .query(row -> {
+          frozen.put(MemberItem.read(row), instant(row, "frozen_at"));
+        });
+    return new CourseSchedule(of(scope.course()), extensions(scope.course()), timers, frozen);
+  }
+
+  /// Starts a learner's timer, unless it has been started.
+  public void start(MemberAssignment cell, Instant now) {
+    updateTimer(cell, "started_at = coalesce(started_at, ?)", now.atOffset(ZoneOffset.UTC));
+  }
+
+  public void setExtraMinutes(MemberAssignment cell, int minutes) {
+    updateTimer(cell, "extra_minutes = ?", minutes);
+  }
+
+  /// Deletes the assignment with its extensions, overrides and recorded attempts.
   public void delete(UUID id) {
     jdbc.sql("delete from assignment where id = ?").param(id).update();
+  }
+
+  private void updateTimer(MemberAssignment cell, String change, Object value) {
+    jdbc.sql(
+            "insert into assignment_timer (assignment, member, extra_minutes) values (?, ?, 0) on conflict do nothing")
+        .params(cell.assignment(), cell.member())
+        .update();
+    jdbc.sql("update assignment_timer set " + change + " where assignment = ? and member = ?")
+        .params(value, cell.assignment(), cell.member())
+        .update();
   }
 
   private JdbcClient.StatementSpec bind(String sql, Assignment assignment) {
@@ -127,7 +174,11 @@ public final class AssignmentTable {
         .param("days", assignment.latePolicy().days())
         .param("percent", assignment.latePolicy().percentPerDay())
         .param("weight", assignment.weight())
-        .param("withholds", assignment.withholds());
+        .param("withholds", assignment.withholds())
+        .param("zone", assignment.latePolicy().zone().getId())
+        .param("assessed", assignment.isAssessed())
+        .param("attempts", assignment.limits().attempts())
+        .param("minutes", assignment.limits().minutes());
   }
 
   private static Assignment read(ResultSet row, Map<UUID, List<AssignmentItem>> items)
@@ -139,10 +190,17 @@ public final class AssignmentTable {
         row.getString("title"),
         instant(row, "opens_at"),
         instant(row, "due_at"),
-        new LatePolicy(row.getInt("late_days"), row.getInt("late_percent")),
+        new LatePolicy(
+            row.getInt("late_days"),
+            row.getInt("late_percent"),
+            ZoneId.of(row.getString("late_zone"))),
         row.getInt("weight"),
         row.getBoolean("withholds"),
-        items.getOrDefault(id, List.of()));
+        items.getOrDefault(id, List.of()),
+        row.getBoolean("is_assessed")
+            ? Optional.of(
+                new AssessmentLimits(row.getInt("max_attempts"), row.getInt("limit_minutes")))
+            : Optional.empty());
   }
 
   private static Instant instant(ResultSet row, String column) throws SQLException {

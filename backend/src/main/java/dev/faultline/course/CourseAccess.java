@@ -2,7 +2,10 @@ package dev.faultline.course;
 
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.RequestRefusedException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.springframework.stereotype.Service;
 
 /// Decides who may use a course. A course that is not the requester's looks like one that does not
@@ -14,7 +17,16 @@ public final class CourseAccess {
   private final CourseMemberTable members;
 
   /// A course, and the requester in it.
-  public record Membership(Course course, CourseMember member) {}
+  public record Membership(Course course, CourseMember member) {
+
+    /// A page's model: `values`, with the `course` and its `viewer`.
+    public Map<String, Object> model(Map<String, ?> values) {
+      Map<String, Object> model = new HashMap<>(values);
+      model.put("course", course);
+      model.put("viewer", member);
+      return model;
+    }
+  }
 
   CourseAccess(CourseTable courses, CourseMemberTable members) {
     this.courses = courses;
@@ -31,12 +43,23 @@ public final class CourseAccess {
         .orElseThrow(RequestRefusedException::notFound);
   }
 
-  /// The requester's membership as an instructor.
-  ///
-  /// @throws RequestRefusedException with 404 unless the requester teaches the course
+  /// The same for an assistant, an instructor or the owner.
+  public Membership staff(UUID course, Requester requester) {
+    return require(member(course, requester), CourseMember::isStaff);
+  }
+
+  /// The same for an instructor or the owner.
   public Membership instructor(UUID course, Requester requester) {
-    Membership membership = member(course, requester);
-    if (!membership.member().isInstructor()) {
+    return require(member(course, requester), CourseMember::isInstructor);
+  }
+
+  /// The same for the owner.
+  public Membership owner(UUID course, Requester requester) {
+    return require(member(course, requester), CourseMember::isOwner);
+  }
+
+  private static Membership require(Membership membership, Predicate<CourseMember> hasRole) {
+    if (!hasRole.test(membership.member())) {
       throw RequestRefusedException.notFound();
     }
     return membership;

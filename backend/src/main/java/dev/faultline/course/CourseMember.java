@@ -4,9 +4,10 @@ import dev.faultline.visitor.Account;
 import java.util.Optional;
 import java.util.UUID;
 
-/// A learner or an instructor of one course.
+/// A present or former member of one course.
 ///
-/// @param account empty for a roster entry that nobody has claimed
+/// @param account empty for a roster entry that nobody has claimed, and after the account was
+///   deleted
 /// @param email normalised, and unique within the course
 public record CourseMember(
     UUID id,
@@ -15,12 +16,27 @@ public record CourseMember(
     CourseRole role,
     String email,
     String name,
-    RosterIds rosterIds) {
+    RosterIds rosterIds,
+    MemberStatus status) {
 
   /// What a member may do in the course.
   public enum CourseRole {
     LEARNER,
-    INSTRUCTOR
+    /// Reads the class's work, comments on it and overrides grades.
+    ASSISTANT,
+    /// Also changes assignments, lessons, members and settings.
+    INSTRUCTOR,
+    /// Also deletes the course. Nobody else can demote or remove its one owner.
+    OWNER
+  }
+
+  /// Whether the membership has ended, and how. The course keeps a former member's grades.
+  public enum MemberStatus {
+    ACTIVE,
+    LEFT,
+    REMOVED,
+    /// The member deleted their account.
+    DELETED
   }
 
   /// How the school and its learning platform identify a learner. Unknown values are empty.
@@ -47,10 +63,46 @@ public record CourseMember(
         role,
         account.email(),
         account.name(),
-        RosterIds.NONE);
+        RosterIds.NONE,
+        MemberStatus.ACTIVE);
   }
 
+  /// A new roster entry, which has no account yet.
+  public static CourseMember unclaimed(
+      UUID course, CourseRole role, String email, String name, RosterIds ids) {
+    return new CourseMember(
+        UUID.randomUUID(), course, Optional.empty(), role, email, name, ids, MemberStatus.ACTIVE);
+  }
+
+  public boolean isStaff() {
+    return role != CourseRole.LEARNER;
+  }
+
+  /// The owner is an instructor too.
   public boolean isInstructor() {
-    return role == CourseRole.INSTRUCTOR;
+    return role == CourseRole.INSTRUCTOR || isOwner();
+  }
+
+  public boolean isOwner() {
+    return role == CourseRole.OWNER;
+  }
+
+  public boolean isActive() {
+    return status == MemberStatus.ACTIVE;
+  }
+
+  /// Whether this is a roster entry that still waits for its account.
+  public boolean isUnclaimed() {
+    return isActive() && account.isEmpty();
+  }
+
+  /// The account whose new work the course may read.
+  public Optional<UUID> activeAccount() {
+    return account.filter(_ -> isActive());
+  }
+
+  /// False if the address is a placeholder.
+  public boolean hasEmail() {
+    return !email.endsWith(".invalid");
   }
 }

@@ -1,27 +1,29 @@
 package dev.faultline.course;
 
 import dev.faultline.visitor.Account;
-import dev.faultline.visitor.UserDataExportZip;
-import dev.faultline.visitor.UserRecords;
 import dev.faultline.web.RequestRefusedException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
+import org.springframework.transaction.support.TransactionOperations;
 
-/// The table of course members.
+/// The table of course members. No change of membership changes a closed grade.
 @Repository
-public final class CourseMemberTable implements UserRecords {
+public final class CourseMemberTable {
 
   private final JdbcClient jdbc;
+  private final WorkRecorder work;
+  private final TransactionOperations transactions;
 
-  CourseMemberTable(JdbcClient jdbc) {
+  CourseMemberTable(JdbcClient jdbc, WorkRecorder work, TransactionOperations transactions) {
     this.jdbc = jdbc;
+    this.work = work;
+    this.transactions = transactions;
   }
 
   /// Adds `member`, unless the course has one with that account or email address.
@@ -40,25 +42,61 @@ public final class CourseMemberTable implements UserRecords {
         .update();
   }
 
-  /// Makes `account` a member if it is not one. It claims the roster entry with its email address.
+  /// Makes `account` a member if it is not one. It resumes its earlier membership, or else takes
+  /// the entry with its email address.
   ///
-  /// @return empty if another account has claimed that entry
+  /// @return empty if another account has that entry
+  /// @throws RequestRefusedException if staff have removed this member
   public Optional<CourseMember> enrol(UUID course, Account account, CourseMember.CourseRole role) {
-    if (withAccount(course, account.id()).isEmpty()) {
-      jdbc.sql(
-              "update course_member set visitor = ? where course = ? and email = ? and visitor is null")
-          .params(account.id(), course, account.email())
-          .update();
-      insert(CourseMember.of(course, account, role));
-    }
+    transactions.executeWithoutResult(_ -> {
+      Optional<CourseMember> own = select("course = ? and visitor = ?", course, account.id());
+      if (own.isEmpty()) {
+        insert(
+            CourseMember.unclaimed(
+                course, role, account.email(), account.name(), CourseMember.RosterIds.NONE));
+      }
+      CourseMember entry =
+          own.or(() -> select("course = ? and email = ?", course, account.email())).orElseThrow();
+      if (entry.isActive()) {
+        claim(entry.id(), account.id());
+      } else {
+        rejoin(entry.id(), account.id());
+      }
+    });
     return withAccount(course, account.id());
   }
 
-  /// Gives the roster entry `id` to `account`, unless it has been claimed.
+  /// Gives the roster entry `id` to `account`, unless it has been claimed. Call it in a
+  /// transaction.
   public void claim(UUID id, UUID account) {
-    jdbc.sql("update course_member set visitor = ? where id = ? and visitor is null")
-        .params(account, id)
-        .update();
+    lock(id).filter(CourseMember::isUnclaimed).ifPresent(it -> activate(it, account));
+  }
+
+  /// Makes a former member a learner again, with their grades, unless they have another account.
+  /// Call it in a transaction.
+  ///
+  /// @throws RequestRefusedException if staff have removed this member
+  public void rejoin(UUID id, UUID account) {
+    CourseMember former = lock(id).orElseThrow(RequestRefusedException::notFound);
+    if (former.status() == CourseMember.MemberStatus.REMOVED) {
+      throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "member-removed");
+    }
+    if (!former.isActive() && former.account().orElse(account).equals(account)) {
+      // Anyone may register the address of a deleted account, so it must not bring back a staff
+      // role.
+      setRole(id, CourseMember.CourseRole.LEARNER);
+      activate(former, account);
+    }
+  }
+
+  /// Ends a membership, and keeps its grades and the work behind them. Call it in a transaction.
+  public void end(UUID id, CourseMember.MemberStatus status) {
+    lock(id).ifPresent(work::retain);
+    jdbc.sql("update course_member set status = ? where id = ?").params(status.name(), id).update();
+  }
+
+  public void setEmail(UUID id, String email) {
+    jdbc.sql("update course_member set email = ? where id = ?").params(email, id).update();
   }
 
   public void update(UUID id, String name, CourseMember.RosterIds ids) {
@@ -74,27 +112,30 @@ public final class CourseMemberTable implements UserRecords {
         .update();
   }
 
-  /// Deletes the member with their extensions, overrides and audit entries.
-  public void remove(UUID id) {
-    jdbc.sql("delete from course_member where id = ?").param(id).update();
+  /// Deletes a roster entry that has neither an account nor an audit entry, and returns whether it
+  /// did.
+  public boolean deleteIfUnused(UUID id) {
+    return jdbc.sql(
+                """
+                delete from course_member where id = :id and visitor is null and status = 'ACTIVE'
+                  and not exists (select 1 from course_audit where member = :id)
+                """)
+            .param("id", id)
+            .update()
+        == 1;
   }
 
   /// The member with this id, if it belongs to `course`.
   public Optional<CourseMember> find(UUID course, UUID id) {
-    return jdbc.sql("select * from course_member where course = ? and id = ?")
-        .params(course, id)
-        .query(CourseMemberTable::read)
-        .optional();
+    return select("course = ? and id = ?", course, id);
   }
 
+  /// The active membership of `account`.
   public Optional<CourseMember> withAccount(UUID course, UUID account) {
-    return jdbc.sql("select * from course_member where course = ? and visitor = ?")
-        .params(course, account)
-        .query(CourseMemberTable::read)
-        .optional();
+    return select("course = ? and visitor = ? and status = 'ACTIVE'", course, account);
   }
 
-  /// All members of `course`, by name.
+  /// All present and former members of `course`, by name.
   public List<CourseMember> of(UUID course) {
     return jdbc.sql("select * from course_member where course = ? order by lower(name), email")
         .param(course)
@@ -102,7 +143,7 @@ public final class CourseMemberTable implements UserRecords {
         .list();
   }
 
-  /// The memberships of `account` in all courses.
+  /// The present and former memberships of `account` in all courses.
   public List<CourseMember> ofAccount(UUID account) {
     return jdbc.sql("select * from course_member where visitor = ? order by course")
         .param(account)
@@ -110,58 +151,26 @@ public final class CourseMemberTable implements UserRecords {
         .list();
   }
 
-  @Override
-  public List<String> tables() {
-    return List.of("course_member");
+  void detachAccount(UUID account) {
+    jdbc.sql("update course_member set visitor = null where visitor = ?").param(account).update();
   }
 
-  @Override
-  public void export(UUID visitor, UserDataExportZip export) {
-    List<List<?>> rows = new ArrayList<>();
-    for (CourseMember it : ofAccount(visitor)) {
-      String title = title(it.course());
-      CourseMember.RosterIds ids = it.rosterIds();
-      rows.add(
-          List.of(
-              title,
-              it.role(),
-              it.name(),
-              it.email(),
-              ids.studentId(),
-              ids.lmsId(),
-              ids.lmsLogin(),
-              ids.section()));
-    }
-    if (!rows.isEmpty()) {
-      rows.addFirst(
-          List.of(
-              "course", "role", "name", "email", "student id", "LMS id", "LMS login", "section"));
-      export.addTable("courses.csv", rows);
-    }
+  private void activate(CourseMember member, UUID account) {
+    work.freezeClosedGrades(member, account);
+    jdbc.sql("update course_member set visitor = ?, status = 'ACTIVE' where id = ?")
+        .params(account, member.id())
+        .update();
   }
 
-  @Override
-  public void move(UUID from, UUID to) {
-    // Only anonymous visitors are merged into others, and they are in no course.
+  private Optional<CourseMember> lock(UUID id) {
+    return select("id = ? for update", id);
   }
 
-  @Override
-  public void delete(UUID visitor) {
-    for (CourseMember own : ofAccount(visitor)) {
-      if (own.isInstructor()
-          && of(own.course()).stream().filter(CourseMember::isInstructor).count() == 1) {
-        throw RequestRefusedException.of(
-            HttpStatus.CONFLICT, "only-instructor", title(own.course()));
-      }
-    }
-    jdbc.sql("delete from course_member where visitor = ?").param(visitor).update();
-  }
-
-  private String title(UUID course) {
-    return jdbc.sql("select title from course where id = ?")
-        .param(course)
-        .query(String.class)
-        .single();
+  private Optional<CourseMember> select(String condition, Object... parameters) {
+    return jdbc.sql("select * from course_member where " + condition)
+        .params(parameters)
+        .query(CourseMemberTable::read)
+        .optional();
   }
 
   private static CourseMember read(ResultSet row, int number) throws SQLException {
@@ -176,6 +185,7 @@ public final class CourseMemberTable implements UserRecords {
             row.getString("student_id"),
             row.getString("lms_id"),
             row.getString("lms_login"),
-            row.getString("section")));
+            row.getString("section")),
+        CourseMember.MemberStatus.valueOf(row.getString("status")));
   }
 }

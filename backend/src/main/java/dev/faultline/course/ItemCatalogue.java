@@ -7,6 +7,7 @@ import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
 import dev.faultline.content.Puzzle;
 import dev.faultline.content.Quiz;
+import dev.faultline.coursework.ItemKind;
 import dev.faultline.visitor.progress.ProgressViewFactory;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.ArrayList;
@@ -28,8 +29,7 @@ public final class ItemCatalogue {
   ///
   /// @param title for a quiz, the start of its question
   /// @param url empty if the item is no longer on the site
-  public record ItemLabel(
-      AssignmentItem.ItemKind kind, String id, String lessonTitle, String title, String url) {}
+  public record ItemLabel(ItemKind kind, String id, String lessonTitle, String title, String url) {}
 
   ItemCatalogue(ContentSnapshotHolder content) {
     this.content = content;
@@ -77,7 +77,7 @@ public final class ItemCatalogue {
     for (Exercise it : lesson.exercises()) {
       labels.add(
           new ItemLabel(
-              AssignmentItem.ItemKind.EXERCISE,
+              ItemKind.EXERCISE,
               it.id(),
               title,
               it.title().in(language),
@@ -86,7 +86,7 @@ public final class ItemCatalogue {
     for (Puzzle it : lesson.puzzles()) {
       labels.add(
           new ItemLabel(
-              AssignmentItem.ItemKind.PUZZLE,
+              ItemKind.PUZZLE,
               it.id(),
               title,
               it.title().in(language),
@@ -94,7 +94,7 @@ public final class ItemCatalogue {
     }
     for (Quiz it : lesson.text(language).quizzes()) {
       String url = "/" + language.code() + "/lessons/" + lesson.id() + "#" + it.anchor();
-      labels.add(new ItemLabel(AssignmentItem.ItemKind.QUIZ, it.id(), title, question(it), url));
+      labels.add(new ItemLabel(ItemKind.QUIZ, it.id(), title, question(it), url));
     }
     return labels;
   }

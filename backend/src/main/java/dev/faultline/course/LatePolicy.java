@@ -2,16 +2,22 @@ package dev.faultline.course;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 
-/// Work is accepted for `days` periods of 24 hours after the deadline, and loses `percentPerDay` of
-/// its score for each period that has begun.
-public record LatePolicy(int days, int percentPerDay) {
+/// Work is accepted for `days` calendar days in `zone` after the deadline, and loses
+/// `percentPerDay` of its score for each day that has begun.
+public record LatePolicy(int days, int percentPerDay, ZoneId zone) {
 
   /// 0 for work that was received by `dueAt`.
-  public static long daysLate(Instant receivedAt, Instant dueAt) {
-    return receivedAt.isAfter(dueAt)
-        ? Duration.between(dueAt, receivedAt).minusNanos(1).toDays() + 1
-        : 0;
+  public long daysLate(Instant receivedAt, Instant dueAt) {
+    if (!receivedAt.isAfter(dueAt)) {
+      return 0;
+    }
+    long late = Math.max(1, Duration.between(dueAt, receivedAt).toDays());
+    while (receivedAt.isAfter(plusDays(dueAt, late))) {
+      late++;
+    }
+    return late;
   }
 
   /// The percentage of its score that work keeps.
@@ -21,6 +27,10 @@ public record LatePolicy(int days, int percentPerDay) {
 
   /// The last moment at which work is accepted.
   public Instant closesAt(Instant dueAt) {
-    return dueAt.plus(Duration.ofDays(days));
+    return days == 0 ? dueAt : plusDays(dueAt, days);
+  }
+
+  private Instant plusDays(Instant time, long count) {
+    return time.atZone(zone).plusDays(count).withLaterOffsetAtOverlap().toInstant();
   }
 }

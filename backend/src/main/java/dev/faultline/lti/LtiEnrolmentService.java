@@ -162,10 +162,8 @@ final class LtiEnrolmentService {
 
   private CourseMember insertEntry(UUID course, String email, LtiUser user) {
     CourseMember entry =
-        new CourseMember(
-            UUID.randomUUID(),
+        CourseMember.unclaimed(
             course,
-            Optional.empty(),
             user.role(),
             email,
             user.name(),

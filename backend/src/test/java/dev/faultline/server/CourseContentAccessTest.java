@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.authoring.check.ContentCheck;
 import dev.faultline.content.ContentNamespace;
+import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
 import dev.faultline.sim.replay.ShareLinkToken;
 import dev.faultline.submission.StoredSubmission;
@@ -107,7 +108,7 @@ class CourseContentAccessTest extends WithServer {
     CourseMemberTable members = server.context().getBean(CourseMemberTable.class);
     members.of(author.id()).stream()
         .filter(it -> !it.isInstructor())
-        .forEach(it -> members.remove(it.id()));
+        .forEach(it -> members.end(it.id(), CourseMember.MemberStatus.REMOVED));
 
     assertThat(member.get(page + "/comparison").getStatus().value()).isEqualTo(404);
     assertThat(member.get(page).getStatus().value()).isEqualTo(200);

@@ -12,6 +12,7 @@ import dev.faultline.visitor.AccountRole;
 import dev.faultline.visitor.records.UserRecordsService;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
@@ -164,7 +165,7 @@ class InstructorPagesTest {
   }
 
   @Test
-  void exportAndDeletionCoverTheLearnersCourseData() {
+  void exportCoversCourseDataAndDeletionLeavesItWithTheCourse() {
     teacher.post(
         page + "/members/" + course.member().id() + "/overrides/" + course.assignment().id(),
         "percent",
@@ -176,8 +177,9 @@ class InstructorPagesTest {
         .contains("account.csv", "courses.csv", "grades.csv", "grade-changes.csv");
     learner.post("/en/mine/deletion", "sure", "yes");
 
-    assertThat(teacher.body(page + "/audit")).doesNotContain("Private matter");
-    assertThat(teacher.body(page + "/members")).doesNotContain(course.member().email());
+    assertThat(teacher.body(page + "/audit")).contains("Private matter");
+    assertThat(teacher.body(page + "/members"))
+        .contains(course.member().email(), "Account deleted");
   }
 
   @Test
@@ -232,7 +234,8 @@ class InstructorPagesTest {
                 it.latePolicy(),
                 1,
                 /* withholds= */ true,
-                it.items()));
+                it.items(),
+                Optional.empty()));
   }
 
   private static UUID submit(Browser browser, String source) {

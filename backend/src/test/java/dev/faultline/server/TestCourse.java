@@ -9,13 +9,16 @@ import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
 import dev.faultline.course.CourseTable;
 import dev.faultline.course.LatePolicy;
+import dev.faultline.coursework.ItemKind;
 import dev.faultline.visitor.AccountRole;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /// A course with an instructor, a learner and one open assignment, `paxos/acceptor`.
@@ -39,7 +42,7 @@ public record TestCourse(
     TestAccounts.TestUser learner = TestAccounts.signedIn(server, "Lea", AccountRole.LEARNER);
     CourseMemberTable members = server.context().getBean(CourseMemberTable.class);
     members.insert(
-        CourseMember.of(course.id(), instructor.account(), CourseMember.CourseRole.INSTRUCTOR));
+        CourseMember.of(course.id(), instructor.account(), CourseMember.CourseRole.OWNER));
     CourseMember member =
         CourseMember.of(course.id(), learner.account(), CourseMember.CourseRole.LEARNER);
     members.insert(member);
@@ -51,10 +54,11 @@ public record TestCourse(
             "Week 1",
             now.minus(Duration.ofDays(7)),
             now.plus(Duration.ofDays(7)),
-            new LatePolicy(2, 10),
+            new LatePolicy(2, 10, ZoneOffset.UTC),
             1,
             /* withholds= */ false,
-            List.of(new AssignmentItem(AssignmentItem.ItemKind.EXERCISE, "paxos/acceptor", 100)));
+            List.of(new AssignmentItem(ItemKind.EXERCISE, "paxos/acceptor", 100)),
+            Optional.empty());
     server.context().getBean(AssignmentTable.class).save(assignment);
     return new TestCourse(course, instructor, learner, member, assignment);
   }

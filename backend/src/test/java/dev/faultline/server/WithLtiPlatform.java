@@ -12,6 +12,7 @@ import dev.faultline.course.LatePolicy;
 import dev.faultline.course.MemberAssignment;
 import dev.faultline.course.grade.GradeOverride;
 import dev.faultline.course.grade.GradeOverrideTable;
+import dev.faultline.coursework.ItemKind;
 import dev.faultline.lti.LtiScoreSender;
 import dev.faultline.visitor.AccountRole;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -81,11 +83,11 @@ abstract class WithLtiPlatform {
                 "Week 1",
                 Instant.now().minusSeconds(60),
                 Instant.now().plus(Duration.ofDays(7)),
-                new LatePolicy(0, 0),
+                new LatePolicy(0, 0, ZoneOffset.UTC),
                 1,
                 /* withholds= */ true,
-                List.of(
-                    new AssignmentItem(AssignmentItem.ItemKind.EXERCISE, "paxos/acceptor", 10))));
+                List.of(new AssignmentItem(ItemKind.EXERCISE, "paxos/acceptor", 10)),
+                Optional.empty()));
   }
 
   /// The next platform may get the same port, and so the same issuer.

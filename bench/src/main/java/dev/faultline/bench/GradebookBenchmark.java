@@ -12,6 +12,7 @@ import dev.faultline.course.CourseMemberTable;
 import dev.faultline.course.CourseTable;
 import dev.faultline.course.LatePolicy;
 import dev.faultline.course.grade.GradeService;
+import dev.faultline.coursework.ItemKind;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.AccountRole;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -104,7 +106,7 @@ final class GradebookBenchmark {
           exercises.stream()
               .skip(first)
               .limit(EXERCISES_PER_ASSIGNMENT)
-              .map(it -> new AssignmentItem(AssignmentItem.ItemKind.EXERCISE, it, 10))
+              .map(it -> new AssignmentItem(ItemKind.EXERCISE, it, 10))
               .toList();
       beans
           .getBean(AssignmentTable.class)
@@ -115,10 +117,11 @@ final class GradebookBenchmark {
                   "Week",
                   START,
                   START.plus(Duration.ofDays(7 + first)),
-                  new LatePolicy(3, 10),
+                  new LatePolicy(3, 10, ZoneOffset.UTC),
                   1,
                   false,
-                  items));
+                  items,
+                  Optional.empty()));
     }
     return id;
   }

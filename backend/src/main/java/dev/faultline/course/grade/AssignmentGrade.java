@@ -1,6 +1,7 @@
 package dev.faultline.course.grade;
 
 import dev.faultline.course.Assignment;
+import dev.faultline.course.LearnerSchedule;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -8,10 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /// A learner's grade for one assignment.
-///
-/// @param dueAt the learner's own deadline, which includes an extension
 public record AssignmentGrade(
-    Assignment assignment, Instant dueAt, List<ItemGrade> items, Optional<GradeOverride> override) {
+    Assignment assignment,
+    LearnerSchedule schedule,
+    List<ItemGrade> items,
+    Optional<GradeOverride> override) {
 
   public AssignmentGrade {
     items = List.copyOf(items);
@@ -27,7 +29,22 @@ public record AssignmentGrade(
 
   /// The grade for a table's cell, with `*` if it is overridden and `…` if it is pending.
   public String summary() {
-    return format(percent()) + (override.isPresent() ? "*" : "") + (isPending() ? "…" : "");
+    return format(percent()) + (isOverridden() ? "*" : "") + (isPending() ? "…" : "");
+  }
+
+  /// The learner's own deadline, which includes an extension.
+  public Instant dueAt() {
+    return schedule.dueAt();
+  }
+
+  /// The last moment at which the learner's work counts.
+  public Instant closesAt() {
+    return schedule.closesAt();
+  }
+
+  /// Whether staff have set this grade, or that of one of its items.
+  public boolean isOverridden() {
+    return override.isPresent() || items.stream().anyMatch(it -> it.override().isPresent());
   }
 
   /// From 0 to 100, without the override.

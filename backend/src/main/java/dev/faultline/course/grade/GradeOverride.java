@@ -1,6 +1,6 @@
 package dev.faultline.course.grade;
 
-/// An instructor's grade for an assignment, which replaces the computed one.
+/// A grade from staff for an assignment or an item, which replaces the computed one.
 ///
 /// @param reason the learner sees it
 public record GradeOverride(double percent, String reason) {}

@@ -1,6 +1,8 @@
 package dev.faultline.course.grade;
 
 import dev.faultline.course.MemberAssignment;
+import dev.faultline.course.MemberItem;
+import dev.faultline.course.MemberScope;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +10,7 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// The table of overridden grades.
+/// The tables of overridden grades, for assignments and for their items.
 @Repository
 public final class GradeOverrideTable {
 
@@ -39,6 +41,32 @@ public final class GradeOverrideTable {
           overrides.put(
               new MemberAssignment(
                   row.getObject("member", UUID.class), row.getObject("assignment", UUID.class)),
+              new GradeOverride(row.getDouble("percent"), row.getString("reason")));
+        });
+    return overrides;
+  }
+
+  /// Sets or removes the override of one item. Call it in a transaction.
+  public void setItem(MemberItem cell, Optional<GradeOverride> override) {
+    jdbc.sql(
+            "delete from item_override where member = ? and assignment = ? and kind = ? and item = ?")
+        .params(cell.columns())
+        .update();
+    override.ifPresent(it ->
+        jdbc.sql(
+                "insert into item_override (member, assignment, kind, item, percent, reason) values (?, ?, ?, ?, ?, ?) on conflict do nothing")
+            .params(cell.columns())
+            .params(it.percent(), it.reason())
+            .update());
+  }
+
+  Map<MemberItem, GradeOverride> ofItems(MemberScope scope) {
+    Map<MemberItem, GradeOverride> overrides = new HashMap<>();
+    scope
+        .select(jdbc, "item_override")
+        .query(row -> {
+          overrides.put(
+              MemberItem.read(row),
               new GradeOverride(row.getDouble("percent"), row.getString("reason")));
         });
     return overrides;

@@ -13,8 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/// Adds a learner's grades and the audit entries about them to their export. The rows behind both
-/// are deleted with the membership.
+/// Adds a learner's grades and the audit entries about them to their export. The course keeps both.
 @Component
 final class GradeRecords implements UserRecords {
 
@@ -49,8 +48,7 @@ final class GradeRecords implements UserRecords {
     for (CourseMember member : members.ofAccount(visitor)) {
       String course = courses.find(member.course()).map(Course::title).orElse("");
       grades.of(member).assignments().stream()
-          .filter(
-              it -> !member.isInstructor() && !it.assignment().opensAt().isAfter(clock.instant()))
+          .filter(it -> !member.isStaff() && !it.assignment().opensAt().isAfter(clock.instant()))
           .forEach(it ->
               rows.add(
                   List.of(
@@ -78,6 +76,6 @@ final class GradeRecords implements UserRecords {
 
   @Override
   public void delete(UUID visitor) {
-    // See CourseMemberTable.
+    // Grades belong to the course.
   }
 }

@@ -1,16 +1,15 @@
 package dev.faultline.course.grade;
 
-import dev.faultline.course.Assignment;
 import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
-import dev.faultline.course.MemberAssignment;
-import java.time.Instant;
-import java.util.ArrayList;
+import dev.faultline.course.MemberScope;
+import dev.faultline.coursework.ItemKey;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.springframework.stereotype.Service;
 
 /// Computes the grades of a course's learners.
@@ -21,19 +20,22 @@ public final class GradeService {
   private final AssignmentTable assignments;
   private final GradeOverrideTable overrides;
   private final ItemAttemptReader attempts;
+  private final Clock clock;
 
   GradeService(
       CourseMemberTable members,
       AssignmentTable assignments,
       GradeOverrideTable overrides,
-      ItemAttemptReader attempts) {
+      ItemAttemptReader attempts,
+      Clock clock) {
     this.members = members;
     this.assignments = assignments;
     this.overrides = overrides;
     this.attempts = attempts;
+    this.clock = clock;
   }
 
-  /// The grades of all learners, by name.
+  /// The grades of all present and former learners, by name.
   public List<LearnerGrades> gradebook(UUID course) {
     return gradebookWith(course, Map.of());
   }
@@ -41,47 +43,34 @@ public final class GradeService {
   /// The same, as if the submissions in `scores` had those scores.
   public List<LearnerGrades> gradebookWith(UUID course, Map<UUID, Integer> scores) {
     return grades(
-        course, members.of(course).stream().filter(it -> !it.isInstructor()).toList(), scores);
+        MemberScope.allOf(course),
+        members.of(course).stream().filter(it -> !it.isStaff()).toList(),
+        scores);
   }
 
   /// The grades of one member.
   public LearnerGrades of(CourseMember member) {
-    return grades(member.course(), List.of(member), Map.of()).getFirst();
+    return grades(MemberScope.only(member), List.of(member), Map.of()).getFirst();
   }
 
   private List<LearnerGrades> grades(
-      UUID course, List<CourseMember> learners, Map<UUID, Integer> scores) {
-    List<Assignment> all = assignments.of(course);
-    Map<MemberAssignment, Instant> extensions = assignments.extensions(course);
-    Map<MemberAssignment, GradeOverride> overridden = overrides.of(course);
-    List<LearnerGrades> rows = new ArrayList<>();
-    for (CourseMember learner : learners) {
-      Map<ItemAttemptReader.ItemKey, List<ItemAttempt>> work =
-          learner.account().map(account -> attempts.of(account, scores)).orElse(Map.of());
-      List<AssignmentGrade> grades = new ArrayList<>();
-      for (Assignment assignment : all) {
-        MemberAssignment cell = new MemberAssignment(learner.id(), assignment.id());
-        // An extension never shortens the time, even if the course's deadline was moved past it.
-        Instant dueAt =
-            Optional.ofNullable(extensions.get(cell))
-                .filter(assignment.dueAt()::isBefore)
-                .orElse(assignment.dueAt());
-        List<ItemGrade> items =
-            assignment.items().stream()
-                .map(item ->
-                    ItemGrade.of(
-                        item,
-                        work.getOrDefault(
-                            new ItemAttemptReader.ItemKey(item.kind(), item.id()), List.of()),
-                        dueAt,
-                        assignment.latePolicy()))
-                .toList();
-        grades.add(
-            new AssignmentGrade(
-                assignment, dueAt, items, Optional.ofNullable(overridden.get(cell))));
-      }
-      rows.add(new LearnerGrades(learner, grades));
-    }
-    return rows;
+      MemberScope scope, List<CourseMember> learners, Map<UUID, Integer> scores) {
+    // Accounts are read first. Work is recorded before it leaves one, so a concurrent deletion
+    // hides nothing.
+    List<Map<ItemKey, List<ItemAttempt>>> work =
+        learners.stream()
+            .map(it ->
+                it.activeAccount().map(account -> attempts.of(account, scores)).orElse(Map.of()))
+            .toList();
+    GradeCalculator calculator =
+        new GradeCalculator(
+            assignments.schedule(scope),
+            attempts.recorded(scope, scores),
+            overrides.of(scope.course()),
+            overrides.ofItems(scope),
+            clock.instant());
+    return IntStream.range(0, learners.size())
+        .mapToObj(i -> calculator.grades(learners.get(i), work.get(i)))
+        .toList();
   }
 }

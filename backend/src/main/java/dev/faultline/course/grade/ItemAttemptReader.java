@@ -1,8 +1,11 @@
 package dev.faultline.course.grade;
 
-import dev.faultline.course.AssignmentItem;
+import dev.faultline.course.MemberItem;
+import dev.faultline.course.MemberScope;
 import dev.faultline.course.grade.AttemptSummaryTable.AttemptSummary;
 import dev.faultline.course.grade.AttemptSummaryTable.ExerciseAttempt;
+import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.ItemKind;
 import dev.faultline.storage.DatabaseUnavailableException;
 import java.time.Clock;
 import java.time.Duration;
@@ -28,11 +31,14 @@ final class ItemAttemptReader {
   /// A submission is stored a moment after it is received, so the newest are never summarised.
   private static final Duration SETTLING = Duration.ofMinutes(10);
 
+  private static final String IS_PENDING =
+      "(v.submission is null or v.kind = 'inconclusive' or (v.kind = 'passed' and coalesce(v.second_look, '') <> 'held'))";
+  private static final String LATEST_VERDICT =
+      " left join verdict v on v.submission = s.id and v.created_at = (select max(created_at) from verdict where submission = s.id)";
+
   private final JdbcClient jdbc;
   private final AttemptSummaryTable summaries;
   private final Clock clock;
-
-  record ItemKey(AssignmentItem.ItemKind kind, String id) {}
 
   ItemAttemptReader(JdbcClient jdbc, AttemptSummaryTable summaries, Clock clock) {
     this.jdbc = jdbc;
@@ -46,8 +52,7 @@ final class ItemAttemptReader {
     for (ExerciseAttempt it :
         scores.isEmpty() ? summarised(account) : submitted(account, Instant.EPOCH, scores)) {
       attempts
-          .computeIfAbsent(
-              new ItemKey(AssignmentItem.ItemKind.EXERCISE, it.exercise()), _ -> new ArrayList<>())
+          .computeIfAbsent(new ItemKey(ItemKind.EXERCISE, it.exercise()), _ -> new ArrayList<>())
           .add(it.attempt());
     }
     jdbc.sql(
@@ -59,7 +64,7 @@ final class ItemAttemptReader {
         .query(row -> {
           attempts
               .computeIfAbsent(
-                  new ItemKey(AssignmentItem.ItemKind.valueOf(row.getString(1)), row.getString(2)),
+                  new ItemKey(ItemKind.valueOf(row.getString(1)), row.getString(2)),
                   _ -> new ArrayList<>())
               .add(
                   new ItemAttempt(
@@ -68,6 +73,43 @@ final class ItemAttemptReader {
                       100,
                       /* isPending= */ false));
         });
+    return attempts;
+  }
+
+  /// The attempts that the course has recorded, oldest first.
+  Map<MemberItem, List<RecordedAttempt>> recorded(MemberScope scope, Map<UUID, Integer> scores) {
+    Map<MemberItem, List<RecordedAttempt>> attempts = new HashMap<>();
+    jdbc.sql(
+            "select r.*, coalesce(v.score, r.score) as result, s.superseded_by,"
+                + " coalesce(v.kind, '') not in ('rejected', 'inconclusive') as uses_attempt, "
+                + IS_PENDING
+                + " as is_pending from course_member m join recorded_attempt r on r.member = m.id"
+                + " left join submission s on s.id = r.submission"
+                + LATEST_VERDICT
+                + " where "
+                + scope.condition())
+        .param(scope.id())
+        .query(row -> {
+          Optional<UUID> submission = Optional.ofNullable(row.getObject("submission", UUID.class));
+          ItemAttempt result =
+              new ItemAttempt(
+                  submission,
+                  row.getObject("received_at", OffsetDateTime.class).toInstant(),
+                  submission.map(scores::get).orElse(row.getInt("result")),
+                  submission.isPresent() && row.getBoolean("is_pending"));
+          attempts
+              .computeIfAbsent(MemberItem.read(row), _ -> new ArrayList<>())
+              .add(
+                  new RecordedAttempt(
+                      result,
+                      row.getBoolean("is_assessed"),
+                      row.getBoolean("uses_attempt"),
+                      row.getObject("superseded_by") != null,
+                      row.getString("answer")));
+        });
+    attempts
+        .values()
+        .forEach(list -> list.sort(Comparator.comparing(it -> it.result().receivedAt())));
     return attempts;
   }
 
@@ -120,15 +162,11 @@ final class ItemAttemptReader {
 
   private List<ExerciseAttempt> submitted(UUID account, Instant from, Map<UUID, Integer> scores) {
     return jdbc.sql(
-            """
-            select s.exercise, s.id, s.created_at, v.score,
-                v.submission is null or v.kind = 'inconclusive'
-                  or (v.kind = 'passed' and coalesce(v.second_look, '') <> 'held')
-            from submission s left join verdict v on v.submission = s.id
-              and v.created_at = (select max(created_at) from verdict where submission = s.id)
-            where s.visitor = ? and s.created_at >= ? and s.mode = 'submit' and s.superseded_by is null
-            order by s.created_at
-            """)
+            "select s.exercise, s.id, s.created_at, v.score, "
+                + IS_PENDING
+                + " from submission s"
+                + LATEST_VERDICT
+                + " where s.visitor = ? and s.created_at >= ? and s.mode = 'submit' and s.superseded_by is null order by s.created_at")
         .params(account, from.atOffset(ZoneOffset.UTC))
         .query((row, _) -> {
           UUID id = row.getObject(2, UUID.class);

@@ -3,44 +3,84 @@ package dev.faultline.course.grade;
 import dev.faultline.course.AssignmentItem;
 import dev.faultline.course.LatePolicy;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToIntFunction;
 
 /// What a learner earned for one item, and why.
 ///
 /// @param counted the attempt that earns the most after the late penalty; the earliest of equals
 /// @param daysLate of the counted attempt
-/// @param percent its score after the late penalty
-/// @param isPending whether a verdict or an extended check that is still to come can change this
+/// @param computedPercent its score after the late penalty
+/// @param isPending whether a result that is still to come can change this
+/// @param assessed all attempts at an assessed item, oldest first. Their scores are for staff only.
 public record ItemGrade(
     AssignmentItem item,
     Optional<ItemAttempt> counted,
     long daysLate,
-    double percent,
-    boolean isPending) {
+    double computedPercent,
+    boolean isPending,
+    List<RecordedAttempt> assessed,
+    Optional<GradeOverride> override) {
 
   static ItemGrade of(
       AssignmentItem item, List<ItemAttempt> attempts, Instant dueAt, LatePolicy policy) {
-    ToIntFunction<ItemAttempt> kept =
-        it -> policy.keptPercent(LatePolicy.daysLate(it.receivedAt(), dueAt));
-    ToIntFunction<ItemAttempt> earned = it -> it.score() * kept.applyAsInt(it);
-    Optional<ItemAttempt> best =
-        attempts.stream()
-            .max(
-                Comparator.comparingInt(earned)
-                    .thenComparing(ItemAttempt::receivedAt, Comparator.reverseOrder()));
-    int settled = attempts.stream().filter(it -> !it.isPending()).mapToInt(earned).max().orElse(0);
+    Instant closesAt = policy.closesAt(dueAt);
+    ItemAttempt best = null;
+    int bestRank = -1;
+    int bestEarned = 0;
+    int settled = 0;
+    int reachable = 0;
+    for (ItemAttempt it : attempts) {
+      int kept =
+          it.receivedAt().isAfter(closesAt)
+              ? 0
+              : policy.keptPercent(policy.daysLate(it.receivedAt(), dueAt));
+      int earned = it.score() * kept;
+      // An attempt that awaits its result ranks above one that has earned nothing.
+      int rank = 2 * earned + (earned == 0 && kept > 0 && it.isPending() ? 1 : 0);
+      if (best == null
+          || rank > bestRank
+          || (rank == bestRank && it.receivedAt().isBefore(best.receivedAt()))) {
+        best = it;
+        bestRank = rank;
+        bestEarned = earned;
+      }
+      if (it.isPending()) {
+        reachable = Math.max(reachable, 100 * kept);
+      } else {
+        settled = Math.max(settled, earned);
+      }
+    }
     return new ItemGrade(
         item,
-        best,
-        best.map(it -> LatePolicy.daysLate(it.receivedAt(), dueAt)).orElse(0L),
-        best.map(earned::applyAsInt).orElse(0) / 100.0,
-        attempts.stream().anyMatch(it -> it.isPending() && 100 * kept.applyAsInt(it) > settled));
+        Optional.ofNullable(best),
+        best == null ? 0 : policy.daysLate(best.receivedAt(), dueAt),
+        bestEarned / 100.0,
+        reachable > settled,
+        List.of(),
+        Optional.empty());
+  }
+
+  ItemGrade with(List<RecordedAttempt> attempts, Optional<GradeOverride> replacement) {
+    return new ItemGrade(
+        item,
+        counted,
+        daysLate,
+        computedPercent,
+        isPending && replacement.isEmpty(),
+        attempts,
+        replacement);
+  }
+
+  public double percent() {
+    return override.isPresent() ? override.get().percent() : computedPercent;
   }
 
   public double points() {
-    return item.points() * percent / 100;
+    return item.points() * percent() / 100;
+  }
+
+  public int attemptsUsed() {
+    return (int) assessed.stream().filter(RecordedAttempt::usesAttempt).count();
   }
 }

@@ -10,6 +10,7 @@ import dev.faultline.course.CourseMember;
 import dev.faultline.course.ItemCatalogue;
 import dev.faultline.course.LatePolicy;
 import dev.faultline.course.MemberAssignment;
+import dev.faultline.coursework.ItemKind;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Clock;
 import java.time.Instant;
@@ -55,7 +56,7 @@ final class AssignmentService {
     this.clock = clock;
   }
 
-  static int standardPoints(AssignmentItem.ItemKind kind) {
+  static int standardPoints(ItemKind kind) {
     return switch (kind) {
       case EXERCISE -> 10;
       case PUZZLE -> 3;
@@ -141,10 +142,16 @@ final class AssignmentService {
         dueAt,
         new LatePolicy(
             CourseFields.number("lateDays", form.lateDays(), 0, MAX_LATE_DAYS),
-            CourseFields.number("latePercent", form.latePercent(), 0, 100)),
+            CourseFields.number("latePercent", form.latePercent(), 0, 100),
+            // An edit that keeps the deadline must not move the late days.
+            existing
+                .filter(it -> it.dueAt().equals(dueAt))
+                .map(it -> it.latePolicy().zone())
+                .orElse(course.zone())),
         CourseFields.number("weight", form.weight(), 1, MAX_POINTS),
         Boolean.TRUE.equals(form.withholds()),
-        items(course, form.chosen(), existing.map(Assignment::items).orElse(List.of())));
+        items(course, form.chosen(), existing.map(Assignment::items).orElse(List.of())),
+        Optional.empty());
   }
 
   /// @param before may stay, even if they have been removed from the site
@@ -178,8 +185,8 @@ final class AssignmentService {
       throw RequestRefusedException.field("items", "malformed");
     }
     String name = Objects.requireNonNullElse(typed.kind(), "exercise");
-    AssignmentItem.ItemKind kind =
-        Stream.of(AssignmentItem.ItemKind.values())
+    ItemKind kind =
+        Stream.of(ItemKind.values())
             .filter(it -> it.name().equalsIgnoreCase(name))
             .findFirst()
             .orElseThrow(() ->

@@ -70,7 +70,7 @@ final class AssignmentViewFactory {
         new HashMap<>(Map.of("course", course, "form", form, "lessons", lessons));
     existing.ifPresent(assignment -> {
       List<CourseMember> learners =
-          members.of(course.id()).stream().filter(it -> !it.isInstructor()).toList();
+          members.of(course.id()).stream().filter(it -> !it.isStaff()).toList();
       Map<MemberAssignment, Instant> all = assignments.extensions(course.id());
       model.put("assignment", assignment);
       model.put("learners", learners);

@@ -32,6 +32,7 @@ final class CourseJsonFactory {
       String title,
       String timeZone,
       String role,
+      boolean owner,
       @Nullable String joinLink,
       List<AssignmentJson> assignments) {}
 
@@ -86,7 +87,8 @@ final class CourseJsonFactory {
         course.id(),
         course.title(),
         course.zone().getId(),
-        member.role().name().toLowerCase(Locale.ROOT),
+        member.isOwner() ? "instructor" : member.role().name().toLowerCase(Locale.ROOT),
+        member.isOwner(),
         member.isInstructor() ? publicUrl.link(exchange, "/en/join/" + course.joinCode()) : null,
         assignments.of(course.id()).stream()
             .filter(it -> isVisible(it, member))
@@ -96,7 +98,7 @@ final class CourseJsonFactory {
 
   List<LearnerGradesJson> grades(CourseMember reader) {
     List<LearnerGrades> rows =
-        reader.isInstructor() ? grades.gradebook(reader.course()) : List.of(grades.of(reader));
+        reader.isStaff() ? grades.gradebook(reader.course()) : List.of(grades.of(reader));
     return rows.stream()
         .map(row ->
             new LearnerGradesJson(
@@ -117,6 +119,6 @@ final class CourseJsonFactory {
   }
 
   private boolean isVisible(Assignment assignment, CourseMember reader) {
-    return reader.isInstructor() || !assignment.opensAt().isAfter(clock.instant());
+    return reader.isStaff() || !assignment.opensAt().isAfter(clock.instant());
   }
 }

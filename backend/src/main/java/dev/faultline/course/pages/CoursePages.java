@@ -47,7 +47,7 @@ final class CoursePages {
       ServerWebExchange exchange) {
     CourseAccess.Membership membership = access.member(course, requester);
     Language chosen = RequestLanguageResolver.named(language);
-    return membership.member().isInstructor()
+    return membership.member().isStaff()
         ? pages.show(TEACHING, views.teaching(membership.course(), chosen, exchange), exchange)
         : pages.show("course/learning", views.learning(membership, chosen), exchange);
   }
@@ -84,7 +84,7 @@ final class CoursePages {
       @PathVariable UUID course,
       @ModelAttribute CourseForm form,
       Requester requester) {
-    courses.delete(access.instructor(course, requester), form);
+    courses.delete(access.owner(course, requester), form);
     return FormPageResponder.redirect("/" + language + "/courses");
   }
 }

@@ -43,6 +43,7 @@ final class CourseService {
   /// The courses of `account`, by title.
   List<CourseAccess.Membership> of(Account account) {
     return members.ofAccount(account.id()).stream()
+        .filter(CourseMember::isActive)
         .flatMap(member ->
             courses
                 .find(member.course())
@@ -66,8 +67,7 @@ final class CourseService {
             CourseFields.title(form.title()),
             CourseFields.zone(form.timeZone()),
             SecretTokens.create());
-    CourseMember instructor =
-        CourseMember.of(course.id(), account, CourseMember.CourseRole.INSTRUCTOR);
+    CourseMember instructor = CourseMember.of(course.id(), account, CourseMember.CourseRole.OWNER);
     transactions.executeWithoutResult(_ -> {
       courses.insert(course);
       members.insert(instructor);

@@ -7,6 +7,7 @@ import dev.faultline.course.AssignmentItem;
 import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
+import dev.faultline.coursework.ItemKind;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.time.Clock;
@@ -47,7 +48,7 @@ public final class AssignedExercises {
 
   /// The course's learners, by name.
   public List<CourseMember> learners(UUID course) {
-    return members.of(course).stream().filter(it -> !it.isInstructor()).toList();
+    return members.of(course).stream().filter(it -> !it.isStaff()).toList();
   }
 
   /// Without an `id`, it is the assignment that is due next, or else the last one.
@@ -63,7 +64,7 @@ public final class AssignedExercises {
   private List<Exercise> exercises(Stream<Assignment> from) {
     CourseCatalogue catalogue = content.current().catalogue();
     return from.flatMap(it -> it.items().stream())
-        .filter(it -> it.kind() == AssignmentItem.ItemKind.EXERCISE)
+        .filter(it -> it.kind() == ItemKind.EXERCISE)
         .map(AssignmentItem::id)
         .distinct()
         .flatMap(id -> catalogue.exercise(id).stream())

@@ -1,7 +1,6 @@
 package dev.faultline.course.review;
 
 import dev.faultline.content.Language;
-import dev.faultline.course.AssignmentItem;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
@@ -9,6 +8,7 @@ import dev.faultline.course.ItemCatalogue;
 import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.GradeService;
 import dev.faultline.course.grade.ItemGrade;
+import dev.faultline.coursework.ItemKind;
 import dev.faultline.web.RequestRefusedException;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +48,7 @@ final class LearnerViewFactory {
   CourseMember learner(UUID course, UUID member) {
     return members
         .find(course, member)
-        .filter(it -> !it.isInstructor())
+        .filter(it -> !it.isStaff())
         .orElseThrow(RequestRefusedException::notFound);
   }
 
@@ -63,7 +63,7 @@ final class LearnerViewFactory {
   }
 
   private ReviewedItem item(ItemGrade grade, CourseMember learner, Language language) {
-    boolean isExercise = grade.item().kind() == AssignmentItem.ItemKind.EXERCISE;
+    boolean isExercise = grade.item().kind() == ItemKind.EXERCISE;
     return new ReviewedItem(
         items.label(grade.item(), language),
         grade,

@@ -5,7 +5,6 @@ import dev.faultline.course.CourseMemberTable;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.FormPageResponder;
 import dev.faultline.web.RequestRefusedException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.springframework.core.io.buffer.DataBufferUtils;
@@ -60,35 +59,8 @@ final class RosterPages {
     }
   }
 
-  @PostMapping(MEMBERS + "/{member}/role")
-  ResponseEntity<byte[]> switchRole(
-      @PathVariable String language,
-      @PathVariable UUID course,
-      @PathVariable UUID member,
-      Requester requester) {
-    roster.switchRole(access.instructor(course, requester).member(), member);
-    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/members");
-  }
-
-  @PostMapping(MEMBERS + "/{member}/removal")
-  ResponseEntity<byte[]> remove(
-      @PathVariable String language,
-      @PathVariable UUID course,
-      @PathVariable UUID member,
-      Requester requester) {
-    roster.remove(access.instructor(course, requester).member(), member);
-    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/members");
-  }
-
   private Map<String, Object> model(CourseAccess.Membership teacher) {
-    return new HashMap<>(
-        Map.of(
-            "course",
-            teacher.course(),
-            "members",
-            members.of(teacher.course().id()),
-            "own",
-            teacher.member().id()));
+    return teacher.model(Map.of("members", members.of(teacher.course().id())));
   }
 
   private static byte[] file(ServerWebExchange exchange) {

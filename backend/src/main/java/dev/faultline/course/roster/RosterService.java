@@ -7,9 +7,7 @@ import dev.faultline.web.RequestRefusedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.Collectors;
-import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -49,10 +47,8 @@ final class RosterService {
         CourseMember old = known.get(entry.email());
         if (old == null) {
           members.insert(
-              new CourseMember(
-                  UUID.randomUUID(),
+              CourseMember.unclaimed(
                   teacher.course(),
-                  Optional.empty(),
                   CourseMember.CourseRole.LEARNER,
                   entry.email(),
                   entry.name(),
@@ -71,41 +67,5 @@ final class RosterService {
           List.of(String.valueOf(added), String.valueOf(updated)));
     });
     return new RosterImport(added, updated, roster.skipped());
-  }
-
-  /// Makes a learner an instructor of the course, or the reverse.
-  void switchRole(CourseMember teacher, UUID id) {
-    CourseMember member = other(teacher, id);
-    if (member.account().isEmpty()) {
-      throw RequestRefusedException.of(HttpStatus.CONFLICT, "not-joined", member.name());
-    }
-    CourseMember.CourseRole role =
-        member.isInstructor()
-            ? CourseMember.CourseRole.LEARNER
-            : CourseMember.CourseRole.INSTRUCTOR;
-    transactions.executeWithoutResult(_ -> {
-      members.setRole(id, role);
-      audit.append(
-          teacher,
-          Optional.of(id),
-          member.isInstructor() ? "made-learner" : "made-instructor",
-          List.of());
-    });
-  }
-
-  void remove(CourseMember teacher, UUID id) {
-    CourseMember member = other(teacher, id);
-    transactions.executeWithoutResult(_ -> {
-      members.remove(member.id());
-      audit.append(teacher, Optional.empty(), "member-removed", List.of());
-    });
-  }
-
-  /// Instructors cannot demote or remove themselves, so that the course keeps one.
-  private CourseMember other(CourseMember teacher, UUID id) {
-    if (teacher.id().equals(id)) {
-      throw RequestRefusedException.of(HttpStatus.CONFLICT, "own-membership");
-    }
-    return members.find(teacher.course(), id).orElseThrow(RequestRefusedException::notFound);
   }
 }

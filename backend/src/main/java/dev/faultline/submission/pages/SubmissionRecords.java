@@ -69,7 +69,8 @@ final class SubmissionRecords implements UserRecords {
         .update();
   }
 
-  /// What waits is left out when its turn comes. Runs go with the last verdict that shows them.
+  /// Keeps the submissions that a course has recorded. A failing run is deleted with the last
+  /// verdict that shows it.
   @Override
   public void delete(UUID visitor) {
     players.forgetSubmissions();
@@ -78,7 +79,8 @@ final class SubmissionRecords implements UserRecords {
         .param(visitor)
         .query(UUID.class)
         .list();
-    String ofVisitor = "(select id from submission where visitor = :visitor)";
+    String ofVisitor =
+        "(select id from submission s where visitor = :visitor and not exists (select 1 from recorded_attempt r where r.submission = s.id))";
     List<String> runs =
         jdbc.sql(
                 "select trace from verdict where trace is not null and submission in "
@@ -91,7 +93,7 @@ final class SubmissionRecords implements UserRecords {
     jdbc.sql("delete from verdict where submission in " + ofVisitor)
         .param("visitor", visitor)
         .update();
-    jdbc.sql("delete from submission where visitor = :visitor").param("visitor", visitor).update();
+    jdbc.sql("delete from submission where id in " + ofVisitor).param("visitor", visitor).update();
     for (String run : runs) {
       jdbc.sql(
               """

@@ -28,7 +28,8 @@ public final class UserRecordsService {
     transactions.executeWithoutResult(_ -> kinds.forEach(kind -> kind.move(from, to)));
   }
 
-  void delete(UUID visitor) {
+  /// Deletes everything of `visitor` that does not belong to a course.
+  public void delete(UUID visitor) {
     transactions.executeWithoutResult(_ -> kinds.forEach(kind -> kind.delete(visitor)));
   }
 }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.course.AssignmentItem;
 import dev.faultline.course.LatePolicy;
+import dev.faultline.coursework.ItemKind;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -53,9 +55,9 @@ class ItemGradeTest {
 
   private static ItemGrade grade(ItemAttempt... attempts) {
     return ItemGrade.of(
-        new AssignmentItem(AssignmentItem.ItemKind.EXERCISE, "paxos/acceptor", 10),
+        new AssignmentItem(ItemKind.EXERCISE, "paxos/acceptor", 10),
         List.of(attempts),
         DUE,
-        new LatePolicy(2, 10));
+        new LatePolicy(2, 10, ZoneOffset.UTC));
   }
 }

@@ -1,0 +1,28 @@
+package dev.faultline.course;
+
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// Limits a query to one member, or to all members of a course.
+///
+/// @param condition SQL about the row `m` of `course_member`, with `id` as its only parameter
+public record MemberScope(UUID course, String condition, UUID id) {
+
+  public static MemberScope allOf(UUID course) {
+    return new MemberScope(course, "m.course = ?", course);
+  }
+
+  public static MemberScope only(CourseMember member) {
+    return new MemberScope(member.course(), "m.id = ?", member.id());
+  }
+
+  /// Selects these members' rows from `table`, which has a column `member`.
+  public JdbcClient.StatementSpec select(JdbcClient jdbc, String table) {
+    return jdbc.sql(
+            "select t.* from course_member m join "
+                + table
+                + " t on t.member = m.id where "
+                + condition)
+        .param(id);
+  }
+}

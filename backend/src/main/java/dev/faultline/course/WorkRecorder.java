@@ -1,0 +1,150 @@
+package dev.faultline.course;
+
+import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.ItemKind;
+import dev.faultline.coursework.NewAttempt;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Stores the attempts that belong to a course. An assessed assignment records each as it arrives.
+/// A practice assignment reads the learner's account, so it takes a copy before that changes. Call
+/// the methods in the transaction that makes the change.
+@Repository
+public final class WorkRecorder {
+
+  private final JdbcClient jdbc;
+  private final AssignmentTable assignments;
+  private final Clock clock;
+
+  WorkRecorder(JdbcClient jdbc, AssignmentTable assignments, Clock clock) {
+    this.jdbc = jdbc;
+    this.assignments = assignments;
+    this.clock = clock;
+  }
+
+  /// Records an attempt at an assessed assignment.
+  public void addAssessed(MemberItem cell, NewAttempt attempt) {
+    insert(cell, attempt, /* isAssessed= */ true);
+  }
+
+  /// Keeps the work of the visitor `incoming` out of the member's closed grades.
+  ///
+  /// @param member as it is before it gains that work
+  void freezeClosedGrades(CourseMember member, UUID incoming) {
+    Set<ItemKey> affected = workOf(incoming).keySet();
+    if (affected.isEmpty()) {
+      return;
+    }
+    Map<ItemKey, List<NewAttempt>> own = member.activeAccount().map(this::workOf).orElse(Map.of());
+    Instant now = clock.instant();
+    liveItems(member)
+        .forEach((cell, closesAt) -> {
+          if (affected.contains(cell.item()) && now.isAfter(closesAt)) {
+            copy(cell, own);
+            jdbc.sql(
+                    "delete from frozen_item where member = ? and assignment = ? and kind = ? and item = ?")
+                .params(cell.columns())
+                .update();
+            jdbc.sql(
+                    "insert into frozen_item (member, assignment, kind, item, frozen_at) values (?, ?, ?, ?, ?) on conflict do nothing")
+                .params(cell.columns())
+                .param(now.atOffset(ZoneOffset.UTC))
+                .update();
+          }
+        });
+  }
+
+  /// Copies the assigned work of a learner whose membership is about to end.
+  void retain(CourseMember member) {
+    if (member.isStaff() || member.activeAccount().isEmpty()) {
+      return;
+    }
+    UUID account = member.activeAccount().orElseThrow();
+    Map<ItemKey, List<NewAttempt>> own = workOf(account);
+    liveItems(member).keySet().forEach(cell -> copy(cell, own));
+    jdbc.sql(
+            """
+            insert into recorded_reveal (member, exercise, stage, created_at)
+            select m.id, r.exercise, r.stage, r.created_at
+            from course_member m join solution_reveal r on r.visitor = m.visitor
+            where m.id = ? and r.exercise in (
+              select i.item from assignment a join assignment_item i on i.assignment = a.id where a.course = ?)
+            on conflict do nothing
+            """)
+        .params(member.id(), member.course())
+        .update();
+  }
+
+  /// The items whose grade is read from the member's account, and when each closes.
+  private Map<MemberItem, Instant> liveItems(CourseMember member) {
+    CourseSchedule schedule = assignments.schedule(MemberScope.only(member));
+
+    Map<MemberItem, Instant> live = new HashMap<>();
+    for (Assignment assignment : schedule.assignments()) {
+      if (assignment.isAssessed() || assignment.opensAt().isAfter(clock.instant())) {
+        continue;
+      }
+      Instant closesAt = schedule.of(member, assignment).closesAt();
+      for (AssignmentItem item : assignment.items()) {
+        MemberItem cell = new MemberItem(member.id(), assignment.id(), item.key());
+        if (!schedule.isFrozen(cell, closesAt)) {
+          live.put(cell, closesAt);
+        }
+      }
+    }
+    return live;
+  }
+
+  private Map<ItemKey, List<NewAttempt>> workOf(UUID visitor) {
+    return jdbc
+        .sql(
+            """
+            select 'EXERCISE', exercise, created_at, id, 0 from submission where visitor = :visitor and mode = 'submit'
+            union all select 'PUZZLE', exercise, created_at, null, 100 from solution where visitor = :visitor
+            union all select 'QUIZ', quiz, created_at, null, 100 from solved_quiz where visitor = :visitor
+            """)
+        .param("visitor", visitor)
+        .query((row, _) ->
+            new NewAttempt(
+                new ItemKey(ItemKind.valueOf(row.getString(1)), row.getString(2)),
+                row.getObject(3, OffsetDateTime.class).toInstant(),
+                Optional.ofNullable(row.getObject(4, UUID.class)),
+                row.getInt(5),
+                ""))
+        .list()
+        .stream()
+        .collect(Collectors.groupingBy(NewAttempt::item));
+  }
+
+  private void copy(MemberItem cell, Map<ItemKey, List<NewAttempt>> work) {
+    work.getOrDefault(cell.item(), List.of())
+        .forEach(it -> insert(cell, it, /* isAssessed= */ false));
+  }
+
+  private void insert(MemberItem cell, NewAttempt attempt, boolean isAssessed) {
+    jdbc.sql(
+            """
+            insert into recorded_attempt (member, assignment, kind, item, received_at, is_assessed, score, answer, submission)
+            values (?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
+            """)
+        .params(cell.columns())
+        .params(
+            attempt.receivedAt().atOffset(ZoneOffset.UTC),
+            isAssessed,
+            attempt.score(),
+            attempt.answer())
+        .param(attempt.submission().orElse(null))
+        .update();
+  }
+}

@@ -1,0 +1,80 @@
+package dev.faultline.course.member;
+
+import dev.faultline.course.CourseAccess;
+import dev.faultline.course.CourseMember;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.RequestRefusedException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// The targets of the forms that change a membership.
+@RestController
+final class MembershipPages {
+
+  private static final String MEMBER = "/{language:zh|en}/courses/{course}/members/{member}";
+
+  private final CourseAccess access;
+  private final MembershipService memberships;
+
+  MembershipPages(CourseAccess access, MembershipService memberships) {
+    this.access = access;
+    this.memberships = memberships;
+  }
+
+  record RoleForm(@Nullable String role) {
+    Optional<CourseMember.CourseRole> chosen() {
+      List<String> names = Stream.of(CourseMember.CourseRole.values()).map(Enum::name).toList();
+      if (role != null && !names.contains(role)) {
+        throw RequestRefusedException.choice("role", role, names);
+      }
+      return Optional.ofNullable(role).map(CourseMember.CourseRole::valueOf);
+    }
+  }
+
+  @PostMapping(MEMBER + "/role")
+  ResponseEntity<byte[]> setRole(
+      @PathVariable String language,
+      @PathVariable UUID course,
+      @PathVariable UUID member,
+      @ModelAttribute RoleForm form,
+      Requester requester) {
+    memberships.setRole(access.instructor(course, requester).member(), member, form.chosen());
+    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/members");
+  }
+
+  @PostMapping(MEMBER + "/removal")
+  ResponseEntity<byte[]> remove(
+      @PathVariable String language,
+      @PathVariable UUID course,
+      @PathVariable UUID member,
+      Requester requester) {
+    memberships.remove(access.instructor(course, requester).member(), member);
+    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/members");
+  }
+
+  @PostMapping(MEMBER + "/restoration")
+  ResponseEntity<byte[]> restore(
+      @PathVariable String language,
+      @PathVariable UUID course,
+      @PathVariable UUID member,
+      Requester requester) {
+    memberships.restore(access.instructor(course, requester).member(), member);
+    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/members");
+  }
+
+  @PostMapping("/{language:zh|en}/courses/{course}/leave")
+  ResponseEntity<byte[]> leave(
+      @PathVariable String language, @PathVariable UUID course, Requester requester) {
+    memberships.leave(access.member(course, requester).member());
+    return FormPageResponder.redirect("/" + language + "/courses");
+  }
+}

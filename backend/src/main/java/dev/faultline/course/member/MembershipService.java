@@ -1,0 +1,121 @@
+package dev.faultline.course.member;
+
+import dev.faultline.course.CourseAuditLog;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMemberTable;
+import dev.faultline.storage.NamedLocks;
+import dev.faultline.web.RequestRefusedException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Service;
+
+/// Changes roles, ends and restores memberships, and logs each change.
+@Service
+final class MembershipService {
+
+  private final CourseMemberTable members;
+  private final CourseAuditLog audit;
+  private final NamedLocks locks;
+
+  MembershipService(CourseMemberTable members, CourseAuditLog audit, NamedLocks locks) {
+    this.members = members;
+    this.audit = audit;
+    this.locks = locks;
+  }
+
+  /// Sets a member's role. An owner who names a new owner becomes an instructor.
+  ///
+  /// @param chosen if it is empty, a learner becomes an instructor, and staff become learners
+  void setRole(CourseMember teacher, UUID id, Optional<CourseMember.CourseRole> chosen) {
+    change(
+        teacher,
+        id,
+        member -> {
+          if (member.activeAccount().isEmpty()) {
+            throw RequestRefusedException.of(HttpStatus.CONFLICT, "not-joined", member.name());
+          }
+          CourseMember.CourseRole role =
+              chosen.orElse(
+                  member.isStaff()
+                      ? CourseMember.CourseRole.LEARNER
+                      : CourseMember.CourseRole.INSTRUCTOR);
+          if (role == CourseMember.CourseRole.OWNER) {
+            if (!current(teacher, teacher.id()).isOwner()) {
+              throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "owner-only");
+            }
+            members.setRole(teacher.id(), CourseMember.CourseRole.INSTRUCTOR);
+          }
+          members.setRole(id, role);
+          audit.append(
+              teacher, Optional.of(id), "made-" + role.name().toLowerCase(Locale.ROOT), List.of());
+        });
+  }
+
+  void remove(CourseMember teacher, UUID id) {
+    change(
+        teacher,
+        id,
+        _ -> {
+          if (members.deleteIfUnused(id)) {
+            audit.append(teacher, Optional.empty(), "entry-removed", List.of());
+          } else {
+            members.end(id, CourseMember.MemberStatus.REMOVED);
+            audit.append(teacher, Optional.of(id), "removed", List.of());
+          }
+        });
+  }
+
+  /// Undoes a removal. A member without an account may then use the join link.
+  void restore(CourseMember teacher, UUID id) {
+    change(
+        teacher,
+        id,
+        member -> {
+          if (member.status() == CourseMember.MemberStatus.REMOVED) {
+            members.end(id, CourseMember.MemberStatus.LEFT);
+            member.account().ifPresent(account -> members.rejoin(id, account));
+            audit.append(teacher, Optional.of(id), "restored", List.of());
+          }
+        });
+  }
+
+  void leave(CourseMember own) {
+    changeUnlessOwner(
+        own,
+        own.id(),
+        _ -> {
+          members.end(own.id(), CourseMember.MemberStatus.LEFT);
+          audit.append(own, Optional.of(own.id()), "left", List.of());
+        });
+  }
+
+  private void change(CourseMember teacher, UUID id, Consumer<CourseMember> change) {
+    if (teacher.id().equals(id)) {
+      throw RequestRefusedException.of(HttpStatus.CONFLICT, "own-membership");
+    }
+    changeUnlessOwner(teacher, id, change);
+  }
+
+  private void changeUnlessOwner(CourseMember actor, UUID id, Consumer<CourseMember> change) {
+    var _ =
+        locks.inTransaction(
+            "members " + actor.course(),
+            () -> {
+              CourseMember member = current(actor, id);
+              if (member.isOwner()) {
+                throw RequestRefusedException.of(
+                    HttpStatus.FORBIDDEN, "owner-stays", member.name());
+              }
+              change.accept(member);
+              return member;
+            });
+  }
+
+  private CourseMember current(CourseMember actor, UUID id) {
+    return members.find(actor.course(), id).orElseThrow(RequestRefusedException::notFound);
+  }
+}

@@ -1,0 +1,25 @@
+package dev.faultline.coursework;
+
+/// Identifies an exercise, a puzzle or a quiz.
+///
+/// @param id such as `paxos/acceptor`
+public record ItemKey(ItemKind kind, String id) {
+
+  public static ItemKey exercise(String id) {
+    return new ItemKey(ItemKind.EXERCISE, id);
+  }
+
+  public static ItemKey puzzle(String id) {
+    return new ItemKey(ItemKind.PUZZLE, id);
+  }
+
+  public static ItemKey quiz(String id) {
+    return new ItemKey(ItemKind.QUIZ, id);
+  }
+
+  /// Such as `EXERCISE:paxos/acceptor`, as forms and templates spell it.
+  @Override
+  public String toString() {
+    return kind + ":" + id;
+  }
+}
