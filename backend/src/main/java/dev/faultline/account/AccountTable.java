@@ -93,7 +93,7 @@ public final class AccountTable implements UserRecords {
     jdbc.sql("update account set site_role = ? where visitor = ?").params(role.name(), id).update();
   }
 
-  void setName(UUID id, String name) {
+  public void setName(UUID id, String name) {
     jdbc.sql("update account set name = ? where visitor = ?").params(name, id).update();
   }
 

@@ -95,6 +95,17 @@ public final class CourseMemberTable {
     jdbc.sql("update course_member set status = ? where id = ?").params(status.name(), id).update();
   }
 
+  /// Like [#rejoin], but takes the membership from any other account that has it.
+  public void transfer(UUID id, UUID account) {
+    if (lock(id).filter(CourseMember::isActive).isPresent()) {
+      end(id, CourseMember.MemberStatus.LEFT);
+    }
+    jdbc.sql("update course_member set visitor = null where id = ? and visitor <> ?")
+        .params(id, account)
+        .update();
+    rejoin(id, account);
+  }
+
   public void setEmail(UUID id, String email) {
     jdbc.sql("update course_member set email = ? where id = ?").params(email, id).update();
   }

@@ -2,6 +2,7 @@ package dev.faultline.lti;
 
 import dev.faultline.web.FormPageResponder;
 import dev.faultline.web.RequestRefusedException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -23,11 +24,17 @@ final class LtiAdminPages {
 
   private final LtiPlatformTable platforms;
   private final LtiToolUrls urls;
+  private final LtiInvitations invitations;
   private final FormPageResponder pages;
 
-  LtiAdminPages(LtiPlatformTable platforms, LtiToolUrls urls, FormPageResponder pages) {
+  LtiAdminPages(
+      LtiPlatformTable platforms,
+      LtiToolUrls urls,
+      LtiInvitations invitations,
+      FormPageResponder pages) {
     this.platforms = platforms;
     this.urls = urls;
+    this.invitations = invitations;
     this.pages = pages;
   }
 
@@ -48,6 +55,19 @@ final class LtiAdminPages {
       return FormPageResponder.redirect("/" + language + "/admin/lti");
     } catch (RequestRefusedException e) {
       return pages.refuse(TEMPLATE, model(form), e, exchange);
+    }
+  }
+
+  @PostMapping(PLATFORMS + "/invitations")
+  ResponseEntity<byte[]> invite(ServerWebExchange exchange) {
+    String origins = LtiRequests.parameters(exchange).getOrDefault("origins", "");
+    Map<String, Object> model = new HashMap<>(model(LtiPlatformForm.EMPTY));
+    model.put("origins", origins);
+    try {
+      model.put("invitation", invitations.create(LtiPlatformForm.origins("origins", origins)));
+      return pages.show(TEMPLATE, model, exchange);
+    } catch (RequestRefusedException e) {
+      return pages.refuse(TEMPLATE, model, e, exchange);
     }
   }
 

@@ -68,6 +68,10 @@ final class LtiBrowserBinding {
             .orElseThrow(() -> RequestRefusedException.of(HttpStatus.BAD_REQUEST, "lti-cookie")));
   }
 
+  boolean hasCookie(ServerWebExchange exchange) {
+    return secret(exchange).isPresent();
+  }
+
   private static LtiLogin login(LtiPlatform platform, String state, String secret) {
     return new LtiLogin(platform, state, SecretTokens.hash(secret + " " + state));
   }

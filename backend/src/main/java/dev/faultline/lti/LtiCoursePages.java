@@ -66,11 +66,26 @@ final class LtiCoursePages {
       @PathVariable UUID course,
       @PathVariable UUID lineItem,
       Requester requester) {
+    checkAccess(course, lineItem, requester);
+    scores.unlink(lineItem);
+    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/lti");
+  }
+
+  @PostMapping(PAGE + "/{lineItem}/retry")
+  ResponseEntity<byte[]> retry(
+      @PathVariable String language,
+      @PathVariable UUID course,
+      @PathVariable UUID lineItem,
+      Requester requester) {
+    checkAccess(course, lineItem, requester);
+    scores.retryLineItem(lineItem);
+    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/lti");
+  }
+
+  private void checkAccess(UUID course, UUID lineItem, Requester requester) {
     access.instructor(course, requester);
     if (scores.lineItems(course).stream().noneMatch(it -> it.id().equals(lineItem))) {
       throw RequestRefusedException.notFound();
     }
-    scores.unlink(lineItem);
-    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/lti");
   }
 }

@@ -30,7 +30,7 @@ final class LtiCourseViewFactory {
   /// @param failures the first few of `failed`
   record LineItemView(UUID id, long sent, int failed, List<ScoreFailureView> failures) {}
 
-  record ScoreFailureView(String learner, String problem, Instant retryAt) {}
+  record ScoreFailureView(String learner, String problem, Instant retryAt, boolean isRejected) {}
 
   LtiCourseViewFactory(
       LtiContextTable contexts,
@@ -47,7 +47,7 @@ final class LtiCourseViewFactory {
     Map<String, Object> model = new HashMap<>(Map.of("course", course));
     contexts.find(course.id()).ifPresent(context -> model.put("issuer", context.issuer()));
     List<CourseMember> learners =
-        members.of(course.id()).stream().filter(it -> !it.isInstructor()).toList();
+        members.of(course.id()).stream().filter(it -> !it.isStaff()).toList();
     List<LtiScoreTable.LtiLineItem> items = scores.lineItems(course.id());
     model.put(
         "assignments",
@@ -57,7 +57,7 @@ final class LtiCourseViewFactory {
                     assignment,
                     items.stream()
                         .filter(it -> it.assignment().equals(assignment.id()))
-                        .map(it -> view(it.id(), learners))
+                        .map(it -> view(it, learners))
                         .toList()))
             .toList());
     Set<UUID> launched =
@@ -68,24 +68,34 @@ final class LtiCourseViewFactory {
     model.put(
         "unlinked",
         learners.stream()
-            .filter(it -> it.account().isPresent() && !launched.contains(it.id()))
+            .filter(it -> !it.isUnclaimed() && !launched.contains(it.id()))
             .map(CourseMember::name)
             .toList());
+    model.put(
+        "withoutEmail", learners.stream().filter(it -> it.isActive() && !it.hasEmail()).count());
     return model;
   }
 
-  private LineItemView view(UUID lineItem, List<CourseMember> learners) {
-    Map<UUID, LtiScore> sent = scores.scores(lineItem);
+  private LineItemView view(LtiScoreTable.LtiLineItem lineItem, List<CourseMember> learners) {
+    Map<UUID, LtiScore> sent = scores.scores(lineItem.id());
     List<ScoreFailureView> failures = new ArrayList<>();
     for (CourseMember learner : learners) {
       LtiScore score = sent.get(learner.id());
       if (score != null && !score.problem().isEmpty()) {
-        failures.add(new ScoreFailureView(learner.name(), score.problem(), score.retryAt()));
+        failures.add(
+            new ScoreFailureView(
+                learner.name(), score.problem(), score.retryAt(), score.isRejected()));
       }
     }
     return new LineItemView(
-        lineItem,
-        sent.values().stream().filter(it -> it.failures() == 0).count(),
+        lineItem.id(),
+        sent.values().stream()
+            .filter(it -> it.failures() == 0)
+            .map(LtiScore::grade)
+            .filter(it ->
+                it.assignment().equals(lineItem.assignment())
+                    && it.kind() != LtiGrade.LtiGradeKind.BLANK)
+            .count(),
         failures.size(),
         failures.stream().limit(MAX_FAILURES_SHOWN).toList());
   }

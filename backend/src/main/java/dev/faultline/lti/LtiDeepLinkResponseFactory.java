@@ -29,7 +29,8 @@ final class LtiDeepLinkResponseFactory {
     this.urls = urls;
   }
 
-  /// A graded link for each assignment.
+  /// A graded link for each assignment. Its maximum is that of the gradebook's CSV for the
+  /// platform.
   List<LinkChoice> assignments(LtiLaunch launch, UUID course) {
     return assignments.of(course).stream()
         .map(it ->
@@ -43,7 +44,9 @@ final class LtiDeepLinkResponseFactory {
                             "label",
                             it.title(),
                             "scoreMaximum",
-                            LtiServiceClient.MAX_SCORE,
+                            launch.product().equals("canvas")
+                                ? it.points()
+                                : LtiServiceClient.MAX_SCORE,
                             "resourceId",
                             it.id().toString()))))
         .toList();

@@ -1,20 +1,16 @@
 package dev.faultline.lti;
 
-import dev.faultline.account.ExternalIdentityTable;
 import dev.faultline.course.CourseAuditLog;
 import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMember.CourseRole;
 import dev.faultline.course.CourseMemberTable;
 import dev.faultline.storage.NamedLocks;
 import dev.faultline.visitor.Account;
 import dev.faultline.web.RequestRefusedException;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 
@@ -27,7 +23,7 @@ final class LtiEnrolmentService {
 
   private final LtiContextTable contexts;
   private final CourseMemberTable members;
-  private final ExternalIdentityTable identities;
+  private final LtiAccountService accounts;
   private final CourseAuditLog audit;
   private final NamedLocks locks;
 
@@ -36,139 +32,131 @@ final class LtiEnrolmentService {
   LtiEnrolmentService(
       LtiContextTable contexts,
       CourseMemberTable members,
-      ExternalIdentityTable identities,
+      LtiAccountService accounts,
       CourseAuditLog audit,
       NamedLocks locks) {
     this.contexts = contexts;
     this.members = members;
-    this.identities = identities;
+    this.accounts = accounts;
     this.audit = audit;
     this.locks = locks;
   }
 
   /// Makes `user` a member with the role of this launch. An instructor's first launch creates the
-  /// course.
+  /// course, with that instructor as its owner.
   Enrolment enrol(LtiLaunch launch, LtiUser user) {
     return locks.inTransaction(LOCK, () -> enrolLocked(launch, user));
   }
 
   private Enrolment enrolLocked(LtiLaunch launch, LtiUser user) {
     Optional<UUID> known = contexts.courseOf(launch);
-    if (known.isEmpty() && !user.isInstructor()) {
+    if (known.isEmpty() && user.role() != CourseRole.INSTRUCTOR) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "lti-no-course");
     }
 
     UUID course = known.orElseGet(() -> contexts.createCourse(launch));
     launch.rosterUrl().ifPresent(url -> contexts.setRoster(course, launch.platform().id(), url));
-    Account account = account(launch.platform(), user);
-    CourseMember member =
-        members.withAccount(course, account.id()).orElseGet(() -> join(course, account, user));
-    contexts.link(
-        course,
-        new LtiContextTable.LtiMember(member.id(), user.subject(), /* hasLaunched= */ true));
-    if (member.role() != user.role()) {
-      members.setRole(member.id(), user.role());
-      audit.append(
-          member,
-          Optional.of(member.id()),
-          user.isInstructor() ? "lti-instructor" : "lti-learner",
-          List.of());
+    Account account = accounts.of(launch.platform(), user);
+    LtiMemberDirectory directory = new LtiMemberDirectory(course, members, contexts);
+    if (members.withAccount(course, account.id()).isEmpty()) {
+      join(directory, account, known.isEmpty() ? user.withRole(CourseRole.OWNER) : user);
     }
+    CourseMember member = members.withAccount(course, account.id()).orElseThrow();
+    directory.link(member, user, /* hasLaunched= */ true);
+    // Users may edit their name on a platform, so it does not replace the one from a roster.
+    directory.update(member, user, user.isFallbackName(member.name()));
+    setRole(member, member, user.role());
     return new Enrolment(account, members.find(course, member.id()).orElseThrow());
   }
 
-  /// Adds roster entries for the new ones among `learners`, and returns their number. As with a
-  /// file, it removes nobody, and an entry shows nobody's work until that person has launched.
-  int importRoster(CourseMember teacher, List<LtiUser> learners) {
-    return locks.inTransaction(LOCK, () -> importLocked(teacher, learners));
+  /// Returns to this platform user's earlier membership, or else claims their roster entry or a new
+  /// one.
+  private void join(LtiMemberDirectory directory, Account account, LtiUser user) {
+    Optional<CourseMember> linked = directory.linkedTo(user);
+    if (linked
+        .or(() -> directory.withEmailOf(user))
+        .filter(it -> it.status() == CourseMember.MemberStatus.REMOVED)
+        .isPresent()) {
+      throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "lti-removed");
+    }
+    if (linked.isPresent() && directory.hasLaunched(linked.get()) && !linked.get().isOwner()) {
+      // After an account deletion, another account may have taken the row through the join link.
+      members.transfer(linked.get().id(), account.id());
+      return;
+    }
+    CourseMember entry =
+        linked
+            .filter(CourseMember::isUnclaimed)
+            .or(() -> directory.withEmailOf(user).filter(CourseMember::isUnclaimed))
+            .orElseGet(() -> directory.insert(user));
+    members.claim(entry.id(), account.id());
   }
 
-  private int importLocked(CourseMember teacher, List<LtiUser> learners) {
-    UUID course = teacher.course();
-    List<LtiContextTable.LtiMember> links = contexts.members(course);
-    Set<String> subjects =
-        links.stream().map(LtiContextTable.LtiMember::subject).collect(Collectors.toSet());
-    Set<UUID> linked =
-        links.stream()
-            .map(LtiContextTable.LtiMember::member)
-            .collect(Collectors.toCollection(HashSet::new));
-    Map<String, CourseMember> byEmail = new HashMap<>();
-    members.of(course).forEach(it -> byEmail.put(it.email(), it));
-    int before = byEmail.size();
+  /// Updates the members among `users`, adds entries for new learners and assistants, and returns
+  /// their number. As with a file, it removes nobody, and an entry shows nobody's work until that
+  /// person has launched.
+  int importRoster(CourseMember teacher, List<LtiUser> users) {
+    return locks.inTransaction(LOCK, () -> importLocked(teacher, users));
+  }
+
+  private int importLocked(CourseMember teacher, List<LtiUser> users) {
+    LtiMemberDirectory directory = new LtiMemberDirectory(teacher.course(), members, contexts);
+    int before = directory.size();
     List<LtiUser> unknown =
-        learners.stream().filter(it -> !subjects.contains(it.subject())).toList();
+        users.stream()
+            .filter(it -> it.role() != CourseRole.INSTRUCTOR && directory.linkedTo(it).isEmpty())
+            .toList();
     if (before + unknown.size() > LtiServiceClient.MAX_MEMBERS) {
       throw RequestRefusedException.of(
           HttpStatus.CONFLICT, "lti-roster-size", LtiServiceClient.MAX_MEMBERS);
     }
 
     for (LtiUser user : unknown) {
-      CourseMember entry = byEmail.get(user.email());
-      if (entry == null || linked.contains(entry.id())) {
-        entry =
-            insertEntry(
-                course,
-                entry == null && !user.email().isEmpty()
-                    ? user.email()
-                    : LtiUser.placeholderEmail(),
-                user);
-        byEmail.put(entry.email(), entry);
-      }
-      linked.add(entry.id());
-      contexts.link(
-          course,
-          new LtiContextTable.LtiMember(entry.id(), user.subject(), /* hasLaunched= */ false));
+      directory.link(
+          directory.withEmailOf(user).orElseGet(() -> directory.insert(user)),
+          user,
+          /* hasLaunched= */ false);
     }
-    audit.append(
-        teacher, Optional.empty(), "lti-roster", List.of(String.valueOf(byEmail.size() - before)));
-    return byEmail.size() - before;
+    for (LtiUser user : users) {
+      directory
+          .linkedTo(user)
+          .filter(CourseMember::isActive)
+          .ifPresent(member -> synchronise(directory, teacher, member, user));
+    }
+    int added = directory.size() - before;
+    audit.append(teacher, Optional.empty(), "lti-roster", List.of(String.valueOf(added)));
+    return added;
   }
 
-  private Account account(LtiPlatform platform, LtiUser user) {
-    // The prefix keeps a platform from signing in to the accounts of an OpenID Connect provider.
-    ExternalIdentityTable.ExternalIdentity identity =
-        new ExternalIdentityTable.ExternalIdentity("lti:" + platform.issuer(), user.subject());
-    return identities
-        .find(identity)
-        // Users may edit their address on a platform, so it must not reserve an account here.
-        .or(() -> identities.createAccount(identity, LtiUser.placeholderEmail(), user.name()))
-        .orElseThrow();
+  /// An account that entered through the join link may not be this platform user, and is left
+  /// alone.
+  private void synchronise(
+      LtiMemberDirectory directory, CourseMember teacher, CourseMember member, LtiUser user) {
+    boolean isLearner = user.role() == CourseRole.LEARNER;
+    if (directory.hasLaunched(member)) {
+      directory.update(member, user, /* replacesName= */ true);
+      // Moodle lists non-editing teachers as learners, so only a launch turns staff into a learner.
+      setRole(teacher, member, isLearner && member.isStaff() ? CourseRole.ASSISTANT : user.role());
+    } else if (member.isUnclaimed()) {
+      setRole(teacher, member, isLearner ? CourseRole.LEARNER : CourseRole.ASSISTANT);
+      if (isLearner) {
+        directory.update(member, user, /* replacesName= */ true);
+      } else {
+        // The join link claims entries by an unverified address, which must not lead to a staff
+        // role.
+        members.setEmail(member.id(), LtiUser.placeholderEmail());
+      }
+    }
   }
 
-  /// Claims the roster entry of this platform user, or else one with the launch's address that
-  /// belongs to no other platform user, or else a new one.
-  private CourseMember join(UUID course, Account account, LtiUser user) {
-    Map<UUID, String> subjects = new HashMap<>();
-    contexts.members(course).forEach(it -> subjects.put(it.member(), it.subject()));
-    List<CourseMember> all = members.of(course);
-    Optional<CourseMember> sameEmail =
-        all.stream().filter(it -> it.email().equals(user.email())).findFirst();
-    CourseMember entry =
-        all.stream()
-            .filter(it -> it.account().isEmpty() && user.subject().equals(subjects.get(it.id())))
-            .findFirst()
-            .or(() ->
-                sameEmail.filter(it -> it.account().isEmpty() && !subjects.containsKey(it.id())))
-            .orElseGet(() ->
-                insertEntry(
-                    course,
-                    sameEmail.isEmpty() && !user.email().isEmpty()
-                        ? user.email()
-                        : LtiUser.placeholderEmail(),
-                    user));
-    members.claim(entry.id(), account.id());
-    return members.withAccount(course, account.id()).orElseThrow();
-  }
-
-  private CourseMember insertEntry(UUID course, String email, LtiUser user) {
-    CourseMember entry =
-        CourseMember.unclaimed(
-            course,
-            user.role(),
-            email,
-            user.name(),
-            new CourseMember.RosterIds(user.studentId(), "", "", ""));
-    members.insert(entry);
-    return entry;
+  private void setRole(CourseMember actor, CourseMember member, CourseRole role) {
+    if (member.role() != role && member.role() != CourseRole.OWNER) {
+      members.setRole(member.id(), role);
+      audit.append(
+          actor,
+          Optional.of(member.id()),
+          "lti-" + role.name().toLowerCase(Locale.ROOT),
+          List.of());
+    }
   }
 }

@@ -30,7 +30,8 @@ record LtiLaunch(LtiPlatform platform, JsonNode claims) {
             : party.asString("").equals(platform.clientId()));
     checks.put("version", core("version").asString("").equals(VERSION));
     checks.put(
-        "deployment_id", platform.deployments().contains(deployment()) && isId(deployment()));
+        "deployment_id " + deployment(),
+        platform.deployments().contains(deployment()) && isId(deployment()));
     checks.put(
         "message_type",
         isDeepLinking() || core("message_type").asString("").equals("LtiResourceLinkRequest"));
@@ -55,6 +56,11 @@ record LtiLaunch(LtiPlatform platform, JsonNode claims) {
   Optional<LtiUser> user() {
     return LtiUser.of(
         claims.path("sub"), claims, core("roles"), core("lis").path("person_sourcedid"));
+  }
+
+  /// The platform's software, such as `moodle` or `canvas`; empty if it does not say.
+  String product() {
+    return core("tool_platform").path("product_family_code").asString("");
   }
 
   String deployment() {

@@ -1,9 +1,7 @@
 package dev.faultline.lti;
 
-import dev.faultline.account.SignInService;
 import dev.faultline.sharedstate.SharedState;
 import dev.faultline.web.FormPageResponder;
-import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
 import java.util.Map;
 import org.springframework.http.HttpStatus;
@@ -24,20 +22,17 @@ final class LtiLaunchPages {
 
   private final LtiBrowserBinding binding;
   private final LtiLaunchService launches;
-  private final LtiDeepLinkPages deepLinks;
-  private final SignInService signIns;
+  private final LtiFramePages frames;
 
   LtiLaunchPages(
       LtiBrowserBinding binding,
       LtiLaunchService launches,
-      LtiDeepLinkPages deepLinks,
-      SignInService signIns,
+      LtiFramePages frames,
       SharedState shared) {
     this.accepted = new LtiLaunchStore(shared, "lti-launch", LtiBrowserBinding.LIFE);
     this.binding = binding;
     this.launches = launches;
-    this.deepLinks = deepLinks;
-    this.signIns = signIns;
+    this.frames = frames;
   }
 
   /// It redirects because the platform's POST lacks the site's cookies, and a sign-in has to revoke
@@ -63,21 +58,11 @@ final class LtiLaunchPages {
       throw RequestRefusedException.of(HttpStatus.BAD_REQUEST, "lti-expired");
     }
     if (launch.launch().isDeepLinking()) {
-      return deepLinks.choice(launch, CONTINUE + "?state=" + state, exchange);
+      return frames.choice(launch, CONTINUE + "?state=" + state, exchange);
     }
     var _ = accepted.take(nonce);
-    if (LtiRequests.destination(exchange).equals("iframe")) {
-      throw RequestRefusedException.of(HttpStatus.BAD_REQUEST, "lti-framed");
-    }
-    // On a shared computer, the browser's anonymous work may be somebody else's.
-    signIns.signIn(launch.account(), /* keepWork= */ false, exchange);
-    String course =
-        "/"
-            + RequestLanguageResolver.preferred(exchange.getRequest()).code()
-            + "/courses/"
-            + launch.member().course();
-    String prefix = launch.member().isInstructor() ? "/assignments/" : "#assignment-";
-    return FormPageResponder.redirect(
-        course + launch.assignment().map(id -> prefix + id).orElse(""));
+    return LtiRequests.destination(exchange).equals("iframe")
+        ? frames.offerWindow(launch, exchange)
+        : frames.enter(launch, exchange);
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.lti;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMember.CourseRole;
 import dev.faultline.visitor.Account;
 import dev.faultline.web.RequestRefusedException;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import org.springframework.stereotype.Service;
 @Service
 final class LtiLaunchService {
   private final LtiLaunchValidator validator;
+  private final LtiRoleResolver roles;
   private final LtiEnrolmentService enrolments;
   private final AssignmentTable assignments;
   private final LtiScoreTable scores;
@@ -24,10 +26,12 @@ final class LtiLaunchService {
 
   LtiLaunchService(
       LtiLaunchValidator validator,
+      LtiRoleResolver roles,
       LtiEnrolmentService enrolments,
       AssignmentTable assignments,
       LtiScoreTable scores) {
     this.validator = validator;
+    this.roles = roles;
     this.enrolments = enrolments;
     this.assignments = assignments;
     this.scores = scores;
@@ -38,16 +42,19 @@ final class LtiLaunchService {
     LtiUser user =
         launch
             .user()
-            .filter(it -> it.isInstructor() || !launch.isDeepLinking())
+            .filter(it -> it.role() == CourseRole.INSTRUCTOR || !launch.isDeepLinking())
             .orElseThrow(() -> RequestRefusedException.of(HttpStatus.FORBIDDEN, "lti-role"));
-    LtiEnrolmentService.Enrolment enrolment = enrolments.enrol(launch, user);
+    LtiEnrolmentService.Enrolment enrolment = enrolments.enrol(launch, roles.resolve(launch, user));
+    // A learner whose grades were rejected may have been enrolled again.
+    scores.retryMember(enrolment.member().id());
     Optional<UUID> assignment =
         assignments.of(enrolment.member().course()).stream()
             .map(Assignment::id)
             .filter(id -> id.toString().equals(launch.assignment()))
             .findFirst();
     if (!launch.isDeepLinking() && launch.lineItem().isPresent()) {
-      scores.link(launch.platform().id(), launch.lineItem().get(), assignment);
+      scores.link(
+          enrolment.member().course(), launch.platform().id(), launch.lineItem().get(), assignment);
     }
     return new AcceptedLaunch(launch, enrolment.account(), enrolment.member(), assignment);
   }

@@ -19,11 +19,11 @@ import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import dev.faultline.web.RequestRefusedException;
 import java.net.MalformedURLException;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.text.ParseException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,7 +94,7 @@ final class LtiLaunchValidator {
     ResourceRetriever retriever =
         _ ->
             new Resource(
-                LtiHttpClient.send(platform, platform.keySetUrl(), HttpRequest.newBuilder()).body(),
+                LtiHttpClient.send(platform.origins(), platform.keySetUrl(), Map.of(), "").body(),
                 null);
     try {
       return JWKSourceBuilder.create(URI.create(platform.keySetUrl()).toURL(), retriever)

@@ -2,6 +2,7 @@ package dev.faultline.lti;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.faultline.web.FormPageResponder;
 import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.UncachedPageResponder;
@@ -23,6 +24,9 @@ import org.springframework.web.server.ServerWebExchange;
 final class LtiLoginPages {
   /// Marks the link that leaves the frame, for browsers that do not send `Sec-Fetch-Dest`.
   private static final String NEW_WINDOW = "window";
+
+  /// Marks the redirect that finds out whether the browser keeps the cookie in a frame.
+  private static final String COOKIE_PROBE = "probe";
 
   private final LtiPlatformTable platforms;
   private final LtiBrowserBinding binding;
@@ -53,9 +57,10 @@ final class LtiLoginPages {
         .body(key.publicKeySet().getBytes(UTF_8));
   }
 
-  /// The site does not work in a frame, so a framed launch is continued in a new window. That
-  /// happens before the platform is asked, because Moodle accepts a message hint only once. Deep
-  /// linking stays in the frame, where the platform expects the response.
+  /// A login in a frame continues there: only the platform's response tells a deep linking request
+  /// from a launch, and Canvas's message hint expires in five minutes. A browser that drops the
+  /// cookie gets a link to a new window before the platform is asked, because Moodle accepts a hint
+  /// only once.
   @RequestMapping(
       path = LtiToolUrls.LOGIN,
       method = {RequestMethod.GET, RequestMethod.POST})
@@ -70,10 +75,19 @@ final class LtiLoginPages {
     if (query.getOrDefault("login_hint", "").isEmpty()) {
       throw RequestRefusedException.of(HttpStatus.BAD_REQUEST, "lti-token", "login_hint");
     }
-    if (!urls.of(LtiToolUrls.DEEP_LINK).equals(request.get("target_link_uri"))
-        && !LtiRequests.destination(exchange).equals("document")
-        && !request.containsKey(NEW_WINDOW)) {
+    String destination = LtiRequests.destination(exchange);
+    boolean canContinue =
+        destination.equals("document")
+            || (destination.equals("iframe") && binding.hasCookie(exchange))
+            || request.containsKey(NEW_WINDOW)
+            || urls.of(LtiToolUrls.DEEP_LINK).equals(request.get("target_link_uri"));
+    if (!canContinue) {
       query.put("iss", platform.issuer());
+      if (destination.equals("iframe") && !request.containsKey(COOKIE_PROBE)) {
+        var _ = binding.start(platform, exchange);
+        query.put(COOKIE_PROBE, "cookie");
+        return FormPageResponder.redirect(LtiToolUrls.withQuery(LtiToolUrls.LOGIN, query));
+      }
       query.put(NEW_WINDOW, "new");
       return pages.page(
           "lti/open",

@@ -57,6 +57,11 @@ record LtiPlatform(
         .toList();
   }
 
+  LtiPlatform withClient(String client, List<String> clientDeployments) {
+    return new LtiPlatform(
+        id, issuer, client, clientDeployments, authorizationUrl, tokenUrl, keySetUrl, otherOrigins);
+  }
+
   boolean owns(String url) {
     return secureOrigin(url).filter(origins()::contains).isPresent();
   }

@@ -17,8 +17,8 @@ record LtiPlatformForm(
     @Nullable String keySetUrl,
     @Nullable String otherOrigins) {
   static final LtiPlatformForm EMPTY = new LtiPlatformForm("", "", "", "", "", "", "");
-  private static final int MAX_URL = 400;
-  private static final int MAX_ID = 255;
+  static final int MAX_URL = 400;
+  static final int MAX_ID = 255;
   private static final int MAX_LIST = 2000;
 
   static LtiPlatformForm of(LtiPlatform platform) {
@@ -47,6 +47,13 @@ record LtiPlatformForm(
             : words(text("otherOrigins", otherOrigins, MAX_LIST)).stream()
                 .map(it -> url("otherOrigins", it))
                 .toList());
+  }
+
+  /// The origins of a list of URLs.
+  static List<String> origins(String field, @Nullable String typed) {
+    return words(text(field, typed, MAX_LIST)).stream()
+        .flatMap(it -> LtiPlatform.secureOrigin(url(field, it)).stream())
+        .toList();
   }
 
   static List<String> words(String text) {

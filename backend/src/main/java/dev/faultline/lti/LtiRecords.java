@@ -10,8 +10,8 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Exports a learner's platform user ids and the grades sent for them. The rows are deleted with
-/// the membership.
+/// Exports a learner's platform user ids and the grades sent for them. The rows belong to the
+/// course.
 @Repository
 final class LtiRecords implements UserRecords {
 
@@ -31,7 +31,7 @@ final class LtiRecords implements UserRecords {
     List<List<?>> rows = new ArrayList<>();
     jdbc.sql(
             """
-            select c.title, l.subject, s.percent, s.sent_at
+            select c.title, l.subject, case when s.kind <> 'BLANK' then s.percent end, s.sent_at
             from course_member m join lti_member l on l.member = m.id
               join course c on c.id = m.course left join lti_score s on s.member = m.id
             where m.visitor = ? order by c.title, s.sent_at
@@ -58,6 +58,6 @@ final class LtiRecords implements UserRecords {
 
   @Override
   public void delete(UUID visitor) {
-    // See CourseMemberTable.
+    // They stay, so that grade return continues and the next launch finds the membership.
   }
 }

@@ -36,7 +36,11 @@ final class LtiRequests {
 
   /// Lets `platform` frame this response, even a refusal, and be the target of its forms.
   static void allowFraming(LtiPlatform platform, ServerWebExchange exchange) {
-    String origins = String.join(" ", platform.origins());
+    allowFraming(String.join(" ", platform.origins()), exchange);
+  }
+
+  /// @param origins a source list of the content security policy
+  static void allowFraming(String origins, ServerWebExchange exchange) {
     ServerHttpResponse response = exchange.getResponse();
     // This runs after Spring Security has written the site's policy.
     response.beforeCommit(() ->

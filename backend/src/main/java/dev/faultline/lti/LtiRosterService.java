@@ -1,13 +1,14 @@
 package dev.faultline.lti;
 
 import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMember.CourseRole;
 import dev.faultline.web.RequestRefusedException;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 
-/// Imports a course's learners from its platform.
+/// Imports a course's learners and assistants from its platform.
 @Service
 final class LtiRosterService {
   private final LtiContextTable contexts;
@@ -15,7 +16,7 @@ final class LtiRosterService {
   private final LtiServiceClient client;
   private final LtiEnrolmentService enrolments;
 
-  record LtiRosterImport(int listed, int added) {}
+  record LtiRosterImport(long listed, int added) {}
 
   LtiRosterService(
       LtiContextTable contexts,
@@ -36,8 +37,10 @@ final class LtiRosterService {
             .flatMap(platforms::find)
             .orElseThrow(() -> RequestRefusedException.of(HttpStatus.CONFLICT, "lti-no-roster"));
     try {
-      List<LtiUser> learners = client.learners(platform, context.orElseThrow().rosterUrl());
-      return new LtiRosterImport(learners.size(), enrolments.importRoster(teacher, learners));
+      List<LtiUser> users = client.roster(platform, context.orElseThrow().rosterUrl());
+      return new LtiRosterImport(
+          users.stream().filter(it -> it.role() != CourseRole.INSTRUCTOR).count(),
+          enrolments.importRoster(teacher, users));
     } catch (LtiServiceException e) {
       throw RequestRefusedException.of(HttpStatus.BAD_GATEWAY, "lti-roster", e.problem());
     }

@@ -57,7 +57,7 @@ public final class LtiScoreSender {
         LtiContextTable.LtiMember link = links.get(member);
         // An account that claimed a roster entry through the join link may not be that platform
         // user.
-        if (link != null && (link.hasLaunched() || learner.member().account().isEmpty())) {
+        if (link != null && (link.hasLaunched() || learner.member().isUnclaimed())) {
           due(learner, item.assignment(), Optional.ofNullable(sent.get(member)), time.instant())
               .ifPresent(score -> {
                 // Stored first: if the response is lost, the next timestamp must still be later.
@@ -76,19 +76,12 @@ public final class LtiScoreSender {
     }
   }
 
-  /// A learner who has done nothing gets no score, rather than a zero.
   private static Optional<LtiScore> due(
       LearnerGrades learner, UUID assignment, Optional<LtiScore> last, Instant now) {
     return learner.assignments().stream()
-        .filter(it ->
-            it.assignment().id().equals(assignment) && !it.assignment().opensAt().isAfter(now))
-        .filter(it ->
-            last.isPresent()
-                || it.override().isPresent()
-                || it.items().stream().anyMatch(item -> item.counted().isPresent()))
+        .filter(it -> it.assignment().id().equals(assignment))
         .findFirst()
-        .flatMap(
-            it -> LtiScore.next(last, Math.round(it.percent() * 100) / 100.0, it.isPending(), now));
+        .flatMap(it -> LtiScore.next(last, LtiGrade.of(it, last, now), now));
   }
 
   /// When the last work that counts was received. Without it, a platform may take a grade that is
@@ -131,8 +124,9 @@ public final class LtiScoreSender {
       } catch (LtiServiceException e) {
         if (e.isOutage() || token.isEmpty()) {
           outage = e.problem();
+          return score.failed(outage);
         }
-        return score.failed(e.problem());
+        return score.refused(e.status(), e.problem());
       }
     }
   }

@@ -13,6 +13,9 @@ import org.springframework.stereotype.Repository;
 /// The tables of line items and of the scores sent to them.
 @Repository
 final class LtiScoreTable {
+  private static final String RETRY =
+      "update lti_score set is_rejected = false, failures = 1 where failures > 0 and ";
+
   private final JdbcClient jdbc;
 
   record LtiLineItem(UUID id, UUID platform, String url, UUID assignment) {}
@@ -21,28 +24,36 @@ final class LtiScoreTable {
     this.jdbc = jdbc;
   }
 
-  /// Records which assignment's grades go to the line item at `url`, if any.
-  void link(UUID platform, String url, Optional<UUID> assignment) {
-    // The scores that were sent for another assignment go with its row.
-    jdbc.sql("delete from lti_line_item where platform = ? and url = ? and assignment <> ?")
-        .params(platform, url, assignment.orElse(new UUID(0, 0)))
+  /// Records which assignment's grades go to the line item at `url`, if any. Its scores are kept,
+  /// since they say what the platform shows.
+  void link(UUID course, UUID platform, String url, Optional<UUID> assignment) {
+    jdbc.sql(
+            "insert into lti_line_item (id, course, platform, url) values (?, ?, ?, ?) on conflict do nothing")
+        .params(UUID.randomUUID(), course, platform, url)
         .update();
-    if (assignment.isPresent()) {
-      jdbc.sql(
-              "insert into lti_line_item (id, platform, url, assignment) values (?, ?, ?, ?) on conflict do nothing")
-          .params(UUID.randomUUID(), platform, url, assignment.get())
-          .update();
-    }
+    jdbc.sql("update lti_line_item set assignment = ?, course = ? where platform = ? and url = ?")
+        .param(assignment.orElse(null))
+        .params(course, platform, url)
+        .update();
   }
 
   void unlink(UUID lineItem) {
-    jdbc.sql("delete from lti_line_item where id = ?").param(lineItem).update();
+    jdbc.sql("update lti_line_item set assignment = null where id = ?").param(lineItem).update();
+  }
+
+  /// Restarts the retries of a line item's failed scores.
+  void retryLineItem(UUID lineItem) {
+    jdbc.sql(RETRY + "line_item = ?").param(lineItem).update();
+  }
+
+  /// Restarts the retries of a member's failed scores.
+  void retryMember(UUID member) {
+    jdbc.sql(RETRY + "member = ?").param(member).update();
   }
 
   /// The courses that have line items.
   List<UUID> courses() {
-    return jdbc.sql(
-            "select distinct a.course from lti_line_item l join assignment a on a.id = l.assignment")
+    return jdbc.sql("select distinct course from lti_line_item where assignment is not null")
         .query((row, _) -> row.getObject("course", UUID.class))
         .list();
   }
@@ -69,11 +80,14 @@ final class LtiScoreTable {
           scores.put(
               row.getObject("member", UUID.class),
               new LtiScore(
-                  row.getDouble("percent"),
-                  row.getBoolean("is_pending"),
+                  new LtiGrade(
+                      row.getObject("assignment", UUID.class),
+                      LtiGrade.LtiGradeKind.valueOf(row.getString("kind")),
+                      row.getDouble("percent")),
                   row.getObject("sent_at", OffsetDateTime.class).toInstant(),
                   row.getInt("failures"),
-                  row.getString("problem")));
+                  row.getString("problem"),
+                  row.getBoolean("is_rejected")));
         });
     return scores;
   }
@@ -81,18 +95,20 @@ final class LtiScoreTable {
   void save(UUID lineItem, UUID member, LtiScore score) {
     List<Object> values =
         List.of(
-            score.percent(),
-            score.isPending(),
+            score.grade().assignment(),
+            score.grade().kind().name(),
+            score.grade().percent(),
+            score.isRejected(),
             score.sentAt().atOffset(ZoneOffset.UTC),
             score.failures(),
             score.problem(),
             lineItem,
             member);
     String update =
-        "update lti_score set percent = ?, is_pending = ?, sent_at = ?, failures = ?, problem = ? where line_item = ? and member = ?";
+        "update lti_score set assignment = ?, kind = ?, percent = ?, is_rejected = ?, sent_at = ?, failures = ?, problem = ? where line_item = ? and member = ?";
     if (jdbc.sql(update).params(values).update() == 0) {
       jdbc.sql(
-              "insert into lti_score (percent, is_pending, sent_at, failures, problem, line_item, member) values (?, ?, ?, ?, ?, ?, ?)")
+              "insert into lti_score (assignment, kind, percent, is_rejected, sent_at, failures, problem, line_item, member) values (?, ?, ?, ?, ?, ?, ?, ?, ?)")
           .params(values)
           .update();
     }

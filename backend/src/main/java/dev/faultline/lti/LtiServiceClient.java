@@ -2,8 +2,6 @@ package dev.faultline.lti;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import dev.faultline.account.SecretTokens;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -17,9 +15,9 @@ import java.util.regex.Pattern;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
-import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /// Calls a platform's services for grades (AGS) and for rosters (NRPS).
 @Component
@@ -27,7 +25,7 @@ final class LtiServiceClient {
   static final String SCORE_SCOPE = "https://purl.imsglobal.org/spec/lti-ags/scope/score";
   static final int MAX_SCORE = 100;
   static final int MAX_MEMBERS = 5_000;
-  private static final String ROSTER_SCOPE =
+  static final String ROSTER_SCOPE =
       "https://purl.imsglobal.org/spec/lti-nrps/scope/contextmembership.readonly";
   private static final int MAX_PAGES = 200;
   private static final Duration ASSERTION_LIFE = Duration.ofMinutes(5);
@@ -68,11 +66,12 @@ final class LtiServiceClient {
                 "scope",
                 scope));
     String token =
-        parse(
-                LtiHttpClient.send(
-                    platform,
-                    platform.tokenUrl(),
-                    post(MediaType.APPLICATION_FORM_URLENCODED_VALUE, form)))
+        LtiHttpClient.send(
+                platform.origins(),
+                platform.tokenUrl(),
+                Map.of(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_FORM_URLENCODED_VALUE),
+                form)
+            .json()
             .path("access_token")
             .asString("");
     if (!token.matches("[!-~]+")) {
@@ -84,49 +83,56 @@ final class LtiServiceClient {
 
   void sendScore(LtiPlatform platform, String token, String lineItem, LtiScoreMessage message)
       throws LtiServiceException {
-    LtiScore score = message.score();
-    String body =
-        json.writeValueAsString(
-            Map.of(
-                "userId",
-                message.subject(),
-                "submission",
-                Map.of("submittedAt", TIMESTAMP.format(message.submittedAt())),
-                "scoreGiven",
-                score.percent(),
-                "scoreMaximum",
-                MAX_SCORE,
-                "activityProgress",
-                score.isPending() ? "Submitted" : "Completed",
-                "gradingProgress",
-                score.isPending() ? "Pending" : "FullyGraded",
-                "timestamp",
-                TIMESTAMP.format(score.sentAt())));
+    LtiGrade grade = message.score().grade();
+    boolean isBlank = grade.kind() == LtiGrade.LtiGradeKind.BLANK;
+    ObjectNode body =
+        json.createObjectNode()
+            .put("userId", message.subject())
+            .put("scoreMaximum", MAX_SCORE)
+            .put("activityProgress", isBlank ? "Initialized" : "Completed")
+            .put("gradingProgress", isBlank ? "NotReady" : "FullyGraded")
+            .put("timestamp", TIMESTAMP.format(message.score().sentAt()));
+    if (!isBlank) {
+      body.put("scoreGiven", grade.percent());
+    }
+    if (grade.kind() == LtiGrade.LtiGradeKind.GRADED) {
+      body.putObject("submission").put("submittedAt", TIMESTAMP.format(message.submittedAt()));
+    }
+    // A new submission would use up an attempt. Despite its name, the second flag keeps any
+    // existing grade, even this tool's own.
+    body.putObject("https://canvas.instructure.com/lti/submission")
+        .put("new_submission", false)
+        .put("prioritize_non_tool_grade", grade.kind() == LtiGrade.LtiGradeKind.MISSED);
     // Moodle's line items have a query.
     String url = lineItem.replaceFirst("/?(\\?|$)", "/scores$1");
     LtiHttpClient.send(
-        platform,
+        platform.origins(),
         url,
-        post("application/vnd.ims.lis.v1.score+json", body)
-            .header(HttpHeaders.AUTHORIZATION, "Bearer " + token));
+        Map.of(
+            HttpHeaders.CONTENT_TYPE,
+            "application/vnd.ims.lis.v1.score+json",
+            HttpHeaders.AUTHORIZATION,
+            "Bearer " + token),
+        body.toString());
   }
 
-  /// The active learners on all pages of the roster at `url`.
-  List<LtiUser> learners(LtiPlatform platform, String url) throws LtiServiceException {
+  /// The active users on all pages of the roster at `url`.
+  List<LtiUser> roster(LtiPlatform platform, String url) throws LtiServiceException {
     String token = token(platform, ROSTER_SCOPE);
-    Map<String, LtiUser> learners = new LinkedHashMap<>();
+    Map<String, LtiUser> users = new LinkedHashMap<>();
     String page = url;
-    for (int i = 0; i < MAX_PAGES && learners.size() <= MAX_MEMBERS; i++) {
-      HttpResponse<String> response =
+    for (int i = 0; i < MAX_PAGES && users.size() <= MAX_MEMBERS; i++) {
+      LtiHttpClient.LtiResponse response =
           LtiHttpClient.send(
-              platform,
+              platform.origins(),
               page,
-              HttpRequest.newBuilder()
-                  .header(
-                      HttpHeaders.ACCEPT,
-                      "application/vnd.ims.lti-nrps.v2.membershipcontainer+json")
-                  .header(HttpHeaders.AUTHORIZATION, "Bearer " + token));
-      JsonNode members = parse(response).path("members");
+              Map.of(
+                  HttpHeaders.ACCEPT,
+                  "application/vnd.ims.lti-nrps.v2.membershipcontainer+json",
+                  HttpHeaders.AUTHORIZATION,
+                  "Bearer " + token),
+              "");
+      JsonNode members = response.json().path("members");
       if (!members.isArray()) {
         throw new LtiServiceException("no members: " + page, /* isOutage= */ false);
       }
@@ -136,32 +142,16 @@ final class LtiServiceClient {
                 member,
                 member.path("roles"),
                 member.path("lis_person_sourcedid"))
-            .filter(it ->
-                !it.isInstructor() && member.path("status").asString("Active").equals("Active"))
-            .ifPresent(it -> learners.put(it.subject(), it));
+            .filter(_ -> member.path("status").asString("Active").equals("Active"))
+            .ifPresent(it -> users.put(it.subject(), it));
       }
-      Matcher next =
-          NEXT_PAGE.matcher(String.join(",", response.headers().allValues(HttpHeaders.LINK)));
+      Matcher next = NEXT_PAGE.matcher(response.links());
       if (!next.find()) {
-        return List.copyOf(learners.values());
+        return List.copyOf(users.values());
       }
       page = next.group(1);
     }
     throw new LtiServiceException(
-        "more than " + MAX_PAGES + " pages or " + MAX_MEMBERS + " learners", /* isOutage= */ false);
-  }
-
-  private static HttpRequest.Builder post(String type, String body) {
-    return HttpRequest.newBuilder()
-        .header(HttpHeaders.CONTENT_TYPE, type)
-        .POST(HttpRequest.BodyPublishers.ofString(body));
-  }
-
-  private JsonNode parse(HttpResponse<String> response) throws LtiServiceException {
-    try {
-      return json.readTree(response.body());
-    } catch (JacksonException _) {
-      throw new LtiServiceException("not JSON: " + response.uri(), /* isOutage= */ false);
-    }
+        "more than " + MAX_PAGES + " pages or " + MAX_MEMBERS + " users", /* isOutage= */ false);
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.lti;
 
+import dev.faultline.account.AccountFields;
 import java.io.IOException;
 import java.util.Objects;
 
@@ -8,10 +9,23 @@ final class LtiServiceException extends IOException {
   private static final int MAX_MESSAGE = 300;
 
   private final boolean isOutage;
+  private final int status;
 
   LtiServiceException(String message, boolean isOutage) {
-    super(message.substring(0, Math.min(message.length(), MAX_MESSAGE)));
+    this(message, isOutage, 0);
+  }
+
+  LtiServiceException(String message, boolean isOutage, int status) {
+    super(
+        AccountFields.oneLine(message)
+            .<String>transform(it -> it.substring(0, Math.min(it.length(), MAX_MESSAGE))));
     this.isOutage = isOutage;
+    this.status = status;
+  }
+
+  /// The HTTP status of an error response, or 0 for any other failure.
+  int status() {
+    return status;
   }
 
   /// Whether other requests to the platform would probably fail too.

@@ -16,6 +16,7 @@ final class LtiToolUrls {
   static final String LOGIN = "/lti/login";
   static final String LAUNCH = "/lti/launch";
   static final String KEYS = "/lti/jwks";
+  static final String REGISTER = "/lti/register";
 
   /// Never requested. As a login's `target_link_uri` it announces a deep linking request.
   static final String DEEP_LINK = "/lti/deep-link";

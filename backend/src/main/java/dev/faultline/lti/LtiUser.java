@@ -1,7 +1,7 @@
 package dev.faultline.lti;
 
 import dev.faultline.account.AccountFields;
-import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMember.CourseRole;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -10,7 +10,7 @@ import tools.jackson.databind.JsonNode;
 /// A person in a platform's course, from a launch or from its roster.
 ///
 /// @param email normalised; empty if the platform sent no valid one
-record LtiUser(String subject, String email, String name, String studentId, boolean isInstructor) {
+record LtiUser(String subject, String email, String name, String studentId, CourseRole role) {
   private static final int MAX_SUBJECT = 255;
 
   /// Only roles in the course count: an instructor at the institution may be a learner here.
@@ -21,16 +21,15 @@ record LtiUser(String subject, String email, String name, String studentId, bool
       Pattern.compile(MEMBERSHIP + "(Instructor|Administrator)(#\\w+)?");
   private static final Pattern FULL_INSTRUCTOR =
       Pattern.compile(MEMBERSHIP + "(Instructor|Administrator)");
+  private static final Pattern ASSISTANT =
+      Pattern.compile(MEMBERSHIP + "([Ii]nstructor#)?(TeachingAssistant\\w*|Grader)");
   private static final Pattern LEARNER = Pattern.compile(MEMBERSHIP + "Learner(#\\w+)?");
 
-  /// Empty if the person has no id, or is neither an instructor nor a learner.
+  /// Empty if the person has no id, or is neither staff nor a learner.
   static Optional<LtiUser> of(JsonNode id, JsonNode profile, JsonNode roles, JsonNode studentId) {
     String subject = id.asString("");
-    // Open edX sends its forum helpers as both learners and teaching assistants.
-    boolean isInstructor = hasRole(roles, hasRole(roles, LEARNER) ? FULL_INSTRUCTOR : INSTRUCTOR);
-    if (subject.isEmpty()
-        || subject.length() > MAX_SUBJECT
-        || !(isInstructor || hasRole(roles, LEARNER))) {
+    Optional<CourseRole> role = roleOf(roles);
+    if (subject.isEmpty() || subject.length() > MAX_SUBJECT || role.isEmpty()) {
       return Optional.empty();
     }
     String sent = profile.path("email").asString("");
@@ -43,7 +42,7 @@ record LtiUser(String subject, String email, String name, String studentId, bool
             AccountFields.nameOr(fullName, email.isEmpty() ? subject : email));
     return Optional.of(
         new LtiUser(
-            subject, email, name, AccountFields.nameOr(studentId.asString(""), ""), isInstructor));
+            subject, email, name, AccountFields.nameOr(studentId.asString(""), ""), role.get()));
   }
 
   /// An address that nobody has, can guess or can receive mail at.
@@ -51,8 +50,25 @@ record LtiUser(String subject, String email, String name, String studentId, bool
     return UUID.randomUUID() + "@lti.invalid";
   }
 
-  CourseMember.CourseRole role() {
-    return isInstructor ? CourseMember.CourseRole.INSTRUCTOR : CourseMember.CourseRole.LEARNER;
+  LtiUser withRole(CourseRole other) {
+    return new LtiUser(subject, email, name, studentId, other);
+  }
+
+  /// Whether `text` is what stands in for the name while the platform shares none.
+  boolean isFallbackName(String text) {
+    return text.equals(AccountFields.nameOr("", subject)) || AccountFields.isEmail(text);
+  }
+
+  private static Optional<CourseRole> roleOf(JsonNode roles) {
+    // Open edX sends its forum helpers as both learners and teaching assistants.
+    if (hasRole(roles, LEARNER) && !hasRole(roles, FULL_INSTRUCTOR)) {
+      return Optional.of(CourseRole.LEARNER);
+    }
+    // Canvas sends its assistants as instructors too.
+    if (hasRole(roles, ASSISTANT)) {
+      return Optional.of(CourseRole.ASSISTANT);
+    }
+    return hasRole(roles, INSTRUCTOR) ? Optional.of(CourseRole.INSTRUCTOR) : Optional.empty();
   }
 
   private static boolean hasRole(JsonNode roles, Pattern role) {

@@ -76,6 +76,7 @@ class SecurityConfiguration {
     "/oidc/callback",
     "/lti/jwks",
     "/lti/continue",
+    "/lti/register",
     "/{language:zh|en}/sign-up",
     "/{language:zh|en}/sign-out",
     "/{language:zh|en}/password",
@@ -135,8 +136,10 @@ class SecurityConfiguration {
   };
 
   /// A learning platform, or a page in its frame, posts to these and has no CSRF token. The login
-  /// only redirects, a launch is signed and bound to its browser, and the last checks `Origin`.
-  private static final String[] LTI_POSTS = {"/lti/login", "/lti/launch", "/lti/new-assignment"};
+  /// only redirects, a launch is signed and bound to its browser, and the others check `Origin`.
+  private static final String[] LTI_POSTS = {
+    "/lti/login", "/lti/launch", "/lti/new-assignment", "/lti/open"
+  };
 
   private static final String ADMINISTRATION = "/{language:zh|en}/admin/**";
 

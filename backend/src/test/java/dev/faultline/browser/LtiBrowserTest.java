@@ -1,6 +1,7 @@
 package dev.faultline.browser;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonObject;
 import com.microsoft.playwright.Browser;
@@ -17,9 +18,12 @@ import dev.faultline.visitor.AccountRole;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,9 +41,7 @@ class LtiBrowserTest {
         TestServer server =
             TestServer.configured(data, Map.of("server.port", port, "faultline.public.url", tool));
         TestLtiPlatform platform = new TestLtiPlatform(tool, server.address())) {
-      TestAccounts.signedIn(server, "Root", AccountRole.ADMINISTRATOR)
-          .browser()
-          .post("/en/admin/lti", platform.registration());
+      register(server, platform, chromium.newPage());
 
       Page teacher =
           open(chromium.newContext(), platform.page(platform.selection("Ida", "Instructor")), tool);
@@ -59,6 +61,25 @@ class LtiBrowserTest {
               () -> learner.frameLocator("iframe").getByText("Open in a new window").click());
       assertThat(window.locator("#assignment-" + assignment)).containsText("Week 1");
     }
+  }
+
+  private static void register(TestServer server, TestLtiPlatform platform, Page page) {
+    String invitation =
+        TestAccounts.signedIn(server, "Root", AccountRole.ADMINISTRATOR)
+            .browser()
+            .post("/en/admin/lti/invitations", "origins", platform.issuer())
+            .getResponseBody();
+    String url =
+        Pattern.compile("[^>]*/lti/register[^<]*")
+            .matcher(Objects.requireNonNull(invitation))
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group();
+    page.setDefaultTimeout(Visitor.TIMEOUT_MILLIS);
+    page.navigate(platform.issuer() + "/tools?url=" + URLEncoder.encode(url, UTF_8));
+    page.frameLocator("iframe").getByText("Return to the platform").click();
+    page.getByText("org.imsglobal.lti.close").waitFor();
   }
 
   /// Opens a page of the platform, and checks that its frame is denied an ordinary third-party

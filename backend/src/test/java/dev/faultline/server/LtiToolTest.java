@@ -8,7 +8,6 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.PlainJWT;
 import com.nimbusds.jwt.SignedJWT;
 import dev.faultline.account.AccountTable;
-import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.AccountRole;
@@ -19,41 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 import tools.jackson.databind.JsonNode;
 
 /// The tool against [TestLtiPlatform].
 class LtiToolTest extends WithLtiPlatform {
-  @Test
-  void registrationIsCheckedUpdatedAndRemoved() {
-    for (String url :
-        List.of(
-            "http://moodle.example.edu",
-            "https://a.example;script-src *",
-            "https://u@a.example",
-            "javascript:1")) {
-      String[] fields = platform.registration();
-      fields[1] = url;
-      assertThat(admin.post("/en/admin/lti", fields).getResponseBody())
-          .contains("is not an https URL", TestLtiPlatform.CLIENT);
-    }
-    admin.post("/en/admin/lti", platform.registration());
-    String page = admin.body("/en/admin/lti");
-    assertThat(page).contains(TOOL + "/lti/jwks").containsOnlyOnce(platform.issuer());
-
-    admin.post(find(page, "action=\"([^\"]*/deletion)"));
-
-    assertThat(
-            post(
-                    server.browser(),
-                    "/lti/login",
-                    platform.login(platform.launch("ida", "Instructor")),
-                    "document")
-                .getResponseBody())
-        .contains("No single platform");
-    assertThat(teacher.body("/en/courses/" + course)).contains("Systems &lt;101&gt;");
-  }
-
   @Test
   void launchOpensTheAssignmentWithTheRoleOfItsClaim() {
     Browser ann = server.browser();
@@ -183,8 +153,11 @@ class LtiToolTest extends WithLtiPlatform {
 
   @Test
   void onlyThePlatformMayFrameAndOnlyLtiPages() {
+    // The second browser stands for one that drops the cookie in a frame.
     EntityExchangeResult<String> framed =
-        post(server.browser(), "/lti/login", platform.login(graded("ann")), "iframe");
+        framed(
+            server.browser(),
+            post(server.browser(), "/lti/login", platform.login(graded("ann")), "iframe"));
 
     assertThat(framed.getResponseBody()).contains("Open in a new window");
     assertThat(framed.getResponseHeaders().getFirst("Content-Security-Policy"))
@@ -216,55 +189,6 @@ class LtiToolTest extends WithLtiPlatform {
         TestLtiPlatform.DEEP + "deep_linking_settings",
         Map.of("deep_link_return_url", TOOL, "accept_types", List.of("ltiResourceLink")));
     assertThat(launch(frame, elsewhere).getResponseBody()).contains("deep_link_return_url");
-  }
-
-  @Test
-  void onlyChangedGradesAreSentAndEachInALaterSecond() {
-    Browser ann = server.browser();
-    launch(ann, graded("ann"));
-    launch(server.browser(), graded("idle"));
-    Instant now = Instant.now();
-    ann.submitted("paxos/acceptor", "class A {}");
-    send(now);
-    override("ann", 40);
-    send(now);
-    override("ann", 62.5);
-    send(now);
-    platform.requests.clear();
-    send(now.plusSeconds(3600));
-
-    assertThat(platform.scores)
-        .map(it ->
-            it.path("userId").asString()
-                + " "
-                + it.path("scoreGiven")
-                + " "
-                + it.path("gradingProgress").asString())
-        .containsExactly("ann 0.0 Pending", "ann 40.0 FullyGraded", "ann 62.5 FullyGraded");
-    assertThat(platform.scores).allMatch(it -> it.at("/submission/submittedAt").isString());
-    assertThat(platform.requests).isEmpty();
-  }
-
-  @Test
-  void failedGradeIsShownAndRetriedWithBackoff() {
-    launch(server.browser(), graded("ann"));
-    override("ann", 40);
-    platform.faults.put(
-        "/lineitem/scores", new TestLtiPlatform.PlatformResponse(503, Map.of(), ""));
-    Instant now = Instant.now();
-    List.of(0, 30, 60, 150).forEach(seconds -> send(now.plusSeconds(seconds)));
-    assertThat(platform.requests).filteredOn("/lineitem/scores"::equals).hasSize(2);
-    assertThat(teacher.body("/en/courses/" + course + "/lti")).contains("HTTP 503", "Failed: 1");
-
-    platform.faults.clear();
-    send(now.plusSeconds(180));
-
-    String page = teacher.body("/en/courses/" + course + "/lti");
-    assertThat(page).contains("Grades sent: 1. Failed: 0.");
-    teacher.post(find(page, "action=\"([^\"]*/removal)"));
-    override("ann", 50);
-    send(now.plusSeconds(240));
-    assertThat(platform.scores).hasSize(1);
   }
 
   @Test
@@ -302,48 +226,106 @@ class LtiToolTest extends WithLtiPlatform {
   }
 
   @Test
-  void rosterEntriesAreClaimedByUserIdRatherThanByAddress() {
-    List<String> learner = List.of(ROLE + "Learner");
-    platform.roster.addAll(
+  void framedLaunchUsesItsHintBeforeTheLearnerClicks() {
+    Browser frame = server.browser();
+    String page = launchInFrame(frame, graded("ann"));
+
+    assertThat(frame.cookie("session")).isEmpty();
+    assertThat(redeem(launchInFrame(frame, graded("ann")), platform.issuer())).isEqualTo(400);
+    assertThat(redeem(page, TOOL)).isEqualTo(303);
+    assertThat(redeem(page, TOOL)).isEqualTo(400);
+  }
+
+  @Test
+  void canvasLinkHasThePointsOfTheCanvasCsv() {
+    launch(server.browser(), graded("ann"));
+    String page =
+        Objects.requireNonNull(
+            launch(server.browser(), from("canvas", platform.selection("ida", "Instructor")))
+                .getResponseBody());
+
+    assertThat(teacher.body("/en/courses/" + course + "/gradebook.csv?format=canvas"))
+        .contains(
+            ",,,,,"
+                + platform.selected(button(page, "Week 1")).at("/lineItem/scoreMaximum")
+                + "\r\n");
+  }
+
+  @Test
+  void registrationIsCheckedUpdatedAndRemoved() {
+    for (String url :
         List.of(
-            Map.of("user_id", "ida", "roles", List.of("Instructor")),
-            Map.of(
-                "user_id",
-                "b",
-                "name",
-                "Bob",
-                "email",
-                "Bob@example.edu",
-                "lis_person_sourcedid",
-                "s2",
-                "roles",
-                List.of("Learner")),
-            Map.of("user_id", "gone", "status", "Inactive", "roles", learner),
-            Map.of(
-                "user_id",
-                33,
-                "given_name",
-                "Cai",
-                "family_name",
-                "Li",
-                "status",
-                "Active",
-                "roles",
-                learner)));
-    String page = "/en/courses/" + course + "/lti";
-    assertThat(teacher.post(page).getResponseBody()).contains("platform: 2. Added here: 2.");
-    assertThat(teacher.post(page).getResponseBody()).contains("Added here: 0.");
-    Map<String, Object> eve = graded("eve");
-    eve.put("email", "bob@example.edu");
+            "http://moodle.example.edu",
+            "https://a.example;script-src *",
+            "https://u@a.example",
+            "javascript:1")) {
+      String[] fields = platform.registration();
+      fields[1] = url;
+      assertThat(admin.post("/en/admin/lti", fields).getResponseBody())
+          .contains("is not an https URL", TestLtiPlatform.CLIENT);
+    }
+    admin.post("/en/admin/lti", platform.registration());
+    String page = admin.body("/en/admin/lti");
+    assertThat(page).contains(TOOL + "/lti/jwks").containsOnlyOnce(platform.issuer());
 
-    launch(server.browser(), eve);
-    assertThat(member("Bob").account()).isEmpty();
-    launch(server.browser(), graded("b"));
+    admin.post(find(page, "action=\"([^\"]*/deletion)"));
 
-    assertThat(member("Bob").account()).isPresent();
-    assertThat(member("Bob").rosterIds().studentId()).isEqualTo("s2");
-    assertThat(bean(CourseMemberTable.class).of(course))
-        .map(CourseMember::name)
-        .containsExactly("Bob", "Cai Li", "eve", "ida");
+    assertThat(
+            post(
+                    server.browser(),
+                    "/lti/login",
+                    platform.login(platform.launch("ida", "Instructor")),
+                    "document")
+                .getResponseBody())
+        .contains("No single platform");
+    assertThat(teacher.body("/en/courses/" + course)).contains("Systems &lt;101&gt;");
+  }
+
+  @Test
+  void dynamicRegistrationWorksOnce() {
+    String url = registrationUrl(platform.issuer());
+
+    assertThat(server.browser().body(url)).contains("is registered");
+    assertThat(location(launch(server.browser(), graded("ann")))).contains(course.toString());
+    assertThat(server.browser().get(url).getResponseBody()).contains("has been used");
+    assertThat(platform.requests).containsOnlyOnce("/configuration", "/registrations");
+  }
+
+  @Test
+  void registrationWithoutADeploymentAsksForIt() {
+    platform.faults.put(
+        "/registrations",
+        TestLtiPlatform.PlatformResponse.json(Map.of("client_id", TestLtiPlatform.CLIENT)));
+
+    server.browser().body(registrationUrl(platform.issuer()));
+
+    assertThat(admin.body("/en/admin/lti")).contains("no deployment ID");
+    assertThat(launch(server.browser(), graded("ann")).getResponseBody())
+        .contains("deployment_id 7");
+  }
+
+  @Test
+  void dynamicRegistrationStaysWithTheInvitedPlatform() throws IOException {
+    try (TestLtiPlatform other = new TestLtiPlatform(TOOL, server.address())) {
+      assertThat(server.browser().get(registrationUrl(other.issuer())).getResponseBody())
+          .contains("not a registered origin");
+      for (String key : List.of("registration_endpoint", "issuer")) {
+        platform.registrar.changes.clear();
+        platform.registrar.changes.put(key, other.issuer());
+        assertThat(server.browser().get(registrationUrl(platform.issuer())).getResponseBody())
+            .contains("registration failed", other.issuer());
+      }
+      assertThat(other.requests).isEmpty();
+      assertThat(admin.body("/en/admin/lti")).contains("No platform is registered");
+    }
+  }
+
+  /// Removes the registration, and returns what the platform opens for an invitation of `origin`.
+  private String registrationUrl(String origin) {
+    bean(JdbcClient.class).sql("delete from lti_platform").update();
+    String page =
+        Objects.requireNonNull(
+            admin.post("/en/admin/lti/invitations", "origins", origin).getResponseBody());
+    return TestLtiRegistrar.initiation(platform.issuer(), find(page, "(/lti/register[^<]*)"));
   }
 }

@@ -48,8 +48,8 @@ public final class TestLtiPlatform implements AutoCloseable {
   private static final JsonMapper JSON = new JsonMapper();
   private static final RSAKey KEY = newKey();
 
-  /// The scores that it accepted.
-  final List<JsonNode> scores = new CopyOnWriteArrayList<>();
+  final TestLtiGradebook gradebook = new TestLtiGradebook();
+  final TestLtiRegistrar registrar = new TestLtiRegistrar();
 
   /// The paths of all requests.
   final List<String> requests = new CopyOnWriteArrayList<>();
@@ -145,12 +145,11 @@ public final class TestLtiPlatform implements AutoCloseable {
     return Map.of("scope", List.of(SCORE_SCOPE), "lineitem", issuer() + "/lineitem?type_id=7");
   }
 
-  /// The claims of a deep linking request.
+  /// The claims of a deep linking request. As in Moodle by default, it targets the tool URL.
   public Map<String, Object> selection(String user, String role) {
     Map<String, Object> claims = launch(user, role);
     claims.remove(CORE + "resource_link");
     claims.put(CORE + "message_type", "LtiDeepLinkingRequest");
-    claims.put(CORE + "target_link_uri", tool + "/lti/deep-link");
     claims.put(
         DEEP + "deep_linking_settings",
         Map.of(
@@ -292,6 +291,10 @@ public final class TestLtiPlatform implements AutoCloseable {
                       .at("/custom/assignment")
                       .asString()
                   + "</output>");
+      case "/tools" ->
+          TestLtiRegistrar.page(issuer(), Objects.requireNonNull(form(query).get("url")));
+      case "/configuration" -> registrar.configuration(issuer(), exchange);
+      case "/registrations" -> registrar.register(tool, exchange, JSON.readTree(body));
       case "/token" -> token(exchange, form(body));
       case "/lineitem/scores" -> score(exchange, JSON.readTree(body));
       case "/members" ->
@@ -322,15 +325,7 @@ public final class TestLtiPlatform implements AutoCloseable {
     assertThat(exchange.getRequestURI().getQuery()).isEqualTo("type_id=7");
     assertThat(exchange.getRequestHeaders().getFirst("Content-Type"))
         .isEqualTo("application/vnd.ims.lis.v1.score+json");
-    assertThat(score.propertyNames()).contains("userId", "activityProgress", "gradingProgress");
-    assertThat(score.path("scoreMaximum").asDouble()).isPositive();
-    if (scores.stream()
-        .anyMatch(
-            it -> it.path("userId").equals(score.path("userId")) && second(it) >= second(score))) {
-      return new PlatformResponse(409, Map.of(), "");
-    }
-    scores.add(score);
-    return PlatformResponse.json(List.of());
+    return gradebook.post(score);
   }
 
   private PlatformResponse members(HttpExchange exchange, int page) {
@@ -367,10 +362,6 @@ public final class TestLtiPlatform implements AutoCloseable {
     } catch (ParseException | JOSEException | IOException e) {
       throw new IllegalStateException(e);
     }
-  }
-
-  private static long second(JsonNode score) {
-    return Instant.parse(score.path("timestamp").asString()).getEpochSecond();
   }
 
   private static PlatformResponse autoPost(String url, Map<String, String> fields) {

@@ -74,11 +74,16 @@ abstract class WithLtiPlatform {
         UUID.fromString(
             location(launch(teacher, platform.launch("ida", "Instructor")))
                 .replace("/en/courses/", ""));
-    assignment = UUID.randomUUID();
+    assignment = newAssignment();
+  }
+
+  /// It is due in a week.
+  UUID newAssignment() {
+    UUID id = UUID.randomUUID();
     bean(AssignmentTable.class)
         .save(
             new Assignment(
-                assignment,
+                id,
                 course,
                 "Week 1",
                 Instant.now().minusSeconds(60),
@@ -86,8 +91,11 @@ abstract class WithLtiPlatform {
                 new LatePolicy(0, 0, ZoneOffset.UTC),
                 1,
                 /* withholds= */ true,
-                List.of(new AssignmentItem(ItemKind.EXERCISE, "paxos/acceptor", 10)),
+                List.of(
+                    new AssignmentItem(ItemKind.EXERCISE, "paxos/acceptor", 5),
+                    new AssignmentItem(ItemKind.QUIZ, "hello-fault/duplicate-request", 5)),
                 Optional.empty()));
+    return id;
   }
 
   /// The next platform may get the same port, and so the same issuer.
@@ -101,6 +109,31 @@ abstract class WithLtiPlatform {
 
   Map<String, Object> graded(String learner) {
     return platform.launch(learner, "Learner", assignment.toString());
+  }
+
+  static Map<String, Object> from(String product, Map<String, Object> claims) {
+    claims.put(TestLtiPlatform.CORE + "tool_platform", Map.of("product_family_code", product));
+    return claims;
+  }
+
+  String platformTab() {
+    return "/en/courses/" + course + "/lti";
+  }
+
+  /// Follows a redirect inside a frame.
+  static EntityExchangeResult<String> framed(
+      Browser browser, EntityExchangeResult<String> redirect) {
+    return browser.send(browser.to("GET", location(redirect)).header("Sec-Fetch-Dest", "iframe"));
+  }
+
+  /// The page that a launch in a frame ends on.
+  String launchInFrame(Browser frame, Map<String, Object> claims) {
+    EntityExchangeResult<String> login =
+        post(frame, "/lti/login", platform.login(claims), "iframe");
+    String request = location(location(login).startsWith("/lti/") ? framed(frame, login) : login);
+    Map<String, String> form = platform.authorize(URI.create(request).getRawQuery());
+    return Objects.requireNonNull(
+        framed(frame, post(frame, "/lti/launch", form, "iframe")).getResponseBody());
   }
 
   Map<String, String> authorized(Browser browser, Map<String, Object> claims) {
@@ -117,19 +150,18 @@ abstract class WithLtiPlatform {
   }
 
   String choice(Browser frame) {
-    return Objects.requireNonNull(
-        launch(frame, platform.selection("ida", "Instructor")).getResponseBody());
+    return launchInFrame(frame, platform.selection("ida", "Instructor"));
   }
 
-  static int redeem(String choice, String origin) {
+  static int redeem(String page, String origin) {
     Browser window = server.browser();
     return window
         .send(
             window
-                .to("POST", "/lti/new-assignment")
+                .to("POST", find(page, "action=\"(/lti/[^\"]*)"))
                 .header("Origin", origin)
                 .contentType(MediaType.APPLICATION_FORM_URLENCODED)
-                .bodyValue("ticket=" + button(choice, "Create")))
+                .bodyValue("ticket=" + button(page, "(?:Create|Open)")))
         .getStatus()
         .value();
   }

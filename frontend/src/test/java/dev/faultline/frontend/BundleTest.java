@@ -41,6 +41,7 @@ final class BundleTest {
             Map.entry("workshop.js", 9_000),
             Map.entry("editor.js", 170_000),
             Map.entry("theme.js", 1_000),
+            Map.entry("lti.js", 1_000),
             Map.entry("site.css", 7_000),
             Map.entry("workshop.css", 9_000),
             Map.entry("stateview.js", 7_000),

@@ -22,22 +22,23 @@ final class GradebookCsv {
 
   private GradebookCsv() {}
 
-  /// Percentages. Moodle's import matches learners by the email address or the ID number.
+  /// Percentages, for the learners whom Moodle can match.
   static String moodle(List<Assignment> assignments, List<LearnerGrades> rows, Instant now) {
     List<List<?>> table = new ArrayList<>();
     table.add(
         row(
             List.of("Email address", "ID number", "Full name"),
             Stream.concat(titles(assignments), Stream.of("Total"))));
-    for (LearnerGrades it : rows) {
+    for (LearnerGrades it : MoodleCsvMatching.of(rows).included()) {
       CourseMember member = it.member();
       boolean isComplete = grades(it, assignments).allMatch(grade -> isKnown(grade, member));
       Stream<Object> grades =
           Stream.concat(
               grades(it, assignments).map(grade -> cell(grade, member, 100)),
               Stream.of(isComplete ? rounded(it.total(now)) : ""));
-      table.add(
-          row(List.of(member.email(), member.rosterIds().studentId(), member.name()), grades));
+      // If the column that it matches by is empty, Moodle can grade the previous row's user.
+      String email = member.hasEmail() ? member.email() : "none";
+      table.add(row(List.of(email, member.rosterIds().studentId(), member.name()), grades));
     }
     return UserDataExportZip.csv(table);
   }
@@ -58,7 +59,8 @@ final class GradebookCsv {
       CourseMember.RosterIds ids = it.member().rosterIds();
       // Canvas would take such a row for the maximum points.
       String name = it.member().name().replace("Points Possible", "Points_Possible");
-      String login = ids.lmsLogin().isEmpty() ? it.member().email() : ids.lmsLogin();
+      String login =
+          ids.lmsLogin().isEmpty() && it.member().hasEmail() ? it.member().email() : ids.lmsLogin();
       table.add(
           row(
               List.of(name, ids.lmsId(), ids.studentId(), login, ids.section()),
@@ -92,7 +94,8 @@ final class GradebookCsv {
   private static boolean isKnown(AssignmentGrade grade, CourseMember member) {
     boolean awaitsVerdict =
         grade.items().stream().anyMatch(it -> it.isPending() && it.percent() == 0);
-    return grade.override().isPresent() || (member.account().isPresent() && !awaitsVerdict);
+    return grade.override().isPresent()
+        || ((!member.isUnclaimed() || grade.isOverridden()) && !awaitsVerdict);
   }
 
   private static BigDecimal rounded(double number) {

@@ -67,7 +67,17 @@ final class GradebookPages {
             .count();
     return pages.show(
         "course/gradebook",
-        Map.of("course", taught, "rows", rows, "pending", pending, "now", clock.instant()),
+        Map.of(
+            "course",
+            taught,
+            "rows",
+            rows,
+            "moodle",
+            MoodleCsvMatching.of(rows),
+            "pending",
+            pending,
+            "now",
+            clock.instant()),
         exchange);
   }
 

@@ -15,11 +15,12 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
-/// The choice of an assignment inside the platform's frame, where nobody is signed in.
+/// The pages inside the platform's frame, where nobody is signed in, and their ways to a new
+/// window.
 @RestController
-final class LtiDeepLinkPages {
+final class LtiFramePages {
 
-  private final LtiDeepLinkTickets tickets;
+  private final LtiWindowTickets tickets;
 
   private final LtiDeepLinkResponseFactory responses;
   private final CourseMemberTable members;
@@ -27,11 +28,11 @@ final class LtiDeepLinkPages {
 
   private final UncachedPageResponder pages;
 
-  LtiDeepLinkPages(
+  LtiFramePages(
       LtiDeepLinkResponseFactory responses,
       CourseMemberTable members,
       SignInService signIns,
-      LtiDeepLinkTickets tickets,
+      LtiWindowTickets tickets,
       UncachedPageResponder pages) {
     this.responses = responses;
     this.members = members;
@@ -69,6 +70,40 @@ final class LtiDeepLinkPages {
             + "/courses/"
             + course
             + "/assignments/new");
+  }
+
+  /// The site does not work in a frame.
+  ResponseEntity<byte[]> offerWindow(
+      LtiLaunchService.AcceptedLaunch accepted, ServerWebExchange exchange) {
+    return pages.page(
+        "lti/open",
+        RequestLanguageResolver.preferred(exchange.getRequest()),
+        "",
+        Map.of("ticket", tickets.issue(accepted)));
+  }
+
+  @PostMapping("/lti/open")
+  ResponseEntity<byte[]> open(ServerWebExchange exchange) {
+    return enter(tickets.redeem(exchange), exchange);
+  }
+
+  /// Signs the user in, and redirects to the launch's assignment or course.
+  ResponseEntity<byte[]> enter(
+      LtiLaunchService.AcceptedLaunch accepted, ServerWebExchange exchange) {
+    CourseMember member =
+        members
+            .withAccount(accepted.member().course(), accepted.account().id())
+            .orElseThrow(() -> RequestRefusedException.of(HttpStatus.BAD_REQUEST, "lti-expired"));
+    // On a shared computer, the browser's anonymous work may be somebody else's.
+    signIns.signIn(accepted.account(), /* keepWork= */ false, exchange);
+    String language = RequestLanguageResolver.preferred(exchange.getRequest()).code();
+    String prefix = member.isInstructor() ? "/assignments/" : "#assignment-";
+    return FormPageResponder.redirect(
+        "/"
+            + language
+            + "/courses/"
+            + member.course()
+            + accepted.assignment().map(id -> prefix + id).orElse(""));
   }
 
   /// The membership may have ended since the launch.

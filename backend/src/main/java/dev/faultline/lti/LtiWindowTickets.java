@@ -3,24 +3,21 @@ package dev.faultline.lti;
 import dev.faultline.account.SecretTokens;
 import dev.faultline.sharedstate.SharedState;
 import dev.faultline.web.RequestRefusedException;
-import java.time.Duration;
 import java.util.Objects;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 
-/// One-time tickets that sign an instructor in, in a new window, which does not share the cookie of
-/// the platform's frame.
+/// One-time tickets that sign a user in, in a new window, which does not share the cookie of the
+/// platform's frame.
 @Component
-final class LtiDeepLinkTickets {
-
-  private static final Duration LIFE = Duration.ofMinutes(15);
+final class LtiWindowTickets {
 
   private final LtiLaunchStore tickets;
   private final LtiToolUrls urls;
 
-  LtiDeepLinkTickets(SharedState shared, LtiToolUrls urls) {
-    this.tickets = new LtiLaunchStore(shared, "lti-ticket", LIFE);
+  LtiWindowTickets(SharedState shared, LtiToolUrls urls) {
+    this.tickets = new LtiLaunchStore(shared, "lti-ticket", LtiBrowserBinding.LIFE);
     this.urls = urls;
   }
 

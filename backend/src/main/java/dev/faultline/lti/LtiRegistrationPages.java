@@ -1,0 +1,67 @@
+package dev.faultline.lti;
+
+import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.UncachedPageResponder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ServerWebExchange;
+
+/// The page that a platform opens for dynamic registration.
+@RestController
+final class LtiRegistrationPages {
+  private final LtiInvitations invitations;
+  private final LtiRegistrationService registrations;
+  private final UncachedPageResponder pages;
+
+  LtiRegistrationPages(
+      LtiInvitations invitations,
+      LtiRegistrationService registrations,
+      UncachedPageResponder pages) {
+    this.invitations = invitations;
+    this.registrations = registrations;
+    this.pages = pages;
+  }
+
+  @GetMapping(LtiToolUrls.REGISTER)
+  ResponseEntity<byte[]> register(ServerWebExchange exchange) {
+    Map<String, String> query = LtiRequests.parameters(exchange);
+    String configuration = query.getOrDefault("openid_configuration", "");
+    // Opening the bare URL, as a mail scanner does, must not use up the invitation.
+    if (configuration.isEmpty()) {
+      throw RequestRefusedException.of(HttpStatus.BAD_REQUEST, "lti-registration-url");
+    }
+    Optional<List<String>> origins =
+        invitations.redeem(query.getOrDefault(LtiInvitations.PARAMETER, ""));
+    if (origins.isEmpty()) {
+      return outcome(HttpStatus.BAD_REQUEST, Map.of(), exchange);
+    }
+    try {
+      LtiPlatform platform =
+          registrations.register(
+              origins.get(), configuration, query.getOrDefault("registration_token", ""));
+      return outcome(HttpStatus.OK, Map.of("platform", platform), exchange);
+    } catch (LtiServiceException e) {
+      return outcome(HttpStatus.BAD_GATEWAY, Map.of("failure", e.problem()), exchange);
+    }
+  }
+
+  /// Any site may frame it: it has no form, and a platform that was not invited has to show why it
+  /// failed.
+  private ResponseEntity<byte[]> outcome(
+      HttpStatus status, Map<String, ?> model, ServerWebExchange exchange) {
+    LtiRequests.allowFraming("*", exchange);
+    ResponseEntity<byte[]> page =
+        pages.page(
+            "lti/registration",
+            RequestLanguageResolver.preferred(exchange.getRequest()),
+            "",
+            model);
+    return ResponseEntity.status(status).headers(page.getHeaders()).body(page.getBody());
+  }
+}
