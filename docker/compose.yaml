@@ -18,6 +18,7 @@ services:
       # X-Forwarded-For is trusted only from the network below: from its gateway, which is how a
       # reverse proxy on the host appears, and from containers that you add to this file.
       FAULTLINE_PROXIES: ${FAULTLINE_PROXIES:-172.29.47.0/28}
+      FAULTLINE_REQUIRE_SIGN_IN: ${FAULTLINE_REQUIRE_SIGN_IN:-false}
     ports:
       - "127.0.0.1:8080:8080"
     volumes:

@@ -77,6 +77,9 @@ export function whenJudged(panel: HTMLElement): void {
   const id = panel.querySelector(".submission[data-state=done]")?.id;
   if (id !== undefined && id !== panel.dataset.judged) {
     panel.dataset.judged = id;
+    if (document.querySelector(".assignment-notice")) {
+      document.body.dispatchEvent(new Event("judged"));
+    }
     void ask();
   }
 }

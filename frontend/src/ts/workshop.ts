@@ -2,6 +2,7 @@ import { copyButtons } from "./copy";
 import { diagrams } from "./diagram";
 import { explorers, followAddress } from "./explore";
 import { livePanelKeepsPlace } from "./live";
+import { quizStatus } from "./quiz";
 import { sessionsKeepPlace } from "./sql";
 import { followStages } from "./stage";
 
@@ -14,6 +15,7 @@ function enliven(root: ParentNode): void {
 
 livePanelKeepsPlace();
 sessionsKeepPlace();
+quizStatus();
 document.querySelectorAll<HTMLElement>(".panel").forEach(followStages);
 enliven(document);
 followAddress(enliven);

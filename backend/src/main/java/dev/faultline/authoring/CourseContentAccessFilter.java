@@ -4,12 +4,12 @@ import dev.faultline.authoring.store.CourseContentStore;
 import dev.faultline.content.ContentNamespace;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
-import dev.faultline.sim.replay.ShareLinkToken;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.RequesterResolver;
 import dev.faultline.web.ContentSecurityPolicy;
 import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.content.ContentPath;
 import dev.faultline.web.content.CourseOfRequest;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -21,7 +21,6 @@ import java.util.Set;
 import org.springframework.http.CacheControl;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.server.PathContainer;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
@@ -59,16 +58,11 @@ final class CourseContentAccessFilter implements WebFilter {
 
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-    List<String> path =
-        exchange.getRequest().getPath().elements().stream()
-            .filter(PathContainer.PathSegment.class::isInstance)
-            .map(it -> ((PathContainer.PathSegment) it).valueToMatch())
-            .toList();
-    String route = path.size() > 2 ? path.get(1) : "";
+    ContentPath requested = ContentPath.of(exchange);
+    List<String> path = requested.segments();
+    String route = requested.route();
     List<String> ids = new ArrayList<>(path);
-    if (route.equals("explore")) {
-      strategyOf(path.get(2)).ifPresent(ids::add);
-    }
+    requested.strategy().ifPresent(ids::add);
     boolean showsExercise =
         route.equals("submissions") && path.size() > 3 && EXERCISE_PAGES.contains(path.get(3));
     if (!route.equals("shared") && !showsExercise && namespaces(ids).isEmpty()) {
@@ -89,17 +83,6 @@ final class CourseContentAccessFilter implements WebFilter {
 
   private static List<ContentNamespace> namespaces(List<String> ids) {
     return ids.stream().flatMap(id -> ContentNamespace.of(id).stream()).distinct().toList();
-  }
-
-  private static Optional<String> strategyOf(String token) {
-    try {
-      return ShareLinkToken.decode(token) instanceof ShareLinkToken.Panel panel
-              && panel.whose() instanceof ShareLinkToken.Whose.Author author
-          ? Optional.of(author.id())
-          : Optional.empty();
-    } catch (ShareLinkToken.BadLinkException _) {
-      return Optional.empty();
-    }
   }
 
   /// Checks the membership, and prepares the response.

@@ -1,6 +1,7 @@
 package dev.faultline.course;
 
 import dev.faultline.content.Language;
+import dev.faultline.visitor.Account;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -14,9 +15,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
 
-/// Records who changed what in a course.
+/// Records who changed what in a course. Entries are only appended; erasing a person redacts
+/// theirs.
 @Repository
 public final class CourseAuditLog {
+
+  /// Learners do not get these entries, which would reveal the key of a quiz that is still open.
+  public static final String QUIZ_REGRADED = "quiz-regraded";
 
   private static final String ENTRIES =
       """
@@ -46,9 +51,34 @@ public final class CourseAuditLog {
   /// @param action the message key after `audit.`
   public void append(
       CourseMember actor, Optional<UUID> about, String action, List<String> arguments) {
+    insert(actor.course(), Optional.of(actor.id()), about, action, arguments);
+  }
+
+  /// Blanks the entries about `member`, and logs who erased them. Call it in the transaction that
+  /// deletes the member.
+  public void redact(CourseMember member, Account administrator) {
+    jdbc.sql(
+            "update course_audit set member = null, action = 'redacted', arguments = '[]' where member = ?")
+        .param(member.id())
+        .update();
+    insert(
+        member.course(),
+        Optional.empty(),
+        Optional.empty(),
+        "erased",
+        List.of(administrator.name()));
+  }
+
+  private void insert(
+      UUID course,
+      Optional<UUID> actor,
+      Optional<UUID> about,
+      String action,
+      List<String> arguments) {
     jdbc.sql(
             "insert into course_audit (course, actor, member, action, arguments, created_at) values (?, ?, ?, ?, ?, ?)")
-        .params(actor.course(), actor.id())
+        .param(course)
+        .param(actor.orElse(null))
         .param(about.orElse(null))
         .params(action, json.writeValueAsString(arguments), OffsetDateTime.now(clock))
         .update();
@@ -64,8 +94,8 @@ public final class CourseAuditLog {
 
   /// The entries that concern `member`, oldest first.
   public List<AuditEntry> about(CourseMember member, Language language) {
-    return jdbc.sql(ENTRIES + " where e.member = ? order by e.id")
-        .param(member.id())
+    return jdbc.sql(ENTRIES + " where e.member = ? and e.action <> ? order by e.id")
+        .params(member.id(), QUIZ_REGRADED)
         .query((row, _) -> read(row, language))
         .list();
   }
@@ -75,7 +105,9 @@ public final class CourseAuditLog {
     return new AuditEntry(
         row.getLong("id"),
         row.getObject("created_at", OffsetDateTime.class).toInstant(),
-        row.getString("actor_name"),
+        row.getString("action").equals("erased")
+            ? arguments[0].toString()
+            : row.getString("actor_name"),
         row.getString("member_name"),
         messages.getMessage("audit." + row.getString("action"), arguments, language.locale()));
   }

@@ -105,4 +105,15 @@ public record CourseMember(
   public boolean hasEmail() {
     return !email.endsWith(".invalid");
   }
+
+  /// The address; empty if it is a placeholder.
+  public String shownEmail() {
+    return hasEmail() ? email : "";
+  }
+
+  /// The name, with the address or student number that tells namesakes apart.
+  public String nameWithId() {
+    String known = hasEmail() ? email : rosterIds.studentId();
+    return known.isEmpty() ? name : name + " (" + known + ")";
+  }
 }

@@ -162,6 +162,16 @@ public final class CourseMemberTable {
         .list();
   }
 
+  /// The member with this id, in any course, if it has no account.
+  public Optional<CourseMember> withoutAccount(UUID id) {
+    return select("id = ? and visitor is null", id);
+  }
+
+  /// Deletes a member with their grades. Redact their audit entries first.
+  public void erase(UUID id) {
+    jdbc.sql("delete from course_member where id = ?").param(id).update();
+  }
+
   void detachAccount(UUID account) {
     jdbc.sql("update course_member set visitor = null where visitor = ?").param(account).update();
   }

@@ -5,14 +5,20 @@ import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
+import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.Puzzle;
 import dev.faultline.content.Quiz;
+import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.ItemKind;
+import dev.faultline.quiz.AssessedQuiz;
 import dev.faultline.visitor.progress.ProgressViewFactory;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 import org.springframework.web.util.HtmlUtils;
@@ -29,7 +35,11 @@ public final class ItemCatalogue {
   ///
   /// @param title for a quiz, the start of its question
   /// @param url empty if the item is no longer on the site
-  public record ItemLabel(ItemKind kind, String id, String lessonTitle, String title, String url) {}
+  public record ItemLabel(ItemKind kind, String id, String lessonTitle, String title, String url) {
+    public ItemKey key() {
+      return new ItemKey(kind, id);
+    }
+  }
 
   ItemCatalogue(ContentSnapshotHolder content) {
     this.content = content;
@@ -45,12 +55,23 @@ public final class ItemCatalogue {
         .orElse(List.of());
   }
 
-  /// Whether `item` exists, and is public or published by `course`.
+  /// The links to those lessons.
+  public List<LessonBacklinks.Way> ownLessonLinks(UUID course, Language language) {
+    return ownLessons(course).stream()
+        .map(it ->
+            new LessonBacklinks.Way(
+                "/" + language.code() + "/lessons/" + it.id(), it.text(language).title()))
+        .toList();
+  }
+
+  /// Whether `item` exists, and is public or belongs to `course`.
   public boolean isAssignable(AssignmentItem item, UUID course) {
     return ContentNamespace.of(item.id())
             .map(ContentNamespace.published(course)::equals)
             .orElse(true)
-        && !label(item, Language.EN).url().isEmpty();
+        && (!label(item, Language.EN).url().isEmpty()
+            || unpublished(course, Language.EN).stream()
+                .anyMatch(it -> it.key().equals(item.key())));
   }
 
   /// The items of each lesson that has any: first the course's own, then the site's.
@@ -60,6 +81,48 @@ public final class ItemCatalogue {
         .map(lesson -> labels(lesson, language))
         .filter(it -> !it.isEmpty())
         .toList();
+  }
+
+  /// The items that only the draft has, under the ids that publishing will give them. An assessed
+  /// item must be assigned before it is published, or learners could practise it in between.
+  public List<ItemLabel> unpublished(UUID course, Language language) {
+    ContentNamespace draft = ContentNamespace.draft(course);
+    Set<ItemKey> published =
+        ownLessons(course).stream()
+            .flatMap(it -> labels(it, language).stream())
+            .map(ItemLabel::key)
+            .collect(Collectors.toSet());
+    return content.current().catalogue().course(draft).stream()
+        .flatMap(it -> it.lessons().stream())
+        .flatMap(it -> labels(it, language).stream())
+        .map(it ->
+            new ItemLabel(
+                it.kind(), movedTo(course, it.id()), it.lessonTitle(), it.title(), it.url()))
+        .filter(it -> !published.contains(it.key()))
+        .toList();
+  }
+
+  /// The id that a course's own item has when `course` publishes it. A public id stays as it is.
+  public static String movedTo(UUID course, String id) {
+    return ContentNamespace.of(id)
+        .map(it -> id.replace(it.qualify(""), ContentNamespace.published(course).qualify("")))
+        .orElse(id);
+  }
+
+  /// The quiz `id` with its present key.
+  public Optional<AssessedQuiz> quiz(String id, Language language) {
+    return content
+        .current()
+        .catalogue()
+        .lesson(id.split("/", 2)[0])
+        .flatMap(it -> AssessedQuiz.in(it, id, language));
+  }
+
+  /// The options of a recorded answer as text; empty if the quiz has been removed.
+  public String answerText(AssignmentItem item, String recorded, Language language) {
+    return quiz(item.id(), language)
+        .map(it -> plain(String.join(" | ", it.chosenHtml(recorded))))
+        .orElse("");
   }
 
   /// The label of `item`. One that has been removed from the site is named by its id.
@@ -99,8 +162,12 @@ public final class ItemCatalogue {
     return labels;
   }
 
+  private static String plain(String html) {
+    return HtmlUtils.htmlUnescape(html.replaceAll("<[^>]*>", "")).strip();
+  }
+
   private static String question(Quiz quiz) {
-    String text = HtmlUtils.htmlUnescape(quiz.questionHtml().replaceAll("<[^>]*>", "")).strip();
+    String text = plain(quiz.questionHtml());
     return text.length() <= MAX_QUESTION ? text : text.substring(0, MAX_QUESTION) + "…";
   }
 }

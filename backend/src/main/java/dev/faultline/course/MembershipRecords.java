@@ -47,7 +47,7 @@ final class MembershipRecords implements UserRecords {
               title,
               it.role(),
               it.name(),
-              it.email(),
+              it.shownEmail(),
               ids.studentId(),
               ids.lmsId(),
               ids.lmsLogin(),

@@ -38,6 +38,16 @@ public final class WorkRecorder {
     insert(cell, attempt, /* isAssessed= */ true);
   }
 
+  /// Changes the score of a recorded quiz answer.
+  public void setScore(MemberItem cell, Instant receivedAt, int score) {
+    jdbc.sql(
+            "update recorded_attempt set score = ? where member = ? and assignment = ? and kind = ? and item = ? and received_at = ?")
+        .param(score)
+        .params(cell.columns())
+        .param(receivedAt.atOffset(ZoneOffset.UTC))
+        .update();
+  }
+
   /// Keeps the work of the visitor `incoming` out of the member's closed grades.
   ///
   /// @param member as it is before it gains that work

@@ -6,8 +6,15 @@ import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
 import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.Puzzle;
-import dev.faultline.panel.demo.LostReplyDemo;
+import dev.faultline.coursework.AssignmentRules;
+import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.ItemKind;
+import dev.faultline.coursework.ItemRules;
 import dev.faultline.panel.simulation.SimulationPanelService;
+import dev.faultline.quiz.AssessedQuiz;
+import dev.faultline.quiz.QuizView;
+import dev.faultline.visitor.Account;
+import dev.faultline.visitor.Requester;
 import dev.faultline.web.CachedResponseBody;
 import dev.faultline.web.CsrfTokens;
 import dev.faultline.web.HtmlTemplateRenderer;
@@ -22,70 +29,46 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.http.CacheControl;
-import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
-/// The front page, lessons, and exercises on pages of their own.
+/// Lessons, and exercises on pages of their own.
 @RestController
 final class LessonPages {
 
-  private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
-  private static final CacheControl REVALIDATED = CacheControl.noCache().cachePublic();
+  static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
+  static final CacheControl REVALIDATED = CacheControl.noCache().cachePublic();
 
   private final ContentSnapshotHolder contentHolder;
   private final HtmlTemplateRenderer renderer;
   private final RenderedPageCache pages;
-  private final FrontPage front;
   private final LessonFigureSources pictures;
+  private final AssignmentRules rules;
 
   LessonPages(
       ContentSnapshotHolder contentHolder,
       HtmlTemplateRenderer renderer,
       RenderedPageCache pages,
-      FrontPage front,
-      LessonFigureSources pictures) {
+      LessonFigureSources pictures,
+      AssignmentRules rules) {
     this.contentHolder = contentHolder;
     this.pictures = pictures;
-    this.front = front;
     this.renderer = renderer;
     this.pages = pages;
-  }
-
-  @GetMapping("/")
-  ResponseEntity<Void> root(ServerWebExchange exchange) {
-    Language language = RequestLanguageResolver.preferred(exchange.getRequest());
-    return ResponseEntity.status(HttpStatus.FOUND)
-        .location(URI.create("/" + language.code() + "/"))
-        .varyBy(HttpHeaders.ACCEPT_LANGUAGE)
-        .build();
-  }
-
-  @GetMapping("/{language:zh|en}/")
-  ResponseEntity<byte[]> home(
-      @PathVariable String language,
-      @RequestParam(defaultValue = "normal") String demo,
-      ServerWebExchange exchange) {
-    LostReplyDemo scenario = LostReplyDemo.named(demo);
-    Language chosen = RequestLanguageResolver.named(language);
-    ContentSnapshot snapshot = contentHolder.current();
-    return pages
-        .at(
-            snapshot,
-            FrontPage.path(chosen, scenario),
-            () -> front.render(snapshot, chosen, scenario))
-        .answer(exchange.getRequest(), PAGE, REVALIDATED);
+    this.rules = rules;
   }
 
   @GetMapping("/{language:zh|en}/lessons/{lesson}")
   ResponseEntity<byte[]> lesson(
-      @PathVariable String language, @PathVariable String lesson, ServerWebExchange exchange) {
+      @PathVariable String language,
+      @PathVariable String lesson,
+      Requester requester,
+      ServerWebExchange exchange) {
     Language chosen = RequestLanguageResolver.named(language);
     ContentSnapshot snapshot = contentHolder.current().holding(lesson);
     Lesson found =
@@ -93,12 +76,17 @@ final class LessonPages {
     String path = "/" + chosen.code() + "/lessons/" + found.id();
     if (ContentNamespace.of(lesson).isPresent()) {
       // A course's lesson changes independently of the snapshot, so its page is not cached.
-      byte[] page = lessonPage(snapshot, found, chosen, exchange).page();
+      Map<String, Object> personal = personalModel(found, chosen, requester.signedIn());
+      if (personal.get("assessedQuizzes") instanceof Map<?, ?> quizzes && !quizzes.isEmpty()) {
+        personal.put("_csrf", CsrfTokens.token(exchange));
+      }
+      CourseOfRequest.of(exchange).ifPresent(course -> personal.put("ownCourse", course));
+      byte[] page = lessonPage(snapshot, found, chosen, personal).page();
       return CachedResponseBody.fleeting(page)
           .answer(exchange.getRequest(), PAGE, CacheControl.noCache().cachePrivate());
     }
     return pages
-        .completeAt(snapshot, path, () -> lessonPage(snapshot, found, chosen, exchange).cached())
+        .completeAt(snapshot, path, () -> lessonPage(snapshot, found, chosen, Map.of()).cached())
         .answer(exchange.getRequest(), PAGE, REVALIDATED);
   }
 
@@ -107,6 +95,7 @@ final class LessonPages {
       @PathVariable String language,
       @PathVariable String lesson,
       @PathVariable String exercise,
+      Requester requester,
       ServerWebExchange exchange) {
     Language chosen = RequestLanguageResolver.named(language);
     ContentSnapshot snapshot = contentHolder.current().holding(lesson);
@@ -119,12 +108,8 @@ final class LessonPages {
     }
     Exercise found =
         snapshot.catalogue().exercise(id).orElseThrow(RequestRefusedException::notFound);
-    byte[] page =
-        renderer.page(
-            "exercise",
-            chosen,
-            "/" + chosen.code() + "/exercises/" + found.id(),
-            found.title().in(chosen),
+    Map<String, Object> model =
+        new HashMap<>(
             Map.of(
                 "edition",
                 snapshot.number(),
@@ -134,7 +119,32 @@ final class LessonPages {
                 new LessonBacklinks(snapshot.catalogue(), chosen).fromExercise(found.id()),
                 "_csrf",
                 CsrfTokens.token(exchange)));
-    return ResponseEntity.ok().contentType(PAGE).body(page);
+    requester
+        .account()
+        .ifPresent(it ->
+            model.putAll(
+                Map.of("signedIn", it, "assigned", rules.of(it.id(), ItemKey.exercise(id)))));
+    String path = "/" + chosen.code() + "/exercises/" + found.id();
+    return ResponseEntity.ok()
+        .contentType(PAGE)
+        .body(renderer.page("exercise", chosen, path, found.title().in(chosen), model));
+  }
+
+  /// How the reader's assignments change a course's lesson.
+  private Map<String, Object> personalModel(Lesson lesson, Language language, Account reader) {
+    Map<String, ItemRules> byItem = new HashMap<>();
+    Map<String, QuizView> assessed = new HashMap<>();
+    rules
+        .all(reader.id())
+        .forEach((item, its) -> {
+          byItem.put(item.toString(), its);
+          if (its.isAssessed() && item.kind() == ItemKind.QUIZ) {
+            AssessedQuiz.in(lesson, item.id(), language)
+                .ifPresent(quiz -> assessed.put(item.id(), quiz.view(its)));
+          }
+        });
+    return new HashMap<>(
+        Map.of("signedIn", reader, "itemRules", byItem, "assessedQuizzes", assessed));
   }
 
   @SuppressWarnings("ArrayRecordComponent") // It is never changed or compared.
@@ -146,13 +156,13 @@ final class LessonPages {
   }
 
   private RenderedLesson lessonPage(
-      ContentSnapshot snapshot, Lesson lesson, Language language, ServerWebExchange exchange) {
+      ContentSnapshot snapshot, Lesson lesson, Language language, Map<String, Object> personal) {
     LessonViewFactory views = new LessonViewFactory(snapshot);
     LessonView view = views.lesson(lesson, language, pictures);
     Map<String, Object> model =
         new HashMap<>(
             Map.of("edition", snapshot.number(), "lesson", view, "parts", views.parts(language)));
-    CourseOfRequest.of(exchange).ifPresent(course -> model.put("ownCourse", course));
+    model.putAll(personal);
     String path = "/" + language.code() + "/lessons/" + lesson.id();
     byte[] page = renderer.page("lesson", language, path, lesson.text(language).title(), model);
     return new RenderedLesson(page, view.isComplete());

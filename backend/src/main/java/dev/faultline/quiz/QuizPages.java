@@ -4,9 +4,11 @@ import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
 import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.Quiz;
+import dev.faultline.coursework.ItemRules;
 import dev.faultline.quiz.QuizAnswer.Result;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.CsrfTokens;
+import dev.faultline.web.FormPageResponder;
 import dev.faultline.web.HtmlTemplateRenderer;
 import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
@@ -35,6 +37,8 @@ import org.springframework.web.server.ServerWebExchange;
 /// A lesson's page is cached and has no CSRF token, so its form checks with a GET, which stores
 /// nothing. The response to a correct answer has a second form with a token, which saves it. htmx
 /// submits that form as soon as it arrives; without script it is a button.
+///
+/// An assessed quiz is never checked: a GET shows its form, and a POST records the answer.
 @RestController
 final class QuizPages {
   private static final String PATH = "/{language:zh|en}/quizzes/{lesson}/{name}";
@@ -44,45 +48,52 @@ final class QuizPages {
   private final HtmlTemplateRenderer renderer;
   private final PredictionFigures figures;
   private final SolvedQuizTable solved;
+  private final AssessedQuizService assessments;
 
   QuizPages(
       ContentSnapshotHolder contentHolder,
       HtmlTemplateRenderer renderer,
       PredictionFigures figures,
-      SolvedQuizTable solved) {
+      SolvedQuizTable solved,
+      AssessedQuizService assessments) {
     this.contentHolder = contentHolder;
     this.renderer = renderer;
     this.figures = figures;
     this.solved = solved;
+    this.assessments = assessments;
   }
 
   /// The fields of the form that saves an answer.
-  record Form(@Nullable List<String> answer) {}
+  record Form(@Nullable List<String> answer, @Nullable String version) {}
 
   @GetMapping(PATH)
   ResponseEntity<byte[]> check(
       @PathVariable String language,
       @PathVariable String lesson,
       @PathVariable String name,
+      Requester requester,
       ServerWebExchange exchange) {
     Language chosen = RequestLanguageResolver.named(language);
     Lesson found = lesson(lesson);
     Quiz quiz = quiz(found, name, chosen);
     List<String> fields = exchange.getRequest().getQueryParams().getOrDefault("answer", List.of());
+    ItemRules rules = assessments.rulesOf(requester, quiz);
+    Map<String, Object> model = new HashMap<>(Map.of("quizRules", rules));
+    if (rules.isAssessed()) {
+      AssessedQuiz assessed = AssessedQuiz.in(found, quiz.id(), chosen).orElseThrow();
+      model.put(
+          "quiz",
+          fields.isEmpty() || rules.openAssessments().isEmpty()
+              ? assessed.view(rules)
+              : assessed.view(assessed.parse(fields), "unsent"));
+      return respond(quiz, chosen, model, assessed.parse(fields).values(), exchange);
+    }
     QuizAnswer answer = QuizAnswer.parse(quiz, fields);
-    QuizView view = QuizView.checked(answer, chosen);
-    Map<String, Object> model =
-        new HashMap<>(Map.of("quiz", view, "_csrf", CsrfTokens.token(exchange)));
+    model.put("quiz", QuizView.checked(answer, chosen));
     if (answer.result() != Result.INCOMPLETE) {
       quiz.run().ifPresent(run -> model.putAll(figures.model(run, chosen)));
     }
-    if (isFromHtmx(exchange)) {
-      return fragment("quiz", chosen, model);
-    }
-    String title = found.text(chosen).title();
-    model.put("ways", List.of(new LessonBacklinks.Way(placeOf(quiz, chosen), title)));
-    String query = fields.stream().map(it -> "answer=" + it).collect(Collectors.joining("&"));
-    return html(renderer.page("quiz", chosen, view.url() + "?" + query, title, model));
+    return respond(quiz, chosen, model, answer.values(), exchange);
   }
 
   /// Checks the answer again, since the client may have changed it, and records the quiz as solved.
@@ -97,6 +108,27 @@ final class QuizPages {
     Language chosen = RequestLanguageResolver.named(language);
     Quiz quiz = quiz(lesson(lesson), name, chosen);
     List<String> fields = Objects.requireNonNullElse(form.answer(), List.of());
+    if (assessments.rulesOf(requester, quiz).isAssessed()) {
+      AssessedQuiz assessed = AssessedQuiz.in(lesson(lesson), quiz.id(), chosen).orElseThrow();
+      QuizView view =
+          assessments.submit(
+              requester.signedIn(),
+              assessed,
+              fields,
+              Objects.requireNonNullElse(form.version(), ""));
+      // After a redirect, reloading the page does not use another attempt.
+      return view.result().equals("recorded") && !isFromHtmx(exchange)
+          ? FormPageResponder.redirect(pathOf(quiz, chosen))
+          : respond(
+              quiz,
+              chosen,
+              Map.of("quiz", view, "quizRules", assessments.rulesOf(requester, quiz)),
+              List.of(),
+              exchange);
+    }
+    if (form.version() != null) {
+      throw RequestRefusedException.of(HttpStatus.CONFLICT, "assessment-over");
+    }
     if (QuizAnswer.parse(quiz, fields).result() != Result.CORRECT) {
       throw RequestRefusedException.of(HttpStatus.UNPROCESSABLE_CONTENT, "quiz-wrong", quiz.id());
     }
@@ -108,6 +140,28 @@ final class QuizPages {
     return ResponseEntity.status(HttpStatus.SEE_OTHER)
         .location(URI.create(placeOf(quiz, chosen)))
         .build();
+  }
+
+  private ResponseEntity<byte[]> respond(
+      Quiz quiz,
+      Language language,
+      Map<String, Object> values,
+      List<Integer> answer,
+      ServerWebExchange exchange) {
+    Map<String, Object> model = new HashMap<>(values);
+    model.put("_csrf", CsrfTokens.token(exchange));
+    if (isFromHtmx(exchange)) {
+      return fragment("quiz", language, model);
+    }
+    String title = lesson(quiz.lessonId()).text(language).title();
+    model.put("ways", List.of(new LessonBacklinks.Way(placeOf(quiz, language), title)));
+    String query = answer.stream().map(it -> "answer=" + it).collect(Collectors.joining("&"));
+    return html(
+        renderer.page("quiz", language, pathOf(quiz, language) + "?" + query, title, model));
+  }
+
+  private static String pathOf(Quiz quiz, Language language) {
+    return "/" + language.code() + "/quizzes/" + quiz.id();
   }
 
   private Lesson lesson(String id) {

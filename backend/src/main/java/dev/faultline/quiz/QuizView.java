@@ -12,7 +12,8 @@ import java.util.stream.IntStream;
 ///
 /// @param kind `single`, `multiple` or `order`
 /// @param url where answers are checked and saved
-/// @param result `incomplete`, `partial`, `wrong` or `correct`; empty before the first answer
+/// @param result `incomplete`, `partial`, `wrong` or `correct`; empty before the first answer. An
+///   assessed quiz has `recorded`, `unsent` or `changed` in place of the last three.
 /// @param answer the values of the form field `answer`
 public record QuizView(
     String id,
@@ -47,6 +48,26 @@ public record QuizView(
 
   static QuizView checked(QuizAnswer answer, Language language) {
     return of(answer, answer.result().name().toLowerCase(Locale.ROOT), language);
+  }
+
+  /// Shows what is selected, and nothing about the key.
+  static QuizView unchecked(QuizAnswer answer, String result, String version, Language language) {
+    QuizView full = of(answer, result, language);
+    List<OptionRow> unmarked =
+        full.options.stream()
+            .map(it -> new OptionRow(it.number(), it.html(), it.selected(), it.position(), "", ""))
+            .toList();
+    return new QuizView(
+        full.id,
+        full.anchor,
+        full.kind,
+        /* prediction= */ false,
+        /* revealsFlow= */ false,
+        full.questionHtml,
+        unmarked,
+        full.url + "?version=" + version,
+        result,
+        full.answer);
   }
 
   private static QuizView of(QuizAnswer answer, String result, Language language) {

@@ -34,6 +34,11 @@ public record SubmissionTables(
             .filter(found -> verdicts.append(found.id(), verdict, look))
             .ifPresent(found -> {
               progress.add(found.visitor(), reached);
+              withheld
+                  .previewedBy(found.id())
+                  .filter(withheld::contains)
+                  .flatMap(submissions::find)
+                  .ifPresent(it -> applyPreview(it, verdict));
               queueExtendedCheck(found, verdict);
             }));
   }
@@ -62,6 +67,18 @@ public record SubmissionTables(
           queueExtendedCheck(found, verdict);
           progress.replace(found.visitor(), found.exercise(), reached(found));
         });
+  }
+
+  /// Code that does not compile gets that verdict now, and replaces nothing. If we failed to run
+  /// the preview, the older submission is graded too.
+  private void applyPreview(StoredSubmission submission, Verdict preview) {
+    if (preview.verdict() == Verdict.Kind.REJECTED) {
+      if (withheld.remove(submission.id())) {
+        judged(submission, preview);
+      }
+    } else if (preview.verdict() != Verdict.Kind.INCONCLUSIVE) {
+      withheld.supersedeOlder(submission);
+    }
   }
 
   private void queueExtendedCheck(StoredSubmission submission, Verdict verdict) {

@@ -1,12 +1,15 @@
 package dev.faultline.submission;
 
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// The submissions that wait for their assignment's deadline. They are not graded until then, so no
-/// page or export can reveal a hidden result.
+/// page or export can reveal a hidden result. Each has a preview, which runs the visible scenarios
+/// immediately.
 @Repository
 public final class WithheldSubmissionTable {
 
@@ -18,15 +21,21 @@ public final class WithheldSubmissionTable {
     this.jdbc = jdbc;
   }
 
-  /// Lets `submission` replace the visitor's withheld ones. Call it in a transaction.
-  public void supersedeOlder(StoredSubmission submission) {
+  /// Lets `submission` replace the visitor's older withheld ones, if its assignment says so. Call
+  /// it in a transaction.
+  void supersedeOlder(StoredSubmission submission) {
     List<UUID> older =
         jdbc.sql(
                 """
                 select s.id from submission s join withheld_submission w on w.submission = s.id
-                where s.visitor = ? and s.exercise = ?
+                where s.visitor = ? and s.exercise = ? and s.created_at < ?
+                  and (select replaces_older from submission_preview where submission = ?)
                 """)
-            .params(submission.visitor(), submission.exercise())
+            .params(
+                submission.visitor(),
+                submission.exercise(),
+                submission.createdAt().atOffset(ZoneOffset.UTC),
+                submission.id())
             .query((row, _) -> row.getObject("id", UUID.class))
             .list();
     for (UUID id : older) {
@@ -38,10 +47,31 @@ public final class WithheldSubmissionTable {
     }
   }
 
-  public void add(StoredSubmission submission) {
-    jdbc.sql("insert into withheld_submission (submission) values (?)")
-        .param(submission.id())
+  /// Withholds `submission`. Call it in a transaction.
+  ///
+  /// @param replacesOlder whether it replaces older withheld ones if its preview compiles
+  public void add(UUID submission, UUID preview, boolean replacesOlder) {
+    jdbc.sql("insert into withheld_submission (submission) values (?)").param(submission).update();
+    jdbc.sql(
+            "insert into submission_preview (submission, preview, replaces_older) values (?, ?, ?)")
+        .params(submission, preview, replacesOlder)
         .update();
+  }
+
+  /// The preview of a submission that is or was withheld.
+  public Optional<UUID> previewOf(UUID submission) {
+    return jdbc.sql("select preview from submission_preview where submission = ?")
+        .param(submission)
+        .query(UUID.class)
+        .optional();
+  }
+
+  /// The submission whose preview is `preview`.
+  public Optional<UUID> previewedBy(UUID preview) {
+    return jdbc.sql("select submission from submission_preview where preview = ?")
+        .param(preview)
+        .query(UUID.class)
+        .optional();
   }
 
   public boolean contains(UUID id) {
@@ -52,9 +82,16 @@ public final class WithheldSubmissionTable {
         > 0;
   }
 
-  public List<WithheldSubmission> all() {
+  /// The withheld submissions that no queued preview can still replace or reject.
+  public List<WithheldSubmission> previewed() {
     return jdbc.sql(
-            "select s.id, s.visitor, s.exercise from withheld_submission w join submission s on s.id = w.submission")
+            """
+            select s.id, s.visitor, s.exercise from withheld_submission w join submission s on s.id = w.submission
+            where not exists (
+              select 1 from submission other join submission_preview p on p.preview = other.id
+                join grading_job j on j.submission = other.id
+              where other.visitor = s.visitor and other.exercise = s.exercise and not j.is_set_aside)
+            """)
         .query((row, _) ->
             new WithheldSubmission(
                 row.getObject("id", UUID.class),

@@ -9,6 +9,7 @@ import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.security.core.Authentication;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 
@@ -36,6 +37,12 @@ public final class FormPageResponder {
     ServerHttpRequest request = exchange.getRequest();
     Map<String, Object> all = new HashMap<>(model);
     all.put("_csrf", CsrfTokens.token(exchange));
+    // A POST may have started or ended the session.
+    if (HttpMethod.GET.equals(request.getMethod())
+        && exchange.getPrincipal().block() instanceof Authentication it
+        && it.getPrincipal() != null) {
+      all.put("signedIn", it.getPrincipal());
+    }
     // The link to the other language is a GET, which the target of a form may not support.
     String query = request.getURI().getRawQuery();
     String path =

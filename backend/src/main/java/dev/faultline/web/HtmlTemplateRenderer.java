@@ -5,12 +5,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.thymeleaf.context.Context;
 import org.thymeleaf.spring6.SpringTemplateEngine;
 
 /// Turns a template and its model into bytes. Everything is rendered here, whole pages and
 /// fragments of an event stream alike, so that both are the same.
 public final class HtmlTemplateRenderer {
+
+  private static final Pattern RETURN_AFTER_SIGN_IN =
+      Pattern.compile("/../(lessons|exercises)/[a-z0-9/-]+");
 
   private final SpringTemplateEngine engine;
   private final StaticAssets assets;
@@ -42,6 +46,9 @@ public final class HtmlTemplateRenderer {
     Context context = context(language, model);
     context.setVariable("title", title);
     context.setVariable("authored", authored);
+    if (RETURN_AFTER_SIGN_IN.matcher(path).matches()) {
+      context.setVariable("signInQuery", "?next=" + path);
+    }
     context.setVariable("otherUrl", RequestLanguageResolver.inLanguage(path, language.other()));
     return engine.process(template, context).getBytes(StandardCharsets.UTF_8);
   }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
-import java.util.stream.Stream;
+import java.util.Locale;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -26,9 +26,9 @@ import org.springframework.security.web.server.header.CrossOriginResourcePolicyS
 import org.springframework.security.web.server.header.ReferrerPolicyServerHttpHeadersWriter.ReferrerPolicy;
 import org.springframework.security.web.server.util.matcher.AndServerWebExchangeMatcher;
 import org.springframework.security.web.server.util.matcher.NegatedServerWebExchangeMatcher;
+import org.springframework.security.web.server.util.matcher.ServerWebExchangeMatcher;
 import org.springframework.security.web.server.util.matcher.ServerWebExchangeMatchers;
 import org.springframework.web.server.ServerWebExchange;
-import org.springframework.web.util.pattern.PathPatternParser;
 import reactor.core.publisher.Mono;
 
 /// Who may ask for what. Every address is named here; what is not named does not exist. What
@@ -41,6 +41,7 @@ class SecurityConfiguration {
       "accelerometer=(), camera=(), geolocation=(), gyroscope=(), magnetometer=(), microphone=(),"
           + " payment=(), usb=()";
 
+  private static final String SIGN_IN_SETTING = "faultline.require.sign.in";
   private static final String HSTS_SETTING = "faultline.hsts.days";
 
   /// Pages that everybody may read.
@@ -117,6 +118,8 @@ class SecurityConfiguration {
     "/{language:zh|en}/submissions/{id}/shared",
     "/{language:zh|en}/submissions/{id}/shared/back",
     "/{language:zh|en}/mine",
+    "/{language:zh|en}/account-link",
+    "/{language:zh|en}/assigned",
     "/{language:zh|en}/mine/comparison",
     "/{language:zh|en}/mine/code",
     "/{language:zh|en}/mine/device",
@@ -150,11 +153,14 @@ class SecurityConfiguration {
       ServerSecurityContextRepository sessions,
       Environment environment) {
     Duration hstsMaxAge = hstsMaxAge(environment);
+    ServerWebExchangeMatcher needsAccount = needsAccount(environment);
     ServerCsrfTokenRequestAttributeHandler csrfTokens =
         new ServerCsrfTokenRequestAttributeHandler();
     csrfTokens.setTokenFromMultipartDataEnabled(true);
     return http.authorizeExchange(rules ->
             rules
+                .matchers(needsAccount)
+                .authenticated()
                 .pathMatchers(OPEN)
                 .permitAll()
                 .pathMatchers(POSTS)
@@ -165,8 +171,6 @@ class SecurityConfiguration {
                 .permitAll()
                 .pathMatchers("/actuator/health", "/actuator/prometheus")
                 .permitAll()
-                .pathMatchers(SIGNED_IN)
-                .authenticated()
                 .pathMatchers(ADMINISTRATION)
                 .hasRole("ADMINISTRATOR")
                 .anyExchange()
@@ -185,7 +189,14 @@ class SecurityConfiguration {
                         exchange, RequestRefusedException.of(HttpStatus.FORBIDDEN, "csrf"))))
         .exceptionHandling(faults ->
             faults
-                .authenticationEntryPoint((exchange, _) -> askToSignIn(exchange, refusals))
+                .authenticationEntryPoint((exchange, _) ->
+                    ServerWebExchangeMatchers.matchers(
+                            needsAccount, ServerWebExchangeMatchers.pathMatchers(ADMINISTRATION))
+                        .matches(exchange)
+                        .flatMap(it ->
+                            it.isMatch()
+                                ? askToSignIn(exchange, refusals)
+                                : refusals.answer(exchange, RequestRefusedException.notFound())))
                 .accessDeniedHandler(
                     (exchange, _) -> refusals.answer(exchange, RequestRefusedException.notFound())))
         .headers(headers -> headers(headers, hstsMaxAge))
@@ -203,14 +214,30 @@ class SecurityConfiguration {
         refusals.answer(exchange, RequestRefusedException.of(HttpStatus.BAD_REQUEST, "malformed"));
   }
 
-  /// A page that needs an account redirects to the sign-in form, and the API responds with 401.
+  /// The routes that need an account. A setting extends them to everything but reading.
+  private static ServerWebExchangeMatcher needsAccount(Environment environment) {
+    String value = environment.getProperty(SIGN_IN_SETTING, "").strip();
+    return switch (value.toLowerCase(Locale.ROOT)) {
+      case "", "false" -> ServerWebExchangeMatchers.pathMatchers(SIGNED_IN);
+      case "true" ->
+          ServerWebExchangeMatchers.matchers(
+              ServerWebExchangeMatchers.pathMatchers(SIGNED_IN),
+              ServerWebExchangeMatchers.pathMatchers(POSTS),
+              ServerWebExchangeMatchers.pathMatchers(
+                  "/{language:zh|en}/submissions/{id}/{page:comparison|scenarios|solution}/**",
+                  "/api/exercises/{lesson}/{exercise}/project.zip"),
+              ServerWebExchangeMatchers.pathMatchers(HttpMethod.POST, "/{language:zh|en}/sql"));
+      default ->
+          throw new IllegalArgumentException(
+              "FAULTLINE_REQUIRE_SIGN_IN is '" + value + "'; set it to true or false");
+    };
+  }
+
+  /// A page that needs an account redirects to the sign-in form, and any other request gets 401.
   private static Mono<Void> askToSignIn(ServerWebExchange exchange, HttpErrorHandler refusals) {
     PathContainer path = exchange.getRequest().getPath().pathWithinApplication();
-    if (Stream.concat(Stream.of(SIGNED_IN), Stream.of(ADMINISTRATION))
-        .noneMatch(pattern -> PathPatternParser.defaultInstance.parse(pattern).matches(path))) {
-      return refusals.answer(exchange, RequestRefusedException.notFound());
-    }
-    if (path.value().startsWith("/api/")
+    if (!path.value().matches("/(zh|en)/.*")
+        || exchange.getRequest().getHeaders().containsHeader("HX-Request")
         || !HttpMethod.GET.equals(exchange.getRequest().getMethod())) {
       return refusals.answer(
           exchange, RequestRefusedException.of(HttpStatus.UNAUTHORIZED, "sign-in"));

@@ -29,9 +29,18 @@ public final class UncachedPageResponder {
   public ResponseEntity<byte[]> page(
       String template, Language language, String path, Map<String, ?> model) {
     String title = messages.getMessage(template + ".title", null, language.locale());
-    return ResponseEntity.ok()
-        .contentType(PAGE)
-        .cacheControl(CacheControl.noStore())
-        .body(renderer.page(template, language, "/" + language.code() + "/" + path, title, model));
+    return html(
+        renderer.page(template, language, "/" + language.code() + "/" + path, title, model));
+  }
+
+  /// One fragment of a template.
+  public ResponseEntity<byte[]> fragment(
+      String template, String fragment, Language language, Map<String, ?> model) {
+    return html(
+        renderer.fragment(template, fragment, language, model).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static ResponseEntity<byte[]> html(byte[] body) {
+    return ResponseEntity.ok().contentType(PAGE).cacheControl(CacheControl.noStore()).body(body);
   }
 }

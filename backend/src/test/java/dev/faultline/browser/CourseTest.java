@@ -67,6 +67,38 @@ class CourseTest {
             "ann@example.edu,,Ann,100.00,100.00",
             "bob@example.edu,,Bob,25.00,25.00",
             "cai@example.edu,,Cai,0.00,0.00");
+    takeAssessedQuiz(teacher, cai);
+  }
+
+  /// A built-in lesson is cached, so it learns of the account and its assignments through script.
+  private static void takeAssessedQuiz(Visitor teacher, Visitor learner) {
+    follow(teacher, "Assignments");
+    follow(teacher, "Add an assignment");
+    Page form = teacher.page();
+    form.locator("[name=title]").fill("Exam");
+    form.locator("[name=due]").fill("2199-03-02T23:59");
+    form.locator("[name=assessed]").selectOption("true");
+    form.locator("[name=maxAttempts]").fill("1");
+    form.locator("details:has([value='EXERCISE:hello-fault/coffee']) summary").click();
+    form.locator("[value='EXERCISE:hello-fault/coffee']").check();
+    form.locator("[value='QUIZ:hello-fault/duplicate-request']").check();
+    press(teacher, "Save assignment");
+    assertThat(form.locator("main")).containsText("Due 2199-03-02 23:59");
+
+    learner.open("/en/lessons/hello-fault");
+    Page page = learner.page();
+    assertThat(page.locator(".account-link")).hasText("Cai");
+    assertThat(page.locator("#exercise-hello-fault-coffee .assigned"))
+        .containsText("New work counts");
+    Locator quiz = page.locator("#page-quiz-duplicate-request");
+    quiz.locator("[value='2']").check();
+    quiz.locator("button").click();
+    assertThat(quiz).containsText("Not submitted yet");
+    assertThat(page.locator(".htmx-settling")).hasCount(0);
+    press(learner, "Submit answer");
+    assertThat(quiz).containsText("Your answer is recorded");
+    assertThat(quiz.locator("button")).isDisabled();
+    assertThat(quiz.locator(".quiz-why")).hasCount(0);
   }
 
   private static void overrideBobsGrade(Visitor teacher) {
@@ -77,8 +109,8 @@ class CourseTest {
     look(teacher, "code");
     follow(teacher, "Bob");
     page.getByText("Override this grade").click();
-    page.getByLabel("Percentage").fill("25");
-    page.getByLabel("Reason").fill("Explained the idea in class");
+    page.getByLabel("Percentage").last().fill("25");
+    page.getByLabel("Reason").last().fill("Explained the idea in class");
     press(teacher, "Save grade");
     assertThat(page.locator("h3")).containsText("25%");
     look(teacher, "learner");

@@ -183,6 +183,19 @@ class PuzzlePagesTest {
   }
 
   @Test
+  void assessmentNeedsTheSolutionAgainAfterItOpens() {
+    TestTerm term = TestTerm.create(server);
+    String solved = token(ID, puzzle(ID).shortest());
+    handIn(term.learner(), ID, solved);
+    String exam = term.assign("PUZZLE:" + ID, "assessed", "true");
+
+    assertThat(term.grade(exam)).isZero();
+    assertThat(term.learner().body("/en/explore/" + solved)).contains("class=\"hand-in\"");
+    handIn(term.learner(), ID, solved);
+    assertThat(term.grade(exam)).isEqualTo(100);
+  }
+
+  @Test
   void exerciseThatThereIsNotIsNotFound() {
     for (String id : List.of("hello-fault/nothing", "hello-fault/coffee", "nothing/at-all")) {
       assertThat(browser.get("/en/exercises/" + id + "/best").getStatus().value())

@@ -2,6 +2,11 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.course.AssignmentTable;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMemberTable;
+import dev.faultline.course.grade.AssignmentGrade;
+import dev.faultline.course.grade.GradeService;
 import dev.faultline.sim.replay.ShareLinkToken;
 import dev.faultline.storage.ReleasedFolder;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +14,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +82,34 @@ class ReleasedFolderTest {
       assertThat(sha256(json(told, address).path("source").stringValue()))
           .as(address)
           .isEqualTo(told.path("sha256").stringValue());
+    }
+  }
+
+  /// The database has made-up accounts. Ines created the course, and made Tom an instructor.
+  @Test
+  void courseKeepsItsGradesAndRulesAndGetsAnOwner(@TempDir Path data) {
+    ReleasedFolder.unpack("68cfcaf2", data);
+    UUID course = UUID.fromString("cae1c3c7-bc1f-4878-81b8-b264e798ec27");
+    try (TestServer upgraded = TestServer.start(data, ScriptedGrader.willing())) {
+      assertThat(upgraded.context().getBean(GradeService.class).gradebook(course))
+          .map(row ->
+              row.member().name()
+                  + row.assignments().stream()
+                      .map(it -> AssignmentGrade.format(it.percent()))
+                      .toList())
+          .contains(
+              "Ada Quill[100, 100, 100]",
+              "Ben Müller[68, 64.8, 45.6]",
+              "Cleo Okoro[90, 45, 0]",
+              "Dev Sly[100, 55, 80]",
+              "Eli Gone[80, 0, 0]");
+      assertThat(upgraded.context().getBean(AssignmentTable.class).of(course))
+          .hasSize(3)
+          .allMatch(it -> !it.isAssessed() && it.latePolicy().zone().getRules().isFixedOffset());
+      assertThat(upgraded.context().getBean(CourseMemberTable.class).of(course))
+          .filteredOn(CourseMember::isOwner)
+          .map(CourseMember::email)
+          .containsExactly("ines@example.org");
     }
   }
 

@@ -65,6 +65,7 @@ public final class SharedServers {
     finishJobs(jdbc);
     TestDatabase.H2.deleteRows(jdbc);
     RESETS.incrementAndGet();
+    scripted.clock().reset();
     GRADER.swap(grader);
     return scripted;
   }

@@ -286,6 +286,10 @@ public final class TestServer implements AutoCloseable {
     return new Browser(client(), address());
   }
 
+  TestClock clock() {
+    return context.getBean(TestClock.class);
+  }
+
   public ConfigurableApplicationContext context() {
     return context;
   }
@@ -313,6 +317,8 @@ public final class TestServer implements AutoCloseable {
 
   /// Preloading would run every figure at each start. Pages compute theirs on demand instead.
   private static void prepare(GenericApplicationContext context) {
+    context.registerBean(
+        TestClock.class, TestClock::new, definition -> definition.setPrimary(true));
     isolateEventLoops(context);
     context.addBeanFactoryPostProcessor(_ -> context.removeBeanDefinition("figurePreloader"));
   }

@@ -21,7 +21,12 @@ public final class ReleasedFolder {
 
   /// Unpacks the data folder into `folder`.
   public static void unpack(Path folder) {
-    try (ZipInputStream zip = new ZipInputStream(resource("data-" + COMMIT + ".zip"))) {
+    unpack(COMMIT, folder);
+  }
+
+  /// Unpacks the data folder that `commit` wrote.
+  public static void unpack(String commit, Path folder) {
+    try (ZipInputStream zip = new ZipInputStream(resource("data-" + commit + ".zip"))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         Path file = folder.resolve(entry.getName());
         Files.copy(zip, file);

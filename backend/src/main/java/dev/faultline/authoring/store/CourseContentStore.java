@@ -1,6 +1,7 @@
 package dev.faultline.authoring.store;
 
 import dev.faultline.content.ContentNamespace;
+import dev.faultline.course.CourseCopiedEvent;
 import dev.faultline.course.CourseMember;
 import dev.faultline.web.RequestRefusedException;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import org.springframework.context.event.EventListener;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -118,6 +120,24 @@ public final class CourseContentStore {
         onPublished.run();
       }
     });
+  }
+
+  /// Gives the copy of a course the same draft and publication, without the history.
+  @EventListener
+  void copy(CourseCopiedEvent event) {
+    UUID course = event.owner().course();
+    ContentTree draft = lock(event.original());
+    ContentTree published = published(event.original());
+    var _ = lock(course);
+    files.copy(event.original(), course, draft.hashes());
+    files.copy(event.original(), course, published.hashes());
+    jdbc.sql(
+            "update course_content set draft_tree = ?, draft_hash = ?, published_tree = ?, published_hash = ? where course = ?")
+        .params(draft.text(), draft.hash(), published.text(), published.hash(), course)
+        .update();
+    if (!published.files().isEmpty()) {
+      versions.add(event.owner(), published, /* isPublished= */ true);
+    }
   }
 
   private ContentTree lock(UUID course) {

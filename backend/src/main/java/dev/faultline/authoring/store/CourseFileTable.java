@@ -39,6 +39,10 @@ public final class CourseFileTable {
         .update();
   }
 
+  void copy(UUID from, UUID to, Set<String> hashes) {
+    hashes.forEach(hash -> insert(to, hash, read(from, hash).orElseThrow()));
+  }
+
   void setKept(UUID course, Set<String> hashes, boolean isKept) {
     for (String hash : hashes) {
       jdbc.sql("update course_file set is_kept = ? where course = ? and hash = ? and is_kept <> ?")

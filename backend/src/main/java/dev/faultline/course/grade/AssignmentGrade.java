@@ -2,6 +2,7 @@ package dev.faultline.course.grade;
 
 import dev.faultline.course.Assignment;
 import dev.faultline.course.LearnerSchedule;
+import dev.faultline.coursework.AssignmentState;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -40,6 +41,30 @@ public record AssignmentGrade(
   /// The last moment at which the learner's work counts.
   public Instant closesAt() {
     return schedule.closesAt();
+  }
+
+  /// Whether new work counts, apart from the limit on each item's attempts.
+  public AssignmentState state(Instant now) {
+    if (now.isBefore(assignment.opensAt())) {
+      return AssignmentState.NOT_OPEN;
+    }
+    if (now.isAfter(closesAt())) {
+      return now.isAfter(schedule.lateUntil()) ? AssignmentState.CLOSED : AssignmentState.TIME_UP;
+    }
+    if (schedule.awaitsStart()) {
+      return AssignmentState.NOT_STARTED;
+    }
+    return now.isAfter(dueAt()) ? AssignmentState.LATE : AssignmentState.OPEN;
+  }
+
+  /// Whether it is assessed, and somebody in the class can still work on it.
+  public boolean isUnderAssessment(Instant now) {
+    return assignment.isAssessed() && !now.isAfter(schedule.endsAt());
+  }
+
+  /// Whether the learner may not see its items yet.
+  public boolean hidesItems(Instant now) {
+    return isUnderAssessment(now) && (now.isBefore(assignment.opensAt()) || schedule.awaitsStart());
   }
 
   /// Whether staff have set this grade, or that of one of its items.

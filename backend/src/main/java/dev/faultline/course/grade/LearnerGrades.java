@@ -3,6 +3,8 @@ package dev.faultline.course.grade;
 import dev.faultline.course.CourseMember;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 
 /// One row of the gradebook.
 ///
@@ -20,5 +22,9 @@ public record LearnerGrades(CourseMember member, List<AssignmentGrade> assignmen
     int weights = open.stream().mapToInt(it -> it.assignment().weight()).sum();
     return open.stream().mapToDouble(it -> it.percent() * it.assignment().weight()).sum()
         / Math.max(1, weights);
+  }
+
+  public Optional<AssignmentGrade> find(UUID assignment) {
+    return assignments.stream().filter(it -> it.assignment().id().equals(assignment)).findFirst();
   }
 }

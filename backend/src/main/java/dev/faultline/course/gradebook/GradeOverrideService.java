@@ -1,13 +1,16 @@
 package dev.faultline.course.gradebook;
 
 import dev.faultline.account.AccountFields;
+import dev.faultline.content.ContentNamespace;
 import dev.faultline.course.CourseAuditLog;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.MemberAssignment;
+import dev.faultline.course.MemberItem;
 import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.GradeOverride;
 import dev.faultline.course.grade.GradeOverrideTable;
 import dev.faultline.course.grade.GradeService;
+import dev.faultline.course.grade.ItemGrade;
 import dev.faultline.web.RequestRefusedException;
 import java.text.Normalizer;
 import java.util.List;
@@ -39,21 +42,25 @@ public final class GradeOverrideService {
   }
 
   /// Overrides a learner's grade, or removes the override if `typedPercent` is empty.
+  ///
+  /// @param item such as `EXERCISE:paxos/acceptor`; empty for the whole assignment
   public void set(
       CourseMember teacher,
       CourseMember learner,
       UUID assignment,
+      String item,
       String typedPercent,
       String typedReason) {
     AssignmentGrade before =
-        grades.of(learner).assignments().stream()
-            .filter(it -> it.assignment().id().equals(assignment))
-            .findFirst()
-            .orElseThrow(RequestRefusedException::notFound);
+        grades.of(learner).find(assignment).orElseThrow(RequestRefusedException::notFound);
     Optional<GradeOverride> override =
         typedPercent.isBlank()
             ? Optional.empty()
             : Optional.of(new GradeOverride(percent(typedPercent), reason(typedReason)));
+    if (!item.isEmpty()) {
+      setItem(teacher, learner, before, item, override);
+      return;
+    }
     if (override.equals(before.override())) {
       return;
     }
@@ -66,6 +73,38 @@ public final class GradeOverrideService {
             override.map(GradeOverride::reason).orElse(""));
     transactions.executeWithoutResult(_ -> {
       overrides.set(new MemberAssignment(learner.id(), assignment), override);
+      audit.append(
+          teacher,
+          Optional.of(learner.id()),
+          override.isPresent() ? "override-set" : "override-removed",
+          details);
+    });
+  }
+
+  private void setItem(
+      CourseMember teacher,
+      CourseMember learner,
+      AssignmentGrade grade,
+      String item,
+      Optional<GradeOverride> override) {
+    ItemGrade before =
+        grade.items().stream()
+            .filter(it -> it.item().key().toString().equals(item))
+            .findFirst()
+            .orElseThrow(RequestRefusedException::notFound);
+    if (override.equals(before.override())) {
+      return;
+    }
+    List<String> details =
+        List.of(
+            grade.assignment().title() + " · " + ContentNamespace.local(before.item().id()),
+            AssignmentGrade.format(before.percent()),
+            AssignmentGrade.format(
+                override.map(GradeOverride::percent).orElse(before.computedPercent())),
+            override.map(GradeOverride::reason).orElse(""));
+    transactions.executeWithoutResult(_ -> {
+      overrides.setItem(
+          new MemberItem(learner.id(), grade.assignment().id(), before.item().key()), override);
       audit.append(
           teacher,
           Optional.of(learner.id()),

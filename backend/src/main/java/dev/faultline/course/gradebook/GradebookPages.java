@@ -3,7 +3,6 @@ package dev.faultline.course.gradebook;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.course.Assignment;
-import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseAuditLog;
 import dev.faultline.course.grade.AssignmentGrade;
@@ -58,7 +57,7 @@ final class GradebookPages {
   @GetMapping(COURSE + "/gradebook")
   ResponseEntity<byte[]> gradebook(
       @PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
-    Course taught = access.instructor(course, requester).course();
+    CourseAccess.Membership viewer = access.staff(course, requester);
     List<LearnerGrades> rows = grades.gradebook(course);
     long pending =
         rows.stream()
@@ -67,17 +66,16 @@ final class GradebookPages {
             .count();
     return pages.show(
         "course/gradebook",
-        Map.of(
-            "course",
-            taught,
-            "rows",
-            rows,
-            "moodle",
-            MoodleCsvMatching.of(rows),
-            "pending",
-            pending,
-            "now",
-            clock.instant()),
+        viewer.model(
+            Map.of(
+                "rows",
+                rows,
+                "moodle",
+                MoodleCsvMatching.of(rows),
+                "pending",
+                pending,
+                "now",
+                clock.instant())),
         exchange);
   }
 
@@ -87,7 +85,7 @@ final class GradebookPages {
       @PathVariable UUID course,
       @RequestParam(defaultValue = "moodle") String format,
       Requester requester) {
-    var _ = access.instructor(course, requester);
+    var _ = access.staff(course, requester);
     Instant now = clock.instant();
     List<LearnerGrades> rows = grades.gradebook(course);
     List<Assignment> opened =
@@ -124,11 +122,11 @@ final class GradebookPages {
       @RequestParam(defaultValue = "" + Long.MAX_VALUE) long before,
       Requester requester,
       ServerWebExchange exchange) {
-    Course taught = access.instructor(course, requester).course();
+    CourseAccess.Membership viewer = access.staff(course, requester);
     List<CourseAuditLog.AuditEntry> entries =
         audit.page(course, before, AUDIT_PAGE, RequestLanguageResolver.named(language));
     long older = entries.size() == AUDIT_PAGE ? entries.getLast().id() : 0;
     return pages.show(
-        "course/audit", Map.of("course", taught, "entries", entries, "older", older), exchange);
+        "course/audit", viewer.model(Map.of("entries", entries, "older", older)), exchange);
   }
 }

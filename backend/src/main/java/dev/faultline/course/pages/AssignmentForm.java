@@ -17,6 +17,9 @@ record AssignmentForm(
     @Nullable String latePercent,
     @Nullable String weight,
     @Nullable Boolean withholds,
+    @Nullable Boolean assessed,
+    @Nullable String maxAttempts,
+    @Nullable String limitMinutes,
     @Nullable List<AssignmentItemForm> items) {
 
   /// @param kind `exercise`, `puzzle` or `quiz`
@@ -41,6 +44,9 @@ record AssignmentForm(
         fields.getFirst("latePercent"),
         fields.getFirst("weight"),
         fields.containsKey("withholds"),
+        "true".equals(fields.getFirst("assessed")),
+        fields.getFirst("maxAttempts"),
+        fields.getFirst("limitMinutes"),
         items);
   }
 
@@ -53,11 +59,18 @@ record AssignmentForm(
         String.valueOf(it.latePolicy().percentPerDay()),
         String.valueOf(it.weight()),
         it.withholds(),
+        it.isAssessed(),
+        limit(it.limits().attempts()),
+        limit(it.limits().minutes()),
         it.items().stream()
             .map(item ->
                 new AssignmentItemForm(
                     item.kind().name(), item.id(), String.valueOf(item.points())))
             .toList());
+  }
+
+  private static String limit(int value) {
+    return value == 0 ? "" : String.valueOf(value);
   }
 
   List<AssignmentItemForm> chosen() {

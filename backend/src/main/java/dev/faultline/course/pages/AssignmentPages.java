@@ -60,7 +60,8 @@ final class AssignmentPages {
     AssignmentForm form =
         existing
             .map(it -> AssignmentForm.of(it, taught.zone()))
-            .orElse(new AssignmentForm("", "", "", "0", "10", "1", false, List.of()));
+            .orElse(
+                new AssignmentForm("", "", "", "0", "10", "1", false, false, "", "", List.of()));
     return pages.show(
         TEMPLATE,
         views.model(taught, existing, form, RequestLanguageResolver.named(language)),
@@ -106,7 +107,11 @@ final class AssignmentPages {
             .orElseThrow(RequestRefusedException::notFound);
     try {
       assignments.extend(
-          teacher, extended, learner, Objects.requireNonNullElse(fields.getFirst("due"), ""));
+          teacher,
+          extended,
+          learner,
+          Objects.requireNonNullElse(fields.getFirst("due"), ""),
+          fields.getFirst("extraMinutes"));
       return FormPageResponder.redirect(
           "/" + language + "/courses/" + course + "/assignments/" + assignment + "#extensions");
     } catch (RequestRefusedException e) {

@@ -7,8 +7,11 @@ import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
+import dev.faultline.course.CourseSchedule;
 import dev.faultline.course.ItemCatalogue;
 import dev.faultline.course.MemberAssignment;
+import dev.faultline.course.MemberScope;
+import dev.faultline.coursework.ItemKey;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
@@ -39,7 +44,7 @@ final class AssignmentViewFactory {
     }
   }
 
-  record ExtensionView(CourseMember learner, Instant dueAt) {}
+  record ExtensionView(CourseMember learner, Instant dueAt, int minutes) {}
 
   AssignmentViewFactory(
       ItemCatalogue catalogue, AssignmentTable assignments, CourseMemberTable members) {
@@ -54,20 +59,39 @@ final class AssignmentViewFactory {
     form.chosen()
         .forEach(it ->
             points.put(it.kind() + ":" + it.id(), Objects.requireNonNullElse(it.points(), "")));
+    List<ItemCatalogue.ItemLabel> drafts = catalogue.unpublished(course.id(), language);
+    Set<ItemKey> unpublished =
+        drafts.stream().map(ItemCatalogue.ItemLabel::key).collect(Collectors.toSet());
     List<ItemCatalogue.ItemLabel> removed =
         existing.stream()
             .flatMap(it -> it.items().stream())
             .map(it -> catalogue.label(it, language))
-            .filter(it -> it.url().isEmpty())
+            .filter(it -> it.url().isEmpty() && !unpublished.contains(it.key()))
             .toList();
     List<LessonChoices> lessons =
         Stream.concat(
-                Stream.of(removed).filter(it -> !it.isEmpty()),
+                Stream.of(removed, drafts).filter(it -> !it.isEmpty()),
                 catalogue.byLesson(course.id(), language).stream())
             .map(labels -> choices(labels, points))
             .toList();
+    CourseSchedule schedule = assignments.schedule(MemberScope.allOf(course.id()));
+    Map<ItemKey, String> usedIn = new HashMap<>();
+    schedule.assignments().stream()
+        .filter(it -> !existing.equals(Optional.of(it)))
+        .forEach(it -> it.items().forEach(item -> usedIn.put(item.key(), it.title())));
     Map<String, Object> model =
-        new HashMap<>(Map.of("course", course, "form", form, "lessons", lessons));
+        new HashMap<>(
+            Map.of(
+                "course",
+                course,
+                "form",
+                form,
+                "lessons",
+                lessons,
+                "unpublished",
+                unpublished,
+                "usedIn",
+                usedIn));
     existing.ifPresent(assignment -> {
       List<CourseMember> learners =
           members.of(course.id()).stream().filter(it -> !it.isStaff()).toList();
@@ -79,7 +103,7 @@ final class AssignmentViewFactory {
           learners.stream()
               .flatMap(it ->
                   Optional.ofNullable(all.get(new MemberAssignment(it.id(), assignment.id())))
-                      .map(due -> new ExtensionView(it, due))
+                      .map(due -> new ExtensionView(it, due, schedule.of(it, assignment).minutes()))
                       .stream())
               .toList());
     });
@@ -97,7 +121,7 @@ final class AssignmentViewFactory {
               key,
               points.containsKey(key),
               points.getOrDefault(
-                  key, String.valueOf(AssignmentService.standardPoints(label.kind())))));
+                  key, String.valueOf(AssignmentParser.standardPoints(label.kind())))));
     }
     return new LessonChoices(
         labels.getFirst().lessonTitle(),

@@ -5,8 +5,10 @@ import dev.faultline.web.RequestRefusedException;
 import java.text.Normalizer;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -54,6 +56,16 @@ final class CourseFields {
         .toInstant()
         .plusSeconds(60)
         .minus(1, ChronoUnit.MICROS);
+  }
+
+  /// A date such as `2027-09-06`.
+  static LocalDate day(String field, @Nullable String typed) {
+    try {
+      return minute(field, plain(typed) + "T00:00", ZoneOffset.UTC).toLocalDate();
+    } catch (RequestRefusedException _) {
+      throw RequestRefusedException.field(
+          field, "course-day", RequestRefusedException.shown(plain(typed)));
+    }
   }
 
   /// The value of a `datetime-local` input.

@@ -45,12 +45,20 @@ final class CourseJsonFactory {
       int latePercent,
       int weight,
       boolean withholds,
+      boolean assessed,
+      int maxAttempts,
+      int limitMinutes,
       List<AssignmentItemJson> items) {}
 
   record AssignmentItemJson(String kind, String id, int points) {}
 
   record LearnerGradesJson(
-      String name, String email, double total, List<AssignmentGradeJson> assignments) {}
+      String name,
+      String email,
+      String studentId,
+      String status,
+      double total,
+      List<AssignmentGradeJson> assignments) {}
 
   record AssignmentGradeJson(
       UUID id, Instant dueAt, double percent, boolean pending, boolean overridden) {}
@@ -73,6 +81,9 @@ final class CourseJsonFactory {
         it.latePolicy().percentPerDay(),
         it.weight(),
         it.withholds(),
+        it.isAssessed(),
+        it.limits().attempts(),
+        it.limits().minutes(),
         it.items().stream()
             .map(item ->
                 new AssignmentItemJson(
@@ -104,6 +115,8 @@ final class CourseJsonFactory {
             new LearnerGradesJson(
                 row.member().name(),
                 row.member().email(),
+                row.member().rosterIds().studentId(),
+                row.member().status().name().toLowerCase(Locale.ROOT),
                 row.total(clock.instant()),
                 row.assignments().stream()
                     .filter(it -> isVisible(it.assignment(), reader))
@@ -113,7 +126,7 @@ final class CourseJsonFactory {
                             it.dueAt(),
                             it.percent(),
                             it.isPending(),
-                            it.override().isPresent()))
+                            it.isOverridden()))
                     .toList()))
         .toList();
   }

@@ -27,16 +27,19 @@ final class CoursePages {
   private final CourseService courses;
   private final CourseViewFactory views;
   private final FormPageResponder pages;
+  private final LearningViewFactory learning;
 
   CoursePages(
       CourseAccess access,
       CourseService courses,
       CourseViewFactory views,
-      FormPageResponder pages) {
+      FormPageResponder pages,
+      LearningViewFactory learning) {
     this.access = access;
     this.courses = courses;
     this.views = views;
     this.pages = pages;
+    this.learning = learning;
   }
 
   @GetMapping("/{language:zh|en}/courses/{course}")
@@ -48,8 +51,8 @@ final class CoursePages {
     CourseAccess.Membership membership = access.member(course, requester);
     Language chosen = RequestLanguageResolver.named(language);
     return membership.member().isStaff()
-        ? pages.show(TEACHING, views.teaching(membership.course(), chosen, exchange), exchange)
-        : pages.show("course/learning", views.learning(membership, chosen), exchange);
+        ? pages.show(TEACHING, views.teaching(membership, chosen, exchange), exchange)
+        : pages.show("course/learning", learning.model(membership, chosen), exchange);
   }
 
   @PostMapping("/{language:zh|en}/courses/{course}/settings")
@@ -65,7 +68,7 @@ final class CoursePages {
       return FormPageResponder.redirect("/" + language + "/courses/" + course);
     } catch (RequestRefusedException e) {
       Map<String, Object> model =
-          views.teaching(teacher.course(), RequestLanguageResolver.named(language), exchange);
+          views.teaching(teacher, RequestLanguageResolver.named(language), exchange);
       model.put("form", form);
       return pages.refuse(TEACHING, model, e, exchange);
     }

@@ -7,6 +7,8 @@ import dev.faultline.course.CourseAuditLog;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
 import dev.faultline.course.CourseTable;
+import dev.faultline.course.MemberScope;
+import dev.faultline.course.RetainedWorkPurger;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.AccountRole;
 import dev.faultline.web.RequestRefusedException;
@@ -28,16 +30,19 @@ final class CourseService {
   private final CourseMemberTable members;
   private final CourseAuditLog audit;
   private final TransactionOperations transactions;
+  private final RetainedWorkPurger purger;
 
   CourseService(
       CourseTable courses,
       CourseMemberTable members,
       CourseAuditLog audit,
-      TransactionOperations transactions) {
+      TransactionOperations transactions,
+      RetainedWorkPurger purger) {
     this.courses = courses;
     this.members = members;
     this.audit = audit;
     this.transactions = transactions;
+    this.purger = purger;
   }
 
   /// The courses of `account`, by title.
@@ -101,7 +106,8 @@ final class CourseService {
     if (!teacher.course().title().equals(CourseFields.title(form.title()))) {
       throw RequestRefusedException.field("title", "course-deletion", teacher.course().title());
     }
-    courses.delete(teacher.course().id());
+    UUID course = teacher.course().id();
+    purger.after(MemberScope.allOf(course), () -> courses.delete(course));
   }
 
   private void save(

@@ -7,6 +7,7 @@ import dev.faultline.web.FormPageResponder;
 import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -26,25 +27,25 @@ final class RegradePages {
   private static final String PATH = "/{language:zh|en}/courses/{course}/regrade";
 
   private final CourseAccess access;
-  private final RegradeDryRunTable dryRuns;
   private final RegradeRunner runner;
   private final RegradeService regrades;
   private final FormPageResponder pages;
+  private final QuizRegradeService quizzes;
 
   /// @param run the id of the dry run that the instructor has seen
   record RegradeForm(@Nullable String run) {}
 
   RegradePages(
       CourseAccess access,
-      RegradeDryRunTable dryRuns,
       RegradeRunner runner,
       RegradeService regrades,
-      FormPageResponder pages) {
+      FormPageResponder pages,
+      QuizRegradeService quizzes) {
     this.access = access;
-    this.dryRuns = dryRuns;
     this.runner = runner;
     this.regrades = regrades;
     this.pages = pages;
+    this.quizzes = quizzes;
   }
 
   @GetMapping(PATH)
@@ -55,7 +56,11 @@ final class RegradePages {
       ServerWebExchange exchange) {
     Map<String, Object> model =
         new HashMap<>(Map.of("course", access.instructor(course, requester).course()));
-    RegradeDryRun run = dryRuns.of(course).orElse(null);
+    List<QuizRegradeService.AnswerChange> answers =
+        quizzes.changes(course, RequestLanguageResolver.named(language));
+    model.putAll(
+        Map.of("answers", answers, "answersSeen", QuizRegradeService.fingerprint(answers)));
+    RegradeDryRun run = runner.dryRun(course).orElse(null);
     if (run == null) {
       model.put("outdated", runner.outdated(course).size());
     } else if (!run.isFinished()) {
@@ -94,6 +99,18 @@ final class RegradePages {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "dry-run-gone");
     }
 
+    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/audit");
+  }
+
+  @PostMapping(PATH + "/quizzes")
+  ResponseEntity<byte[]> applyQuizKeys(
+      @PathVariable String language,
+      @PathVariable UUID course,
+      @ModelAttribute RegradeForm form,
+      Requester requester) {
+    if (!quizzes.apply(access.instructor(course, requester).member(), String.valueOf(form.run()))) {
+      throw RequestRefusedException.of(HttpStatus.CONFLICT, "dry-run-gone");
+    }
     return FormPageResponder.redirect("/" + language + "/courses/" + course + "/audit");
   }
 }

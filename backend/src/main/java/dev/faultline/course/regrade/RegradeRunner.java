@@ -62,6 +62,10 @@ final class RegradeRunner {
     return found;
   }
 
+  Optional<RegradeDryRun> dryRun(UUID course) {
+    return dryRuns.of(course);
+  }
+
   /// Starts a dry run, unless one is in progress.
   void start(UUID course) {
     List<ClassSubmissionReader.ClassSubmission> round =

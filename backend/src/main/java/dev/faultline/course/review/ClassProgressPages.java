@@ -1,16 +1,10 @@
 package dev.faultline.course.review;
 
-import dev.faultline.content.Exercise;
-import dev.faultline.content.Language;
-import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
-import dev.faultline.course.CourseMember;
+import dev.faultline.course.ItemCatalogue;
 import dev.faultline.visitor.Requester;
-import dev.faultline.visitor.progress.ExerciseProgress;
-import dev.faultline.visitor.progress.ProgressTable;
 import dev.faultline.web.FormPageResponder;
 import dev.faultline.web.RequestLanguageResolver;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,28 +17,26 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
-/// The matrix of learners and stages. The page reloads its table every few seconds.
+/// The matrix of learners and items. The page reloads its table every few seconds.
 @RestController
 final class ClassProgressPages {
 
   private final CourseAccess access;
   private final AssignedExercises assigned;
-  private final ProgressTable progress;
+  private final ItemCatalogue items;
+  private final ProgressMatrix matrix;
   private final FormPageResponder pages;
-
-  record StageColumns(String title, List<String> stages) {}
-
-  /// @param cells one for each stage of each exercise: `passed`, `stuck` or `open`
-  record ProgressRow(CourseMember learner, List<String> cells) {}
 
   ClassProgressPages(
       CourseAccess access,
       AssignedExercises assigned,
-      ProgressTable progress,
+      ItemCatalogue items,
+      ProgressMatrix matrix,
       FormPageResponder pages) {
     this.access = access;
     this.assigned = assigned;
-    this.progress = progress;
+    this.items = items;
+    this.matrix = matrix;
     this.pages = pages;
   }
 
@@ -55,48 +47,23 @@ final class ClassProgressPages {
       @RequestParam Optional<UUID> assignment,
       Requester requester,
       ServerWebExchange exchange) {
-    Course taught = access.instructor(course, requester).course();
-    Language chosen = RequestLanguageResolver.named(language);
+    CourseAccess.Membership viewer = access.staff(course, requester);
     AssignedExercises.AssignmentChoice choice = assigned.choose(course, assignment);
-    List<StageColumns> columns =
-        choice.exercises().stream()
-            .map(it ->
-                new StageColumns(
-                    it.title().in(chosen),
-                    it.stages().stream().map(stage -> stage.title().in(chosen)).toList()))
+    List<ItemCatalogue.ItemLabel> columns =
+        choice.chosen().stream()
+            .flatMap(it -> it.items().stream())
+            .map(it -> items.label(it, RequestLanguageResolver.named(language)))
             .toList();
-    List<ProgressRow> rows =
-        assigned.learners(course).stream().map(it -> row(it, choice.exercises())).toList();
+    List<ProgressMatrix.ProgressRow> rows =
+        choice.chosen().map(it -> matrix.rows(it, choice.exercises())).orElse(List.of());
     List<Long> passed =
-        IntStream.range(0, columns.stream().mapToInt(it -> it.stages().size()).sum())
-            .mapToObj(i -> rows.stream().filter(it -> it.cells().get(i).equals("passed")).count())
+        IntStream.range(0, columns.size())
+            .mapToObj(
+                i -> rows.stream().filter(it -> it.cells().get(i).state().equals("passed")).count())
             .toList();
     return pages.show(
         "course/progress",
-        Map.of(
-            "course", taught, "choice", choice, "columns", columns, "rows", rows, "passed", passed),
+        viewer.model(Map.of("choice", choice, "columns", columns, "rows", rows, "passed", passed)),
         exchange);
-  }
-
-  private ProgressRow row(CourseMember learner, List<Exercise> exercises) {
-    List<ExerciseProgress> all = learner.account().map(progress::of).orElse(List.of());
-    List<String> cells = new ArrayList<>();
-    for (Exercise exercise : exercises) {
-      Optional<ExerciseProgress> reached =
-          all.stream().filter(it -> it.exercise().equals(exercise.id())).findFirst();
-      long passed =
-          reached
-              .map(it ->
-                  exercise.stages().stream()
-                      .takeWhile(
-                          stage -> it.passed() || it.families().containsAll(stage.families()))
-                      .count())
-              .orElse(0L);
-      for (int i = 0; i < exercise.stages().size(); i++) {
-        String notPassed = i == passed && reached.isPresent() ? "stuck" : "open";
-        cells.add(i < passed ? "passed" : notPassed);
-      }
-    }
-    return new ProgressRow(learner, cells);
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.course.review;
 import dev.faultline.course.CourseMember;
 import dev.faultline.grader.Verdict;
 import dev.faultline.storage.CompressedText;
+import dev.faultline.submission.StoredSubmission;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -31,30 +32,47 @@ public final class ClassSubmissionReader {
       boolean isSubmit,
       Instant receivedAt,
       Optional<Verdict> verdict,
-      String run) {}
+      String run,
+      boolean isSuperseded) {}
 
   ClassSubmissionReader(JdbcClient jdbc, JsonMapper json) {
     this.jdbc = jdbc;
     this.json = json;
   }
 
-  /// The learner's submissions for `exercise`, newest first.
+  /// The learner's submissions for `exercise`, newest first. A former member has only those that
+  /// the course recorded.
   public List<ClassSubmission> of(CourseMember learner, String exercise) {
-    return learner
-        .account()
-        .map(account ->
-            jdbc.sql(
-                    """
-                    select s.id, s.mode, s.created_at, v.kind, v.packed, v.body, v.trace
-                    from submission s left join verdict v on v.submission = s.id
-                      and v.created_at = (select max(created_at) from verdict where submission = s.id)
-                    where s.visitor = ? and s.exercise = ? and s.superseded_by is null
-                    order by s.created_at desc
-                    """)
-                .params(account, exercise)
-                .query((row, _) -> read(row, learner))
-                .list())
-        .orElse(List.of());
+    return jdbc.sql(
+            """
+            select s.id, s.mode, s.created_at, s.superseded_by, v.kind, v.packed, v.body, v.trace
+            from (select id from submission where visitor = :account and exercise = :exercise
+                  union select submission from recorded_attempt where member = :member and item = :exercise) own
+              left join submission s on s.id = own.id
+              left join verdict v on v.submission = s.id
+                and v.created_at = (select max(created_at) from verdict where submission = s.id)
+            where s.mode = 'submit' or (s.mode = 'run' and s.superseded_by is null)
+            order by s.created_at desc
+            """)
+        .param("account", learner.activeAccount().orElse(null))
+        .param("member", learner.id())
+        .param("exercise", exercise)
+        .query((row, _) -> read(row, learner))
+        .list();
+  }
+
+  /// Which of `learners` made `submission`, if the course may see it.
+  Optional<CourseMember> authorOf(StoredSubmission submission, List<CourseMember> learners) {
+    List<UUID> recorded =
+        jdbc.sql("select member from recorded_attempt where submission = ?")
+            .param(submission.id())
+            .query((row, _) -> row.getObject(1, UUID.class))
+            .list();
+    return learners.stream()
+        .filter(it ->
+            recorded.contains(it.id())
+                || it.activeAccount().equals(Optional.of(submission.visitor())))
+        .findFirst();
   }
 
   private ClassSubmission read(ResultSet row, CourseMember learner) throws SQLException {
@@ -69,6 +87,7 @@ public final class ClassSubmissionReader {
         row.getString("mode").equals("submit"),
         row.getObject("created_at", OffsetDateTime.class).toInstant(),
         verdict,
-        Objects.requireNonNullElse(row.getString("trace"), ""));
+        Objects.requireNonNullElse(row.getString("trace"), ""),
+        row.getObject("superseded_by") != null);
   }
 }

@@ -40,7 +40,8 @@ final class JplagExport {
         zip.add(root + "/starter/" + exercise.spec().className() + ".java", exercise.starter());
         Set<String> folders = new HashSet<>();
         for (LearnerGrades row : rows) {
-          String name = safe(row.member().email());
+          String name =
+              safe(row.member().hasEmail() ? row.member().email() : row.member().nameWithId());
           String folder =
               root + "/submissions/" + (folders.add(name) ? name : name + "-" + row.member().id());
           for (SourceFile file :
@@ -62,7 +63,9 @@ final class JplagExport {
         .findFirst()
         .flatMap(submissions::find)
         .or(() ->
-            row.member().account().flatMap(account -> submissions.newest(account, exercise.id())));
+            row.member()
+                .activeAccount()
+                .flatMap(account -> submissions.newest(account, exercise.id())));
   }
 
   /// One part of a path, which cannot leave its folder.

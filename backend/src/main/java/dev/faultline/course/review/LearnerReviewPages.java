@@ -1,8 +1,9 @@
 package dev.faultline.course.review;
 
-import dev.faultline.course.Course;
+import dev.faultline.content.Language;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseMember;
+import dev.faultline.course.SubmissionCommentTable;
 import dev.faultline.course.gradebook.GradeOverrideService;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.FormPageResponder;
@@ -20,7 +21,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
-/// One learner's grades and submissions, where an instructor can override a grade.
+/// One learner's grades and submissions, where staff can override a grade.
 @RestController
 final class LearnerReviewPages {
 
@@ -31,11 +32,13 @@ final class LearnerReviewPages {
   private final LearnerViewFactory views;
   private final GradeOverrideService overrides;
   private final FormPageResponder pages;
+  private final SubmissionCommentTable comments;
 
   record OverrideForm(
       UUID course,
       UUID member,
       UUID assignment,
+      @Nullable String item,
       @Nullable String percent,
       @Nullable String reason) {}
 
@@ -43,11 +46,13 @@ final class LearnerReviewPages {
       CourseAccess access,
       LearnerViewFactory views,
       GradeOverrideService overrides,
-      FormPageResponder pages) {
+      FormPageResponder pages,
+      SubmissionCommentTable comments) {
     this.access = access;
     this.views = views;
     this.overrides = overrides;
     this.pages = pages;
+    this.comments = comments;
   }
 
   @GetMapping(MEMBER)
@@ -57,10 +62,10 @@ final class LearnerReviewPages {
       @PathVariable UUID member,
       Requester requester,
       ServerWebExchange exchange) {
-    Course taught = access.instructor(course, requester).course();
+    CourseAccess.Membership viewer = access.staff(course, requester);
     return pages.show(
         TEMPLATE,
-        views.model(taught, views.learner(course, member), RequestLanguageResolver.named(language)),
+        model(viewer, views.learner(course, member), RequestLanguageResolver.named(language)),
         exchange);
   }
 
@@ -71,13 +76,14 @@ final class LearnerReviewPages {
       @ModelAttribute OverrideForm form,
       Requester requester,
       ServerWebExchange exchange) {
-    CourseAccess.Membership teacher = access.instructor(form.course(), requester);
+    CourseAccess.Membership teacher = access.staff(form.course(), requester);
     CourseMember learner = views.learner(form.course(), form.member());
     try {
       overrides.set(
           teacher.member(),
           learner,
           form.assignment(),
+          Objects.requireNonNullElse(form.item(), ""),
           Objects.requireNonNullElse(form.percent(), ""),
           Objects.requireNonNullElse(form.reason(), ""));
       return FormPageResponder.redirect(
@@ -90,10 +96,21 @@ final class LearnerReviewPages {
               + "#assignment-"
               + form.assignment());
     } catch (RequestRefusedException e) {
-      Map<String, Object> model =
-          views.model(teacher.course(), learner, RequestLanguageResolver.named(language));
+      Map<String, Object> model = model(teacher, learner, RequestLanguageResolver.named(language));
       model.put("form", form);
       return pages.refuse(TEMPLATE, model, e, exchange);
     }
+  }
+
+  private Map<String, Object> model(
+      CourseAccess.Membership viewer, CourseMember learner, Language language) {
+    return viewer.model(
+        Map.of(
+            "learner",
+            learner,
+            "assignments",
+            views.assignments(learner, language),
+            "comments",
+            comments.of(learner)));
   }
 }

@@ -1,48 +1,55 @@
 package dev.faultline.course.review;
 
 import dev.faultline.content.Language;
-import dev.faultline.course.Course;
+import dev.faultline.course.AssignmentItem;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
 import dev.faultline.course.ItemCatalogue;
 import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.GradeService;
+import dev.faultline.course.grade.ItemAttempt;
 import dev.faultline.course.grade.ItemGrade;
 import dev.faultline.coursework.ItemKind;
 import dev.faultline.web.RequestRefusedException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.springframework.stereotype.Component;
 
-/// Builds the instructor's view of one learner.
+/// Builds the staff's view of one learner.
 @Component
 final class LearnerViewFactory {
 
-  private static final int MAX_LISTED = 50;
+  private static final int MAX_LISTED_RUNS = 50;
 
   private final CourseMemberTable members;
   private final GradeService grades;
   private final ItemCatalogue items;
   private final ClassSubmissionReader submissions;
+  private final SolutionUseFinder solutions;
 
   record ReviewedAssignment(AssignmentGrade grade, List<ReviewedItem> items) {}
 
   record ReviewedItem(
       ItemCatalogue.ItemLabel label,
       ItemGrade grade,
-      List<ClassSubmissionReader.ClassSubmission> submissions) {}
+      List<ClassSubmissionReader.ClassSubmission> submissions,
+      List<ReviewedAnswer> answers,
+      SolutionUseFinder.SolutionUse solutionUse) {}
+
+  record ReviewedAnswer(ItemAttempt result, String text) {}
 
   LearnerViewFactory(
       CourseMemberTable members,
       GradeService grades,
       ItemCatalogue items,
-      ClassSubmissionReader submissions) {
+      ClassSubmissionReader submissions,
+      SolutionUseFinder solutions) {
     this.members = members;
     this.grades = grades;
     this.items = items;
     this.submissions = submissions;
+    this.solutions = solutions;
   }
 
   CourseMember learner(UUID course, UUID member) {
@@ -52,23 +59,30 @@ final class LearnerViewFactory {
         .orElseThrow(RequestRefusedException::notFound);
   }
 
-  Map<String, Object> model(Course course, CourseMember learner, Language language) {
-    List<ReviewedAssignment> assignments =
-        grades.of(learner).assignments().stream()
-            .map(grade ->
-                new ReviewedAssignment(
-                    grade, grade.items().stream().map(it -> item(it, learner, language)).toList()))
-            .toList();
-    return new HashMap<>(Map.of("course", course, "learner", learner, "assignments", assignments));
+  List<ReviewedAssignment> assignments(CourseMember learner, Language language) {
+    return grades.of(learner).assignments().stream()
+        .map(grade ->
+            new ReviewedAssignment(
+                grade, grade.items().stream().map(it -> item(it, learner, language)).toList()))
+        .toList();
   }
 
   private ReviewedItem item(ItemGrade grade, CourseMember learner, Language language) {
-    boolean isExercise = grade.item().kind() == ItemKind.EXERCISE;
+    AssignmentItem item = grade.item();
+    List<ClassSubmissionReader.ClassSubmission> all =
+        item.kind() == ItemKind.EXERCISE ? submissions.of(learner, item.id()) : List.of();
     return new ReviewedItem(
-        items.label(grade.item(), language),
+        items.label(item, language),
         grade,
-        isExercise
-            ? submissions.of(learner, grade.item().id()).stream().limit(MAX_LISTED).toList()
-            : List.of());
+        IntStream.range(0, all.size())
+            .filter(i -> i < MAX_LISTED_RUNS || all.get(i).isSubmit())
+            .mapToObj(all::get)
+            .toList(),
+        grade.assessed().reversed().stream()
+            .filter(it -> !it.answer().isEmpty())
+            .map(it ->
+                new ReviewedAnswer(it.result(), items.answerText(item, it.answer(), language)))
+            .toList(),
+        solutions.of(grade, solutions.reveals(learner)));
   }
 }

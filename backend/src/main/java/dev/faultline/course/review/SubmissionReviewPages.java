@@ -1,24 +1,15 @@
 package dev.faultline.course.review;
 
-import dev.faultline.content.Exercise;
-import dev.faultline.content.Language;
-import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
-import dev.faultline.course.CourseMember;
-import dev.faultline.grader.Verdict;
-import dev.faultline.submission.StoredSubmission;
-import dev.faultline.submission.SubmissionTables;
-import dev.faultline.submission.VerdictLocalizedText;
-import dev.faultline.submission.run.StoredFailingRun;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.FormPageResponder;
 import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
@@ -30,11 +21,13 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
-/// A learner's code with its verdict, and all counted code as a zip file for JPlag.
+/// A learner's code with its verdict and comments, and all counted code as a zip file for JPlag.
 @RestController
 final class SubmissionReviewPages {
 
@@ -42,23 +35,22 @@ final class SubmissionReviewPages {
   private static final Executor THREADS = new VirtualThreadTaskExecutor("jplag-");
 
   private final CourseAccess access;
-  private final AssignedExercises assigned;
-  private final SubmissionTables records;
   private final JplagExport jplag;
   private final FormPageResponder pages;
+  private final SubmissionReviewService reviews;
 
   SubmissionReviewPages(
       CourseAccess access,
-      AssignedExercises assigned,
-      SubmissionTables records,
       JplagExport jplag,
-      FormPageResponder pages) {
+      FormPageResponder pages,
+      SubmissionReviewService reviews) {
     this.access = access;
-    this.assigned = assigned;
-    this.records = records;
     this.jplag = jplag;
     this.pages = pages;
+    this.reviews = reviews;
   }
+
+  record CommentForm(@Nullable String comment) {}
 
   @GetMapping(COURSE + "/submissions/{submission}")
   ResponseEntity<byte[]> code(
@@ -67,52 +59,37 @@ final class SubmissionReviewPages {
       @PathVariable UUID submission,
       Requester requester,
       ServerWebExchange exchange) {
-    Course taught = access.instructor(course, requester).course();
-    StoredSubmission stored =
-        records.submissions().find(submission).orElseThrow(RequestRefusedException::notFound);
-    CourseMember learner =
-        assigned.learners(course).stream()
-            .filter(it -> it.account().equals(Optional.of(stored.visitor())))
-            .findFirst()
-            .orElseThrow(RequestRefusedException::notFound);
-    Exercise exercise =
-        assigned.of(course).stream()
-            .filter(it -> it.id().equals(stored.exercise()))
-            .findFirst()
-            .orElseThrow(RequestRefusedException::notFound);
-    Language chosen = RequestLanguageResolver.named(language);
-    Map<String, Object> model =
-        new HashMap<>(
-            Map.of(
-                "course",
-                taught,
-                "learner",
-                learner,
-                "stored",
-                stored,
-                "exerciseTitle",
-                exercise.title().in(chosen)));
-    records
-        .verdicts()
-        .latest(submission)
-        .ifPresent(verdict -> {
-          model.put("verdict", verdict);
-          model.put(
-              "headline",
-              VerdictLocalizedText.of(exercise.spec().engine(), chosen).headline(verdict));
-          Verdict.Counterexample shown = verdict.counterexample();
-          if (shown != null && !shown.traceJson().isEmpty()) {
-            model.put(
-                "failingRun",
-                new StoredFailingRun(shown.traceJson(), shown.brokenAt(), shown.says()).hash());
-          }
-        });
-    return pages.show("course/code", model, exchange);
+    return pages.show(
+        "course/code",
+        reviews.model(
+            access.staff(course, requester), submission, RequestLanguageResolver.named(language)),
+        exchange);
+  }
+
+  @PostMapping(COURSE + "/submissions/{submission}/comments")
+  ResponseEntity<byte[]> comment(
+      @PathVariable String language,
+      @PathVariable UUID course,
+      @PathVariable UUID submission,
+      @ModelAttribute CommentForm form,
+      Requester requester,
+      ServerWebExchange exchange) {
+    CourseAccess.Membership author = access.staff(course, requester);
+    try {
+      reviews.comment(author.member(), submission, Objects.requireNonNullElse(form.comment(), ""));
+      return FormPageResponder.redirect(
+          "/" + language + "/courses/" + course + "/submissions/" + submission + "#comments");
+    } catch (RequestRefusedException e) {
+      Map<String, Object> model =
+          reviews.model(author, submission, RequestLanguageResolver.named(language));
+      model.put("form", form);
+      return pages.refuse("course/code", model, e, exchange);
+    }
   }
 
   @GetMapping(COURSE + "/submissions.zip")
   ResponseEntity<Publisher<DataBuffer>> export(@PathVariable UUID course, Requester requester) {
-    var _ = access.instructor(course, requester);
+    var _ = access.staff(course, requester);
     return ResponseEntity.ok()
         .contentType(MediaType.parseMediaType("application/zip"))
         .cacheControl(CacheControl.noStore())

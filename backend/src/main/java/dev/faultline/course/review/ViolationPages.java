@@ -2,7 +2,6 @@ package dev.faultline.course.review;
 
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
-import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseMember;
 import dev.faultline.grader.Verdict;
@@ -65,7 +64,7 @@ final class ViolationPages {
       @RequestParam Optional<UUID> assignment,
       Requester requester,
       ServerWebExchange exchange) {
-    Course taught = access.instructor(course, requester).course();
+    CourseAccess.Membership viewer = access.staff(course, requester);
     AssignedExercises.AssignmentChoice choice = assigned.choose(course, assignment);
     List<CourseMember> learners = assigned.learners(course);
     List<ExerciseViolations> exercises =
@@ -74,7 +73,7 @@ final class ViolationPages {
             .toList();
     return pages.show(
         "course/violations",
-        Map.of("course", taught, "choice", choice, "exercises", exercises),
+        viewer.model(Map.of("choice", choice, "exercises", exercises)),
         exchange);
   }
 

@@ -4,12 +4,13 @@ import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
 import dev.faultline.content.flow.TrafficFlowPreset;
+import dev.faultline.coursework.AssignmentRules;
+import dev.faultline.coursework.ItemKey;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import dev.faultline.panel.flow.TrafficPanelSettings;
 import dev.faultline.panel.race.PolicyComparisonResultCache;
-import dev.faultline.submission.AssignmentRules;
 import dev.faultline.submission.ExtendedCheckState;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTables;
@@ -66,9 +67,9 @@ final class PassedSubmissionUnlockService {
             ? PolicyComparisonResultCache.address(submission.id(), spec.role(), language)
             : null;
     @Nullable String flow = hasRun(verdict) ? flowUrl(submission, exercise.get(), language) : null;
-    if (opens(submission, verdict) && !isWithheld(submission)) {
+    if (opens(submission, verdict)) {
       @Nullable String comparison =
-          exercise.get().showsReference()
+          exercise.get().showsReference() && !hidesSolutions(submission)
               ? home(language) + "submissions/" + submission.id() + "/comparison"
               : null;
       NextLearningStep next = standings.of(submission.visitor()).after(submission.exercise());
@@ -94,8 +95,8 @@ final class PassedSubmissionUnlockService {
         .orElse(null);
   }
 
-  boolean isWithheld(StoredSubmission submission) {
-    return rules.isWithheld(submission.visitor(), submission.exercise());
+  boolean hidesSolutions(StoredSubmission submission) {
+    return rules.of(submission.visitor(), ItemKey.exercise(submission.exercise())).hidesSolutions();
   }
 
   private static String home(Language language) {
@@ -119,7 +120,7 @@ final class PassedSubmissionUnlockService {
     if (exercise.isEmpty() || !exercise.get().showsReference() || !opens(submission, verdict)) {
       throw RequestRefusedException.notFound();
     }
-    if (isWithheld(submission)) {
+    if (hidesSolutions(submission)) {
       throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "solution-withheld");
     }
     String url = "/" + language.code() + "/submissions/" + id;

@@ -50,7 +50,9 @@ final class SubmissionHistoryPages {
             .orElseGet(() -> new SubmissionHistoryView(null, List.of(), false, false));
     Map<String, Object> model =
         new HashMap<>(Map.of("work", work, "_csrf", CsrfTokens.token(exchange)));
-    requester.account().ifPresent(account -> model.put("account", account));
+    requester
+        .account()
+        .ifPresent(account -> model.putAll(Map.of("account", account, "signedIn", account)));
     return pages.page("work", chosen, "mine", model);
   }
 

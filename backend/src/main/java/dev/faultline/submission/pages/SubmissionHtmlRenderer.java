@@ -26,16 +26,19 @@ final class SubmissionHtmlRenderer {
   private final HtmlTemplateRenderer renderer;
   private final SubmissionStatusStream streams;
   private final MessageSource messages;
+  private final SubmissionNoticeFactory notices;
 
   SubmissionHtmlRenderer(
       SubmissionViewFactory views,
       HtmlTemplateRenderer renderer,
       SubmissionStatusStream streams,
-      MessageSource messages) {
+      MessageSource messages,
+      SubmissionNoticeFactory notices) {
     this.views = views;
     this.renderer = renderer;
     this.streams = streams;
     this.messages = messages;
+    this.notices = notices;
   }
 
   /// @param csrf for what the owner does there without script
@@ -54,7 +57,15 @@ final class SubmissionHtmlRenderer {
     SubmissionView view = views.view(submission, status, shown, language);
     String title = messages.getMessage("submission.title", null, language.locale());
     Map<String, Object> model =
-        Map.of("submission", view, "ways", views.waysBack(submission, language), "_csrf", csrf);
+        Map.of(
+            "submission",
+            view,
+            "ways",
+            views.waysBack(submission, language),
+            "_csrf",
+            csrf,
+            "counting",
+            notices.of(submission, status, language));
     return renderer.page("submission", language, view.url(), title, model);
   }
 
@@ -82,7 +93,11 @@ final class SubmissionHtmlRenderer {
   byte[] fragment(
       StoredSubmission submission, SubmissionStatus status, Verdict shown, Language language) {
     Map<String, Object> model =
-        Map.of("submission", views.view(submission, status, shown, language));
+        Map.of(
+            "submission",
+            views.view(submission, status, shown, language),
+            "counting",
+            notices.of(submission, status, language));
     return renderer.fragment(TEMPLATE, FRAGMENT, language, model).getBytes(StandardCharsets.UTF_8);
   }
 
@@ -104,6 +119,10 @@ final class SubmissionHtmlRenderer {
         TEMPLATE,
         FRAGMENT,
         language,
-        Map.of("submission", views.view(submission, status, language)));
+        Map.of(
+            "submission",
+            views.view(submission, status, language),
+            "counting",
+            notices.of(submission, status, language)));
   }
 }

@@ -8,6 +8,7 @@ import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.submission.VerdictJson;
 import dev.faultline.submission.VerdictLocalizedText;
+import dev.faultline.submission.WithheldSubmissionTable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ArrayNode;
@@ -19,9 +20,11 @@ import tools.jackson.databind.node.ObjectNode;
 final class SubmissionJson {
 
   private final SubmissionViewFactory views;
+  private final WithheldSubmissionTable withheld;
 
-  SubmissionJson(SubmissionViewFactory views) {
+  SubmissionJson(SubmissionViewFactory views, WithheldSubmissionTable withheld) {
     this.views = views;
+    this.withheld = withheld;
   }
 
   ObjectNode of(StoredSubmission submission, SubmissionStatus status, Language language) {
@@ -33,6 +36,7 @@ final class SubmissionJson {
     json.put("createdAt", submission.createdAt().toString());
     json.put("state", LowerCaseEnumNames.of(status.state()));
     json.put("place", views.place(submission, status));
+    withheld.previewOf(submission.id()).ifPresent(it -> json.put("preview", it.toString()));
     ArrayNode families = json.putArray("families");
     for (SubmissionStatus.Family family : status.families()) {
       ObjectNode each = families.addObject();

@@ -75,9 +75,10 @@ final class SubmissionPages {
         submissionService.handIn(visitor, id, List.of(new SourceFile("", source)), mode);
     drafts.handedIn(visitor, id, source);
     if (exchange.getRequest().getHeaders().containsHeader("HX-Request")) {
+      StoredSubmission shown = statusService.displayed(submission);
       return ResponseEntity.ok()
           .contentType(PAGE)
-          .body(fragments.fragment(submission, statusService.now(submission), chosen));
+          .body(fragments.fragment(shown, statusService.now(shown), chosen));
     }
     return ResponseEntity.status(HttpStatus.SEE_OTHER)
         .location(URI.create("/" + chosen.code() + "/submissions/" + submission.id()))
@@ -95,6 +96,7 @@ final class SubmissionPages {
     Language chosen = RequestLanguageResolver.named(language);
     return statusService
         .newest(requester.id(), lesson + "/" + exercise)
+        .map(statusService::displayed)
         .map(submission ->
             ResponseEntity.ok()
                 .contentType(PAGE)
@@ -153,6 +155,6 @@ final class SubmissionPages {
   }
 
   private StoredSubmission owned(String id, Requester requester) {
-    return statusService.owned(SubmissionApi.id(id), requester.id());
+    return statusService.displayed(statusService.owned(SubmissionApi.id(id), requester.id()));
   }
 }

@@ -82,7 +82,7 @@ final class SubmissionViewFactory {
             ? null
             : byStage
                 .flatMap(views -> views.failure(shown))
-                .map(it -> sequels.isWithheld(submission) ? it.withoutSolution() : it)
+                .map(it -> sequels.hidesSolutions(submission) ? it.withoutSolution() : it)
                 .orElse(null),
         status.verdict() == null ? "" : secondLook(submission),
         sequels.sequel(submission, status.verdict(), language),

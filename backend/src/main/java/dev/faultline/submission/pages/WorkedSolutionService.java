@@ -2,8 +2,9 @@ package dev.faultline.submission.pages;
 
 import dev.faultline.content.Exercise;
 import dev.faultline.content.Language;
+import dev.faultline.coursework.AssignmentRules;
+import dev.faultline.coursework.ItemKey;
 import dev.faultline.grader.SourceFile;
-import dev.faultline.submission.AssignmentRules;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.VerdictTable;
 import dev.faultline.submission.diff.SourceDiffView;
@@ -69,7 +70,7 @@ final class WorkedSolutionService {
   }
 
   private Offer offer(StoredSubmission submission) {
-    if (rules.isWithheld(submission.visitor(), submission.exercise())) {
+    if (rules.of(submission.visitor(), ItemKey.exercise(submission.exercise())).hidesSolutions()) {
       throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "solution-withheld");
     }
     Exercise exercise =

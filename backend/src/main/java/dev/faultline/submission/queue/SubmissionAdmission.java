@@ -50,8 +50,9 @@ final class SubmissionAdmission {
   /// Admits `submission`, and returns the waiting one that it has replaced, if any.
   ///
   /// @param isGraded whether it may count for a grade
+  /// @param alongside runs in the same transaction, once the submission is stored
   /// @throws RequestRefusedException if a limit is reached; then nothing is stored
-  Optional<UUID> admit(StoredSubmission submission, boolean isGraded) {
+  Optional<UUID> admit(StoredSubmission submission, boolean isGraded, Runnable alongside) {
     // The workers may not have this node's version of the exercise.
     if (!membership.map(ClusterMembership::matches).orElse(true)) {
       throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "updating")
@@ -64,6 +65,7 @@ final class SubmissionAdmission {
         "queue " + submission.visitor(),
         () -> {
           records.submissions().insert(submission);
+          alongside.run();
           List<GradingQueue.WaitingJob> waiting = queue.waitingOf(submission.visitor());
           for (GradingQueue.WaitingJob older : waiting) {
             if (older.isReplaceable()

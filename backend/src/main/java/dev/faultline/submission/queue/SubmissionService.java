@@ -17,22 +17,19 @@ import org.springframework.stereotype.Component;
 public final class SubmissionService {
 
   private final ContentSnapshotHolder contentHolder;
-  private final SubmissionAdmission admission;
-  private final WithholdingService withholding;
   private final GradingProgressTracker board;
   private final SubmissionIdGenerator stamp;
+  private final CourseworkAdmission admission;
 
   SubmissionService(
       ContentSnapshotHolder contentHolder,
-      SubmissionAdmission admission,
-      WithholdingService withholding,
       GradingProgressTracker board,
-      SubmissionIdGenerator stamp) {
+      SubmissionIdGenerator stamp,
+      CourseworkAdmission admission) {
     this.contentHolder = contentHolder;
-    this.admission = admission;
-    this.withholding = withholding;
     this.board = board;
     this.stamp = stamp;
+    this.admission = admission;
   }
 
   /// Takes `files` as `visitor`'s answer to an exercise.
@@ -51,10 +48,7 @@ public final class SubmissionService {
     String fileName = exercise.spec().className() + ".java";
     List<SourceFile> named = files.stream().map(file -> named(file, fileName)).toList();
     StoredSubmission submission = stamp.stamped(visitor, exerciseId, named, mode);
-    if (withholding.withhold(submission)) {
-      return submission;
-    }
-    admission.admit(submission, withholding.isGraded(submission)).ifPresent(board::finish);
+    admission.admit(submission).ifPresent(board::finish);
     return submission;
   }
 

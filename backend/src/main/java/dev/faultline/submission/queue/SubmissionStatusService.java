@@ -59,6 +59,16 @@ public final class SubmissionStatusService {
     return visitor.flatMap(known -> records.submissions().newest(known, exercise));
   }
 
+  /// What a page shows for `submission`: its preview while it is withheld, and otherwise itself.
+  public StoredSubmission displayed(StoredSubmission submission) {
+    return records
+        .withheld()
+        .previewOf(submission.id())
+        .filter(_ -> records.withheld().contains(submission.id()))
+        .flatMap(records.submissions()::find)
+        .orElse(submission);
+  }
+
   /// The submission's current status.
   public SubmissionStatus now(StoredSubmission submission) {
     SubmissionStatus queued =

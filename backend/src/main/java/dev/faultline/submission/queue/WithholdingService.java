@@ -1,8 +1,6 @@
 package dev.faultline.submission.queue;
 
-import dev.faultline.grader.Submission;
-import dev.faultline.submission.AssignmentRules;
-import dev.faultline.submission.StoredSubmission;
+import dev.faultline.coursework.AssignmentRules;
 import dev.faultline.submission.SubmissionTables;
 import dev.faultline.submission.WithheldSubmissionTable;
 import dev.faultline.submission.job.GradingQueue;
@@ -17,7 +15,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
-/// Holds a *Submit* back while its assignment withholds results, and queues it afterwards.
+/// Queues a withheld *Submit* once its assignment is due.
 @Component
 public final class WithholdingService implements SmartLifecycle {
 
@@ -34,34 +32,9 @@ public final class WithholdingService implements SmartLifecycle {
     this.records = records;
   }
 
-  /// Stores `submission` as withheld, if it has to be, and returns whether it did.
-  boolean withhold(StoredSubmission submission) {
-    if (submission.mode() != Submission.Mode.SUBMIT
-        || !rules.isWithheld(submission.visitor(), submission.exercise())) {
-      return false;
-    }
-    records
-        .transactions()
-        .executeWithoutResult(_ -> {
-          records.submissions().insert(submission);
-          // An older one may be the last before another assignment's deadline.
-          if (rules.assignmentCount(submission.visitor(), submission.exercise()) == 1) {
-            records.withheld().supersedeOlder(submission);
-          }
-          records.withheld().add(submission);
-        });
-    return true;
-  }
-
-  /// Whether `submission` may count for a grade.
-  boolean isGraded(StoredSubmission submission) {
-    return submission.mode() == Submission.Mode.SUBMIT
-        && rules.assignmentCount(submission.visitor(), submission.exercise()) > 0;
-  }
-
   /// Queues the submissions that are no longer withheld.
   public void release() {
-    for (WithheldSubmissionTable.WithheldSubmission it : records.withheld().all()) {
+    for (WithheldSubmissionTable.WithheldSubmission it : records.withheld().previewed()) {
       if (!rules.isWithheld(it.visitor(), it.exercise())) {
         // Of several nodes, only one removes the row.
         records

@@ -133,7 +133,18 @@ public final class ProgressViewFactory {
         yield new ProgressView.GoOn(view.kind(), id, view.url(), says, mark);
       }
       case NextLearningStep.AllLessons() ->
-          new ProgressView.GoOn(view.kind(), "", view.url(), say("progress.all", language), mark);
+          new ProgressView.GoOn(
+              view.kind(),
+              "",
+              view.url(),
+              say(
+                  catalogue.lessons().stream()
+                          .flatMap(it -> it.steps().stream())
+                          .allMatch(standing::isDone)
+                      ? "progress.all"
+                      : "progress.choose",
+                  language),
+              mark);
     };
   }
 

@@ -72,6 +72,7 @@ final class UserDataDeletionPages {
     if (!isAccount) {
       visitors.forget(exchange);
     }
-    return pages.page("work-deletion", chosen, "mine/deletion", Map.of("done", true));
+    return pages.page(
+        "work-deletion", chosen, "mine/deletion", Map.of("done", true, "isAccount", isAccount));
   }
 }

@@ -7,6 +7,8 @@ import dev.faultline.course.LatePolicy;
 import dev.faultline.coursework.ItemKind;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,22 @@ class ItemGradeTest {
   })
   void eachDayThatHasBegunCostsThePenalty(Duration late, double percent) {
     assertThat(grade(attempt(late, 100, false)).percent()).isEqualTo(percent);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2027-11-06T23:59, 2027-11-07T23:59, 1",
+    "2027-11-06T23:59, 2027-11-08T00:00, 2",
+    "2027-03-13T23:59, 2027-03-14T23:59, 1",
+    "2027-03-13T23:59, 2027-03-15T00:00, 2"
+  })
+  void lateDaysAreCalendarDays(LocalDateTime due, LocalDateTime received, long days) {
+    ZoneId zone = ZoneId.of("America/New_York");
+
+    assertThat(
+            new LatePolicy(2, 10, zone)
+                .daysLate(received.atZone(zone).toInstant(), due.atZone(zone).toInstant()))
+        .isEqualTo(days);
   }
 
   @Test

@@ -1,0 +1,75 @@
+package dev.faultline.course;
+
+import dev.faultline.web.RequestRefusedException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The comments that staff have written on learners' submissions.
+@Repository
+public final class SubmissionCommentTable {
+
+  private static final int MAX_LENGTH = 4000;
+
+  private final JdbcClient jdbc;
+  private final Clock clock;
+
+  SubmissionCommentTable(JdbcClient jdbc, Clock clock) {
+    this.jdbc = jdbc;
+    this.clock = clock;
+  }
+
+  /// One comment.
+  ///
+  /// @param author empty if that member has been erased
+  public record SubmissionComment(
+      UUID submission,
+      String exercise,
+      Instant submittedAt,
+      String author,
+      String text,
+      Instant at) {}
+
+  /// Adds a comment, or throws a refusal if it is empty or too long.
+  public void add(CourseMember author, CourseMember learner, UUID submission, String typed) {
+    String text = typed.replaceAll("[\\p{Cc}&&[^\\n\\t]]", "").strip();
+    if (text.isEmpty() || text.length() > MAX_LENGTH) {
+      throw RequestRefusedException.field("comment", "comment-length", text.length(), MAX_LENGTH);
+    }
+    jdbc.sql(
+            "insert into submission_comment (id, member, submission, author, body, created_at) values (?, ?, ?, ?, ?, ?)")
+        .params(
+            UUID.randomUUID(),
+            learner.id(),
+            submission,
+            author.id(),
+            text,
+            OffsetDateTime.now(clock))
+        .update();
+  }
+
+  /// The comments on the work of `learner`, oldest first.
+  public List<SubmissionComment> of(CourseMember learner) {
+    return jdbc.sql(
+            """
+            select s.id, s.exercise, s.created_at, coalesce(a.name, ''), c.body, c.created_at
+            from submission_comment c join submission s on s.id = c.submission
+              left join course_member a on a.id = c.author
+            where c.member = ? order by c.created_at
+            """)
+        .param(learner.id())
+        .query((row, _) ->
+            new SubmissionComment(
+                row.getObject(1, UUID.class),
+                row.getString(2),
+                row.getObject(3, OffsetDateTime.class).toInstant(),
+                row.getString(4),
+                row.getString(5),
+                row.getObject(6, OffsetDateTime.class).toInstant()))
+        .list();
+  }
+}

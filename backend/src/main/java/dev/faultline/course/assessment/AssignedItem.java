@@ -1,0 +1,126 @@
+package dev.faultline.course.assessment;
+
+import dev.faultline.content.ContentNamespace;
+import dev.faultline.course.Course;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.MemberItem;
+import dev.faultline.course.grade.AssignmentGrade;
+import dev.faultline.course.grade.ItemGrade;
+import dev.faultline.coursework.AssignmentNotice;
+import dev.faultline.coursework.AssignmentState;
+import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.ItemKind;
+import dev.faultline.coursework.ItemRules;
+import dev.faultline.web.RequestRefusedException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.http.HttpStatus;
+
+/// One item of one assignment, as it stands for a learner at `now`.
+record AssignedItem(
+    Course course, CourseMember learner, AssignmentGrade grade, ItemGrade item, Instant now) {
+
+  /// Combines the assignments that contain the same item. Leaving a course does not open its
+  /// solutions.
+  static ItemRules rules(List<AssignedItem> all) {
+    List<AssignedItem> active = all.stream().filter(it -> it.learner.isActive()).toList();
+    List<AssignedItem> opened =
+        active.stream().filter(it -> it.state() != AssignmentState.NOT_OPEN).toList();
+    boolean isLocked =
+        active.stream().anyMatch(AssignedItem::isLocked)
+            && opened.stream().noneMatch(it -> it.grade.state(it.now).acceptsWork());
+    return new ItemRules(
+        opened.stream().map(AssignedItem::notice).toList(),
+        isLocked,
+        isLocked || opened.stream().anyMatch(AssignedItem::isUnderAssessment),
+        all.stream().anyMatch(it -> it.isUnderAssessment() || it.withholds()));
+  }
+
+  ItemKey key() {
+    return item.item().key();
+  }
+
+  MemberItem cell() {
+    return new MemberItem(learner.id(), grade.assignment().id(), key());
+  }
+
+  AssignmentState state() {
+    AssignmentState state = grade.state(now);
+    return state.acceptsWork() && !hasAttemptsLeft() ? AssignmentState.NO_ATTEMPTS : state;
+  }
+
+  /// Code that misses the deadline is recorded too, so that an extension can make it count.
+  boolean recordsAttempt() {
+    return state().acceptsWork()
+        || (state() == AssignmentState.CLOSED
+            && key().kind() == ItemKind.EXERCISE
+            && hasAttemptsLeft()
+            && !grade.schedule().awaitsStart());
+  }
+
+  /// Why this assessment forbids an attempt, if it does.
+  Optional<RequestRefusedException> refusal() {
+    String title = grade.assignment().title();
+    RequestRefusedException closed =
+        RequestRefusedException.of(
+            HttpStatus.CONFLICT, "assessment-closed", title, format(grade.closesAt()));
+    return switch (state()) {
+      case NOT_OPEN, OPEN, LATE -> Optional.empty();
+      case NOT_STARTED ->
+          Optional.of(
+              RequestRefusedException.of(HttpStatus.CONFLICT, "assessment-not-started", title));
+      case NO_ATTEMPTS ->
+          Optional.of(
+              RequestRefusedException.of(
+                  HttpStatus.CONFLICT, "assessment-attempts", title, maxAttempts()));
+      case TIME_UP -> Optional.of(closed);
+      case CLOSED -> Optional.of(closed).filter(_ -> key().kind() == ItemKind.QUIZ);
+    };
+  }
+
+  private boolean isUnderAssessment() {
+    return grade.isUnderAssessment(now);
+  }
+
+  private boolean isLocked() {
+    return grade.hidesItems(now) && ContentNamespace.of(key().id()).isPresent();
+  }
+
+  private boolean withholds() {
+    return grade.assignment().withholds()
+        && state() != AssignmentState.NOT_OPEN
+        && !now.isAfter(grade.dueAt());
+  }
+
+  /// A puzzle is only submitted once it is solved, so it has no limit.
+  private int maxAttempts() {
+    return key().kind() == ItemKind.PUZZLE ? 0 : grade.assignment().limits().attempts();
+  }
+
+  private boolean hasAttemptsLeft() {
+    return maxAttempts() == 0 || item.attemptsUsed() < maxAttempts();
+  }
+
+  private AssignmentNotice notice() {
+    String answer = item.assessed().isEmpty() ? "" : item.assessed().getLast().answer();
+    return new AssignmentNotice(
+        grade.assignment().title(),
+        "courses/" + course.id() + "#assignment-" + grade.assignment().id(),
+        state(),
+        grade.assignment().isAssessed(),
+        format(grade.dueAt().isBefore(grade.closesAt()) ? grade.dueAt() : grade.closesAt()),
+        format(grade.closesAt()),
+        item.attemptsUsed(),
+        maxAttempts(),
+        item.counted()
+            .filter(it -> !it.receivedAt().isAfter(grade.closesAt()))
+            .map(it ->
+                new AssignmentNotice.CountedAttempt(
+                    it.submission(), course.format(it.receivedAt()), answer)));
+  }
+
+  private String format(Instant time) {
+    return course.format(time) + " (" + course.zone() + ")";
+  }
+}

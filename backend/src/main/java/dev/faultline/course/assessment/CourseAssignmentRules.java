@@ -1,0 +1,113 @@
+package dev.faultline.course.assessment;
+
+import dev.faultline.course.WorkRecorder;
+import dev.faultline.coursework.AssignmentRules;
+import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.ItemRules;
+import dev.faultline.coursework.NewAttempt;
+import dev.faultline.web.RequestRefusedException;
+import java.time.Clock;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Derives the rules for a learner's work from the assignments of their courses. Most work is not
+/// assigned, so one query checks that first.
+@Repository
+final class CourseAssignmentRules implements AssignmentRules {
+
+  private static final String ASSIGNED =
+      """
+      select count(*) from course_member m
+        join assignment a on a.course = m.course
+        join assignment_item i on i.assignment = a.id
+        left join assignment_extension e on e.assignment = a.id and e.member = m.id
+      where m.visitor = :visitor and m.course_role = 'LEARNER' and i.kind = :kind and i.item = :item
+      """;
+  private static final String WITHHELD =
+      " and a.withholds and a.opens_at <= :now and (a.due_at >= :now or e.due_at >= :now)";
+
+  private final JdbcClient jdbc;
+  private final AssignedItemReader items;
+  private final WorkRecorder work;
+  private final TransactionOperations transactions;
+  private final Clock clock;
+
+  CourseAssignmentRules(
+      JdbcClient jdbc,
+      AssignedItemReader items,
+      WorkRecorder work,
+      TransactionOperations transactions,
+      Clock clock) {
+    this.jdbc = jdbc;
+    this.items = items;
+    this.work = work;
+    this.transactions = transactions;
+    this.clock = clock;
+  }
+
+  @Override
+  public int assignmentCount(UUID visitor, String exercise) {
+    return count("", visitor, ItemKey.exercise(exercise));
+  }
+
+  @Override
+  public boolean isWithheld(UUID visitor, String exercise) {
+    return count(WITHHELD, visitor, ItemKey.exercise(exercise)) > 0;
+  }
+
+  @Override
+  public ItemRules of(UUID visitor, ItemKey item) {
+    return count("", visitor, item) == 0
+        ? ItemRules.NONE
+        : AssignedItem.rules(items.of(visitor, clock.instant()).getOrDefault(item, List.of()));
+  }
+
+  @Override
+  public Map<ItemKey, ItemRules> all(UUID visitor) {
+    return items.of(visitor, clock.instant()).entrySet().stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, it -> AssignedItem.rules(it.getValue())));
+  }
+
+  @Override
+  public void record(UUID visitor, NewAttempt attempt) {
+    if (count(" and a.is_assessed", visitor, attempt.item()) == 0) {
+      return;
+    }
+    transactions.executeWithoutResult(_ -> {
+      // Simultaneous requests must not exceed the limit on attempts.
+      jdbc.sql("select id from course_member where visitor = ? order by course for update")
+          .param(visitor)
+          .query()
+          .listOfRows();
+      List<AssignedItem> assessed =
+          items.of(visitor, attempt.receivedAt()).getOrDefault(attempt.item(), List.of()).stream()
+              .filter(it -> it.learner().isActive() && it.grade().assignment().isAssessed())
+              .toList();
+      Optional<RequestRefusedException> refusal =
+          assessed.reversed().stream().flatMap(it -> it.refusal().stream()).findFirst();
+      if (refusal.isPresent() && assessed.stream().noneMatch(it -> it.state().acceptsWork())) {
+        throw refusal.get();
+      }
+      assessed.stream()
+          .filter(AssignedItem::recordsAttempt)
+          .forEach(it -> work.addAssessed(it.cell(), attempt));
+    });
+  }
+
+  private int count(String condition, UUID visitor, ItemKey item) {
+    return jdbc.sql(ASSIGNED + condition)
+        .param("visitor", visitor)
+        .param("kind", item.kind().name())
+        .param("item", item.id())
+        .param("now", OffsetDateTime.now(clock))
+        .query(Integer.class)
+        .single();
+  }
+}

@@ -1,0 +1,158 @@
+package dev.faultline.course.pages;
+
+import dev.faultline.course.AssessmentLimits;
+import dev.faultline.course.Assignment;
+import dev.faultline.course.AssignmentItem;
+import dev.faultline.course.Course;
+import dev.faultline.course.ItemCatalogue;
+import dev.faultline.course.LatePolicy;
+import dev.faultline.course.grade.GradeService;
+import dev.faultline.coursework.ItemKind;
+import dev.faultline.web.RequestRefusedException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/// Validates an assignment's form.
+@Component
+final class AssignmentParser {
+
+  static final int MAX_MINUTES = 10_080;
+  private static final int MAX_ATTEMPTS = 1000;
+  private static final int MAX_ITEMS = 100;
+  private static final int MAX_POINTS = 1000;
+  private static final int MAX_LATE_DAYS = 365;
+
+  private final ItemCatalogue catalogue;
+  private final GradeService grades;
+  private final Clock clock;
+
+  AssignmentParser(ItemCatalogue catalogue, GradeService grades, Clock clock) {
+    this.catalogue = catalogue;
+    this.grades = grades;
+    this.clock = clock;
+  }
+
+  static int standardPoints(ItemKind kind) {
+    return switch (kind) {
+      case EXERCISE -> 10;
+      case PUZZLE -> 3;
+      case QUIZ -> 1;
+    };
+  }
+
+  Assignment parse(Course course, Optional<Assignment> existing, AssignmentForm form) {
+    String title = CourseFields.title(form.title());
+    Instant opensAt =
+        form.opens() == null || form.opens().isBlank()
+            ? clock.instant().truncatedTo(ChronoUnit.MINUTES)
+            : CourseFields.start("opens", form.opens(), course.zone());
+    Instant dueAt = CourseFields.deadline("due", form.due(), course.zone());
+    if (dueAt.isBefore(opensAt)) {
+      throw RequestRefusedException.field(
+          "due", "due-before-opening", course.format(dueAt), course.format(opensAt));
+    }
+    return new Assignment(
+        existing.map(Assignment::id).orElseGet(UUID::randomUUID),
+        course.id(),
+        title,
+        opensAt,
+        dueAt,
+        new LatePolicy(
+            CourseFields.number("lateDays", form.lateDays(), 0, MAX_LATE_DAYS),
+            CourseFields.number("latePercent", form.latePercent(), 0, 100),
+            // An edit that keeps the deadline must not move the late days.
+            existing
+                .filter(it -> it.dueAt().equals(dueAt))
+                .map(it -> it.latePolicy().zone())
+                .orElse(course.zone())),
+        CourseFields.number("weight", form.weight(), 1, MAX_POINTS),
+        Boolean.TRUE.equals(form.withholds()),
+        items(course, form.chosen(), existing.map(Assignment::items).orElse(List.of())),
+        assessment(form, existing));
+  }
+
+  private Optional<AssessmentLimits> assessment(
+      AssignmentForm form, Optional<Assignment> existing) {
+    boolean isAssessed = Boolean.TRUE.equals(form.assessed());
+    AssessmentLimits limits =
+        new AssessmentLimits(
+            CourseFields.number("maxAttempts", form.maxAttempts(), 0, MAX_ATTEMPTS),
+            CourseFields.number("limitMinutes", form.limitMinutes(), 0, MAX_MINUTES));
+    if (!isAssessed && !limits.equals(AssessmentLimits.NONE)) {
+      throw RequestRefusedException.field("assessed", "practice-limits");
+    }
+    // The two kinds count different work, so switching would take marks away or give the key away.
+    if (existing.isPresent()
+        && existing.get().isAssessed() != isAssessed
+        && hasWork(existing.get())) {
+      throw RequestRefusedException.field("assessed", "assignment-kind", existing.get().title());
+    }
+    return Optional.of(limits).filter(_ -> isAssessed);
+  }
+
+  private boolean hasWork(Assignment assignment) {
+    return grades.gradebook(assignment.course()).stream()
+        .flatMap(it -> it.find(assignment.id()).stream())
+        .flatMap(it -> it.items().stream())
+        .anyMatch(it ->
+            !it.assessed().isEmpty()
+                || it.counted()
+                    .filter(attempt -> attempt.receivedAt().isAfter(assignment.opensAt()))
+                    .isPresent());
+  }
+
+  /// @param before may stay, even if they have been removed from the site
+  private List<AssignmentItem> items(
+      Course course, List<AssignmentForm.AssignmentItemForm> chosen, List<AssignmentItem> before) {
+    if (chosen.isEmpty() || chosen.size() > MAX_ITEMS) {
+      throw RequestRefusedException.field("items", "assignment-items", chosen.size(), MAX_ITEMS);
+    }
+    Map<String, AssignmentItem> items = new LinkedHashMap<>();
+    for (AssignmentForm.AssignmentItemForm typed : chosen) {
+      AssignmentItem item = item(typed);
+      if (!catalogue.isAssignable(item, course.id())
+          && before.stream()
+              .noneMatch(it -> it.kind() == item.kind() && it.id().equals(item.id()))) {
+        throw RequestRefusedException.field(
+            "items",
+            "assignment-item",
+            RequestRefusedException.shown(item.id()),
+            item.kind().name().toLowerCase(Locale.ROOT));
+      }
+      items.put(item.kind() + item.id(), item);
+    }
+    if (items.values().stream().allMatch(it -> it.points() == 0)) {
+      throw RequestRefusedException.field("items", "assignment-points");
+    }
+    return List.copyOf(items.values());
+  }
+
+  private static AssignmentItem item(AssignmentForm.@Nullable AssignmentItemForm typed) {
+    if (typed == null) {
+      throw RequestRefusedException.field("items", "malformed");
+    }
+    String name = Objects.requireNonNullElse(typed.kind(), "exercise");
+    ItemKind kind =
+        Stream.of(ItemKind.values())
+            .filter(it -> it.name().equalsIgnoreCase(name))
+            .findFirst()
+            .orElseThrow(() ->
+                RequestRefusedException.choice(
+                    "kind", name, List.of("exercise", "puzzle", "quiz")));
+    return new AssignmentItem(
+        kind,
+        Objects.requireNonNullElse(typed.id(), ""),
+        CourseFields.number("points", typed.points(), standardPoints(kind), MAX_POINTS));
+  }
+}

@@ -1,0 +1,95 @@
+package dev.faultline.course.pages;
+
+import dev.faultline.course.Assignment;
+import dev.faultline.course.AssignmentItem;
+import dev.faultline.course.AssignmentTable;
+import dev.faultline.course.Course;
+import dev.faultline.course.CourseAccess;
+import dev.faultline.course.CourseAuditLog;
+import dev.faultline.course.CourseCopiedEvent;
+import dev.faultline.course.ItemCatalogue;
+import dev.faultline.course.LatePolicy;
+import dev.faultline.visitor.Account;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Copies a course's assignments and lessons for another term, without its members or grades.
+@Service
+final class CourseCopyService {
+
+  private final CourseService courses;
+  private final AssignmentTable assignments;
+  private final CourseAuditLog audit;
+  private final ApplicationEventPublisher events;
+  private final TransactionOperations transactions;
+
+  CourseCopyService(
+      CourseService courses,
+      AssignmentTable assignments,
+      CourseAuditLog audit,
+      ApplicationEventPublisher events,
+      TransactionOperations transactions) {
+    this.courses = courses;
+    this.assignments = assignments;
+    this.audit = audit;
+    this.events = events;
+    this.transactions = transactions;
+  }
+
+  /// @param firstDay on which the earliest assignment opens, such as `2027-09-06`
+  record CopyForm(@Nullable String title, @Nullable String firstDay) {}
+
+  /// Every date moves by the same number of days, and keeps its local time.
+  Course copy(Course original, Account account, CopyForm form) {
+    ZoneId zone = original.zone();
+    LocalDate firstDay = CourseFields.day("firstDay", form.firstDay());
+    List<Assignment> all = assignments.of(original.id());
+    long days =
+        all.stream()
+            .map(Assignment::opensAt)
+            .min(Comparator.naturalOrder())
+            .map(it -> ChronoUnit.DAYS.between(LocalDate.ofInstant(it, zone), firstDay))
+            .orElse(0L);
+    return Objects.requireNonNull(
+        transactions.execute(_ -> {
+          CourseAccess.Membership owner =
+              courses.create(account, new CourseForm(form.title(), zone.getId()));
+          all.forEach(it -> assignments.save(shifted(it, owner.course(), days)));
+          events.publishEvent(new CourseCopiedEvent(original.id(), owner.member()));
+          audit.append(
+              owner.member(),
+              Optional.empty(),
+              "course-copied",
+              List.of(original.title(), String.valueOf(days)));
+          return owner.course();
+        }));
+  }
+
+  private static Assignment shifted(Assignment it, Course copy, long days) {
+    return new Assignment(
+        UUID.randomUUID(),
+        copy.id(),
+        it.title(),
+        it.opensAt().atZone(copy.zone()).plusDays(days).withEarlierOffsetAtOverlap().toInstant(),
+        it.dueAt().atZone(copy.zone()).plusDays(days).withLaterOffsetAtOverlap().toInstant(),
+        new LatePolicy(it.latePolicy().days(), it.latePolicy().percentPerDay(), copy.zone()),
+        it.weight(),
+        it.withholds(),
+        it.items().stream()
+            .map(item ->
+                new AssignmentItem(
+                    item.kind(), ItemCatalogue.movedTo(copy.id(), item.id()), item.points()))
+            .toList(),
+        it.assessment());
+  }
+}

@@ -1,0 +1,93 @@
+package dev.faultline.course.pages;
+
+import dev.faultline.content.Language;
+import dev.faultline.course.CourseAccess;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.ItemCatalogue;
+import dev.faultline.course.SubmissionCommentTable;
+import dev.faultline.course.grade.AssignmentGrade;
+import dev.faultline.course.grade.GradeService;
+import dev.faultline.course.grade.ItemAttempt;
+import dev.faultline.course.grade.ItemGrade;
+import dev.faultline.course.grade.LearnerGrades;
+import dev.faultline.coursework.AssignmentState;
+import dev.faultline.submission.StoredSubmission;
+import dev.faultline.submission.SubmissionTable;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Component;
+
+/// Builds the model of a course's front page for a learner.
+@Component
+final class LearningViewFactory {
+
+  private final GradeService grades;
+  private final ItemCatalogue items;
+  private final SubmissionCommentTable comments;
+  private final SubmissionTable submissions;
+  private final Clock clock;
+
+  LearningViewFactory(
+      GradeService grades,
+      ItemCatalogue items,
+      SubmissionCommentTable comments,
+      SubmissionTable submissions,
+      Clock clock) {
+    this.grades = grades;
+    this.items = items;
+    this.comments = comments;
+    this.submissions = submissions;
+    this.clock = clock;
+  }
+
+  /// @param items empty until the learner may see them
+  record LearnerAssignmentView(
+      AssignmentGrade grade, AssignmentState state, List<LearnerItemView> items) {}
+
+  /// @param isLinked false if the counted submission is from an account that they have deleted
+  record LearnerItemView(ItemCatalogue.ItemLabel label, ItemGrade grade, boolean isLinked) {}
+
+  /// The assignments that have opened. Those that still accept work come first.
+  Map<String, Object> model(CourseAccess.Membership learner, Language language) {
+    Instant now = clock.instant();
+    LearnerGrades own = grades.of(learner.member());
+    List<LearnerAssignmentView> opened =
+        own.assignments().stream()
+            .filter(it -> it.state(now) != AssignmentState.NOT_OPEN)
+            .map(it ->
+                new LearnerAssignmentView(
+                    it,
+                    it.state(now),
+                    it.hidesItems(now) ? List.of() : itemViews(it, learner.member(), language)))
+            .sorted(Comparator.comparing(it -> it.state() == AssignmentState.CLOSED))
+            .toList();
+    return learner.model(
+        Map.of(
+            "assignments",
+            opened,
+            "total",
+            own.total(now),
+            "comments",
+            comments.of(learner.member()),
+            "ownLessons",
+            items.ownLessonLinks(learner.course().id(), language)));
+  }
+
+  private List<LearnerItemView> itemViews(
+      AssignmentGrade grade, CourseMember learner, Language language) {
+    return grade.items().stream()
+        .map(it ->
+            new LearnerItemView(
+                items.label(it.item(), language),
+                it,
+                it.counted()
+                    .flatMap(ItemAttempt::submission)
+                    .flatMap(submissions::find)
+                    .map(StoredSubmission::visitor)
+                    .equals(learner.account())))
+        .toList();
+  }
+}

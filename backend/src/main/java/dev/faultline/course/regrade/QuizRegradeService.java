@@ -1,0 +1,131 @@
+package dev.faultline.course.regrade;
+
+import dev.faultline.account.SecretTokens;
+import dev.faultline.content.ContentNamespace;
+import dev.faultline.content.Language;
+import dev.faultline.course.Assignment;
+import dev.faultline.course.CourseAuditLog;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.ItemCatalogue;
+import dev.faultline.course.MemberItem;
+import dev.faultline.course.WorkRecorder;
+import dev.faultline.course.grade.AssignmentGrade;
+import dev.faultline.course.grade.GradeService;
+import dev.faultline.course.grade.ItemGrade;
+import dev.faultline.course.grade.LearnerGrades;
+import dev.faultline.coursework.ItemKind;
+import dev.faultline.quiz.AssessedQuiz;
+import dev.faultline.storage.NamedLocks;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Service;
+
+/// Scores the recorded answers to assessed quizzes again, with the published key.
+@Service
+final class QuizRegradeService {
+
+  private final GradeService grades;
+  private final ItemCatalogue items;
+  private final WorkRecorder work;
+  private final CourseAuditLog audit;
+  private final NamedLocks locks;
+
+  QuizRegradeService(
+      GradeService grades,
+      ItemCatalogue items,
+      WorkRecorder work,
+      CourseAuditLog audit,
+      NamedLocks locks) {
+    this.grades = grades;
+    this.items = items;
+    this.work = work;
+    this.audit = audit;
+    this.locks = locks;
+  }
+
+  /// An answer whose score would change to `score`.
+  record AnswerChange(
+      CourseMember learner,
+      String assignment,
+      String question,
+      MemberItem cell,
+      Instant receivedAt,
+      int score) {}
+
+  List<AnswerChange> changes(UUID course, Language language) {
+    Map<String, Optional<AssessedQuiz>> quizzes = new HashMap<>();
+    List<AnswerChange> changes = new ArrayList<>();
+    for (LearnerGrades row : grades.gradebook(course)) {
+      for (AssignmentGrade grade : row.assignments()) {
+        grade.items().stream()
+            .filter(it -> it.item().kind() == ItemKind.QUIZ)
+            .forEach(item ->
+                quizzes
+                    .computeIfAbsent(item.item().id(), id -> items.quiz(id, language))
+                    .ifPresent(quiz ->
+                        changes.addAll(
+                            changesOf(row.member(), grade.assignment(), item, quiz, language))));
+      }
+    }
+    return changes;
+  }
+
+  /// Identifies the changes that an instructor has seen.
+  static String fingerprint(List<AnswerChange> changes) {
+    return SecretTokens.hash(
+        changes.stream()
+            .map(it -> it.cell() + " " + it.receivedAt() + " " + it.score())
+            .sorted()
+            .collect(Collectors.joining("\n")));
+  }
+
+  /// Stores the new scores, unless the changes differ from those that were `seen`.
+  boolean apply(CourseMember teacher, String seen) {
+    return locks.inTransaction(
+        "regrade " + teacher.course(),
+        () -> {
+          List<AnswerChange> changes = changes(teacher.course(), Language.EN);
+          if (!fingerprint(changes).equals(seen)) {
+            return false;
+          }
+          for (AnswerChange it : changes) {
+            work.setScore(it.cell(), it.receivedAt(), it.score());
+            audit.append(
+                teacher,
+                Optional.of(it.learner().id()),
+                CourseAuditLog.QUIZ_REGRADED,
+                List.of(
+                    it.assignment(),
+                    ContentNamespace.local(it.cell().item().id()),
+                    String.valueOf(it.score())));
+          }
+          return true;
+        });
+  }
+
+  private List<AnswerChange> changesOf(
+      CourseMember learner,
+      Assignment assignment,
+      ItemGrade item,
+      AssessedQuiz quiz,
+      Language language) {
+    MemberItem cell = new MemberItem(learner.id(), assignment.id(), item.item().key());
+    return item.assessed().stream()
+        .filter(it -> quiz.score(it.answer()) != it.result().score())
+        .map(it ->
+            new AnswerChange(
+                learner,
+                assignment.title(),
+                items.label(item.item(), language).title(),
+                cell,
+                it.result().receivedAt(),
+                quiz.score(it.answer())))
+        .toList();
+  }
+}

@@ -1,0 +1,102 @@
+package dev.faultline.course.review;
+
+import dev.faultline.content.Exercise;
+import dev.faultline.course.Assignment;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.grade.AssignmentGrade;
+import dev.faultline.course.grade.GradeService;
+import dev.faultline.course.grade.ItemAttempt;
+import dev.faultline.course.grade.ItemGrade;
+import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.ItemKind;
+import dev.faultline.visitor.progress.ExerciseProgress;
+import dev.faultline.visitor.progress.ProgressTable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.springframework.stereotype.Component;
+
+/// How far each present learner is with each item of an assignment.
+@Component
+final class ProgressMatrix {
+
+  private final GradeService grades;
+  private final ProgressTable progress;
+  private final SolutionUseFinder solutions;
+
+  ProgressMatrix(GradeService grades, ProgressTable progress, SolutionUseFinder solutions) {
+    this.grades = grades;
+    this.progress = progress;
+    this.solutions = solutions;
+  }
+
+  record ProgressRow(CourseMember learner, List<ProgressCell> cells) {}
+
+  /// @param state `passed`, `stuck`, `waiting` or `open`
+  record ProgressCell(String state, String text) {}
+
+  List<ProgressRow> rows(Assignment assignment, List<Exercise> exercises) {
+    return grades.gradebook(assignment.course()).stream()
+        .filter(it -> it.member().isActive())
+        .flatMap(it ->
+            it
+                .find(assignment.id())
+                .filter(grade -> grade.assignment().equals(assignment))
+                .map(grade -> row(it.member(), grade, exercises))
+                .stream())
+        .toList();
+  }
+
+  private ProgressRow row(CourseMember learner, AssignmentGrade grade, List<Exercise> exercises) {
+    // Progress includes earlier and anonymous work, which an assessment does not count.
+    Map<ItemKey, String> stages =
+        grade.assignment().isAssessed() ? Map.of() : passedStages(learner, exercises);
+    List<SolutionUseFinder.StageReveal> reveals = solutions.reveals(learner);
+    List<ProgressCell> cells = new ArrayList<>();
+    for (ItemGrade item : grade.items()) {
+      ProgressCell cell = cell(item, stages.getOrDefault(item.item().key(), ""));
+      SolutionUseFinder.SolutionUse use = solutions.of(item, reveals);
+      cells.add(
+          use.isMatch() || !use.reveals().isEmpty()
+              ? new ProgressCell(cell.state(), cell.text() + "⚑")
+              : cell);
+    }
+    return new ProgressRow(learner, cells);
+  }
+
+  private static ProgressCell cell(ItemGrade item, String stages) {
+    boolean isAnswered = item.item().kind() == ItemKind.QUIZ && !item.assessed().isEmpty();
+    Optional<ItemAttempt> result =
+        isAnswered ? Optional.of(item.assessed().getLast().result()) : item.counted();
+    if (result.isPresent() && result.get().score() == 100) {
+      return new ProgressCell("passed", "✓");
+    }
+    if (isAnswered) {
+      return new ProgressCell("stuck", "✗");
+    }
+    if (item.isPending()) {
+      return new ProgressCell("waiting", "…");
+    }
+    String text = stages.isEmpty() ? result.map(it -> it.score() + "%").orElse("") : stages;
+    return new ProgressCell(text.isEmpty() ? "open" : "stuck", text);
+  }
+
+  /// Such as `2/5`, for each exercise that the learner has tried.
+  private Map<ItemKey, String> passedStages(CourseMember learner, List<Exercise> exercises) {
+    Map<ItemKey, String> stages = new HashMap<>();
+    for (ExerciseProgress reached : learner.activeAccount().map(progress::of).orElse(List.of())) {
+      exercises.stream()
+          .filter(it -> it.id().equals(reached.exercise()))
+          .forEach(it -> {
+            long passed =
+                it.stages().stream()
+                    .takeWhile(stage -> reached.families().containsAll(stage.families()))
+                    .count();
+            stages.put(ItemKey.exercise(it.id()), passed + "/" + it.stages().size());
+          });
+    }
+    return stages;
+  }
+}

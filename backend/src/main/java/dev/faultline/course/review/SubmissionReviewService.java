@@ -1,0 +1,97 @@
+package dev.faultline.course.review;
+
+import dev.faultline.content.Exercise;
+import dev.faultline.content.Language;
+import dev.faultline.course.CourseAccess;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.SubmissionCommentTable;
+import dev.faultline.grader.Verdict;
+import dev.faultline.submission.StoredSubmission;
+import dev.faultline.submission.SubmissionTables;
+import dev.faultline.submission.VerdictLocalizedText;
+import dev.faultline.submission.run.StoredFailingRun;
+import dev.faultline.web.RequestRefusedException;
+import java.util.Map;
+import java.util.UUID;
+import org.springframework.stereotype.Service;
+
+/// Shows staff a submission for an assigned exercise, and stores their comments on it.
+@Service
+final class SubmissionReviewService {
+
+  private final AssignedExercises assigned;
+  private final SubmissionTables records;
+  private final ClassSubmissionReader reader;
+  private final SubmissionCommentTable comments;
+  private final SolutionUseFinder solutions;
+
+  SubmissionReviewService(
+      AssignedExercises assigned,
+      SubmissionTables records,
+      ClassSubmissionReader reader,
+      SubmissionCommentTable comments,
+      SolutionUseFinder solutions) {
+    this.assigned = assigned;
+    this.records = records;
+    this.reader = reader;
+    this.comments = comments;
+    this.solutions = solutions;
+  }
+
+  private record ReviewedSubmission(
+      StoredSubmission stored, CourseMember learner, Exercise exercise) {}
+
+  void comment(CourseMember author, UUID submission, String text) {
+    comments.add(author, find(author.course(), submission).learner(), submission, text);
+  }
+
+  Map<String, Object> model(CourseAccess.Membership viewer, UUID submission, Language language) {
+    ReviewedSubmission found = find(viewer.course().id(), submission);
+    Exercise exercise = found.exercise();
+    Map<String, Object> model =
+        viewer.model(
+            Map.of(
+                "learner",
+                found.learner(),
+                "stored",
+                found.stored(),
+                "exerciseTitle",
+                exercise.title().in(language),
+                "isMatch",
+                solutions.isMatch(submission),
+                "comments",
+                comments.of(found.learner()).stream()
+                    .filter(it -> it.submission().equals(submission))
+                    .toList()));
+    records
+        .verdicts()
+        .latest(submission)
+        .ifPresent(verdict -> {
+          model.put("verdict", verdict);
+          model.put(
+              "headline",
+              VerdictLocalizedText.of(exercise.spec().engine(), language).headline(verdict));
+          Verdict.Counterexample shown = verdict.counterexample();
+          if (shown != null && !shown.traceJson().isEmpty()) {
+            model.put(
+                "failingRun",
+                new StoredFailingRun(shown.traceJson(), shown.brokenAt(), shown.says()).hash());
+          }
+        });
+    return model;
+  }
+
+  private ReviewedSubmission find(UUID course, UUID submission) {
+    StoredSubmission stored =
+        records.submissions().find(submission).orElseThrow(RequestRefusedException::notFound);
+    return new ReviewedSubmission(
+        stored,
+        reader
+            .authorOf(stored, assigned.learners(course))
+            .orElseThrow(RequestRefusedException::notFound),
+        assigned.of(course).stream()
+            .filter(it -> it.id().equals(stored.exercise()))
+            .findFirst()
+            .orElseThrow(RequestRefusedException::notFound));
+  }
+}

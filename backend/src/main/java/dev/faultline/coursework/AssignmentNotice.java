@@ -1,0 +1,27 @@
+package dev.faultline.coursework;
+
+import java.util.Optional;
+import java.util.UUID;
+
+/// What a learner is told about one assignment beside its item. Times are formatted in the course's
+/// zone.
+///
+/// @param path of the assignment, after the language
+/// @param maxAttempts 0 if there is no limit
+/// @param counted the attempt that counts, or will count once it is graded
+public record AssignmentNotice(
+    String title,
+    String path,
+    AssignmentState state,
+    boolean isAssessed,
+    String due,
+    String closes,
+    int attemptsUsed,
+    int maxAttempts,
+    Optional<CountedAttempt> counted) {
+
+  /// An attempt without its score.
+  ///
+  /// @param answer to an assessed quiz; otherwise empty
+  public record CountedAttempt(Optional<UUID> submission, String received, String answer) {}
+}

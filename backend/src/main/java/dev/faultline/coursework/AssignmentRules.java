@@ -1,0 +1,24 @@
+package dev.faultline.coursework;
+
+import java.util.Map;
+import java.util.UUID;
+
+/// What a visitor's courses require of their work. The package `course.assessment` implements it.
+public interface AssignmentRules {
+
+  /// In how many of the visitor's assignments `exercise` counts.
+  int assignmentCount(UUID visitor, String exercise);
+
+  /// Whether an assignment withholds the hidden results of `exercise` right now.
+  boolean isWithheld(UUID visitor, String exercise);
+
+  /// The rules for one item.
+  ItemRules of(UUID visitor, ItemKey item);
+
+  /// The rules for every item that is assigned to the visitor.
+  Map<ItemKey, ItemRules> all(UUID visitor);
+
+  /// Records `attempt` in the assessed assignments that accept it. It joins the caller's
+  /// transaction, and throws a refusal if an assignment's limits forbid the attempt.
+  void record(UUID visitor, NewAttempt attempt);
+}

@@ -1,0 +1,22 @@
+package dev.faultline.coursework;
+
+import java.util.List;
+
+/// How a learner's assignments restrict one item right now.
+///
+/// @param notices of the assignments that have opened
+/// @param isLocked whether they may not see the item yet. Only a course's own items are locked.
+/// @param isAssessed whether an assessment of it is in progress, so that no answer is checked
+/// @param hidesSolutions whether its reference and worked solutions are closed
+public record ItemRules(
+    List<AssignmentNotice> notices, boolean isLocked, boolean isAssessed, boolean hidesSolutions) {
+
+  public static final ItemRules NONE =
+      new ItemRules(
+          List.of(), /* isLocked= */ false, /* isAssessed= */ false, /* hidesSolutions= */ false);
+
+  /// The assessed assignments in which an attempt would count now.
+  public List<AssignmentNotice> openAssessments() {
+    return notices.stream().filter(it -> it.isAssessed() && it.state().acceptsWork()).toList();
+  }
+}

@@ -1,0 +1,148 @@
+package dev.faultline.quiz;
+
+import dev.faultline.content.ContentNamespace;
+import dev.faultline.content.Language;
+import dev.faultline.content.Lesson;
+import dev.faultline.content.Quiz;
+import dev.faultline.coursework.AssignmentNotice;
+import dev.faultline.coursework.ItemRules;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/// A quiz whose answers are recorded instead of checked. A recorded answer identifies the options
+/// by their text, so it keeps its meaning when the author reorders them or corrects the key.
+public final class AssessedQuiz {
+
+  private final Quiz quiz;
+  private final Language language;
+
+  /// A hash of each displayed option's English text.
+  private final List<String> optionIds;
+
+  private AssessedQuiz(Quiz original, Quiz english, Language language) {
+    List<String> ids = english.options().stream().map(AssessedQuiz::idOf).toList();
+    List<Integer> order = new ArrayList<>(IntStream.range(0, ids.size()).boxed().toList());
+    List<Integer> solution = original.solution();
+    // The usual shuffle depends only on the quiz's name, so a learner could undo it.
+    if (original.kind() == Quiz.Kind.ORDER && ContentNamespace.of(original.id()).isPresent()) {
+      order.sort(Comparator.comparing(ids::get));
+      solution = order.stream().map(original.solution()::get).toList();
+    }
+    this.quiz =
+        new Quiz(
+            original.lessonId(),
+            original.name(),
+            original.kind(),
+            original.questionHtml(),
+            order.stream().map(original.options()::get).toList(),
+            solution,
+            Optional.empty());
+    this.optionIds = order.stream().map(ids::get).toList();
+    this.language = language;
+  }
+
+  /// The quiz `id` of `lesson`, if it has one.
+  public static Optional<AssessedQuiz> in(Lesson lesson, String id, Language language) {
+    return find(lesson, id, language)
+        .map(it -> new AssessedQuiz(it, find(lesson, id, Language.EN).orElse(it), language));
+  }
+
+  /// The form, with the learner's last recorded answer selected.
+  public QuizView view(ItemRules rules) {
+    List<AssignmentNotice> notices =
+        rules.openAssessments().isEmpty() ? rules.notices().reversed() : rules.openAssessments();
+    return notices.stream()
+        .flatMap(it -> it.counted().stream())
+        .filter(it -> !it.answer().isEmpty())
+        .findFirst()
+        .map(it -> view(decode(it.answer()), "recorded"))
+        .orElseGet(() -> view(parse(List.of()), ""));
+  }
+
+  /// 100 if the present key accepts a `recorded` answer, and otherwise 0.
+  public int score(String recorded) {
+    return decode(recorded).result() == QuizAnswer.Result.CORRECT ? 100 : 0;
+  }
+
+  /// The sanitised HTML of the chosen options, in the chosen order.
+  public List<String> chosenHtml(String recorded) {
+    List<Integer> marks = marks(recorded);
+    return IntStream.range(0, marks.size())
+        .boxed()
+        .filter(i -> marks.get(i) > 0)
+        .sorted(Comparator.comparing(marks::get))
+        .map(i -> quiz.options().get(i).html())
+        .toList();
+  }
+
+  QuizView view(QuizAnswer answer, String result) {
+    return QuizView.unchecked(answer, result, version(), language);
+  }
+
+  /// Changes with the options or their order, and not with the key.
+  String version() {
+    return String.join("", optionIds);
+  }
+
+  QuizAnswer parse(List<String> fields) {
+    return QuizAnswer.parse(quiz, fields);
+  }
+
+  /// `ID=MARK` for each option of a complete answer. The mark is its position in an ordering, and
+  /// otherwise 1 or 0.
+  String encode(QuizAnswer answer) {
+    return IntStream.range(0, optionIds.size())
+        .mapToObj(i ->
+            optionIds.get(i)
+                + "="
+                + (quiz.kind() == Quiz.Kind.ORDER
+                    ? answer.values().get(i)
+                    : Collections.frequency(answer.values(), i + 1)))
+        .collect(Collectors.joining(" "));
+  }
+
+  private QuizAnswer decode(String recorded) {
+    List<Integer> marks = marks(recorded);
+    return new QuizAnswer(
+        quiz,
+        quiz.kind() == Quiz.Kind.ORDER
+            ? marks
+            : IntStream.rangeClosed(1, marks.size())
+                .filter(number -> marks.get(number - 1) > 0)
+                .boxed()
+                .toList());
+  }
+
+  /// The mark of each present option. Reworded options take the unmatched marks in order.
+  private List<Integer> marks(String recorded) {
+    List<String> unmatched = new ArrayList<>(List.of(recorded.split(" ", -1)));
+    List<Optional<String>> matches = new ArrayList<>();
+    for (String id : optionIds) {
+      matches.add(unmatched.stream().filter(it -> it.startsWith(id)).findFirst());
+      matches.getLast().ifPresent(unmatched::remove);
+    }
+    List<Integer> marks = new ArrayList<>();
+    for (Optional<String> match : matches) {
+      String entry = match.orElseGet(() -> unmatched.isEmpty() ? "=0" : unmatched.removeFirst());
+      marks.add(Integer.valueOf(entry.substring(entry.indexOf('=') + 1)));
+    }
+    return marks;
+  }
+
+  private static String idOf(Quiz.Option option) {
+    return UUID.nameUUIDFromBytes(option.html().getBytes(StandardCharsets.UTF_8))
+        .toString()
+        .substring(0, 8);
+  }
+
+  private static Optional<Quiz> find(Lesson lesson, String id, Language language) {
+    return lesson.text(language).quizzes().stream().filter(it -> it.id().equals(id)).findFirst();
+  }
+}

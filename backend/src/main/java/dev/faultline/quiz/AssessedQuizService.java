@@ -1,0 +1,56 @@
+package dev.faultline.quiz;
+
+import dev.faultline.content.Quiz;
+import dev.faultline.coursework.AssignmentRules;
+import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.ItemRules;
+import dev.faultline.coursework.NewAttempt;
+import dev.faultline.visitor.Account;
+import dev.faultline.visitor.Requester;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.stereotype.Service;
+
+/// Records answers to assessed quizzes. Nothing that it returns depends on the key.
+@Service
+final class AssessedQuizService {
+
+  private final AssignmentRules rules;
+  private final Clock clock;
+
+  AssessedQuizService(AssignmentRules rules, Clock clock) {
+    this.rules = rules;
+    this.clock = clock;
+  }
+
+  ItemRules rulesOf(Requester requester, Quiz quiz) {
+    return requester
+        .account()
+        .map(it -> rules.of(it.id(), ItemKey.quiz(quiz.id())))
+        .orElse(ItemRules.NONE);
+  }
+
+  /// Records a complete answer, and returns the form to show next.
+  ///
+  /// @param version of the options that the learner saw; empty for the present one
+  QuizView submit(Account learner, AssessedQuiz quiz, List<String> fields, String version) {
+    if (!version.isEmpty() && !version.equals(quiz.version())) {
+      return quiz.view(quiz.parse(List.of()), "changed");
+    }
+    QuizAnswer answer = quiz.parse(fields);
+    if (answer.result() == QuizAnswer.Result.INCOMPLETE) {
+      return quiz.view(answer, "incomplete");
+    }
+    String encoded = quiz.encode(answer);
+    rules.record(
+        learner.id(),
+        new NewAttempt(
+            ItemKey.quiz(answer.quiz().id()),
+            clock.instant(),
+            Optional.empty(),
+            quiz.score(encoded),
+            encoded));
+    return quiz.view(answer, "recorded");
+  }
+}

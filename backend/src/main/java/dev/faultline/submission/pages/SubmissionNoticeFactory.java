@@ -1,0 +1,80 @@
+package dev.faultline.submission.pages;
+
+import dev.faultline.content.Language;
+import dev.faultline.coursework.AssignmentNotice;
+import dev.faultline.coursework.AssignmentRules;
+import dev.faultline.coursework.AssignmentState;
+import dev.faultline.coursework.ItemKey;
+import dev.faultline.grader.Submission;
+import dev.faultline.grader.Verdict;
+import dev.faultline.submission.StoredSubmission;
+import dev.faultline.submission.SubmissionStatus;
+import dev.faultline.submission.SubmissionTables;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+
+/// Tells a learner whether a submission counts for their assignments, and otherwise which one does.
+@Component
+final class SubmissionNoticeFactory {
+
+  private final AssignmentRules rules;
+  private final SubmissionTables records;
+  private final MessageSource messages;
+
+  SubmissionNoticeFactory(AssignmentRules rules, SubmissionTables records, MessageSource messages) {
+    this.rules = rules;
+    this.records = records;
+    this.messages = messages;
+  }
+
+  record SubmissionNotice(String text, boolean counts) {}
+
+  List<SubmissionNotice> of(
+      StoredSubmission submission, SubmissionStatus status, Language language) {
+    Optional<UUID> submitted =
+        submission.mode() == Submission.Mode.SUBMIT
+            ? Optional.of(submission.id())
+            : records.withheld().previewedBy(submission.id());
+    if (submitted.isEmpty()) {
+      return List.of();
+    }
+    boolean isWithheld =
+        submission.mode() == Submission.Mode.RUN && records.withheld().contains(submitted.get());
+    if (isWithheld) {
+      return List.of(
+          new SubmissionNotice(
+              text(status.isOver() ? "withheld" : "previewing", language), /* counts= */ true));
+    }
+    if (status.verdict() == null || status.verdict().verdict() == Verdict.Kind.INCONCLUSIVE) {
+      return List.of();
+    }
+    boolean isRejected = status.verdict().verdict() == Verdict.Kind.REJECTED;
+    return rules
+        .of(submission.visitor(), ItemKey.exercise(submission.exercise()))
+        .notices()
+        .stream()
+        .map(it -> notice(it, submitted.get(), isRejected, language))
+        .toList();
+  }
+
+  private SubmissionNotice notice(
+      AssignmentNotice assignment, UUID id, boolean isRejected, Language language) {
+    Optional<AssignmentNotice.CountedAttempt> other =
+        assignment.counted().filter(it -> !it.submission().equals(Optional.of(id)));
+    if (assignment.counted().isPresent() && other.isEmpty() && !isRejected) {
+      return new SubmissionNotice(text("counts", language, assignment.title()), /* counts= */ true);
+    }
+    String key = assignment.state() == AssignmentState.CLOSED ? "closed" : "other";
+    return new SubmissionNotice(
+        text(key, language, assignment.title(), assignment.closes())
+            + other.map(it -> " " + text("instead", language, it.received())).orElse(""),
+        /* counts= */ false);
+  }
+
+  private String text(String key, Language language, Object... arguments) {
+    return messages.getMessage("counting." + key, arguments, language.locale());
+  }
+}

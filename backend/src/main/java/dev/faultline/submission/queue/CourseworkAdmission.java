@@ -1,0 +1,82 @@
+package dev.faultline.submission.queue;
+
+import dev.faultline.coursework.AssignmentRules;
+import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.NewAttempt;
+import dev.faultline.grader.Submission;
+import dev.faultline.submission.StoredSubmission;
+import dev.faultline.submission.SubmissionTables;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+
+/// Admits a submission under the rules of the learner's assignments. A withheld *Submit* is stored,
+/// and a preview is queued in its place: a *Run* of the same code.
+@Component
+final class CourseworkAdmission {
+
+  private final SubmissionAdmission admission;
+  private final AssignmentRules rules;
+  private final SubmissionTables records;
+  private final SubmissionIdGenerator ids;
+
+  CourseworkAdmission(
+      SubmissionAdmission admission,
+      AssignmentRules rules,
+      SubmissionTables records,
+      SubmissionIdGenerator ids) {
+    this.admission = admission;
+    this.rules = rules;
+    this.records = records;
+    this.ids = ids;
+  }
+
+  /// Returns the waiting submission that this one has replaced, if any.
+  Optional<UUID> admit(StoredSubmission submission) {
+    UUID visitor = submission.visitor();
+    int assignments =
+        submission.mode() == Submission.Mode.SUBMIT
+            ? rules.assignmentCount(visitor, submission.exercise())
+            : 0;
+    if (assignments == 0) {
+      return admission.admit(submission, /* isGraded= */ false, () -> {});
+    }
+    NewAttempt attempt =
+        new NewAttempt(
+            ItemKey.exercise(submission.exercise()),
+            submission.createdAt(),
+            Optional.of(submission.id()),
+            0,
+            "");
+    if (!rules.isWithheld(visitor, submission.exercise())) {
+      return admission.admit(
+          submission, /* isGraded= */ true, () -> rules.record(visitor, attempt));
+    }
+    // An older one may count for another assignment, or for a course that the learner has left.
+    boolean replacesOlder =
+        assignments == 1 && !rules.of(visitor, attempt.item()).notices().isEmpty();
+    StoredSubmission preview = previewOf(submission);
+    return admission.admit(
+        preview,
+        /* isGraded= */ true,
+        () -> {
+          records.submissions().insert(submission);
+          records.withheld().add(submission.id(), preview.id(), replacesOlder);
+          rules.record(visitor, attempt);
+        });
+  }
+
+  /// It is dated just before the submission, which stays the learner's newest.
+  private StoredSubmission previewOf(StoredSubmission submission) {
+    Instant at = submission.createdAt().minusMillis(1);
+    return new StoredSubmission(
+        ids.idAt(at),
+        submission.visitor(),
+        submission.exercise(),
+        Submission.Mode.RUN,
+        submission.files(),
+        at,
+        null);
+  }
+}

@@ -1,0 +1,200 @@
+package dev.faultline.server;
+
+import static dev.faultline.server.TestTerm.BROKEN;
+import static dev.faultline.server.TestTerm.COFFEE;
+import static dev.faultline.server.TestTerm.QUIZ;
+import static dev.faultline.server.TestTerm.RIGHT;
+import static dev.faultline.server.TestTerm.WRONG;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.visitor.AccountRole;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Which submissions count, what stays closed, and what the learner is told.
+@Tag("slow")
+class AssessedExerciseTest {
+
+  private final TestServer server = SharedServers.scripted(TestTerm.grader());
+  private final TestTerm term = TestTerm.create(server);
+  private final Browser teacher = term.teacher();
+  private final Browser learner = term.learner();
+
+  @Test
+  void onlyTheSignedInMembersWorkAfterOpeningCounts() {
+    String exam = term.assign("EXERCISE:" + COFFEE, "assessed", "true", "opens", term.in(10));
+    term.submit(learner, COFFEE, RIGHT);
+    term.waitMinutes(15);
+    Browser anonymous = server.browser();
+    String merged = term.submit(anonymous, COFFEE, RIGHT);
+    term.signIn(anonymous);
+
+    assertThat(term.grade(exam)).isZero();
+    assertThat(learner.body(merged)).contains("does not count for “Lab 1”");
+    assertThat(learner.body(term.submit(learner, COFFEE, RIGHT)))
+        .contains("This submission counts for “Lab 1”");
+    assertThat(term.grade(exam)).isEqualTo(100);
+  }
+
+  @Test
+  void solutionsOpenAfterTheLastLateDayOfTheLastExtension() {
+    String exam = term.assign("EXERCISE:" + COFFEE, "assessed", "true", "lateDays", "1");
+    teacher.post(
+        term.page() + "/assignments/" + exam + "/extensions",
+        "member",
+        term.course().member().id().toString(),
+        "due",
+        term.in(180));
+    Browser classmate = TestAccounts.signedIn(server, "Cy", AccountRole.LEARNER).browser();
+    classmate.post(term.joinLink());
+    String worked = term.submit(classmate, COFFEE, WRONG) + "/solution";
+    String reference = term.submit(classmate, COFFEE, RIGHT) + "/comparison";
+    classmate.post(term.page() + "/leave");
+
+    term.waitMinutes(24 * 60 + 120);
+    assertThat(classmate.post(worked).getStatus().value()).isEqualTo(403);
+    assertThat(classmate.get(reference).getStatus().value()).isEqualTo(403);
+    term.waitMinutes(120);
+    assertThat(classmate.post(worked).getStatus().value()).isEqualTo(303);
+    assertThat(classmate.get(reference).getStatus().value()).isEqualTo(200);
+  }
+
+  @Test
+  void attemptLimitIgnoresCompileErrorsAndSurvivesDeletion() {
+    term.assign("EXERCISE:" + COFFEE, "assessed", "true", "maxAttempts", "1");
+    term.submit(learner, COFFEE, BROKEN);
+    term.submit(learner, COFFEE, WRONG);
+    learner.post("/en/mine/deletion", "sure", "yes");
+    term.signIn(learner).post(term.joinLink());
+
+    assertThat(learner.submit(COFFEE, RIGHT, "submit").getStatus().value()).isEqualTo(409);
+    assertThat(learner.submit(COFFEE, RIGHT, "run").getStatus().value()).isEqualTo(303);
+    assertThat(learner.body("/en/exercises/" + COFFEE)).contains("Attempts used: 1 of 1");
+  }
+
+  @Test
+  void timerStartsOnceAndExtraMinutesExtendIt() {
+    String exam =
+        term.page()
+            + "/assignments/"
+            + term.assign("EXERCISE:" + COFFEE, "assessed", "true", "limitMinutes", "20");
+    assertThat(learner.submit(COFFEE, RIGHT, "submit").getStatus().value()).isEqualTo(409);
+    learner.post(exam + "/start");
+    term.submit(learner, COFFEE, WRONG);
+    term.waitMinutes(21);
+    learner.post(exam + "/start");
+
+    assertThat(learner.submit(COFFEE, RIGHT, "submit").getStatus().value()).isEqualTo(409);
+    teacher.post(
+        exam + "/extensions",
+        "member",
+        term.course().member().id().toString(),
+        "due",
+        term.in(60),
+        "extraMinutes",
+        "20");
+    term.submit(learner, COFFEE, RIGHT);
+    assertThat(learner.body(term.page())).contains("10 / 10", "Time limit: 40 min");
+    assertThat(teacher.body(exam)).contains("Time limit: 40 min");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"false", "true"})
+  void withheldCodeThatDoesNotCompileReplacesNothing(String assessed) {
+    String lab = term.assign("EXERCISE:" + COFFEE, "withholds", "on", "assessed", assessed);
+    String replaced = term.submit(learner, COFFEE, WRONG);
+    String right = term.submit(learner, COFFEE, RIGHT);
+    String broken = term.submit(learner, COFFEE, BROKEN);
+
+    assertThat(learner.body(broken))
+        .contains("data-kind=\"rejected\"", "does not count", "Your submission from");
+    assertThat(learner.body(right))
+        .contains("data-kind=\"passed\"", "will count")
+        .doesNotContain("100 of 100");
+    assertThat(learner.body(term.page())).contains(right);
+    assertThat(teacher.body(term.learnerPage()))
+        .contains(replaced.replace("/en", term.page()), "Replaced");
+    assertThat(teacher.body(term.page() + "/progress?assignment=" + lab))
+        .contains("class=\"waiting\"");
+    assertThat(term.grade(lab)).isZero();
+    term.waitMinutes(90);
+    assertThat(term.grade(lab)).isEqualTo(100);
+  }
+
+  @Test
+  void pagesSayWhetherWorkStillCounts() {
+    term.assign("EXERCISE:" + COFFEE);
+    assertThat(learner.body("/en/exercises/" + COFFEE))
+        .contains("Lab 1", "New work counts", "Signed in as Lea");
+
+    term.waitMinutes(90);
+
+    assertThat(learner.body("/en/assigned?kind=EXERCISE&id=" + COFFEE))
+        .contains("New work does not count");
+    assertThat(learner.body(term.submit(learner, COFFEE, RIGHT)))
+        .contains("does not count for “Lab 1”, which closed");
+  }
+
+  @Test
+  void kindCannotChangeOnceLearnersHaveWorked() {
+    String lab = term.assign("EXERCISE:" + COFFEE);
+    term.submit(learner, COFFEE, RIGHT);
+
+    assertThat(
+            teacher
+                .post(
+                    term.page() + "/assignments/" + lab,
+                    "title",
+                    "Lab",
+                    "due",
+                    term.in(60),
+                    "item",
+                    "EXERCISE:" + COFFEE,
+                    "assessed",
+                    "true")
+                .getStatus()
+                .value())
+        .isEqualTo(400);
+    assertThat(term.grade(lab)).isEqualTo(100);
+  }
+
+  @Test
+  void lateDayEndsAtTheSameLocalTimeWhenTheClocksChange() {
+    teacher.post(term.page() + "/settings", "title", "Systems", "timeZone", "America/New_York");
+
+    term.assign("QUIZ:" + QUIZ, "due", "2100-11-06T23:59", "lateDays", "1");
+
+    assertThat(learner.body(term.page())).contains("until 2100-11-07 23:59");
+  }
+
+  @Test
+  void settingRequiresSignInForEverythingButReading(@TempDir Path data) {
+    try (TestServer strict =
+        TestServer.configured(data, Map.of("faultline.require.sign.in", "true"))) {
+      Browser anonymous = strict.browser();
+      assertThat(anonymous.submit(COFFEE, RIGHT, "run").getStatus().value()).isEqualTo(401);
+      assertThat(
+              anonymous
+                  .sendJson("POST", "/api/exercises/" + COFFEE + "/submissions", "{}")
+                  .getStatus()
+                  .value())
+          .isEqualTo(401);
+      assertThat(anonymous.get("/en/quizzes/" + QUIZ + "?answer=2").getStatus().value())
+          .isEqualTo(303);
+      assertThat(anonymous.body("/en/exercises/" + COFFEE))
+          .contains("/en/sign-in?next=/en/exercises/" + COFFEE);
+      assertThat(
+              TestAccounts.signedIn(strict, "Lea", AccountRole.LEARNER)
+                  .browser()
+                  .submit(COFFEE, RIGHT, "run")
+                  .getStatus()
+                  .value())
+          .isEqualTo(303);
+    }
+  }
+}
