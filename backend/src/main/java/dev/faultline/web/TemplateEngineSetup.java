@@ -17,7 +17,14 @@ final class TemplateEngineSetup {
   /// `ui` holds the templates' words, and `web` those that the server selects. Each of the others
   /// holds both kinds for one feature.
   static final List<String> BUNDLES =
-      List.of("i18n/ui", "i18n/web", "i18n/account", "i18n/course", "i18n/lti", "i18n/authoring");
+      List.of(
+          "i18n/ui",
+          "i18n/web",
+          "i18n/account",
+          "i18n/course",
+          "i18n/roster",
+          "i18n/lti",
+          "i18n/authoring");
 
   private TemplateEngineSetup() {}
 

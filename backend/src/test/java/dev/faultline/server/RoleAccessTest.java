@@ -99,6 +99,7 @@ class RoleAccessTest extends WithServer {
     return pattern
         .replace("{language:zh|en}", "zh")
         .replace("{course}", course.course().id().toString())
+        .replace("{upload}", UUID.randomUUID().toString())
         .replace("{code}", course.course().joinCode())
         .replace("{member}", course.member().id().toString())
         .replace("{assignment}", course.assignment().id().toString())

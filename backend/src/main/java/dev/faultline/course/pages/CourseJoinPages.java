@@ -4,10 +4,13 @@ import dev.faultline.course.Course;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
 import dev.faultline.course.CourseTable;
+import dev.faultline.course.roster.RosterMatchService;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.FormPageResponder;
 import dev.faultline.web.RequestRefusedException;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -16,17 +19,24 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
-/// The page of a join link. It says what the instructors will see, and asks before joining.
+/// The page of a join link. It says what the instructors will see, and asks before joining. A
+/// member returns to it to give or correct their student number.
 @RestController
 final class CourseJoinPages {
 
   private final CourseTable courses;
   private final CourseMemberTable members;
+  private final RosterMatchService matches;
   private final FormPageResponder pages;
 
-  CourseJoinPages(CourseTable courses, CourseMemberTable members, FormPageResponder pages) {
+  CourseJoinPages(
+      CourseTable courses,
+      CourseMemberTable members,
+      RosterMatchService matches,
+      FormPageResponder pages) {
     this.courses = courses;
     this.members = members;
+    this.matches = matches;
     this.pages = pages;
   }
 
@@ -37,22 +47,37 @@ final class CourseJoinPages {
       Requester requester,
       ServerWebExchange exchange) {
     Course course = course(code);
-    return members.withAccount(course.id(), requester.signedIn().id()).isPresent()
+    Optional<CourseMember> member = members.withAccount(course.id(), requester.signedIn().id());
+    Optional<String> claim = member.flatMap(matches::openClaim);
+    return member.isPresent() && claim.isEmpty()
         ? FormPageResponder.redirect("/" + language + "/courses/" + course.id())
         : pages.show(
-            "course/join", Map.of("course", course, "account", requester.signedIn()), exchange);
+            "course/join",
+            Map.of("course", course, "account", requester.signedIn(), "claim", claim),
+            exchange);
   }
 
   @PostMapping("/{language:zh|en}/join/{code}")
   ResponseEntity<byte[]> join(
-      @PathVariable String language, @PathVariable String code, Requester requester) {
+      @PathVariable String language,
+      @PathVariable String code,
+      Requester requester,
+      ServerWebExchange exchange) {
     Course course = course(code);
-    if (members
-        .enrol(course.id(), requester.signedIn(), CourseMember.CourseRole.LEARNER)
-        .isEmpty()) {
-      throw RequestRefusedException.of(
-          HttpStatus.CONFLICT, "roster-entry-taken", requester.signedIn().email());
-    }
+    String email = requester.signedIn().email();
+    String typed = exchange.getFormData().blockOptional().orElseThrow().getFirst("studentId");
+    String identifier = RosterMatchService.identifier(Objects.toString(typed, ""));
+    boolean isStaffEntry =
+        members.of(course.id()).stream()
+            .anyMatch(it -> it.isUnclaimed() && it.isStaff() && it.email().equals(email));
+    Optional<CourseMember> member =
+        isStaffEntry
+            ? Optional.empty()
+            : members.enrol(course.id(), requester.signedIn(), CourseMember.CourseRole.LEARNER);
+    matches.claim(
+        member.orElseThrow(
+            () -> RequestRefusedException.of(HttpStatus.CONFLICT, "roster-entry-taken", email)),
+        identifier);
     return FormPageResponder.redirect("/" + language + "/courses/" + course.id());
   }
 

@@ -1,81 +1,84 @@
 package dev.faultline.course.roster;
 
 import dev.faultline.course.CourseAccess;
-import dev.faultline.course.CourseMemberTable;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.FormPageResponder;
 import dev.faultline.web.RequestRefusedException;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.springframework.core.io.buffer.DataBufferUtils;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
-import org.springframework.http.codec.multipart.Part;
+import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
-/// The list of a course's members, with the roster upload.
+/// The list of a course's members, where instructors match learners to the class list.
 @RestController
 final class RosterPages {
 
-  private static final String MEMBERS = "/{language:zh|en}/courses/{course}/members";
-  private static final String TEMPLATE = "course/members";
-
   private final CourseAccess access;
-  private final CourseMemberTable members;
-  private final RosterService roster;
+  private final RosterMatchService matches;
+  private final MembersViewFactory views;
   private final FormPageResponder pages;
 
   RosterPages(
       CourseAccess access,
-      CourseMemberTable members,
-      RosterService roster,
+      RosterMatchService matches,
+      MembersViewFactory views,
       FormPageResponder pages) {
     this.access = access;
-    this.members = members;
-    this.roster = roster;
+    this.matches = matches;
+    this.views = views;
     this.pages = pages;
   }
 
-  @GetMapping(MEMBERS)
+  @GetMapping("/{language:zh|en}/courses/{course}/members")
   ResponseEntity<byte[]> list(
       @PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
-    return pages.show(TEMPLATE, model(access.instructor(course, requester)), exchange);
+    return pages.show(
+        MembersViewFactory.TEMPLATE, views.model(access.instructor(course, requester)), exchange);
   }
 
-  @PostMapping(MEMBERS)
-  ResponseEntity<byte[]> upload(
-      @PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
+  /// The form has `reject`, or `member` and `entry`, or any number of `match=MEMBER:ENTRY`.
+  @PostMapping("/{language:zh|en}/courses/{course}/matches")
+  ResponseEntity<byte[]> decide(
+      @PathVariable String language,
+      @PathVariable UUID course,
+      Requester requester,
+      ServerWebExchange exchange) {
     CourseAccess.Membership teacher = access.instructor(course, requester);
+    MultiValueMap<String, String> form = exchange.getFormData().blockOptional().orElseThrow();
     try {
-      RosterService.RosterImport result = roster.importFile(teacher.member(), file(exchange));
-      Map<String, Object> model = model(teacher);
-      model.put("imported", result);
-      return pages.show(TEMPLATE, model, exchange);
+      if (form.containsKey("reject")) {
+        matches.reject(teacher.member(), id(form.getFirst("reject")));
+      } else {
+        matches.confirm(teacher.member(), pairs(form));
+      }
     } catch (RequestRefusedException e) {
-      return pages.refuse(TEMPLATE, model(teacher), e, exchange);
+      return pages.refuse(MembersViewFactory.TEMPLATE, views.model(teacher), e, exchange);
     }
+    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/members");
   }
 
-  private Map<String, Object> model(CourseAccess.Membership teacher) {
-    return teacher.model(Map.of("members", members.of(teacher.course().id())));
+  private static List<Map.Entry<UUID, UUID>> pairs(MultiValueMap<String, String> form) {
+    if (form.containsKey("member")) {
+      return List.of(Map.entry(id(form.getFirst("member")), id(form.getFirst("entry"))));
+    }
+    return form.getOrDefault("match", List.of()).stream()
+        .map(it -> (it + ":").split(":", -1))
+        .map(it -> Map.entry(id(it[0]), id(it[1])))
+        .toList();
   }
 
-  private static byte[] file(ServerWebExchange exchange) {
-    return exchange
-        .getMultipartData()
-        .mapNotNull(parts -> parts.getFirst("file"))
-        .map(Part::content)
-        .flatMap(DataBufferUtils::join)
-        .map(buffer -> {
-          byte[] bytes = new byte[buffer.readableByteCount()];
-          buffer.read(bytes);
-          DataBufferUtils.release(buffer);
-          return bytes;
-        })
-        .blockOptional()
-        .orElse(new byte[0]);
+  private static UUID id(@Nullable String text) {
+    try {
+      return UUID.fromString(String.valueOf(text));
+    } catch (IllegalArgumentException _) {
+      throw RequestRefusedException.field("match", "match-none");
+    }
   }
 }

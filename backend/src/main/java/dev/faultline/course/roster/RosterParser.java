@@ -2,140 +2,237 @@ package dev.faultline.course.roster;
 
 import dev.faultline.account.AccountFields;
 import dev.faultline.course.CourseMember;
+import dev.faultline.course.roster.sheet.SheetRow;
 import dev.faultline.web.RequestRefusedException;
 import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/// Finds the learners in a spreadsheet. It knows the column titles of Moodle, Canvas and
-/// Blackboard, and common Chinese ones. Without titles, it takes the address and the first other
-/// cell as the name.
+/// Turns the rows of a sheet into learners, and reports the rows and values that it cannot use.
 final class RosterParser {
 
   private static final int MAX_ID = 100;
+  private static final Pattern STATUS_TITLE = Pattern.compile(".*(status|roles?|状态|角色|身份)");
+  private static final Pattern NOT_A_LEARNER =
+      Pattern.compile(
+          "(?i)drop.*|withdr.*|wait.?list.*|inactive|suspended|.*teacher|instructor|ta|teaching assistant|observer|已?(退课|退选|退学|休学)|教师|助教");
+  private static final Pattern CONTACT =
+      Pattern.compile("(?i)(instructor|teacher|lecturer|contact|(任课)?[教老]师|助教|联系人)([:：].*)?");
+  private static final Pattern TOTAL =
+      Pattern.compile("(?i)((grand |sub)?total|count|average)\\b.*|(合计|总计|共计|总?人数).*");
+  private static final Pattern TEST_STUDENT =
+      Pattern.compile("Student, Test|Test Student|测试学生|学生, 测试|.*_PreviewUser");
+  private static final Pattern CANVAS_HEADING =
+      Pattern.compile("Points Possible|Manual Posting|Muted");
 
-  /// Titles are compared in lower case and without spaces or punctuation.
-  private enum RosterColumn {
-    EMAIL("email|emailaddress|mail|emailadresse|邮箱|电子邮箱|电子邮件|邮箱地址|电子邮件地址|email地址"),
-    NAME("name|fullname|student|studentname|姓名|学生|学生姓名"),
-    FIRST_NAME("firstname|givenname|vorname|名|名字"),
-    LAST_NAME("lastname|surname|familyname|nachname|姓|姓氏"),
-    STUDENT_ID("studentid|studentnumber|idnumber|sisuserid|sisid|学号|学生编号"),
-    LMS_ID("id"),
-    LOGIN("sisloginid|loginid|username|用户名"),
-    SECTION("section|group|groups|class|班级|小组");
+  private final RosterLayout layout;
+  private final RosterChoices choices;
+  private final Consumer<RosterNote> notes;
+  private final List<Integer> statusColumns;
+  private final Set<String> addresses = new HashSet<>();
+  private final Map<String, RosterEntry> byIdentifier = new HashMap<>();
 
-    private final Pattern titles;
-
-    RosterColumn(String titles) {
-      this.titles = Pattern.compile(titles);
-    }
+  private RosterParser(RosterLayout layout, RosterChoices choices, Consumer<RosterNote> notes) {
+    this.layout = layout;
+    this.choices = choices;
+    this.notes = notes;
+    statusColumns =
+        layout.ignored().stream()
+            .filter(i ->
+                STATUS_TITLE.matcher(RosterColumn.normalised(layout.titles().cell(i))).matches())
+            .toList();
   }
 
-  record RosterEntry(String email, String name, CourseMember.RosterIds ids) {}
-
-  /// @param reason `no-email` or `repeated`
-  record SkippedRow(long number, String text, String reason) {}
-
-  record ParsedRoster(List<RosterEntry> entries, List<SkippedRow> skipped) {}
-
-  private final Map<RosterColumn, Integer> columns = new EnumMap<>(RosterColumn.class);
-
-  private RosterParser() {}
-
-  static ParsedRoster parse(List<SpreadsheetReader.SheetRow> rows) {
-    RosterParser parser = new RosterParser();
-    Map<String, RosterEntry> entries = new LinkedHashMap<>();
-    List<SkippedRow> skipped = new ArrayList<>();
-    for (SpreadsheetReader.SheetRow row : rows) {
-      Optional<RosterEntry> entry = parser.entry(row.cells());
-      String text = RequestRefusedException.shown(String.join(" ", row.cells()).strip());
-      if (entry.isPresent()) {
-        if (entries.putIfAbsent(entry.get().email(), entry.get()) != null) {
-          skipped.add(new SkippedRow(row.number(), text, "repeated"));
+  static List<RosterEntry> parse(
+      RosterLayout layout, RosterChoices choices, Consumer<RosterNote> notes) {
+    RosterParser parser = new RosterParser(layout, choices, notes);
+    List<RosterEntry> entries = new ArrayList<>();
+    for (SheetRow row : layout.sheet().rows()) {
+      if (row.number() <= layout.titles().number()) {
+        if (row.cells().stream().anyMatch(RosterValues::hasAddress)) {
+          parser.warn("heading", row);
         }
-      } else if (entries.isEmpty() && parser.readTitles(row.cells())) {
-        skipped.clear(); // What is above the titles is a heading.
-      } else if (!text.startsWith("Points Possible")) {
-        skipped.add(new SkippedRow(row.number(), text, "no-email"));
-      }
-    }
-    if (entries.isEmpty()) {
-      throw RequestRefusedException.field("file", "roster-empty");
-    }
-    return new ParsedRoster(List.copyOf(entries.values()), skipped);
-  }
-
-  /// Takes `cells` as the titles if it has more known ones than any row before. A heading such as
-  /// "Class: CS101" also has one.
-  private boolean readTitles(List<String> cells) {
-    Map<RosterColumn, Integer> found = new EnumMap<>(RosterColumn.class);
-    for (int i = 0; i < cells.size(); i++) {
-      String title = AccountFields.normalisedEmail(cells.get(i)).replaceAll("[^\\p{L}]", "");
-      for (RosterColumn column : RosterColumn.values()) {
-        if (column.titles.matcher(title).matches()) {
-          found.putIfAbsent(column, i);
+      } else if (!choices.omits(row.number()) && !parser.repeatsTitles(row)) {
+        RosterEntry entry = parser.entry(row);
+        if (parser.isPerson(row, entry)
+            && !parser.isDoubtful(row, entry)
+            && parser.isFirst(row, entry)) {
+          parser.checkAddress(row);
+          entries.add(entry);
         }
       }
     }
-    // Canvas matches learners by this id, and in any other file "ID" means something else.
-    if (cells.stream().noneMatch("SIS Login ID"::equalsIgnoreCase)) {
-      found.remove(RosterColumn.LMS_ID);
+    return List.copyOf(entries);
+  }
+
+  private boolean repeatsTitles(SheetRow row) {
+    return layout.titles().number() > 0
+        && layout.columns().values().stream()
+            .allMatch(i -> row.cell(i).equals(layout.titles().cell(i)));
+  }
+
+  private RosterEntry entry(SheetRow row) {
+    return new RosterEntry(
+        row.number(),
+        RosterValues.addresses(addressCell(row)).stream().findFirst().orElse(""),
+        AccountFields.nameOr(
+            name(row),
+            RosterValues.hasAddress(addressCell(row))
+                ? RosterValues.withoutAddress(addressCell(row))
+                : ""),
+        new CourseMember.RosterIds(
+            id(row, RosterColumn.STUDENT_ID),
+            id(row, RosterColumn.LMS_ID),
+            id(row, RosterColumn.LOGIN),
+            shortened(cell(row, RosterColumn.SECTION))));
+  }
+
+  /// Tells learners from the totals, signatures and further titles below a list.
+  private boolean isPerson(SheetRow row, RosterEntry entry) {
+    if (!entry.email().isEmpty()) {
+      return true;
     }
-    if (found.size() <= columns.size()) {
+    String number = entry.ids().studentId();
+    boolean hasNumber =
+        number.matches(
+            entry.name().isEmpty() ? "[\\w./-]*\\d{3}[\\w./-]*" : "[\\w ./-]*\\d[\\w ./-]*");
+    if (!hasNumber
+        && RosterLayoutDetector.titlesIn(row).stream()
+                .filter(it -> it != RosterColumn.SECTION)
+                .count()
+            > 1) {
+      notes.accept(RosterNote.question("titles", row.number(), row.excerpt()));
+    } else if (!hasNumber && TEST_STUDENT.matcher(entry.name()).matches()) {
+      warn("test-student", row);
+    } else if ((hasNumber || entry.ids().lmsLogin().matches("[\\w.@+\\\\-]+"))
+        && !TOTAL.matcher(row.excerpt()).matches()) {
+      return true;
+    } else if (!CANVAS_HEADING.matcher(row.excerpt()).lookingAt()) {
+      warn("no-identifier", row);
+    }
+    return false;
+  }
+
+  private boolean isDoubtful(SheetRow row, RosterEntry entry) {
+    Optional<String> status =
+        statusColumns.stream()
+            .map(row::cell)
+            .filter(NOT_A_LEARNER.asMatchPredicate())
+            .findFirst()
+            .or(() -> Optional.of(row.cell(0)).filter(CONTACT.asMatchPredicate()));
+    // An address in its column shows that no stray separator has shifted the cells.
+    boolean mayBeShifted =
+        entry.email().isEmpty()
+            && layout.sheet().name().isEmpty()
+            && layout.titles().number() > 0
+            && row.cells().size() > layout.titles().cells().size();
+    return (row.isHidden() && doubts("hidden-row", row, row.excerpt()))
+        || (status.isPresent() && doubts("status", row, entry.displayName() + ", " + status.get()))
+        || (mayBeShifted && doubts("extra-cells", row, row.excerpt()));
+  }
+
+  private boolean doubts(String doubt, SheetRow row, String evidence) {
+    if (!choices.accepts(doubt)) {
+      notes.accept(RosterNote.question(doubt, row.number(), evidence));
+    }
+    return !choices.accepts(doubt);
+  }
+
+  private boolean isFirst(SheetRow row, RosterEntry entry) {
+    String id =
+        entry.ids().studentId().isEmpty() ? entry.ids().lmsLogin() : entry.ids().studentId();
+    if (!entry.email().isEmpty() && !addresses.add(entry.email())) {
+      warn("repeated", row);
       return false;
     }
-    columns.clear();
-    columns.putAll(found);
-    return true;
-  }
-
-  private Optional<RosterEntry> entry(List<String> cells) {
-    Stream<String> candidates =
-        columns.containsKey(RosterColumn.EMAIL)
-            ? Stream.of(cell(cells, RosterColumn.EMAIL))
-            : cells.stream();
-    return candidates
-        .filter(AccountFields::isEmail)
-        .findFirst()
-        .map(AccountFields::email)
-        .map(email ->
-            new RosterEntry(
-                email,
-                AccountFields.nameOr(name(cells), email),
-                new CourseMember.RosterIds(
-                    id(cells, RosterColumn.STUDENT_ID),
-                    id(cells, RosterColumn.LMS_ID),
-                    id(cells, RosterColumn.LOGIN),
-                    id(cells, RosterColumn.SECTION))));
-  }
-
-  private String name(List<String> cells) {
-    if (columns.isEmpty()) {
-      return cells.stream()
-          .filter(it -> !AccountFields.isEmail(it) && it.codePoints().anyMatch(Character::isLetter))
-          .findFirst()
-          .orElse("");
+    RosterEntry earlier =
+        id.isEmpty() ? null : byIdentifier.putIfAbsent(RosterValues.key(id), entry);
+    if (earlier != null) {
+      boolean differs =
+          !earlier.name().equals(entry.name()) || !earlier.email().equals(entry.email());
+      notes.accept(
+          new RosterNote(
+              "repeated-number",
+              differs,
+              List.of(String.valueOf(row.number()), id, String.valueOf(earlier.row()))));
     }
-    String first = cell(cells, RosterColumn.FIRST_NAME);
-    String last = cell(cells, RosterColumn.LAST_NAME);
-    String joined = (last + first).matches("\\p{IsHan}+") ? last + first : first + " " + last;
-    return columns.containsKey(RosterColumn.NAME) ? cell(cells, RosterColumn.NAME) : joined;
+    return earlier == null;
   }
 
-  /// Exports write an id as `="007"` or `'007` to keep its zeros.
-  private String id(List<String> cells, RosterColumn column) {
-    String id = cell(cells, column).replaceFirst("^=\"(.*)\"$", "$1").replaceFirst("^'", "");
-    return id.substring(0, Math.min(id.length(), MAX_ID));
+  private void checkAddress(SheetRow row) {
+    String cell = addressCell(row);
+    List<String> found = RosterValues.addresses(cell);
+    if (found.size() > 1) {
+      notes.accept(RosterNote.question("addresses", row.number(), String.join(", ", found)));
+    } else if (found.isEmpty() && !cell.isEmpty() && !cell.equals(cell(row, RosterColumn.LOGIN))) {
+      notes.accept(
+          RosterNote.warning("bad-address", row.number(), RequestRefusedException.shown(cell)));
+    }
   }
 
-  private String cell(List<String> cells, RosterColumn column) {
-    int index = columns.getOrDefault(column, cells.size());
-    return index < cells.size() ? cells.get(index) : "";
+  /// In a typed list without titles, a row's only address may be in any column.
+  private String addressCell(SheetRow row) {
+    String cell = cell(row, RosterColumn.EMAIL);
+    boolean isLoose =
+        layout.titles().number() == 0
+            && layout.index(RosterColumn.EMAIL) >= 0
+            && row.cells().size() <= 2
+            && !row.cells().contains("");
+    return isLoose && !RosterValues.hasAddress(cell)
+        ? row.cells().stream().filter(RosterValues::hasAddress).findFirst().orElse(cell)
+        : cell;
+  }
+
+  /// Beside "Surname" alone, "Name" is the given name; beside "Vorname" alone, it is the surname.
+  private String name(SheetRow row) {
+    if (!addressCell(row).equals(cell(row, RosterColumn.EMAIL))) {
+      return cell(row, RosterColumn.EMAIL);
+    }
+    String name = RosterValues.withoutAddress(cell(row, RosterColumn.NAME));
+    String first = cell(row, RosterColumn.FIRST_NAME);
+    String last = cell(row, RosterColumn.LAST_NAME);
+    if (!name.isEmpty()) {
+      String part = first + last;
+      boolean hasPart =
+          name.length() > part.length()
+              && (RosterValues.isSameName(name, part) || (isChinese(name) && name.contains(part)));
+      if (first.isEmpty() == last.isEmpty() || hasPart) {
+        return name;
+      }
+      first = first.isEmpty() ? name : first;
+      last = last.isEmpty() ? name : last;
+    }
+    return isChinese(last + first) ? last + first : first + " " + last;
+  }
+
+  private String id(SheetRow row, RosterColumn column) {
+    String cell = cell(row, column);
+    if (RosterValues.isDestroyed(cell)) {
+      notes.accept(
+          RosterNote.warning("destroyed", row.number(), RequestRefusedException.shown(cell)));
+    }
+    return shortened(RosterValues.identifier(cell));
+  }
+
+  private String cell(SheetRow row, RosterColumn column) {
+    return row.cell(layout.index(column));
+  }
+
+  private void warn(String key, SheetRow row) {
+    notes.accept(RosterNote.warning(key, row.number(), row.excerpt()));
+  }
+
+  private static boolean isChinese(String name) {
+    return name.matches("\\p{IsHan}+");
+  }
+
+  private static String shortened(String value) {
+    return value.substring(0, Math.min(value.length(), MAX_ID));
   }
 }

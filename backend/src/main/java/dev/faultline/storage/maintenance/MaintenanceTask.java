@@ -2,7 +2,7 @@ package dev.faultline.storage.maintenance;
 
 /// A background task on the database that runs in small steps. It may end after any step, and is
 /// begun anew with the next start.
-interface MaintenanceTask {
+public interface MaintenanceTask {
 
   /// Does a little.
   ///

@@ -19,9 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RosterParserTest {
 
-  private static final RosterParser.RosterEntry LI =
-      new RosterParser.RosterEntry(
-          "li@example.edu", "李雷", new CourseMember.RosterIds("20270001", "", "", ""));
+  private static final List<Object> LI =
+      List.of("li@example.edu", "李雷", new CourseMember.RosterIds("20270001", "", "", ""));
 
   @ParameterizedTest
   @CsvSource(
@@ -39,13 +38,15 @@ class RosterParserTest {
             + "班级：,2027 春,\r\n\r\nID,学号,姓名,E-Mail \r\n1,20270001, 李雷\u00A0,Li@Example.edu\r\n,,\r\n"
                 .replace(",", separator);
 
-    assertThat(parse(text.getBytes(Charset.forName(charset))))
-        .isEqualTo(new RosterParser.ParsedRoster(List.of(LI), List.of()));
+    ParsedRoster roster = parse(text.getBytes(Charset.forName(charset)));
+
+    assertThat(learners(roster)).containsExactly(LI);
+    assertThat(roster.notes()).containsExactly(RosterNote.warning("ignored", "A (ID)"));
   }
 
   @Test
   void xlsxNumbersAreReadInFull() throws IOException {
-    assertThat(parse(Files.readAllBytes(Path.of("src/test/resources/roster/list.xlsx"))).entries())
+    assertThat(learners(parse(Files.readAllBytes(Path.of("src/test/resources/roster/list.xlsx")))))
         .containsExactly(LI);
   }
 
@@ -55,27 +56,27 @@ class RosterParserTest {
         "Student,ID,SIS User ID,SIS Login ID,Section,Quiz (7)\n    Points Possible,,,,,10\n\"Doe, Jo\",42,007,jo@example.edu,A,9\n";
     String moodle = "First name,Last name,ID number,Email address\n雷,李,20270001,li@example.edu\n";
 
-    assertThat(parse(canvas.getBytes(UTF_8)))
-        .isEqualTo(
-            new RosterParser.ParsedRoster(
-                List.of(
-                    new RosterParser.RosterEntry(
-                        "jo@example.edu",
-                        "Doe, Jo",
-                        new CourseMember.RosterIds("007", "42", "jo@example.edu", "A"))),
-                List.of()));
-    assertThat(parse(moodle.getBytes(UTF_8)).entries()).containsExactly(LI);
+    assertThat(learners(parse(canvas.getBytes(UTF_8))))
+        .containsExactly(
+            List.of(
+                "jo@example.edu",
+                "Doe, Jo",
+                new CourseMember.RosterIds("007", "42", "jo@example.edu", "A")));
+    assertThat(parse(canvas.getBytes(UTF_8)).notes())
+        .map(RosterNote::key)
+        .containsExactly("ignored");
+    assertThat(learners(parse(moodle.getBytes(UTF_8)))).containsExactly(LI);
   }
 
   @Test
   void rowsThatCannotBeUsedAreListedWithTheirNumbers() {
-    RosterParser.ParsedRoster roster =
+    ParsedRoster roster =
         parse("Ann,ann@example.edu\n\nBob,bob at example\nAnn,ANN@example.edu\n".getBytes(UTF_8));
 
-    assertThat(roster.entries()).extracting(RosterParser.RosterEntry::name).containsExactly("Ann");
-    assertThat(roster.skipped())
-        .map(it -> it.number() + " " + it.reason())
-        .containsExactly("3 no-email", "4 repeated");
+    assertThat(roster.entries()).extracting(RosterEntry::name).containsExactly("Ann");
+    assertThat(roster.notes())
+        .map(it -> it.arguments().getFirst() + " " + it.key())
+        .containsExactly("3 no-identifier", "4 repeated");
   }
 
   @Test
@@ -87,7 +88,9 @@ class RosterParserTest {
           Arrays.copyOf(whole, whole.length - (i % 2) * random.nextInt(whole.length - 1));
       damaged[random.nextInt(damaged.length)] ^= (byte) (1 + random.nextInt(255));
       try {
-        assertThat(parse(damaged).entries()).hasSize(1);
+        ParsedRoster roster = parse(damaged);
+        assertThat(roster.entries())
+            .hasSize(roster.notes().contains(RosterNote.question("nobody")) ? 0 : 1);
       } catch (RequestRefusedException e) {
         assertThat(e).hasMessageStartingWith("roster-");
       }
@@ -96,7 +99,13 @@ class RosterParserTest {
         .hasMessage("roster-size");
   }
 
-  private static RosterParser.ParsedRoster parse(byte[] file) {
-    return RosterParser.parse(SpreadsheetReader.read(file));
+  private static List<List<Object>> learners(ParsedRoster roster) {
+    return roster.entries().stream()
+        .map(it -> List.<Object>of(it.email(), it.name(), it.ids()))
+        .toList();
+  }
+
+  private static ParsedRoster parse(byte[] file) {
+    return ParsedRoster.of(file, RosterChoices.NONE);
   }
 }

@@ -1,0 +1,67 @@
+package dev.faultline.course.roster;
+
+import dev.faultline.course.CourseMember;
+import dev.faultline.web.RequestRefusedException;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.http.HttpStatus;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.stereotype.Repository;
+
+/// Moves the records of an unclaimed roster entry to a member, and deletes the entry. It follows
+/// the schema's foreign keys, so that the deletion cannot cascade to a table that was added later.
+@Repository
+final class MemberMerger {
+
+  private final JdbcTemplate jdbc;
+
+  MemberMerger(JdbcTemplate jdbc) {
+    this.jdbc = jdbc;
+  }
+
+  /// Call it in a transaction.
+  ///
+  /// @throws RequestRefusedException if the entry is taken, or if a record would be lost
+  void merge(CourseMember entry, CourseMember member) {
+    if (jdbc.queryForList(
+            "select id from course_member where id = ? and visitor is null and status = 'ACTIVE' for update",
+            entry.id())
+        .isEmpty()) {
+      throw RequestRefusedException.of(HttpStatus.CONFLICT, "match-stale");
+    }
+    // A launch signs in to its own account, which would take the link away from this member.
+    if (!jdbc.queryForList("select member from lti_member where member = ?", entry.id())
+        .isEmpty()) {
+      throw RequestRefusedException.of(HttpStatus.CONFLICT, "match-platform", entry.name());
+    }
+    try {
+      for (String update : Objects.requireNonNull(jdbc.execute(MemberMerger::updates))) {
+        jdbc.update(update, member.id(), entry.id());
+      }
+    } catch (DuplicateKeyException _) {
+      throw RequestRefusedException.of(
+          HttpStatus.CONFLICT, "match-records", member.name(), entry.name());
+    }
+    jdbc.update("delete from course_member where id = ?", entry.id());
+  }
+
+  private static List<String> updates(Connection connection) throws SQLException {
+    String table =
+        connection.getMetaData().storesUpperCaseIdentifiers() ? "COURSE_MEMBER" : "course_member";
+    List<String> updates = new ArrayList<>();
+    try (ResultSet keys =
+        connection.getMetaData().getExportedKeys(null, connection.getSchema(), table)) {
+      while (keys.next()) {
+        updates.add(
+            "update %1$s set %2$s = ? where %2$s = ?"
+                .formatted(keys.getString("FKTABLE_NAME"), keys.getString("FKCOLUMN_NAME")));
+      }
+    }
+    return updates;
+  }
+}

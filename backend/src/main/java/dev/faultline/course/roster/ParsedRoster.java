@@ -1,0 +1,72 @@
+package dev.faultline.course.roster;
+
+import dev.faultline.course.roster.sheet.SpreadsheetReader;
+import dev.faultline.course.roster.sheet.Worksheet;
+import dev.faultline.web.RequestRefusedException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/// The learners in one sheet of a file, and how the file was understood.
+///
+/// @param sheet the index of the sheet that was read
+record ParsedRoster(
+    List<Worksheet> sheets,
+    int sheet,
+    RosterLayout layout,
+    List<RosterEntry> entries,
+    List<RosterNote> notes) {
+
+  /// Reads the chosen sheet, or else the first visible one with learners.
+  ///
+  /// @throws RequestRefusedException if the file is unreadable, empty or too large
+  static ParsedRoster of(byte[] file, RosterChoices choices) {
+    List<Worksheet> sheets = SpreadsheetReader.read(file);
+    List<RosterLayout> layouts = sheets.stream().map(RosterLayoutDetector::detect).toList();
+    List<Integer> likelihoods = layouts.stream().map(ParsedRoster::likelihood).toList();
+    Optional<Integer> chosen = choices.sheet(sheets.size());
+    int index = chosen.orElse(likelihoods.indexOf(Collections.max(likelihoods)));
+    if (sheets.get(index).rows().size() > SpreadsheetReader.MAX_ROWS) {
+      throw RequestRefusedException.field("file", "roster-size", SpreadsheetReader.MAX_ROWS);
+    }
+
+    RosterLayout layout = choices.layout(layouts.get(index));
+    List<RosterNote> notes = new ArrayList<>(layout.questions());
+    for (int i = 0; i < sheets.size(); i++) {
+      if (i != index) {
+        Worksheet other = sheets.get(i);
+        boolean isRival =
+            chosen.isEmpty()
+                && layouts.get(i).identifiesLearners()
+                && likelihoods.get(i).equals(likelihoods.get(index));
+        notes.add(
+            isRival
+                ? RosterNote.question("sheets", sheets.get(index).name(), other.name())
+                : RosterNote.warning(other.isHidden() ? "hidden-sheet" : "sheet", other.name()));
+      }
+    }
+    if (!layout.ignored().isEmpty()) {
+      notes.add(RosterNote.warning("ignored", layout.labels(layout.ignored())));
+    }
+    List<RosterEntry> entries = RosterParser.parse(layout, choices, notes::add);
+    if (entries.isEmpty()) {
+      notes.addFirst(RosterNote.question("nobody"));
+    }
+    if (!choices.isOmitValid()) {
+      notes.addFirst(RosterNote.question("omit", RequestRefusedException.shown(choices.omit())));
+    }
+    return new ParsedRoster(sheets, index, layout, entries, List.copyOf(notes));
+  }
+
+  /// Orders sheets by how likely they are the list. A cover may have an address, but no titles.
+  private static int likelihood(RosterLayout layout) {
+    if (layout.sheet().isHidden()) {
+      return 0;
+    }
+    if (!layout.identifiesLearners()) {
+      return 1;
+    }
+    return layout.titles().number() == 0 ? 2 : 3;
+  }
+}

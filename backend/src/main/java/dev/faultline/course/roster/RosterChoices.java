@@ -1,0 +1,111 @@
+package dev.faultline.course.roster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.faultline.course.roster.sheet.Worksheet;
+import dev.faultline.web.RequestRefusedException;
+import java.net.URLEncoder;
+import java.text.Normalizer;
+import java.util.BitSet;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The instructor's corrections in the preview form. Anything absent is detected.
+final class RosterChoices {
+
+  /// The keys of the notes about skipped rows that the instructor can overrule.
+  static final List<String> DOUBTS = List.of("hidden-row", "status", "extra-cells", "other-name");
+
+  private static final int MAX_FIELD_CHARACTERS = 500;
+  private static final Pattern RANGE = Pattern.compile("(\\d{1,7})(?:-(\\d{1,7}))?");
+
+  static final RosterChoices NONE = new RosterChoices(Map.of());
+
+  private final Map<String, String> fields = new TreeMap<>();
+  private final BitSet omitted = new BitSet();
+
+  RosterChoices(Map<String, String> form) {
+    Stream.of(
+            List.of("sheet", "titles", "columnsFor", "omit"),
+            DOUBTS,
+            List.of(RosterColumn.values()))
+        .flatMap(List::stream)
+        .map(String::valueOf)
+        .forEach(name -> {
+          String value =
+              Normalizer.normalize(Objects.toString(form.get(name), ""), Normalizer.Form.NFKC)
+                  .strip();
+          if (!value.isEmpty()) {
+            fields.put(name, value.substring(0, Math.min(value.length(), MAX_FIELD_CHARACTERS)));
+          }
+        });
+    RANGE
+        .matcher(omit())
+        .results()
+        .forEach(it -> {
+          int first = Integer.parseInt(it.group(1));
+          int last = it.group(2) == null ? first : Integer.parseInt(it.group(2));
+          omitted.set(Math.min(first, last), Math.max(first, last) + 1);
+        });
+  }
+
+  /// The rows to leave out, such as `3, 7-9`.
+  public String omit() {
+    return fields.getOrDefault("omit", "").replaceAll(" *[-–~] *", "-");
+  }
+
+  public boolean accepts(String doubt) {
+    return fields.containsKey(doubt);
+  }
+
+  boolean omits(int row) {
+    return omitted.get(row);
+  }
+
+  boolean isOmitValid() {
+    return RANGE.matcher(omit()).replaceAll("").matches("[ ,;、]*");
+  }
+
+  Optional<Integer> sheet(int count) {
+    return number("sheet", count - 1);
+  }
+
+  /// The columns are detected again when the row of titles changes.
+  RosterLayout layout(RosterLayout detected) {
+    Worksheet sheet = detected.sheet();
+    Optional<Integer> titles = number("titles", sheet.rows().getLast().number());
+    if (titles.isEmpty()) {
+      return detected;
+    }
+    if (!titles.get().toString().equals(fields.get("columnsFor"))) {
+      return RosterLayoutDetector.detect(sheet, titles.get());
+    }
+    Map<RosterColumn, Integer> columns = new EnumMap<>(RosterColumn.class);
+    for (RosterColumn column : RosterColumn.values()) {
+      number(column.name(), sheet.width() - 1).ifPresent(it -> columns.put(column, it));
+    }
+    return new RosterLayout(sheet, sheet.row(titles.get()), columns, List.of());
+  }
+
+  /// These choices as a URL's query.
+  String query() {
+    return fields.entrySet().stream()
+        .map(it -> it.getKey() + "=" + URLEncoder.encode(it.getValue(), UTF_8))
+        .collect(Collectors.joining("&"));
+  }
+
+  private Optional<Integer> number(String name, int max) {
+    String value = fields.get(name);
+    if (value != null && (!value.matches("\\d{1,7}") || Integer.parseInt(value) > max)) {
+      throw RequestRefusedException.choice(name, value, List.of("0–" + max));
+    }
+    return Optional.ofNullable(value).map(Integer::valueOf);
+  }
+}

@@ -1,0 +1,201 @@
+package dev.faultline.course.roster;
+
+import dev.faultline.course.CourseAccess;
+import dev.faultline.course.roster.sheet.Worksheet;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.RequestRefusedException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.buffer.DataBufferUtils;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ResponseEntity;
+import org.springframework.http.codec.multipart.Part;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ServerWebExchange;
+import reactor.core.publisher.Mono;
+
+/// The upload of a class list, and its preview.
+@RestController
+final class RosterImportPages {
+
+  private static final String COURSE = "/{language:zh|en}/courses/{course}";
+  private static final String PREVIEW = COURSE + "/class-lists/{upload}";
+  private static final String TEMPLATE = "course/class-list";
+  private static final int SAMPLE_ROWS = 8;
+
+  private final CourseAccess access;
+  private final RosterImportService imports;
+  private final RosterUploadTable uploads;
+  private final MembersViewFactory views;
+  private final FormPageResponder pages;
+
+  RosterImportPages(
+      CourseAccess access,
+      RosterImportService imports,
+      RosterUploadTable uploads,
+      MembersViewFactory views,
+      FormPageResponder pages) {
+    this.access = access;
+    this.imports = imports;
+    this.uploads = uploads;
+    this.views = views;
+    this.pages = pages;
+  }
+
+  /// Imports an unambiguous file immediately, unless the form has the part `preview`.
+  @PostMapping(COURSE + "/members")
+  ResponseEntity<byte[]> upload(
+      @PathVariable String language,
+      @PathVariable UUID course,
+      Requester requester,
+      ServerWebExchange exchange) {
+    CourseAccess.Membership teacher = access.instructor(course, requester);
+    MultiValueMap<String, Part> parts = exchange.getMultipartData().blockOptional().orElseThrow();
+    byte[] file = bytes(parts.getFirst("file"));
+    if (parts.containsKey("preview")) {
+      return FormPageResponder.redirect(
+          "/"
+              + language
+              + "/courses/"
+              + course
+              + "/class-lists/"
+              + uploads.save(teacher.member(), file));
+    }
+    return orMembersPage(
+        teacher,
+        exchange,
+        () -> {
+          RosterImportService.RosterImport result =
+              imports.importIf(
+                  teacher.member(), file, RosterChoices.NONE, it -> it.questions().isEmpty());
+          return result.isApplied()
+              ? imported(teacher, Map.of("plan", result.plan()), exchange)
+              : pages.refuse(
+                  TEMPLATE,
+                  model(
+                      teacher,
+                      uploads.save(teacher.member(), file),
+                      result.plan(),
+                      RosterChoices.NONE),
+                  RequestRefusedException.field("file", "roster-ambiguous"),
+                  exchange);
+        });
+  }
+
+  @GetMapping(PREVIEW)
+  ResponseEntity<byte[]> preview(
+      @PathVariable UUID course,
+      @PathVariable UUID upload,
+      Requester requester,
+      ServerWebExchange exchange) {
+    CourseAccess.Membership teacher = access.instructor(course, requester);
+    RosterChoices choices =
+        new RosterChoices(exchange.getRequest().getQueryParams().toSingleValueMap());
+    return orMembersPage(
+        teacher,
+        exchange,
+        () -> {
+          RosterPlan plan =
+              imports.preview(course, uploads.file(teacher.member(), upload), choices);
+          return pages.show(TEMPLATE, model(teacher, upload, plan, choices), exchange);
+        });
+  }
+
+  /// Applies the changes whose digest is in `apply`. Without it, only updates the preview.
+  @PostMapping(PREVIEW)
+  ResponseEntity<byte[]> submit(
+      @PathVariable UUID course,
+      @PathVariable UUID upload,
+      Requester requester,
+      ServerWebExchange exchange) {
+    CourseAccess.Membership teacher = access.instructor(course, requester);
+    Map<String, String> form =
+        exchange.getFormData().blockOptional().orElseThrow().toSingleValueMap();
+    RosterChoices choices = new RosterChoices(form);
+    if (!form.containsKey("apply")) {
+      return FormPageResponder.redirect(
+          exchange.getRequest().getPath().value() + "?" + choices.query());
+    }
+    return orMembersPage(
+        teacher,
+        exchange,
+        () -> {
+          RosterImportService.RosterImport result =
+              imports.importIf(
+                  teacher.member(),
+                  uploads.file(teacher.member(), upload),
+                  choices,
+                  it -> choices.isOmitValid() && it.digest().equals(form.get("apply")));
+          return result.isApplied()
+              ? imported(teacher, Map.of("plan", result.plan(), "upload", upload), exchange)
+              : pages.refuse(
+                  TEMPLATE,
+                  model(teacher, upload, result.plan(), choices),
+                  RequestRefusedException.of(HttpStatus.CONFLICT, "roster-changed"),
+                  exchange);
+        });
+  }
+
+  private ResponseEntity<byte[]> orMembersPage(
+      CourseAccess.Membership teacher,
+      ServerWebExchange exchange,
+      Supplier<ResponseEntity<byte[]>> page) {
+    try {
+      return page.get();
+    } catch (RequestRefusedException e) {
+      return pages.refuse(MembersViewFactory.TEMPLATE, views.model(teacher), e, exchange);
+    }
+  }
+
+  private ResponseEntity<byte[]> imported(
+      CourseAccess.Membership teacher, Map<String, ?> result, ServerWebExchange exchange) {
+    Map<String, Object> model = new HashMap<>(views.model(teacher));
+    model.putAll(result);
+    return pages.show(MembersViewFactory.TEMPLATE, model, exchange);
+  }
+
+  private static Map<String, Object> model(
+      CourseAccess.Membership teacher, UUID upload, RosterPlan plan, RosterChoices choices) {
+    RosterLayout layout = plan.roster().layout();
+    long heading =
+        Math.min(
+            layout.sheet().rows().size() - layout.body().size(),
+            RosterLayoutDetector.MAX_HEADING_ROWS);
+    return teacher.model(
+        Map.of(
+            "upload", upload,
+            "plan", plan,
+            "choices", choices,
+            "doubts",
+                RosterChoices.DOUBTS.stream()
+                    .filter(it -> choices.accepts(it) || plan.hasNote(it))
+                    .toList(),
+            "meanings", RosterColumn.values(),
+            "letters",
+                IntStream.range(0, layout.sheet().width()).mapToObj(Worksheet::letter).toList(),
+            "sample", layout.sheet().rows().stream().limit(heading + SAMPLE_ROWS).toList()));
+  }
+
+  private static byte[] bytes(@Nullable Part part) {
+    return Mono.justOrEmpty(part)
+        .map(Part::content)
+        .flatMap(DataBufferUtils::join)
+        .map(buffer -> {
+          byte[] bytes = new byte[buffer.readableByteCount()];
+          buffer.read(bytes);
+          DataBufferUtils.release(buffer);
+          return bytes;
+        })
+        .blockOptional()
+        .orElse(new byte[0]);
+  }
+}

@@ -1,0 +1,81 @@
+package dev.faultline.course.roster;
+
+import dev.faultline.course.CourseAuditLog;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMemberTable;
+import dev.faultline.storage.NamedLocks;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.springframework.stereotype.Service;
+
+/// Previews and applies class lists. An import removes nobody, reactivates nobody and links no
+/// account, so it reveals nothing about accounts and gives access to nobody's work.
+@Service
+final class RosterImportService {
+
+  private final CourseMemberTable members;
+  private final CourseAuditLog audit;
+  private final NamedLocks locks;
+
+  record RosterImport(RosterPlan plan, boolean isApplied) {}
+
+  RosterImportService(CourseMemberTable members, CourseAuditLog audit, NamedLocks locks) {
+    this.members = members;
+    this.audit = audit;
+    this.locks = locks;
+  }
+
+  /// The lock that orders a course's imports and matches.
+  static String lock(UUID course) {
+    return "roster:" + course;
+  }
+
+  RosterPlan preview(UUID course, byte[] file, RosterChoices choices) {
+    return RosterPlanner.plan(ParsedRoster.of(file, choices), members.of(course), choices);
+  }
+
+  /// Applies all of the file's changes if `isApproved` accepts them, and otherwise none.
+  RosterImport importIf(
+      CourseMember teacher, byte[] file, RosterChoices choices, Predicate<RosterPlan> isApproved) {
+    ParsedRoster roster = ParsedRoster.of(file, choices);
+    return locks.inTransaction(
+        lock(teacher.course()),
+        () -> {
+          RosterPlan plan = RosterPlanner.plan(roster, members.of(teacher.course()), choices);
+          boolean isApplied = isApproved.test(plan);
+          if (isApplied) {
+            plan.changes().forEach(it -> apply(teacher, it));
+            long added = plan.count("add");
+            audit.append(
+                teacher,
+                Optional.empty(),
+                "roster-imported",
+                List.of(String.valueOf(added), String.valueOf(plan.changes().size() - added)));
+          }
+          return new RosterImport(plan, isApplied);
+        });
+  }
+
+  private void apply(CourseMember teacher, RosterPlan.MemberChange change) {
+    RosterEntry entry = change.after();
+    if (change.member().isEmpty()) {
+      String email =
+          entry.email().isEmpty() ? UUID.randomUUID() + "@roster.invalid" : entry.email();
+      members.insert(
+          CourseMember.unclaimed(
+              teacher.course(), CourseMember.CourseRole.LEARNER, email, entry.name(), entry.ids()));
+    } else if (!change.oldValues().equals(change.newValues())) {
+      CourseMember member = change.member().get();
+      members.update(member.id(), entry.name(), entry.ids());
+      if (!entry.email().isEmpty() && !entry.email().equals(member.email())) {
+        members.setEmail(member.id(), entry.email());
+        audit.append(teacher, Optional.of(member.id()), "roster-address", List.of());
+      }
+      if (RosterPlanner.areDifferent(entry.ids(), member.rosterIds())) {
+        audit.append(teacher, Optional.of(member.id()), "roster-number", List.of());
+      }
+    }
+  }
+}

@@ -1,0 +1,206 @@
+package dev.faultline.course.roster;
+
+import dev.faultline.course.roster.sheet.SheetRow;
+import dev.faultline.course.roster.sheet.Worksheet;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Detects a sheet's layout from its titles and values. Where several readings are plausible, it
+/// takes the first and records a question.
+final class RosterLayoutDetector {
+
+  static final int MAX_HEADING_ROWS = 50;
+
+  private static final int SAMPLED_VALUES = 50;
+
+  private final Map<RosterColumn, Integer> columns = new EnumMap<>(RosterColumn.class);
+  private final List<RosterNote> questions = new ArrayList<>();
+  private final RosterLayout layout;
+  private final List<SheetRow> body;
+  private final List<Optional<RosterColumn.TitleMeaning>> meanings;
+
+  private RosterLayoutDetector(Worksheet sheet, int titleRow) {
+    layout = new RosterLayout(sheet, sheet.row(titleRow), columns, questions);
+    body = layout.body();
+    meanings =
+        IntStream.range(0, sheet.width())
+            .mapToObj(layout.titles()::cell)
+            .map(RosterColumn::ofTitle)
+            .toList();
+  }
+
+  static RosterLayout detect(Worksheet sheet) {
+    return detect(sheet, titleRow(sheet));
+  }
+
+  /// The layout with the titles in the row with this number, or without titles for 0.
+  static RosterLayout detect(Worksheet sheet, int titleRow) {
+    RosterLayoutDetector detector = new RosterLayoutDetector(sheet, titleRow);
+    for (RosterColumn column : RosterColumn.values()) {
+      detector.findByTitle(column);
+    }
+    detector.findCanvasId();
+    detector.findAddressesByValue();
+    detector.findNumbersByValue();
+    detector.findNamesByValue();
+    return detector.layout;
+  }
+
+  /// The meanings that the cells of `row` would have as titles.
+  static Set<RosterColumn> titlesIn(SheetRow row) {
+    if (row.cells().stream().anyMatch(RosterValues::hasAddress)) {
+      return Set.of();
+    }
+    return row.cells().stream()
+        .flatMap(it -> RosterColumn.ofTitle(it).stream())
+        .map(RosterColumn.TitleMeaning::column)
+        .collect(Collectors.toSet());
+  }
+
+  /// The first row with the most known titles. A heading such as "Class: CS101" also has one, and
+  /// so has a learner in "Group 1" with the role "Student".
+  private static int titleRow(Worksheet sheet) {
+    int best = 0;
+    int most = 0;
+    boolean isBelowData = false;
+    for (SheetRow row : sheet.rows().stream().limit(MAX_HEADING_ROWS).toList()) {
+      Set<RosterColumn> found = titlesIn(row);
+      boolean isPlausible =
+          found.stream().anyMatch(it -> it != RosterColumn.SECTION && it != RosterColumn.NAME)
+              || (found.contains(RosterColumn.NAME) && !isBelowData);
+      if (isPlausible && found.size() > most) {
+        best = row.number();
+        most = found.size();
+      } else if (most > 1
+          && row.cells().stream().anyMatch(RosterValues::looksLikeNumber)
+          && found.isEmpty()) {
+        break;
+      }
+      isBelowData |= row.cells().stream().anyMatch(RosterValues::hasAddress);
+    }
+    return best;
+  }
+
+  private void findByTitle(RosterColumn column) {
+    Map<Integer, List<Integer>> byRank = new TreeMap<>();
+    for (int i :
+        where(it ->
+            meanings.get(it).filter(title -> title.column() == column).isPresent()
+                && fits(column, it))) {
+      byRank.computeIfAbsent(meanings.get(i).orElseThrow().rank(), _ -> new ArrayList<>()).add(i);
+    }
+    byRank.values().stream().findFirst().ifPresent(it -> choose(column, it));
+  }
+
+  private boolean fits(RosterColumn column, int index) {
+    if (column == RosterColumn.NAME) {
+      return values(index).anyMatch(it -> !RosterValues.looksLikeNumber(it));
+    }
+    return values(index)
+        .anyMatch(it -> column != RosterColumn.EMAIL || RosterValues.hasAddress(it));
+  }
+
+  /// Beside an SIS column, "ID" or "Student ID" is Canvas's own id, by which it matches learners.
+  private void findCanvasId() {
+    if (!titled("(student)?sis(user|login)?id").isEmpty()) {
+      Stream.concat(
+              titled("id").stream(),
+              titled("studentid").stream().filter(_ -> !titled("studentsisid").isEmpty()))
+          .findFirst()
+          .ifPresent(it -> {
+            columns.remove(RosterColumn.STUDENT_ID, it);
+            columns.putIfAbsent(RosterColumn.LMS_ID, it);
+          });
+    }
+  }
+
+  private void findAddressesByValue() {
+    List<Integer> found = where(i -> values(i).anyMatch(RosterValues::hasAddress));
+    if (columns.containsKey(RosterColumn.EMAIL) || found.isEmpty()) {
+      return;
+    }
+    boolean isOnePerRow =
+        layout.titles().number() == 0
+            && body.stream()
+                .allMatch(it -> it.cells().stream().filter(RosterValues::hasAddress).count() <= 1);
+    int fullest =
+        Collections.max(
+            found.reversed(),
+            Comparator.comparingLong(i -> values(i).filter(RosterValues::hasAddress).count()));
+    choose(RosterColumn.EMAIL, isOnePerRow ? List.of(fullest) : found);
+    // An unknown title, such as "Coach email" or "Notes", may be about another person.
+    if (found.size() == 1
+        && meanings.get(found.getFirst()).isEmpty()
+        && !titled("|contact|address|联系方式").contains(found.getFirst())) {
+      questions.add(RosterNote.question("guessed", layout.labels(found)));
+    }
+  }
+
+  private void findNumbersByValue() {
+    List<Integer> found = unused(RosterValues::looksLikeNumber);
+    if (found.isEmpty()) {
+      return;
+    }
+    if (!layout.identifiesLearners()) {
+      columns.put(RosterColumn.STUDENT_ID, found.getFirst());
+      questions.add(RosterNote.question("guessed", layout.label(found.getFirst())));
+    } else if (layout.titles().number() == 0) {
+      choose(RosterColumn.STUDENT_ID, found);
+    }
+  }
+
+  private void findNamesByValue() {
+    List<Integer> found = unused(RosterValues::looksLikeName);
+    if (found.isEmpty() || layout.titles().number() > 0) {
+      return;
+    }
+    boolean isFullName =
+        values(found.getFirst()).anyMatch(it -> it.matches("\\D+ \\D+|\\p{IsHan}{2,4}"));
+    choose(RosterColumn.NAME, isFullName ? found.subList(0, 1) : found);
+  }
+
+  private void choose(RosterColumn column, List<Integer> candidates) {
+    int first = candidates.getFirst();
+    columns.put(column, first);
+    if (candidates.stream()
+        .anyMatch(i -> body.stream().anyMatch(it -> !it.cell(i).equals(it.cell(first))))) {
+      questions.add(RosterNote.question("columns", layout.labels(candidates)));
+    }
+  }
+
+  /// The columns without a meaning in which most values pass `test`.
+  private List<Integer> unused(Predicate<String> test) {
+    return where(i ->
+        !columns.containsValue(i)
+            && 2 * values(i).limit(SAMPLED_VALUES).filter(test).count()
+                >= Math.max(1, values(i).limit(SAMPLED_VALUES).count()));
+  }
+
+  private List<Integer> titled(String pattern) {
+    return where(i -> RosterColumn.normalised(layout.titles().cell(i)).matches(pattern));
+  }
+
+  private List<Integer> where(IntPredicate test) {
+    return IntStream.range(0, meanings.size())
+        .filter(test)
+        .filter(i -> !RosterColumn.isAboutAnotherPerson(layout.titles().cell(i)))
+        .boxed()
+        .toList();
+  }
+
+  private Stream<String> values(int index) {
+    return body.stream().map(it -> it.cell(index)).filter(it -> !it.isEmpty());
+  }
+}

@@ -1,0 +1,185 @@
+package dev.faultline.course.roster;
+
+import dev.faultline.account.AccountFields;
+import dev.faultline.course.CourseAuditLog;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMemberTable;
+import dev.faultline.storage.NamedLocks;
+import dev.faultline.web.RequestRefusedException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Service;
+
+/// Matches learners who have joined to their entries on the class list. A student number is no
+/// secret, so a learner only claims one, and an instructor confirms it.
+@Service
+public final class RosterMatchService {
+
+  private static final int MAX_IDENTIFIER = 100;
+
+  private final CourseMemberTable members;
+  private final RosterClaimTable claims;
+  private final MemberMerger merger;
+  private final CourseAuditLog audit;
+  private final NamedLocks locks;
+
+  /// @param listed the members who have the claimed number or login name
+  /// @param isContested whether another learner claims one of them too
+  record PendingClaim(
+      CourseMember member, String identifier, List<CourseMember> listed, boolean isContested) {}
+
+  /// The claims to decide, and the two sides of a match by hand.
+  record MatchOverview(
+      List<PendingClaim> claims, List<CourseMember> joined, List<CourseMember> entries) {}
+
+  RosterMatchService(
+      CourseMemberTable members,
+      RosterClaimTable claims,
+      MemberMerger merger,
+      CourseAuditLog audit,
+      NamedLocks locks) {
+    this.members = members;
+    this.claims = claims;
+    this.merger = merger;
+    this.audit = audit;
+    this.locks = locks;
+  }
+
+  /// The student number or login name that a learner typed, which may be empty.
+  public static String identifier(String typed) {
+    String identifier = AccountFields.oneLine(typed);
+    if (identifier.length() > MAX_IDENTIFIER) {
+      throw RequestRefusedException.field(
+          "studentId", "student-number", identifier.length(), MAX_IDENTIFIER);
+    }
+    return identifier;
+  }
+
+  /// Records the number, without revealing whether it is on the list.
+  public void claim(CourseMember member, String identifier) {
+    if (!identifier.isEmpty() && isUnmatched(member)) {
+      claims.save(member, identifier);
+    }
+  }
+
+  /// The number that `member` has claimed, or "" if they should give one. Empty if none is needed.
+  public Optional<String> openClaim(CourseMember member) {
+    if (!isUnmatched(member)) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(claims.of(member.course()).get(member.id()))
+        .or(() ->
+            members.of(member.course()).stream()
+                .filter(it -> isEntry(it) && isIdentified(it))
+                .findAny()
+                .map(_ -> ""));
+  }
+
+  MatchOverview overview(UUID course, List<CourseMember> all) {
+    Map<UUID, String> claimed = claims.of(course);
+    Map<String, List<CourseMember>> byNumber =
+        RosterPlanner.index(all, it -> RosterValues.key(it.rosterIds().studentId()));
+    Map<String, List<CourseMember>> byLogin =
+        RosterPlanner.index(all, it -> RosterValues.key(it.rosterIds().lmsLogin()));
+    Map<CourseMember, List<CourseMember>> listed = new LinkedHashMap<>();
+    Map<CourseMember, Integer> claimants = new HashMap<>();
+    for (CourseMember member : all) {
+      if (claimed.containsKey(member.id()) && isUnmatched(member)) {
+        String key = RosterValues.key(claimed.get(member.id()));
+        List<CourseMember> found = byNumber.getOrDefault(key, byLogin.getOrDefault(key, List.of()));
+        listed.put(member, found);
+        found.forEach(it -> claimants.merge(it, 1, Integer::sum));
+      }
+    }
+    List<PendingClaim> pending = new ArrayList<>();
+    listed.forEach((member, found) ->
+        pending.add(
+            new PendingClaim(
+                member,
+                claimed.getOrDefault(member.id(), ""),
+                found,
+                found.stream().anyMatch(it -> claimants.getOrDefault(it, 0) > 1))));
+    return new MatchOverview(
+        pending,
+        all.stream().filter(RosterMatchService::isJoined).toList(),
+        all.stream().filter(RosterMatchService::isEntry).toList());
+  }
+
+  /// Gives each learner the details and records of an entry: all of them, or none.
+  ///
+  /// @param pairs the id of a learner who has joined, and that of their entry
+  void confirm(CourseMember teacher, List<Map.Entry<UUID, UUID>> pairs) {
+    if (pairs.isEmpty()) {
+      throw RequestRefusedException.field("match", "match-none");
+    }
+    locks.inTransaction(
+        RosterImportService.lock(teacher.course()),
+        () -> {
+          pairs.forEach(it ->
+              match(
+                  teacher,
+                  find(teacher, it.getKey(), RosterMatchService::isJoined),
+                  find(teacher, it.getValue(), RosterMatchService::isEntry)));
+          return true;
+        });
+  }
+
+  /// Discards a learner's claim. They stay in the course, and can give another number.
+  void reject(CourseMember teacher, UUID member) {
+    locks.inTransaction(
+        RosterImportService.lock(teacher.course()),
+        () -> {
+          if (claims.remove(find(teacher, member, RosterMatchService::isJoined))) {
+            audit.append(teacher, Optional.of(member), "roster-rejected", List.of());
+          }
+          return true;
+        });
+  }
+
+  private void match(CourseMember teacher, CourseMember member, CourseMember entry) {
+    if (RosterPlanner.areDifferent(member.rosterIds(), entry.rosterIds())) {
+      throw RequestRefusedException.of(
+          HttpStatus.CONFLICT, "match-number", member.name(), entry.name());
+    }
+    merger.merge(entry, member);
+    members.update(
+        member.id(),
+        RosterPlanner.isNamed(entry) ? entry.name() : member.name(),
+        entry.rosterIds().or(member.rosterIds()));
+    if (entry.hasEmail()) {
+      members.setEmail(member.id(), entry.email());
+    }
+    claims.remove(member);
+    audit.append(teacher, Optional.of(member.id()), "roster-matched", List.of());
+  }
+
+  private CourseMember find(CourseMember teacher, UUID id, Predicate<CourseMember> expected) {
+    return members
+        .find(teacher.course(), id)
+        .filter(expected)
+        .orElseThrow(() -> RequestRefusedException.of(HttpStatus.CONFLICT, "match-stale"));
+  }
+
+  private static boolean isEntry(CourseMember member) {
+    return member.isUnclaimed() && !member.isStaff();
+  }
+
+  private static boolean isJoined(CourseMember member) {
+    return member.isActive() && !member.isStaff() && member.account().isPresent();
+  }
+
+  private static boolean isUnmatched(CourseMember member) {
+    return isJoined(member) && !isIdentified(member);
+  }
+
+  private static boolean isIdentified(CourseMember member) {
+    return !member.rosterIds().studentId().isEmpty() || !member.rosterIds().lmsLogin().isEmpty();
+  }
+}

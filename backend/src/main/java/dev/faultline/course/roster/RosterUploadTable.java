@@ -1,0 +1,55 @@
+package dev.faultline.course.roster;
+
+import dev.faultline.course.CourseMember;
+import dev.faultline.storage.maintenance.MaintenanceTask;
+import dev.faultline.web.RequestRefusedException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.UUID;
+import org.springframework.http.HttpStatus;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// Keeps each instructor's latest class list for an hour, so that any node can preview and apply
+/// it.
+@Repository
+final class RosterUploadTable implements MaintenanceTask {
+
+  private static final Duration TTL = Duration.ofHours(1);
+
+  private final JdbcClient jdbc;
+  private final Clock clock;
+
+  RosterUploadTable(JdbcClient jdbc, Clock clock) {
+    this.jdbc = jdbc;
+    this.clock = clock;
+  }
+
+  UUID save(CourseMember teacher, byte[] file) {
+    UUID id = UUID.randomUUID();
+    jdbc.sql("delete from roster_upload where member = ?").param(teacher.id()).update();
+    jdbc.sql("insert into roster_upload (id, member, content, expires_at) values (?, ?, ?, ?)")
+        .params(id, teacher.id(), file, OffsetDateTime.now(clock).plus(TTL))
+        .update();
+    return id;
+  }
+
+  /// @throws RequestRefusedException if `teacher` has no such upload
+  byte[] file(CourseMember teacher, UUID id) {
+    return jdbc.sql(
+            "select content from roster_upload where id = ? and member = ? and expires_at > ?")
+        .params(id, teacher.id(), OffsetDateTime.now(clock))
+        .query((row, _) -> row.getBytes(1))
+        .optional()
+        .orElseThrow(() -> RequestRefusedException.of(HttpStatus.GONE, "roster-expired"));
+  }
+
+  @Override
+  public boolean step() {
+    jdbc.sql("delete from roster_upload where expires_at <= ?")
+        .param(OffsetDateTime.now(clock))
+        .update();
+    return false;
+  }
+}

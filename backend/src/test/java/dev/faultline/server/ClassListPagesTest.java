@@ -1,0 +1,279 @@
+package dev.faultline.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.course.AssignmentTable;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMemberTable;
+import dev.faultline.course.MemberAssignment;
+import dev.faultline.visitor.AccountRole;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.http.client.MultipartBodyBuilder;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@Tag("slow")
+class ClassListPagesTest {
+
+  private static final String REGISTRAR = "学号,姓名\n00123,林小禾\n";
+  private static final String AMBIGUOUS = "Name,Email 1,Email 2\n<i>Mira,prof@x.org,mira@x.org\n";
+
+  private static TestServer server;
+
+  private TestCourse course;
+  private Browser teacher;
+  private Browser learner;
+  private CourseMemberTable members;
+  private String page;
+  private String join;
+
+  @BeforeAll
+  static void start() {
+    server = SharedServers.scripted(ScriptedGrader.willing(ScriptedGrader::passed));
+  }
+
+  @BeforeEach
+  void createCourse() {
+    course = TestCourse.create(server);
+    teacher = course.instructor().browser();
+    learner = course.learner().browser();
+    members = server.context().getBean(CourseMemberTable.class);
+    page = "/en/courses/" + course.course().id();
+    join = "/en/join/" + course.course().joinCode();
+  }
+
+  @Test
+  void ambiguousFileIsAppliedOnlyAsPreviewed() {
+    String refused = upload(AMBIGUOUS);
+    String preview = find(refused, "action=\"([^\"]+/class-lists/[^\"]+)");
+    String unseen = applySecondAddress(preview, refused);
+
+    assertThat(refused)
+        .contains("Nothing was imported", "B (Email 1), C (Email 2)")
+        .doesNotContain("<i>Mira");
+    assertThat(unseen).contains("were not applied");
+    assertThat(all()).hasSize(2);
+    assertThat(applySecondAddress(preview, unseen)).contains("1 added");
+    assertThat(all()).map(CourseMember::email).contains("mira@x.org").hasSize(3);
+  }
+
+  @Test
+  void uploadBelongsToItsInstructorAndExpires() {
+    String preview = find(upload(AMBIGUOUS), "(/class-lists/[^\"]+)");
+    TestCourse other = TestCourse.create(server);
+
+    assertThat(teacher.body(page + preview + "?omit")).contains("mira@x.org");
+    assertThat(teacher.get(page + preview + "?sheet=7").getStatus().value()).isEqualTo(400);
+    assertThat(
+            other
+                .instructor()
+                .browser()
+                .get("/en/courses/" + other.course().id() + preview)
+                .getStatus()
+                .value())
+        .isEqualTo(410);
+
+    jdbc().sql("update roster_upload set expires_at = expires_at - interval '1' hour").update();
+
+    assertThat(teacher.get(page + preview).getStatus().value()).isEqualTo(410);
+  }
+
+  @Test
+  void placeholderAddressIsNeverShownOrExported() {
+    upload(REGISTRAR + "00124,李雷\n");
+
+    for (String path :
+        List.of(
+            "/members",
+            "/members/" + listed().id(),
+            "/assignments/" + course.assignment().id(),
+            "/gradebook.csv",
+            "/gradebook.csv?format=canvas")) {
+      assertThat(teacher.body(page + path)).as(path).contains("林小禾").doesNotContain(".invalid");
+    }
+  }
+
+  @Test
+  void entrysRecordsReachTheLearnerOnlyAfterConfirmation() {
+    upload(REGISTRAR);
+    override(listed(), "Oral exam");
+    AssignmentTable assignments = server.context().getBean(AssignmentTable.class);
+    assignments.setExtension(
+        new MemberAssignment(listed().id(), course.assignment().id()),
+        Optional.of(course.assignment().dueAt().plusSeconds(60)));
+
+    learner.post(join, "studentId", " １２３ ");
+
+    assertThat(learner.body(page) + learner.body(join)).doesNotContain("Oral exam", "林小禾");
+
+    teacher.post(
+        page + "/matches",
+        "match",
+        find(teacher.body(page + "/members"), "name=\"match\" value=\"([^\"]+)"));
+
+    assertThat(listed().id()).isEqualTo(course.member().id());
+    assertThat(listed().email()).isEqualTo(course.member().email());
+    assertThat(all()).hasSize(2);
+    assertThat(learner.body(page)).contains("Oral exam");
+    assertThat(assignments.extensions(course.course().id()))
+        .containsOnlyKeys(new MemberAssignment(course.member().id(), course.assignment().id()));
+    assertThat(teacher.body(page + "/audit")).contains("Oral exam", "Matched the learner");
+  }
+
+  @Test
+  void contestedEntryGoesToOneLearner() {
+    upload(REGISTRAR);
+    TestAccounts.TestUser rival = TestAccounts.signedIn(server, "Rob", AccountRole.LEARNER);
+    rival.browser().post(join, "studentId", "00123");
+    learner.post(join, "studentId", "00123");
+    UUID rob = members.withAccount(course.course().id(), rival.account().id()).orElseThrow().id();
+
+    String both =
+        teacher
+            .post(
+                page + "/matches",
+                "match",
+                rob + ":" + listed().id(),
+                "match",
+                course.member().id() + ":" + listed().id())
+            .getResponseBody();
+
+    assertThat(both).contains("Nothing was changed", "claims the same entry");
+    assertThat(listed().isUnclaimed()).isTrue();
+
+    match();
+
+    assertThat(teacher.body(page + "/members")).contains("This number belongs to");
+
+    teacher.post(page + "/matches", "reject", rob.toString());
+
+    assertThat(teacher.body(page + "/members")).doesNotContain("numbers to confirm");
+  }
+
+  @Test
+  void matchThatWouldLoseAnOverrideIsRefused() {
+    upload(REGISTRAR);
+    override(listed(), "Oral exam");
+    override(course.member(), "Was ill");
+
+    assertThat(match()).contains("both have an override");
+    assertThat(teacher.body(page + "/members/" + listed().id())).contains("Oral exam");
+    assertThat(learner.body(page)).contains("Was ill").doesNotContain("Oral exam");
+  }
+
+  @Test
+  void entryOfAPlatformUserIsNotMatched() {
+    upload(REGISTRAR);
+    jdbc()
+        .sql(
+            "insert into lti_member (member, course, subject, has_launched) values (?, ?, 'u7', false)")
+        .params(listed().id(), course.course().id())
+        .update();
+
+    assertThat(match()).contains("user of your learning platform");
+    assertThat(listed().isUnclaimed()).isTrue();
+  }
+
+  @Test
+  void joinLinkNeverGivesAStaffEntry() {
+    TestAccounts.TestUser rob = TestAccounts.signedIn(server, "Rob", AccountRole.LEARNER);
+    members.insert(
+        CourseMember.unclaimed(
+            course.course().id(),
+            CourseMember.CourseRole.ASSISTANT,
+            rob.account().email(),
+            "Tam",
+            CourseMember.RosterIds.NONE));
+
+    assertThat(rob.browser().post(join).getStatus().value()).isEqualTo(409);
+    assertThat(members.withAccount(course.course().id(), rob.account().id())).isEmpty();
+  }
+
+  @Test
+  void newAddressKeepsTheMemberAndTheirGrade() {
+    upload("Student ID,Email\n00123," + course.member().email());
+    override(course.member(), "Was ill");
+
+    assertThat(upload("Student ID,Email\n00123,new@x.org")).contains("0 added");
+    assertThat(teacher.body(page + "/gradebook.csv")).contains("new@x.org,00123,Lea,70.00");
+    assertThat(learner.body(page)).contains("Was ill");
+    assertThat(teacher.body(page + "/audit"))
+        .contains("Changed the email")
+        .doesNotContain("new@x.org");
+  }
+
+  @Test
+  void removedMemberStaysRemoved() {
+    upload("Student ID,Email\n00123," + course.member().email());
+    teacher.post(page + "/members/" + course.member().id() + "/removal");
+
+    assertThat(upload("Student ID,Email\n00123,new@x.org"))
+        .contains("0 added", "has left or was removed");
+    assertThat(listed().status()).isEqualTo(CourseMember.MemberStatus.REMOVED);
+  }
+
+  private String upload(String text) {
+    MultipartBodyBuilder form = new MultipartBodyBuilder();
+    form.part("_csrf", teacher.csrf());
+    form.part("file", text.getBytes(UTF_8)).filename("list.csv");
+    return String.valueOf(
+        teacher
+            .send(teacher.to("POST", page + "/members").bodyValue(form.build()))
+            .getResponseBody());
+  }
+
+  private String applySecondAddress(String preview, String shown) {
+    String digest = find(shown, "name=\"apply\" value=\"(\\w+)");
+    return String.valueOf(
+        teacher
+            .post(preview, "titles", "1", "columnsFor", "1", "EMAIL", "2", "apply", digest)
+            .getResponseBody());
+  }
+
+  private String match() {
+    return String.valueOf(
+        teacher
+            .post(
+                page + "/matches",
+                "member",
+                course.member().id().toString(),
+                "entry",
+                listed().id().toString())
+            .getResponseBody());
+  }
+
+  private void override(CourseMember member, String reason) {
+    teacher.post(
+        page + "/members/" + member.id() + "/overrides/" + course.assignment().id(),
+        "percent",
+        "70",
+        "reason",
+        reason);
+  }
+
+  private List<CourseMember> all() {
+    return members.of(course.course().id());
+  }
+
+  private CourseMember listed() {
+    return all().stream()
+        .filter(it -> it.rosterIds().studentId().equals("00123"))
+        .findAny()
+        .orElseThrow();
+  }
+
+  private static JdbcClient jdbc() {
+    return server.context().getBean(JdbcClient.class);
+  }
+
+  private static String find(String html, String pattern) {
+    return Pattern.compile(pattern).matcher(html).results().findFirst().orElseThrow().group(1);
+  }
+}
