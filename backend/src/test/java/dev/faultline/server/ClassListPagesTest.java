@@ -169,6 +169,28 @@ class ClassListPagesTest {
   }
 
   @Test
+  void entrysExtraTimeJoinsATimerThatIsRunning() {
+    upload(REGISTRAR);
+    AssignmentTable assignments = server.context().getBean(AssignmentTable.class);
+    UUID exam = course.assignment().id();
+    assignments.setExtraMinutes(new MemberAssignment(listed().id(), exam), 30);
+    assignments.start(
+        new MemberAssignment(course.member().id(), exam), course.assignment().opensAt());
+
+    match();
+
+    assertThat(listed().id()).isEqualTo(course.member().id());
+    assertThat(
+            jdbc()
+                .sql(
+                    "select extra_minutes from assignment_timer where member = ? and started_at is not null")
+                .param(course.member().id())
+                .query(Integer.class)
+                .single())
+        .isEqualTo(30);
+  }
+
+  @Test
   void entryOfAPlatformUserIsNotMatched() {
     upload(REGISTRAR);
     jdbc()

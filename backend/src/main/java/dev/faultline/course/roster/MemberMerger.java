@@ -39,6 +39,7 @@ final class MemberMerger {
         .isEmpty()) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "match-platform", entry.name());
     }
+    mergeTimers(entry, member);
     try {
       for (String update : Objects.requireNonNull(jdbc.execute(MemberMerger::updates))) {
         jdbc.update(update, member.id(), entry.id());
@@ -48,6 +49,22 @@ final class MemberMerger {
           HttpStatus.CONFLICT, "match-records", member.name(), entry.name());
     }
     jdbc.update("delete from course_member where id = ?", entry.id());
+  }
+
+  /// One row holds both the start of a timer and its extra time. An entry can have only the latter.
+  private void mergeTimers(CourseMember entry, CourseMember member) {
+    jdbc.update(
+        """
+        update assignment_timer t set extra_minutes = (
+          select max(extra_minutes) from assignment_timer where assignment = t.assignment and member in (t.member, ?))
+        where member = ?
+        """,
+        entry.id(),
+        member.id());
+    jdbc.update(
+        "delete from assignment_timer where member = ? and assignment in (select assignment from assignment_timer where member = ?)",
+        entry.id(),
+        member.id());
   }
 
   private static List<String> updates(Connection connection) throws SQLException {

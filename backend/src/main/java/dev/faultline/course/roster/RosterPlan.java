@@ -30,7 +30,7 @@ record RosterPlan(ParsedRoster roster, List<MemberChange> changes, List<RosterNo
 
     public List<String> oldValues() {
       return member
-          .map(it -> values(it.name(), it.hasEmail() ? it.email() : "", it.rosterIds()))
+          .map(it -> values(it.name(), it.shownEmail(), it.rosterIds()))
           .orElseGet(this::newValues);
     }
 

@@ -118,7 +118,7 @@ final class RosterPlanner {
 
   private void update(CourseMember member, RosterEntry entry) {
     String oldNumber = member.rosterIds().studentId();
-    String oldEmail = member.hasEmail() ? member.email() : "";
+    String oldEmail = member.shownEmail();
     String email = entry.email().isEmpty() ? oldEmail : entry.email();
     CourseMember.RosterIds ids = entry.ids().or(member.rosterIds());
     if (oldNumber.matches("0+" + Pattern.quote(ids.studentId()))) {
