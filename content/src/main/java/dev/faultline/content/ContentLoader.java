@@ -1,6 +1,7 @@
 package dev.faultline.content;
 
 import java.util.List;
+import java.util.Optional;
 
 /// Loads and reloads content: it holds the last valid state of the folders and the problems of
 /// their current state. Used by one thread.
@@ -36,8 +37,8 @@ public final class ContentLoader {
     this.problems = problems;
   }
 
-  /// Reads `folders`. When the instructor's own one is not sound, its problems are kept and the
-  /// built-in lessons are there without it: a class is never left without a site.
+  /// Reads `folders`. If the instructor's folder has errors, the lessons that contain them are left
+  /// out, or the whole folder if that is not enough.
   ///
   /// @throws ContentException when the built-in lessons are not sound
   public static ContentLoader open(ContentFolders folders) throws ContentException {
@@ -49,7 +50,17 @@ public final class ContentLoader {
         throw e;
       }
       CourseCatalogue builtIn = CourseCatalogue.load(folders.builtIn());
-      return new ContentLoader(folders, print, builtIn, e.problems());
+      return new ContentLoader(
+          folders, print, validLessons(folders, e.problems()).orElse(builtIn), e.problems());
+    }
+  }
+
+  private static Optional<CourseCatalogue> validLessons(
+      ContentFolders folders, List<ContentProblem> errors) {
+    try {
+      return Optional.of(new CourseCatalogueReader(folders.all()).readWithout(errors));
+    } catch (ContentException _) {
+      return Optional.empty();
     }
   }
 

@@ -37,6 +37,11 @@ final class CourseCatalogueReader {
   }
 
   CourseCatalogue read() throws ContentException {
+    return readWithout(List.of());
+  }
+
+  /// Treats the lessons that contain one of `errors` as planned, so that no link leads to them.
+  CourseCatalogue readWithout(List<ContentProblem> errors) throws ContentException {
     CourseOutline outline = CourseOutline.EMPTY;
     Glossary glossary = Glossary.EMPTY;
     Map<String, LinkTargets.LessonFolder> folders = new HashMap<>();
@@ -50,7 +55,18 @@ final class CourseCatalogueReader {
       outline = outline.with(read.get());
       glossary = glossary.with(Glossary.read(root, outline, read.get().strict(), problems));
     }
+    folders.replaceAll(
+        (_, it) -> errors.stream().anyMatch(error -> isIn(it, error)) ? planned(it) : it);
     return read(outline, new LinkTargets(folders, glossary, _ -> {}));
+  }
+
+  private static boolean isIn(LinkTargets.LessonFolder lesson, ContentProblem problem) {
+    return problem.folder().equals(lesson.root()) && problem.file().startsWith(lesson.path() + "/");
+  }
+
+  private static LinkTargets.LessonFolder planned(LinkTargets.LessonFolder it) {
+    return new LinkTargets.LessonFolder(
+        it.id(), it.partId(), it.root(), it.path(), false, it.exercises(), it.title(), it.strict());
   }
 
   private CourseCatalogue read(CourseOutline outline, LinkTargets site) throws ContentException {
