@@ -14,6 +14,9 @@ import com.vladsch.flexmark.ast.Paragraph;
 import com.vladsch.flexmark.ast.Reference;
 import com.vladsch.flexmark.ast.ThematicBreak;
 import com.vladsch.flexmark.ext.admonition.AdmonitionBlock;
+import com.vladsch.flexmark.ext.definition.DefinitionItem;
+import com.vladsch.flexmark.ext.definition.DefinitionList;
+import com.vladsch.flexmark.ext.definition.DefinitionTerm;
 import com.vladsch.flexmark.ext.footnotes.FootnoteBlock;
 import com.vladsch.flexmark.ext.gfm.tasklist.TaskListItem;
 import com.vladsch.flexmark.util.ast.Node;
@@ -61,6 +64,9 @@ final class BlockHtmlWriter {
       case Paragraph paragraph -> paragraph(paragraph, out);
       case BulletList list -> element("ul", list, out);
       case OrderedList list -> orderedList(list, out);
+      case DefinitionList list -> element("dl", list, out);
+      case DefinitionTerm term -> element("dt", term, out);
+      case DefinitionItem item -> element("dd", item, out);
       case ListItem item -> listItem(item, out);
       case Heading heading -> heading(heading, out);
       case BlockQuote quote ->
@@ -107,8 +113,7 @@ final class BlockHtmlWriter {
 
   private void alert(Alert alert, Node body, StringBuilder out) {
     String style = alert.kind().directive();
-    String title =
-        MarkdownParser.title(alert.titleIn(surroundings.locale()), lineOf(body), surroundings);
+    String title = inline.title(alert.titleIn(surroundings.locale()), lineOf(body));
     if (alert.fold().isEmpty()) {
       out.append("<aside class=\"").append(style).append("\" role=\"note\">\n");
       out.append("<p class=\"aside-title\">").append(title).append("</p>\n");
@@ -135,9 +140,11 @@ final class BlockHtmlWriter {
       return;
     }
     boolean tight =
-        paragraph.getParent() instanceof ListItem item
-            && item.getParent() instanceof ListBlock list
-            && list.isTight();
+        paragraph.getParent() instanceof DefinitionTerm
+            || (paragraph.getParent() instanceof ListItem item
+                && item.getParent() instanceof ListBlock list
+                && !(list instanceof DefinitionList)
+                && list.isTight());
     out.append(tight ? "" : "<p>");
     if (paragraph.getParent() instanceof TaskListItem task && paragraph.getPrevious() == null) {
       out.append("<label><input type=\"checkbox\" disabled=\"disabled\"");
@@ -171,11 +178,26 @@ final class BlockHtmlWriter {
   }
 
   private void fencedCode(FencedCodeBlock code, StringBuilder out) {
-    String language = code.getInfo().unescape().strip().split("\\s", 2)[0].toLowerCase(Locale.ROOT);
+    String language = CodeBlockText.language(code);
     if (UNDRAWN.contains(language)) {
       surroundings.warning(lineOf(code), "unsupported.diagram", language);
     }
-    code(language, CodeBlockText.of(code), out);
+    String text = CodeBlockText.of(code);
+    UnsupportedSyntax.INCLUDE
+        .matcher(text)
+        .results()
+        .findFirst()
+        .ifPresent(it ->
+            surroundings.warning(
+                new LineNumberIndex(text, lineOf(code) + 1).of(it.start()),
+                "unsupported.template",
+                MarkdownMistake.quoted(it.group())));
+    CodeBlockText.title(code)
+        .ifPresent(title ->
+            out.append("<p class=\"code-title\">")
+                .append(HtmlEscaper.text(title))
+                .append("</p>\n"));
+    code(language, text, out);
   }
 
   /// The browser draws blocks in the languages `math` and `mermaid`.

@@ -6,8 +6,14 @@ import com.vladsch.flexmark.ast.ListItem;
 import com.vladsch.flexmark.util.ast.Block;
 import com.vladsch.flexmark.util.sequence.BasedSequence;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
-/// The text of a block of code.
+/// The text, language and title of a block of code.
 ///
 /// Where a list is indented by tabs, its code begins within one. The library leaves the rest of
 /// that tab as blanks before each line, which nobody typed; here a tab goes as a whole.
@@ -18,7 +24,31 @@ final class CodeBlockText {
 
   private static final int INDENT = 4;
 
+  /// As in `java`, `java{1}`, `rust,ignore`, `js:a.js` and `{ .yaml .copy }`.
+  private static final Pattern LANGUAGE = Pattern.compile("(?:\\{ *+\\.?)?([^\\s,:{}\\[=]++)(?!=)");
+
+  /// As in `title="a.js"`, `js [a.js]` and `js:a.js`.
+  private static final Pattern TITLE =
+      Pattern.compile(
+          "\\b(?:title|filename)=(?:\"([^\"]++)\"|'([^']++)'|([^\\s\"'{},]++))"
+              + "|\\s\\[([^\\[\\]]++)]|^\\w++:(?!title=)(?=\\S*\\.)([^\\s{]++)");
+
   private CodeBlockText() {}
+
+  /// In lower case; empty if the block names none.
+  static String language(FencedCodeBlock code) {
+    Matcher language = LANGUAGE.matcher(code.getInfo().unescape().strip());
+    return language.lookingAt() ? language.group(1).toLowerCase(Locale.ROOT) : "";
+  }
+
+  static Optional<String> title(FencedCodeBlock code) {
+    return TITLE
+        .matcher(code.getInfo().unescape())
+        .results()
+        .flatMap(it -> IntStream.rangeClosed(1, it.groupCount()).mapToObj(it::group))
+        .filter(Objects::nonNull)
+        .findFirst();
+  }
 
   static String of(Block code) {
     List<BasedSequence> lines = code.getContentLines();

@@ -85,6 +85,11 @@ public final class HtmlSanitiser {
 
   private HtmlSanitiser() {}
 
+  /// Whether a lesson renders the tag `name` rather than showing it as text.
+  public static boolean isAuthorElement(String name) {
+    return AUTHOR_ELEMENTS.contains(RawHtmlWriter.RENAMED.getOrDefault(name, name));
+  }
+
   /// `html` without anything that could do harm.
   public static String clean(String html) {
     String clean = BRACE_GUARD.matcher(POLICY.sanitize(html)).replaceAll("{");

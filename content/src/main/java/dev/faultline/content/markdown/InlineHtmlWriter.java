@@ -17,6 +17,8 @@ import com.vladsch.flexmark.ast.SoftLineBreak;
 import com.vladsch.flexmark.ast.StrongEmphasis;
 import com.vladsch.flexmark.ast.Text;
 import com.vladsch.flexmark.ext.footnotes.Footnote;
+import com.vladsch.flexmark.ext.footnotes.FootnoteBlock;
+import com.vladsch.flexmark.util.ast.Document;
 import com.vladsch.flexmark.util.ast.Node;
 import com.vladsch.flexmark.util.sequence.BasedSequence;
 import dev.faultline.content.markdown.InlineSyntaxParser.Embed;
@@ -32,6 +34,11 @@ final class InlineHtmlWriter {
   private final MarkdownContext surroundings;
   private final LineNumberIndex lines;
   private final FootnoteNumbering footnotes;
+  private final HeadingIndex headings;
+
+  /// Holds the footnotes and link definitions.
+  private final Document document;
+
   private final LinkWriter links;
   private final ImageWriter images;
   private final RawHtmlWriter rawHtml;
@@ -43,7 +50,10 @@ final class InlineHtmlWriter {
       MarkdownContext surroundings,
       LineNumberIndex lines,
       FootnoteNumbering footnotes,
-      HeadingIndex headings) {
+      HeadingIndex headings,
+      Document document) {
+    this.headings = headings;
+    this.document = document;
     this.surroundings = surroundings;
     this.lines = lines;
     this.footnotes = footnotes;
@@ -54,6 +64,23 @@ final class InlineHtmlWriter {
 
   RawHtmlWriter rawHtml() {
     return rawHtml;
+  }
+
+  /// The HTML of a callout's title, which can use the text's footnotes and link definitions.
+  String title(String text, int line) {
+    StringBuilder out = new StringBuilder();
+    MarkdownParser.title(text)
+        .ifPresentOrElse(
+            title ->
+                new InlineHtmlWriter(
+                        surroundings,
+                        new LineNumberIndex(text, line),
+                        footnotes,
+                        headings,
+                        document)
+                    .run(title, out),
+            () -> HtmlEscaper.text(text, out));
+    return out.toString();
   }
 
   /// Writes a run of text: a paragraph, a heading or a table's cell.
@@ -159,7 +186,7 @@ final class InlineHtmlWriter {
   }
 
   private void reference(RefNode link, StringBuilder out) {
-    Reference definition = link.getReferenceNode(link.getDocument());
+    Reference definition = link.getReferenceNode(document);
     if (definition != null && link instanceof ImageRef) {
       image(definition.getUrl(), definition.getTitle(), link, out);
     } else if (definition != null) {
@@ -200,8 +227,9 @@ final class InlineHtmlWriter {
   }
 
   private void footnote(Footnote note, StringBuilder out) {
-    if (surroundings.isWhole() && note.getFootnoteBlock() != null) {
-      footnotes.mark(note.getFootnoteBlock(), out);
+    FootnoteBlock definition = note.getReferenceNode(document);
+    if (surroundings.isWhole() && definition != null) {
+      footnotes.mark(definition, out);
       return;
     }
     String key = surroundings.isWhole() ? "footnote.undefined" : "footnote.misplaced";

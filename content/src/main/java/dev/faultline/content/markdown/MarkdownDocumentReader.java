@@ -23,6 +23,7 @@ final class MarkdownDocumentReader {
   private final FootnoteNumbering footnotes = new FootnoteNumbering();
   private final Document document;
   private final HeadingIndex headings;
+  private final InlineHtmlWriter inline;
   private final BlockHtmlWriter blocks;
 
   private final List<MarkdownBlock> pieces = new ArrayList<>();
@@ -41,7 +42,7 @@ final class MarkdownDocumentReader {
     this.lines = lines;
     this.surroundings = surroundings;
     this.headings = new HeadingIndex(document, lines, surroundings);
-    InlineHtmlWriter inline = new InlineHtmlWriter(surroundings, lines, footnotes, headings);
+    this.inline = new InlineHtmlWriter(surroundings, lines, footnotes, headings, document);
     this.blocks = new BlockHtmlWriter(surroundings, lines, inline, headings);
   }
 
@@ -140,9 +141,7 @@ final class MarkdownDocumentReader {
     if (!title.isEmpty()) {
       // A title may stand in quotation marks, as a figure's caption does.
       String plain = QUOTED.matcher(title).replaceFirst("$1");
-      html.append("<p class=\"aside-title\">")
-          .append(MarkdownParser.inline(plain, line, surroundings))
-          .append("</p>\n");
+      html.append("<p class=\"aside-title\">").append(title(plain, line)).append("</p>\n");
     }
   }
 
@@ -151,8 +150,15 @@ final class MarkdownDocumentReader {
     String label =
         title.isEmpty() ? surroundings.answerLabel() : QUOTED.matcher(title).replaceFirst("$1");
     html.append("<details class=\"answer\">\n<summary>")
-        .append(MarkdownParser.inline(label, line, surroundings))
+        .append(title(label, line))
         .append("</summary>\n");
+  }
+
+  /// The titles of built-in lessons are also linted.
+  private String title(String text, int line) {
+    return surroundings.isStrict()
+        ? MarkdownParser.inline(text, line, surroundings)
+        : inline.title(text, line);
   }
 
   private void closeAnswer() {

@@ -2,11 +2,13 @@ package dev.faultline.content.markdown;
 
 import com.vladsch.flexmark.ast.Paragraph;
 import com.vladsch.flexmark.ext.admonition.AdmonitionExtension;
+import com.vladsch.flexmark.ext.definition.DefinitionExtension;
 import com.vladsch.flexmark.ext.footnotes.FootnoteExtension;
 import com.vladsch.flexmark.ext.gfm.tasklist.TaskListExtension;
 import com.vladsch.flexmark.parser.Parser;
 import com.vladsch.flexmark.parser.core.ReferencePreProcessorFactory;
 import com.vladsch.flexmark.util.ast.Document;
+import com.vladsch.flexmark.util.ast.Node;
 import com.vladsch.flexmark.util.data.MutableDataSet;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +35,13 @@ public final class MarkdownParser {
             .set(AdmonitionExtension.ALLOW_LAZY_CONTINUATION, false)
             // We do not use its icons. The default loads them from the class path for every parse.
             .set(AdmonitionExtension.TYPE_SVG_MAP, Map.of())
+            .set(DefinitionExtension.TILDE_MARKER, false)
             .set(
                 Parser.EXTENSIONS,
                 List.of(
                     FootnoteExtension.create(),
                     AdmonitionExtension.create(),
+                    DefinitionExtension.create(),
                     TaskListExtension.create()));
     return Parser.builder(options)
         .customInlineParserFactory(LinkDestinationParser.INLINE_PARSER)
@@ -87,15 +91,13 @@ public final class MarkdownParser {
     return HtmlSanitiser.clean(paragraph(document, line, surroundings));
   }
 
-  /// The HTML of an alert's title. A title that looks like a block, such as `1. Setup`, is text.
-  static String title(String text, int line, MarkdownContext surroundings) {
-    if (text.chars().allMatch(Character::isLetter)) {
-      return text;
-    }
-    Document document = PARSER.parse(text);
-    return isOneParagraph(document)
-        ? paragraph(document, line, surroundings)
-        : HtmlEscaper.text(text);
+  /// Parses a callout's title; empty if it is one word, or looks like a block, such as `1. Setup`.
+  static Optional<Node> title(String text) {
+    return text.chars().allMatch(Character::isLetter)
+        ? Optional.empty()
+        : Optional.of(PARSER.parse(text))
+            .filter(MarkdownParser::isOneParagraph)
+            .map(Node::getFirstChild);
   }
 
   /// The library's regular expressions and our writers are recursive, so thousands of levels of
@@ -125,7 +127,7 @@ public final class MarkdownParser {
     LineNumberIndex lines = linesOf(document, line);
     HeadingIndex headings = new HeadingIndex(document, lines, surroundings);
     StringBuilder out = new StringBuilder();
-    new InlineHtmlWriter(surroundings, lines, new FootnoteNumbering(), headings)
+    new InlineHtmlWriter(surroundings, lines, new FootnoteNumbering(), headings, document)
         .run(document.getFirstChild(), out);
     return out.toString();
   }

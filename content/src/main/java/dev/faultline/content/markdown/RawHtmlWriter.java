@@ -27,7 +27,7 @@ final class RawHtmlWriter {
               + "|<abbr title=\"[^\"<>&]*\">");
 
   /// Elements of old editors, and the elements that replace them.
-  private static final Map<String, String> RENAMED =
+  static final Map<String, String> RENAMED =
       Map.of("h1", "h2", "center", "div", "font", "span", "tt", "code", "strike", "s");
 
   /// Attributes that are dropped without a warning, because a reader does not miss them.

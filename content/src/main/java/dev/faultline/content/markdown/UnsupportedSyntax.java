@@ -10,6 +10,11 @@ import java.util.regex.Pattern;
 /// @param key the message, which says what to write instead
 record UnsupportedSyntax(String key, Pattern pattern) {
 
+  /// An include of mdBook or MkDocs, which those tools also run inside a code block.
+  static final Pattern INCLUDE =
+      Pattern.compile(
+          "(?m)(?<!\\\\)\\{\\{ *+#(?:rustdoc_)?include [^{}]*+}}|^ *+-++8<-++ ++[\"'].*");
+
   private static final List<UnsupportedSyntax> ALL =
       List.of(
           of("wikilink", "\\[\\[(?!(?i:_?toc_?)]])(?=[^\\[\\]]*\\p{L})[^\\[\\]]++]]"),

@@ -51,6 +51,17 @@ class ExtendedSyntaxTest {
           [Slides](week 1.pdf) → <a href="/files/week%201.pdf">Slides</a>
           ![A ring](missing.png) → <p>A ring</p>
           x![missing-01](C:\\a\\missing-01.png) → <p>x</p>
+          ```yaml title="a<b.yaml"¶a¶``` → <p class="code-title">a&lt;b.yaml</p><pre tabindex="0"><code class="language-yaml">
+          ```js{1} [a.js]¶a¶``` → a.js</p><pre tabindex="0"><code class="language-js">
+          ``` { .sh .copy title='run' }¶a¶``` → run</p><pre tabindex="0"><code class="language-sh">
+          ```java{1}¶int x;¶``` → <code class="language-java"><span
+          ```rust,ignore¶a¶``` → <code class="language-rust">
+          !!! note "Drift[^d]"¶¶    a¶¶[^d]: Measured. → Drift<sup class="footnote-ref" id="fnref-1"><a href="#fn-1">1</a></sup>
+          :::tip [A][r]¶:::¶¶[r]: https://a.org → <p class="aside-title"><a href="https://a.org">A</a></p>
+          :::note 1. Setup¶::: → <p class="aside-title">1. Setup</p>
+          `TTL`¶: Time *to* live → <dl><dt><code>TTL</code></dt><dd><p>Time <em>to</em> live</p></dd></dl>
+          A¶¶:   b¶¶    c¶¶D¶: e → <dt>A</dt><dd><p>b</p><p>c</p></dd><dt>D</dt>
+          - A¶  : b → <dt>A</dt><dd><p>b</p></dd>
           > ## Quoted → <blockquote><h2 id="quoted">Quoted</h2></blockquote>
           """)
   void isRendered(String markdown, String expected) {
@@ -127,6 +138,16 @@ class ExtendedSyntaxTest {
   void commentIsNeverPublished(String markdown) {
     assertThat(MarkdownParser.read(markdown, 1, new LenientContext()).toString())
         .doesNotContain("secret");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{{#include A.java}}", "--8<-- \"A.java\""})
+  void includeInCodeIsReported(String include) {
+    LenientContext context = new LenientContext();
+
+    context.render("```\na\n" + include + "\n```");
+
+    assertThat(context.warnings).containsExactly("3: unsupported.template");
   }
 
   @Test
