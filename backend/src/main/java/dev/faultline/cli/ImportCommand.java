@@ -2,22 +2,17 @@ package dev.faultline.cli;
 
 import dev.faultline.cli.scaffold.ShellQuoting;
 import dev.faultline.content.Language;
-import dev.faultline.importer.ImportException;
-import dev.faultline.importer.ImportMessage;
-import dev.faultline.importer.ImportNotice;
 import dev.faultline.importer.ImportOptions;
-import dev.faultline.importer.ImportReport;
 import dev.faultline.importer.NotesImporter;
+import dev.faultline.importer.report.ImportException;
+import dev.faultline.importer.report.ImportMessage;
+import dev.faultline.importer.report.ImportReport;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /// `import`: converts existing Markdown notes into lessons and lists what needs attention.
 final class ImportCommand {
@@ -79,7 +74,7 @@ final class ImportCommand {
     if (!report.notices().isEmpty()) {
       out.println();
       out.println(ImportMessage.of("cli.attention").text(language));
-      grouped(report.notices()).forEach(group -> out.println(line(group, language)));
+      report.noticeLines(language).forEach(out::println);
     }
     out.println();
     out.println(
@@ -92,31 +87,5 @@ final class ImportCommand {
                 ShellQuoting.of(content),
                 "/" + language.code() + "/lessons/" + report.lessons().getFirst().id())
             .text(language));
-  }
-
-  /// Notices with the same message about the same file are printed as one.
-  private static Collection<List<ImportNotice>> grouped(List<ImportNotice> notices) {
-    return notices.stream()
-        .collect(
-            Collectors.groupingBy(
-                notice -> Map.entry(notice.file(), notice.message()),
-                LinkedHashMap::new,
-                Collectors.toList()))
-        .values();
-  }
-
-  private static String line(List<ImportNotice> group, Language language) {
-    ImportNotice first = group.getFirst();
-    String others =
-        group.stream()
-            .skip(1)
-            .map(it -> String.valueOf(it.line()))
-            .collect(Collectors.joining(", "));
-    return "%s:%d: %s%s"
-        .formatted(
-            first.file(),
-            first.line(),
-            first.message().text(language),
-            others.isEmpty() ? "" : ImportMessage.of("cli.also", others).text(language));
   }
 }

@@ -8,33 +8,44 @@ import dev.faultline.content.ContentFolders;
 import dev.faultline.content.ContentProblem;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Language;
+import dev.faultline.importer.report.ImportException;
+import dev.faultline.importer.report.ImportMessage;
+import dev.faultline.importer.report.ImportNotice;
+import dev.faultline.importer.report.ImportReport;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
 /// Adds imported parts to a content folder. They are written to a hidden folder first and loaded
 /// from there, so that the author sees the problems that `check` would report, at their source.
+/// Errors are repaired there, so the result can always be served.
 final class ImportWriter {
   static final String OUTLINE = "outline.yaml";
   static final String ASSETS = "assets";
   private static final String LESSONS = "lessons";
   private static final String EMPTY_OUTLINE = "parts:\n";
   private static final long MAX_ASSET_BYTES = 2L << 30;
+  private static final int MAX_REPAIR_ROUNDS = 16;
 
   private final Path builtIn;
   private final Path content;
+  private final long maxLessonBytes;
   private final OutlineYamlEditor builtInOutline;
   private final Optional<String> existingText;
   private final OutlineYamlEditor outline;
@@ -45,9 +56,11 @@ final class ImportWriter {
   private int assetCount;
   private long assetBytes;
 
-  ImportWriter(Path builtIn, Path content) throws IOException, ScaffoldException, ImportException {
+  ImportWriter(Path builtIn, Path content, long maxLessonBytes)
+      throws IOException, ScaffoldException, ImportException {
     this.builtIn = builtIn;
     this.content = content;
+    this.maxLessonBytes = maxLessonBytes;
     if (ContentFolders.isSame(builtIn, content)) {
       throw new ImportException("content.built-in", content);
     } else if (Files.exists(content) && !Files.isDirectory(content)) {
@@ -95,9 +108,9 @@ final class ImportWriter {
       Files.writeString(
           staging.resolve(OUTLINE), OutlineYamlEditor.read(EMPTY_OUTLINE).withParts(entries));
       for (Map.Entry<String, ImportedPart> part : folders.entrySet()) {
-        stage(staging, part.getKey(), part.getValue());
+        stage(staging, part.getKey(), part.getValue(), notices);
       }
-      List<ContentProblem> problems = check(staging);
+      List<ContentProblem> problems = checkAndRepair(staging, notices);
       publish(staging, folders.keySet(), newOutline);
       return report(notices, problems);
     } finally {
@@ -112,15 +125,14 @@ final class ImportWriter {
         : new OutlineYamlEditor.Title(id, "", title);
   }
 
-  private void stage(Path staging, String partFolder, ImportedPart part)
+  private void stage(Path staging, String partFolder, ImportedPart part, List<ImportNotice> notices)
       throws IOException, ImportException {
     int number = 1;
     for (ImportedLesson lesson : part.lessons()) {
       String folder = "%s/%02d-%s".formatted(partFolder, number++, lesson.id());
       String file = folder + "/lesson." + lesson.language().code() + ".md";
       Files.createDirectories(staging.resolve(folder));
-      Files.writeString(staging.resolve(file), lesson.text());
-      written.put(file, lesson);
+      writeText(staging, file, fits(lesson) ? lesson : omit(lesson, notices));
       for (LinkTarget.Asset asset : lesson.assets()) {
         Path copy =
             Files.createDirectories(staging.resolve(folder).resolve(ASSETS)).resolve(asset.name());
@@ -133,6 +145,50 @@ final class ImportWriter {
           }
           assetCount++;
         }
+      }
+    }
+  }
+
+  private void writeText(Path staging, String file, ImportedLesson lesson) throws IOException {
+    Files.writeString(staging.resolve(file), lesson.text());
+    written.put(file, lesson);
+  }
+
+  private boolean fits(ImportedLesson lesson) {
+    return lesson.text().getBytes(StandardCharsets.UTF_8).length <= maxLessonBytes;
+  }
+
+  private ImportedLesson omit(ImportedLesson lesson, List<ImportNotice> notices) {
+    notices.add(
+        new ImportNotice(
+            lesson.sourceFile(),
+            lesson.sourceLine(1),
+            ImportMessage.of("lesson.omitted", maxLessonBytes >> 10)));
+    return LessonRepair.placeholder(lesson);
+  }
+
+  /// Returns the problems that remain.
+  private List<ContentProblem> checkAndRepair(Path staging, List<ImportNotice> notices)
+      throws IOException {
+    Language language = mainLanguage(written.values());
+    Map<String, Integer> attempts = new HashMap<>();
+    for (int round = 0; ; round++) {
+      List<ContentProblem> problems = check(staging);
+      Map<String, List<ContentProblem>> errors =
+          problems.stream()
+              .filter(it -> !it.isWarning() && written.containsKey(it.file()))
+              .collect(Collectors.groupingBy(ContentProblem::file));
+      if (errors.isEmpty() || round == MAX_REPAIR_ROUNDS) {
+        return problems;
+      }
+      for (Map.Entry<String, List<ContentProblem>> file : errors.entrySet()) {
+        file.getValue().forEach(error -> notices.add(notice("check.repaired", error, language)));
+        int attempt = attempts.merge(file.getKey(), 1, Integer::sum) - 1;
+        ImportedLesson lesson =
+            LessonRepair.repaired(
+                Objects.requireNonNull(written.get(file.getKey())), file.getValue(), attempt);
+        boolean isKept = attempt <= LessonRepair.MAX_LINE_ATTEMPTS && fits(lesson);
+        writeText(staging, file.getKey(), isKept ? lesson : omit(lesson, notices));
       }
     }
   }
@@ -181,17 +237,21 @@ final class ImportWriter {
         language,
         lessons,
         assetCount,
-        Stream.concat(notices.stream(), problems.stream().map(it -> notice(it, language)))
+        Stream.concat(
+                notices.stream(),
+                problems.stream()
+                    .map(it ->
+                        notice(it.isWarning() ? "check.warning" : "check.error", it, language)))
             .distinct()
             .sorted(Comparator.comparing(ImportNotice::file).thenComparingInt(ImportNotice::line))
             .toList(),
         (int) problems.stream().filter(problem -> !problem.isWarning()).count());
   }
 
-  private ImportNotice notice(ContentProblem problem, Language language) {
+  private ImportNotice notice(String key, ContentProblem problem, Language language) {
     ImportMessage message =
         ImportMessage.of(
-            problem.isWarning() ? "check.warning" : "check.error",
+            key,
             problem.what(language),
             problem.fix(language),
             problem.file() + ":" + problem.line());

@@ -2,6 +2,8 @@ package dev.faultline.importer;
 
 import dev.faultline.cli.scaffold.YamlQuoting;
 import dev.faultline.content.Language;
+import dev.faultline.importer.source.NoteFile;
+import dev.faultline.importer.source.NoteText;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -27,12 +29,19 @@ record ImportedLesson(
     List<Line> lines,
     List<LinkTarget.Asset> assets) {
   ImportedLesson {
+    part = oneLine(part);
+    outlineTitle = oneLine(outlineTitle);
     lines = List.copyOf(lines);
     assets = List.copyOf(assets);
   }
 
   /// @param source the index of the note's line that it comes from
-  record Line(String text, int source) {}
+  record Line(String text, int source) {
+
+    Line with(String newText) {
+      return new Line(newText, source);
+    }
+  }
 
   /// Assembles the front matter, the lines of the section and the definitions that they use.
   static ImportedLesson of(DraftLesson draft, RewrittenNote note, Language language) {
@@ -45,6 +54,7 @@ record ImportedLesson(
             .toList();
     Map<Integer, String> headings = headings(draft, note.lines());
     List<Line> lines = frontMatter(draft);
+    int bodyStart = lines.size();
     for (List<Integer> block : concat(own, note.definitions().usedBy(own))) {
       lines.add(new Line("", section.from()));
       int start = lines.size();
@@ -52,20 +62,36 @@ record ImportedLesson(
           .map(line -> new Line(headings.getOrDefault(line, note.lines().get(line)), line))
           .dropWhile(line -> line.text.isBlank())
           .forEach(lines::add);
+      if (!block.equals(own)) {
+        unindent(lines.subList(start, lines.size()));
+      }
       while (lines.size() >= start && lines.getLast().text.isBlank()) {
         lines.removeLast();
       }
     }
     List<LinkTarget.Asset> assets =
         lines.stream()
-            .filter(line -> line.text.contains(ImportWriter.ASSETS))
-            .flatMap(line -> note.assetsByLine().getOrDefault(line.source, List.of()).stream())
+            .skip(bodyStart)
+            .map(Line::source)
+            .distinct()
+            .flatMap(line -> note.assetsByLine().getOrDefault(line, List.of()).stream())
             .toList();
+    lines.replaceAll(line -> new Line(line.text, draft.note().sourceLine(line.source)));
     NoteFile file = draft.note().file();
-    boolean isListed = !file.label().isEmpty() && section.part().equals(file.part());
+    boolean isListed =
+        !file.label().isEmpty() && section.part().equals(file.part()) && section.from() == 0;
     String title = isListed ? file.label() : section.title();
     return new ImportedLesson(
         draft.id(), section.part(), title, language, draft.note().name(), lines, assets);
+  }
+
+  ImportedLesson withLines(List<Line> newLines) {
+    return new ImportedLesson(id, part, outlineTitle, language, sourceFile, newLines, assets);
+  }
+
+  /// The index of the first line after the front matter.
+  int bodyStart() {
+    return lines.stream().skip(1).map(Line::text).toList().indexOf("---") + 2;
   }
 
   String text() {
@@ -77,6 +103,37 @@ record ImportedLesson(
     return lines.get(Math.clamp(line - 1, 0, lines.size() - 1)).source + 1;
   }
 
+  /// Removes the margin that a definition had in a list or a callout, where it would now be code.
+  private static void unindent(List<Line> definition) {
+    if (definition.isEmpty() || definition.getFirst().text.startsWith("[")) {
+      return;
+    }
+    List<Line> rest = definition.subList(1, definition.size());
+    int margin =
+        rest.stream()
+            .map(Line::text)
+            .filter(text -> !withoutMargin(text).isEmpty())
+            .mapToInt(text -> text.length() - withoutMargin(text).length())
+            .min()
+            .orElse(0);
+    for (int i = 0; i < definition.size(); i++) {
+      Line line = definition.get(i);
+      String bare = withoutMargin(line.text);
+      definition.set(
+          i, line.with(i == 0 || bare.isEmpty() ? bare : "    " + line.text.substring(margin)));
+    }
+  }
+
+  private static String withoutMargin(String line) {
+    return line.replaceFirst("^[ \\t>]+", "");
+  }
+
+  /// A title can come from a file name or an escape, and so contain what no content file may.
+  private static String oneLine(String title) {
+    String line = title.replaceAll("[\\p{Cc}\\p{Co}\\p{Cs}\\p{Cn}\\p{Zl}\\p{Zp}]", " ").strip();
+    return line.isEmpty() ? "?" : line.replaceFirst("^(.{200}).+", "$1…");
+  }
+
   private static List<List<Integer>> concat(List<Integer> first, List<List<Integer>> rest) {
     return Stream.concat(Stream.of(first), rest.stream()).toList();
   }
@@ -85,7 +142,7 @@ record ImportedLesson(
   private static List<Line> frontMatter(DraftLesson draft) {
     NoteText text = draft.note().text();
     List<String> lines = new ArrayList<>(List.of("---"));
-    lines.add("title: " + YamlQuoting.of(draft.section().title()));
+    lines.add("title: " + YamlQuoting.of(oneLine(draft.section().title())));
     if (draft.section().from() == 0) {
       if (!text.summary().isEmpty()) {
         lines.add("summary: " + YamlQuoting.of(text.summary()));

@@ -1,5 +1,7 @@
 package dev.faultline.importer;
 
+import static dev.faultline.importer.markup.NoteBuffer.comment;
+
 import com.vladsch.flexmark.ast.Image;
 import com.vladsch.flexmark.ast.ImageRef;
 import com.vladsch.flexmark.ast.InlineLinkNode;
@@ -8,6 +10,7 @@ import com.vladsch.flexmark.ast.RefNode;
 import com.vladsch.flexmark.ast.Reference;
 import com.vladsch.flexmark.util.ast.Node;
 import com.vladsch.flexmark.util.sequence.BasedSequence;
+import dev.faultline.importer.markup.NoteSyntax;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,6 +64,7 @@ final class LinkRewriter {
     for (MatchResult tag : HTML_LINK.matcher(syntax.prose()).results().toList()) {
       rewriteTag(tag);
     }
+    note.hideBlockIds(edits);
     return new RewrittenNote(edits.lines(), assetsByLine, definitions);
   }
 
@@ -157,11 +161,6 @@ final class LinkRewriter {
 
   private void commentOut(int start, int end) {
     edits.replace(start, end, comment(syntax.text().substring(start, end)));
-  }
-
-  private static String comment(String source) {
-    String harmless = source.replaceAll("-(?=-)", "- ").replaceAll("\\\\?\\|", " ");
-    return "<!-- not imported: " + harmless + " -->";
   }
 
   private static boolean isImage(LinkTarget target) {

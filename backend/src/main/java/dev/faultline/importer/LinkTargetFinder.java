@@ -1,9 +1,9 @@
 package dev.faultline.importer;
 
-import com.vladsch.flexmark.util.sequence.Escaping;
+import dev.faultline.importer.source.NoteFile;
+import dev.faultline.importer.source.SourceFolder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,14 +19,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.springframework.util.StringUtils;
 
 /// Finds what links point to, among the imported lessons and the files of the source folder.
 final class LinkTargetFinder {
-  /// The most that a lesson can serve as one file.
-  private static final int MAX_ASSET_BYTES = 100 << 20;
+  /// Keeps the path of a copy within the limit of a course.
+  private static final int MAX_NAME_BYTES = 110;
 
   private static final Pattern EXTERNAL =
       Pattern.compile("(?i)(?:https?://|mailto:|lesson:|exercise:|term:).*");
@@ -34,19 +36,29 @@ final class LinkTargetFinder {
       Pattern.compile("data:image/(png|jpeg|gif|webp|svg)(?:\\+xml)?;base64,(.*)");
 
   private final SourceFolder folder;
-  private final Path siteRoot;
+  private final ToLongFunction<String> maxBytes;
+
+  /// The notes by the address that their front matter gives them, from the root of their site.
+  private final Map<String, Path> notesByAddress = new HashMap<>();
+
   private final Map<Path, NavigableMap<Integer, DraftLesson>> lessonsByFile = new HashMap<>();
   private final Map<Path, LinkTarget.Asset> assets = new HashMap<>();
   private final Set<String> assetNames = new HashSet<>();
 
-  /// @param siteRoot where a path that begins with `/` starts
-  LinkTargetFinder(SourceFolder folder, Path siteRoot, List<DraftLesson> lessons) {
+  /// @param maxBytes the size limit of a file, by its name
+  LinkTargetFinder(
+      SourceFolder folder, ToLongFunction<String> maxBytes, List<DraftLesson> lessons) {
     this.folder = folder;
-    this.siteRoot = siteRoot;
+    this.maxBytes = maxBytes;
     for (DraftLesson lesson : lessons) {
       lessonsByFile
           .computeIfAbsent(lesson.note().file().path(), _ -> new TreeMap<>())
           .put(lesson.section().from(), lesson);
+      NoteFile file = lesson.note().file();
+      for (String key : List.of("permalink", "slug", "id")) {
+        String value = lesson.note().text().fields().getOrDefault(key, "");
+        notesByAddress.putIfAbsent(address(file, value), file.path());
+      }
     }
   }
 
@@ -71,7 +83,8 @@ final class LinkTargetFinder {
       return embedded(data.group(1), data.group(2));
     }
     // A wiki link may list several headings, of which the last one is the target.
-    String fragment = link.text.contains("#") ? decode(link.text.replaceFirst(".*#", "")) : "";
+    String fragment =
+        link.text.contains("#") ? SourceFolder.decode(link.text.replaceFirst(".*#", "")) : "";
     String path = link.text.replaceFirst(link.isWikiLink ? "#.*" : "[#?].*", "").strip();
     Optional<Path> file = path.isEmpty() ? Optional.of(link.note.file().path()) : file(link, path);
     if (file.isEmpty()) {
@@ -94,20 +107,16 @@ final class LinkTargetFinder {
 
   private Optional<Path> file(Destination link, String written) throws IOException {
     Path base = link.note.file().path().resolveSibling("").normalize();
-    List<String> paths = spellings(written);
-    for (String path : paths) {
-      String relative = path.replaceFirst("^/+", "");
-      Optional<Path> exact =
-          Stream.of(
-                  folder.resolve(base, path),
-                  folder.resolve(siteRoot, relative),
-                  folder.resolve(folder.root(), relative))
-              .flatMap(Optional::stream)
-              .filter(Files::isRegularFile)
-              .findFirst();
-      if (exact.isPresent()) {
-        return exact;
-      }
+    List<String> paths = SourceFolder.spellings(written);
+    Optional<Path> exact = exact(link.note.file(), written);
+    // An address may begin with the site's base path, such as /docs.
+    if (exact.isEmpty()
+        && written.matches("/[^/]+/.+")
+        && link.note.file().placement() != NoteFile.Placement.BY_FOLDER) {
+      exact = exact(link.note.file(), written.substring(written.indexOf('/', 1)));
+    }
+    if (exact.isPresent()) {
+      return exact;
     }
     for (String path : paths) {
       List<Path> named = folder.named(base, path);
@@ -122,27 +131,26 @@ final class LinkTargetFinder {
     return Optional.empty();
   }
 
-  /// The paths that `written` may stand for, the most literal first.
-  private static List<String> spellings(String written) {
-    return Stream.of(written, decode(Escaping.unescapeString(written)))
-        .map(path -> path.replace('\\', '/').replaceFirst("^file:(//)?", ""))
-        .distinct()
+  private Optional<Path> exact(NoteFile from, String written) {
+    List<Path> roots =
+        Stream.concat(from.site().roots().stream(), Stream.of(folder.root())).toList();
+    return SourceFolder.spellings(written).stream()
         .flatMap(path ->
-            Stream.of(
-                path,
-                path.replaceFirst("(/|\\.html)?$", ".md"),
-                path.replaceFirst("/?$", "/README.md"),
-                path.replaceFirst("/?$", "/index.md")))
-        .toList();
+            Stream.concat(
+                folder.resolve(from.path().resolveSibling(""), path).stream(),
+                roots.stream()
+                    .flatMap(root -> folder.resolve(root, path.replaceFirst("^/+", "")).stream())))
+        .filter(Files::isRegularFile)
+        .findFirst()
+        .or(() -> Optional.ofNullable(notesByAddress.get(address(from, written))));
   }
 
-  private static String decode(String text) {
-    try {
-      return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException _) {
-      // A literal percent sign.
-      return text;
-    }
+  /// What the address `path` on the page `from` means, in a form that is unique among sites.
+  private static String address(NoteFile from, String path) {
+    Path pages = from.site().pages();
+    String absolute =
+        path.startsWith("/") ? path : "/" + NoteFile.documentId(pages, from.path(), path);
+    return pages + StringUtils.cleanPath(absolute).replaceFirst("(/|\\.html)$", "");
   }
 
   private LinkTarget asset(Path file) throws IOException {
@@ -151,7 +159,11 @@ final class LinkTargetFinder {
       return known;
     }
     String name = String.valueOf(file.getFileName()).replaceAll("[^\\p{L}\\p{N}._-]+", "-");
-    if (Files.size(file) > MAX_ASSET_BYTES) {
+    while (name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
+      name = name.substring(name.offsetByCodePoints(0, 1));
+    }
+    name = name.replaceAll("^\\.|\\.$", "-");
+    if (Files.size(file) > maxBytes.applyAsLong(name)) {
       return new LinkTarget.Dead("too-large");
     }
     while (!assetNames.add(name.toLowerCase(Locale.ROOT))) {

@@ -2,9 +2,13 @@ package dev.faultline.importer;
 
 import com.vladsch.flexmark.ext.footnotes.FootnoteBlock;
 import dev.faultline.content.Language;
+import dev.faultline.importer.markup.NoteBuffer;
+import dev.faultline.importer.markup.NoteLanguage;
+import dev.faultline.importer.markup.NoteSyntax;
+import dev.faultline.importer.source.NoteFile;
+import dev.faultline.importer.source.NoteText;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -15,29 +19,28 @@ import java.util.regex.Pattern;
 
 /// One Markdown file during an import.
 final class Note {
-  /// An HTML anchor, or Obsidian's `^block-id` at the end of a line.
+  /// An HTML anchor, Obsidian's `^block-id` at the end of a line, or the id of an attribute list.
   private static final Pattern ANCHOR =
-      Pattern.compile("(?m)<\\w+ [^<>]*?\\b(?:name|id)=[\"']([^\"']+)[\"']| \\^([\\w-]+)$");
+      Pattern.compile(
+          "(?m)<\\w+ [^<>]*?\\b(?:name|id)=[\"']([^\"']+)[\"']|(?:^| )(\\^[\\w-]+)$"
+              + "|(?:(?<=[)\\]*])|(?=\\{#[^\\s{}]++}$))\\{#([^\\s{}]++)}");
 
   private final NoteFile file;
-  private final String name;
+
   private final NoteText text;
-  private final List<ImportNotice> notices;
+  private final NoteBuffer buffer;
   private final NoteSyntax syntax;
   private final Language language;
   private final NavigableMap<Integer, NoteHeading> headings = new TreeMap<>();
   private final Map<String, Integer> anchorLines = new HashMap<>();
   private final BitSet footnoteLines = new BitSet();
 
-  /// @param name its path below the source folder
-  /// @param notices where its notices are added
-  Note(NoteFile file, String name, NoteText text, List<ImportNotice> notices) {
+  /// @param buffer its converted text
+  Note(NoteFile file, NoteText text, NoteBuffer buffer) {
     this.file = file;
-    this.name = name;
     this.text = text;
-    this.notices = notices;
-    syntax =
-        NoteNormalizer.normalize(text.body(), (line, key) -> notices.add(notice(name, line, key)));
+    this.buffer = buffer;
+    syntax = buffer.syntax();
     language = NoteLanguage.of(text.title() + " " + syntax.prose());
     NoteHeading.allOf(syntax).forEach(heading -> headings.put(heading.line(), heading));
     for (FootnoteBlock footnote : syntax.all(FootnoteBlock.class)) {
@@ -51,7 +54,7 @@ final class Note {
   }
 
   String name() {
-    return name;
+    return buffer.name();
   }
 
   NoteText text() {
@@ -83,11 +86,28 @@ final class Note {
 
   /// @param line from 0
   void report(int line, String key, Object... arguments) {
-    notices.add(notice(name, line, key, arguments));
+    buffer.report(line, key, arguments);
   }
 
-  private static ImportNotice notice(String name, int line, String key, Object... arguments) {
-    return new ImportNotice(name, line + 1, ImportMessage.of(key, arguments));
+  /// The index of the source's line for the index of a converted line.
+  int sourceLine(int line) {
+    return buffer.sourceLine(line);
+  }
+
+  /// Removes the ids of blocks. Links to them lead to the heading above.
+  void hideBlockIds(TextEdits edits) {
+    for (MatchResult anchor : ANCHOR.matcher(syntax.prose()).results().toList()) {
+      int line = syntax.lineOf(anchor.start());
+      // A short number or one letter after the caret is more likely an exponent.
+      boolean isBlockId =
+          anchor.group(2) != null && !anchor.group(2).matches("\\^(.|-?[0-9]{1,3})");
+      if (isBlockId || (anchor.group(3) != null && !headings.containsKey(line))) {
+        edits.replace(
+            anchor.start(),
+            anchor.end(),
+            NoteBuffer.comment(syntax.text().substring(anchor.start(), anchor.end()).strip()));
+      }
+    }
   }
 
   private void indexAnchors() {
@@ -107,7 +127,7 @@ final class Note {
     for (MatchResult anchor : ANCHOR.matcher(syntax.prose()).results().toList()) {
       int line = syntax.lineOf(anchor.start());
       if (anchor.group(1) == null) {
-        anchorLines.putIfAbsent("#^" + anchor.group(2), line);
+        anchorLines.putIfAbsent("#" + anchor.group(anchor.group(2) == null ? 3 : 2), line);
       } else {
         // An HTML anchor usually stands just above the heading that it names.
         Integer below = headings.ceilingKey(line);

@@ -6,6 +6,7 @@ import com.vladsch.flexmark.ext.footnotes.Footnote;
 import com.vladsch.flexmark.ext.footnotes.FootnoteBlock;
 import com.vladsch.flexmark.util.ast.Node;
 import com.vladsch.flexmark.util.sequence.BasedSequence;
+import dev.faultline.importer.markup.NoteSyntax;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -2,6 +2,7 @@ package dev.faultline.importer;
 
 import com.vladsch.flexmark.ast.Heading;
 import com.vladsch.flexmark.util.ast.Document;
+import dev.faultline.importer.markup.NoteSyntax;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;

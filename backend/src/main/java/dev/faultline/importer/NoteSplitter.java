@@ -1,7 +1,9 @@
 package dev.faultline.importer;
 
+import dev.faultline.importer.source.NoteFile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -18,21 +20,28 @@ final class NoteSplitter {
   static final int DEEPEST_LEVEL = 6;
 
   private final Note note;
+  private final boolean prefersLabel;
   private final List<String> lines;
   private final List<NoteHeading> headings;
+  private final BitSet blockStarts = new BitSet();
 
-  NoteSplitter(Note note) {
+  /// @param prefersLabel whether the title in the table of contents overrides the note's own
+  NoteSplitter(Note note, boolean prefersLabel) {
+    this.prefersLabel = prefersLabel;
     this.note = note;
     lines = note.syntax().lines();
+    note.syntax().blockStarts().forEach(blockStarts::set);
     headings =
         note.headings().values().stream()
             .filter(heading -> !heading.isNested() && !heading.title().isEmpty())
             .toList();
   }
 
-  /// The highest level with several headings if the note is longer than `maxBytes`.
+  /// The highest level with several headings if the note is longer than `maxBytes`. A page in a
+  /// table of contents stays whole.
   int defaultLevel(int maxBytes) {
-    if (note.syntax().text().getBytes(StandardCharsets.UTF_8).length <= maxBytes) {
+    if (note.file().placement() == NoteFile.Placement.LISTED
+        || note.syntax().text().getBytes(StandardCharsets.UTF_8).length <= maxBytes) {
       return ImportOptions.NO_SPLIT;
     }
     return IntStream.rangeClosed(1, DEEPEST_LEVEL)
@@ -79,17 +88,58 @@ final class NoteSplitter {
     return sections;
   }
 
-  /// A heading on the first line is the title, unless the note has others of its rank.
+  /// Divides `section` between blocks if it is longer than `maxBytes`.
+  List<NoteSection> limit(NoteSection section, long maxBytes) {
+    List<Integer> starts = new ArrayList<>(List.of(section.from()));
+    long bytes = 0;
+    boolean isInDirective = false;
+    for (int line = section.from(); line < section.to(); line++) {
+      if (bytes > maxBytes && blockStarts.get(line) && !isInDirective) {
+        starts.add(line);
+        bytes = 0;
+      }
+      String text = lines.get(line);
+      isInDirective = text.startsWith(":::") ? !text.equals(":::") : isInDirective;
+      bytes += text.getBytes(StandardCharsets.UTF_8).length + 1;
+    }
+    starts.add(section.to());
+    List<NoteSection> pieces = new ArrayList<>();
+    for (int i = 1; i < starts.size(); i++) {
+      String number = i == 1 ? "" : " (" + i + ")";
+      pieces.add(
+          new NoteSection(
+              starts.get(i - 1),
+              starts.get(i),
+              section.part(),
+              section.title() + number,
+              section.name() + number,
+              section.droppedLines()));
+      if (i > 1) {
+        note.report(starts.get(i - 1), "lesson.divided");
+      }
+    }
+    return pieces;
+  }
+
+  /// The first heading is the title if it has level 1 or is on the first line, unless the note has
+  /// others of its rank. Generators do not make that exception.
   private NoteSection whole() {
+    NoteFile file = note.file();
     Optional<NoteHeading> leading =
         headings.stream()
             .findFirst()
-            .filter(first -> isBlank(0, first.line()))
-            .filter(
-                first -> headings.stream().filter(it -> it.level() <= first.level()).count() == 1);
-    NoteFile file = note.file();
+            .filter(first -> first.level() == 1 || isBlank(0, first.line()))
+            .filter(first ->
+                (first.level() == 1 && file.placement() != NoteFile.Placement.BY_FOLDER)
+                    || headings.stream().filter(it -> it.level() <= first.level()).count() == 1);
     String heading = leading.map(NoteHeading::title).orElse("");
-    String title = firstOf(note.text().title(), heading, file.label(), file.name());
+    String title =
+        firstOf(
+            prefersLabel ? file.label() : "",
+            note.text().title(),
+            heading,
+            file.label(),
+            file.name());
     List<Integer> dropped =
         leading.filter(it -> it.isPlain() && heading.equals(title)).stream()
             .map(NoteHeading::line)

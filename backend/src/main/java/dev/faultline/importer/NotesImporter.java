@@ -1,6 +1,12 @@
 package dev.faultline.importer;
 
 import dev.faultline.cli.scaffold.ScaffoldException;
+import dev.faultline.importer.navigation.NoteOrder;
+import dev.faultline.importer.report.ImportException;
+import dev.faultline.importer.report.ImportNotice;
+import dev.faultline.importer.report.ImportReport;
+import dev.faultline.importer.source.NoteFile;
+import dev.faultline.importer.source.SourceFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,15 +21,20 @@ import java.util.regex.Pattern;
 /// either adds all the lessons or leaves the content folder unchanged.
 public final class NotesImporter {
   static final int MAX_LESSONS = 2_000;
-  static final int MAX_TEXT_BYTES = 20 << 20;
 
   private static final Pattern PREFIX = Pattern.compile("(?=.{1,20}$)[a-z][a-z0-9]*(-[a-z0-9]+)*");
 
   private final Path builtIn;
   private final ImportOptions options;
+  private final ImportDestination destination;
 
   /// @param builtIn the folder of the built-in lessons, whose ids are avoided
   public NotesImporter(Path builtIn, ImportOptions options) {
+    this(builtIn, options, ImportDestination.FOLDER);
+  }
+
+  public NotesImporter(Path builtIn, ImportOptions options, ImportDestination destination) {
+    this.destination = destination;
     this.builtIn = builtIn;
     this.options = options;
   }
@@ -41,7 +52,7 @@ public final class NotesImporter {
       throw new ImportException("source.not-markdown", source);
     }
     try {
-      ImportWriter writer = new ImportWriter(builtIn, content);
+      ImportWriter writer = new ImportWriter(builtIn, content, destination.maxLessonBytes());
       List<ImportNotice> notices = new ArrayList<>();
       List<ImportedLesson> lessons = convert(source.toRealPath(), writer.lessonIds(), notices);
       if (lessons.isEmpty()) {
@@ -59,8 +70,8 @@ public final class NotesImporter {
       Path source, List<String> takenIds, List<ImportNotice> notices)
       throws IOException, ImportException {
     SourceFolder folder = SourceFolder.of(source);
-    NoteOrder order = new NoteOrder(folder, notices);
-    List<Note> notes = read(order.read(source), folder, notices);
+    List<Note> notes =
+        new NoteReader(folder, notices).read(NoteOrder.read(folder, source, notices));
     int longBytes =
         notes.size() > 1
             ? NoteSplitter.LONG_FILE_IN_FOLDER_BYTES
@@ -68,9 +79,14 @@ public final class NotesImporter {
     IdAllocator ids = new IdAllocator(takenIds);
     List<DraftLesson> drafts = new ArrayList<>();
     for (Note note : notes) {
-      NoteSplitter splitter = new NoteSplitter(note);
+      NoteSplitter splitter = new NoteSplitter(note, !destination.showsOutlineTitles());
       int level = options.splitLevel().orElseGet(() -> splitter.defaultLevel(longBytes));
-      for (NoteSection section : splitter.split(level)) {
+      // The rest of the limit is for the last block, rewritten links and footnotes.
+      List<NoteSection> sections =
+          splitter.split(level).stream()
+              .flatMap(it -> splitter.limit(it, destination.maxLessonBytes() * 3 / 4).stream())
+              .toList();
+      for (NoteSection section : sections) {
         String id = ids.allocate(options.prefix(), section.name(), note.name());
         drafts.add(new DraftLesson(note, section, id));
         if (drafts.size() > MAX_LESSONS) {
@@ -79,7 +95,7 @@ public final class NotesImporter {
       }
     }
     // All links come first, because a link gives an id to the heading that it points to.
-    LinkTargetFinder finder = new LinkTargetFinder(folder, order.siteRoot(), drafts);
+    LinkTargetFinder finder = new LinkTargetFinder(folder, destination.maxBytes(), drafts);
     Map<Note, RewrittenNote> rewritten = new HashMap<>();
     for (DraftLesson draft : drafts) {
       if (!rewritten.containsKey(draft.note())) {
@@ -93,30 +109,6 @@ public final class NotesImporter {
                 Objects.requireNonNull(rewritten.get(draft.note())),
                 options.language().orElse(draft.note().language())))
         .toList();
-  }
-
-  private static List<Note> read(
-      List<NoteFile> files, SourceFolder folder, List<ImportNotice> notices)
-      throws IOException, ImportException {
-    List<Note> notes = new ArrayList<>();
-    long bytes = 0;
-    for (NoteFile file : files) {
-      bytes += Files.size(file.path());
-      if (bytes > MAX_TEXT_BYTES) {
-        throw new ImportException("limit.text", MAX_TEXT_BYTES >> 20);
-      }
-      String name = folder.nameOf(file.path());
-      String decoded = NoteText.decode(file.path(), name);
-      NoteText text = NoteText.of(decoded);
-      if (decoded.isBlank()) {
-        notices.add(new ImportNotice(name, 1, ImportMessage.of("file.empty")));
-        continue;
-      } else if (text.isDraft()) {
-        notices.add(new ImportNotice(name, 1, ImportMessage.of("file.draft")));
-      }
-      notes.add(new Note(file, name, text, notices));
-    }
-    return notes;
   }
 
   /// Consecutive lessons with the same part title form a part.

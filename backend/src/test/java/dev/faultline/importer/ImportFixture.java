@@ -8,6 +8,8 @@ import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.Language;
 import dev.faultline.content.Lesson;
 import dev.faultline.content.LessonBlock;
+import dev.faultline.importer.report.ImportException;
+import dev.faultline.importer.report.ImportReport;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.faultline.importer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.CourseCatalogue;
+import dev.faultline.importer.report.ImportReport;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,11 @@ class ImportPropertyTest {
           "[T](#H) [[#H|T]]",
           "[T](S.md) ![S](C:\\S\\S.png) T",
           "!!! note\n\n    T\n\n    T",
+          ":::quote T\nT\n::: right\nT\n:::",
+          "- T\n  ::::theorem T\n  :::tip\n  ```\n  C\n  ```\n  %%S%% T\n  :::\n  ::::",
+          "> T\n> :::details T\n> T\n> :::",
+          "=== \"T\"\n\n    T\n\n    ```\n    C\n    ```",
+          "T\n\n:   T\n\n    T",
           ":::info\n## T\n\nT\n:::",
           "<details>\n<summary>T</summary>\n\n# T\n\n</details>");
 

@@ -5,6 +5,7 @@ import static dev.faultline.importer.ImportFixture.png;
 import static dev.faultline.importer.ImportFixture.splitAt;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.importer.report.ImportReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;

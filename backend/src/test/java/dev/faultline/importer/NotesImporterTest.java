@@ -6,6 +6,8 @@ import static dev.faultline.importer.ImportFixture.splitAt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.importer.report.ImportException;
+import dev.faultline.importer.report.ImportReport;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -202,13 +204,14 @@ class NotesImporterTest {
 
   @Test
   void problemsThatCheckFindsAreReportedAtTheirSourceLine() throws Exception {
-    Path file = fixture.write("a.md", "# One\n\nText.\n\n# Two\n\nText.\n\n:::nonsense\n");
+    Path file = fixture.write("a.md", "# One\n\nText.\n\n# Two\n\nText.\n\n:::sandbox nonsense\n");
 
     ImportReport report =
         new NotesImporter(fixture.builtIn, splitAt(1)).importInto(file, fixture.content);
 
-    assertThat(report.errorCount()).isOne();
-    assertThat(notices(report)).containsExactly("a.md:9 check.error");
+    assertThat(report.errorCount()).isZero();
+    assertThat(fixture.html("my-two")).contains(":::sandbox nonsense");
+    assertThat(notices(report)).containsExactly("a.md:9 check.repaired");
   }
 
   @Test

@@ -107,6 +107,45 @@ class CourseContentEditTest extends WithServer {
         .contains("Retries", "Leases", "Clocks", "Logs");
   }
 
+  @Test
+  void bookIsImportedWithItsSidebarAndPublicImagesWhateverItsFileNames() throws IOException {
+    TestAuthor author = new TestAuthor(server, TestCourse.create(server));
+    Map<String, String> book =
+        Map.of(
+            ".vuepress/config.js",
+            "module.exports = { sidebar: [['/z: last', 'First'], '/What is a quorum?'] }",
+            ".vuepress/public/ring.gif",
+            "GIF89a",
+            "z: last.md",
+            "# Rings\n\n![](/ring.gif) [code](Big.java)",
+            "Big.java",
+            "x".repeat(300_000),
+            "What is a quorum?.md",
+            "# Quorums",
+            "n".repeat(300) + ".mdx",
+            "# Long");
+
+    String notices = author.send("/upload?name=book.zip", zip(book)).getResponseBody();
+
+    assertThat(notices).contains("'Big.java' is too large");
+    assertThat(author.content().problems()).isEmpty();
+    assertThat(author.browser().body(author.base()))
+        .containsSubsequence(">First<", ">Quorums<", ">Long<");
+    assertThat(author.draft().files().keySet()).anyMatch(path -> path.endsWith("assets/ring.gif"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"../a.md", "/a.md", "a/../../a.md", "b.md/a.md"})
+  void badPathInAZipOfNotesIsRefused(String path) throws IOException {
+    TestAuthor author = new TestAuthor(server, TestCourse.create(server));
+
+    EntityExchangeResult<String> response =
+        author.send("/upload?name=a.zip", zip(Map.of("b.md", "x", path, "x")));
+
+    assertThat(response.getStatus().value()).isEqualTo(400);
+    assertThat(author.draft()).isEqualTo(ContentTree.EMPTY);
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

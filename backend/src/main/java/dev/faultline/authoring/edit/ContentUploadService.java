@@ -1,15 +1,17 @@
 package dev.faultline.authoring.edit;
 
 import dev.faultline.authoring.store.ContentCheckout;
+import dev.faultline.authoring.store.ContentLimits;
 import dev.faultline.authoring.store.ContentTree;
 import dev.faultline.authoring.store.CourseContentStore;
 import dev.faultline.authoring.store.DraftFolder;
 import dev.faultline.content.Language;
 import dev.faultline.course.CourseMember;
-import dev.faultline.importer.ImportException;
+import dev.faultline.importer.ImportDestination;
 import dev.faultline.importer.ImportOptions;
-import dev.faultline.importer.ImportReport;
 import dev.faultline.importer.NotesImporter;
+import dev.faultline.importer.report.ImportException;
+import dev.faultline.importer.report.ImportReport;
 import dev.faultline.web.RequestRefusedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,8 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Optional;
 import org.springframework.stereotype.Service;
 
 /// Takes an uploaded file: a content folder replaces the draft, and notes are imported into it.
@@ -48,13 +49,14 @@ public final class ContentUploadService {
   /// @param shown the hash of the draft that the author's page showed
   public UploadResult upload(
       CourseMember author, String name, byte[] content, String shown, Language language) {
-    if (!name.matches("(?i)[^/]+\\.(zip|md|markdown)")) {
+    if (!name.matches("(?i)[^/]+\\.(zip|mdx?|markdown)")) {
       throw RequestRefusedException.field(
           "file", "content-upload-type", RequestRefusedException.shown(name));
     }
     boolean isZip = name.toLowerCase(Locale.ROOT).endsWith(".zip");
-    Map<String, byte[]> files = isZip ? CourseArchive.read(name, content) : Map.of(name, content);
-    if (files.containsKey(CourseOutlineEditor.FILE)) {
+    Optional<NotesArchive> archive = isZip ? NotesArchive.of(content) : Optional.empty();
+    if (isZip && archive.isEmpty()) {
+      Map<String, byte[]> files = CourseArchive.read(name, content);
       return store.edit(
           author,
           draft -> {
@@ -68,14 +70,15 @@ public final class ContentUploadService {
                     .toList());
           });
     }
-    Set<String> tops =
-        files.keySet().stream().map(path -> path.split("/", 2)[0]).collect(Collectors.toSet());
-    String folder = tops.size() == 1 ? "" : name.substring(0, name.lastIndexOf('.')) + "/";
     try (ContentCheckout notes = new ContentCheckout()) {
-      for (Map.Entry<String, byte[]> file : files.entrySet()) {
-        notes.write(folder + file.getKey(), file.getValue());
-      }
-      Path source = notes.root().resolve(folder.isEmpty() ? tops.iterator().next() : folder);
+      Path source =
+          archive.isPresent()
+              ? archive
+                  .get()
+                  .unpack(
+                      notes.root(),
+                      name.substring(0, name.lastIndexOf('.')).replaceFirst("^\\.+$", "notes"))
+              : Files.write(NotesArchive.resolve(notes.root(), name), content);
       return store.edit(
           author, draft -> new UploadResult(importInto(draft, source, language), List.of()));
     } catch (FileSystemException | InvalidPathException _) {
@@ -93,7 +96,10 @@ public final class ContentUploadService {
       }
       try {
         ImportReport report =
-            new NotesImporter(builtIn.root(), ImportOptions.defaults())
+            new NotesImporter(
+                    builtIn.root(),
+                    ImportOptions.defaults(),
+                    new ImportDestination(ContentLimits::maxBytes, false))
                 .importInto(source, target.root());
         BuiltInContent.filesOf(target.root())
             .forEach((path, content) -> {
@@ -102,9 +108,7 @@ public final class ContentUploadService {
               }
               draft.write(path, content);
             });
-        return report.notices().stream()
-            .map(it -> it.file() + ":" + it.line() + ": " + it.message().text(language))
-            .toList();
+        return report.noticeLines(language);
       } catch (ImportException e) {
         String reason =
             e.text(language)

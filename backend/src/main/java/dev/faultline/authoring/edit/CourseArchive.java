@@ -25,10 +25,13 @@ import org.springframework.http.HttpStatus;
 public final class CourseArchive {
 
   /// Counts folders and hidden files too, such as those of git.
-  private static final int MAX_ENTRIES = 20_000;
+  static final int MAX_ENTRIES = 20_000;
 
   /// Skipped entries are not kept, but inflating them takes time.
-  private static final long MAX_SKIPPED_BYTES = 256L << 20;
+  static final long MAX_SKIPPED_BYTES = 256L << 20;
+
+  static final List<Charset> NAME_CHARSETS =
+      List.of(StandardCharsets.UTF_8, Charset.forName("GB18030"), Charset.forName("IBM437"));
 
   private CourseArchive() {}
 
@@ -55,8 +58,7 @@ public final class CourseArchive {
   /// The files by path, without hidden ones and without a folder that contains them all. A symbolic
   /// link becomes an ordinary file that contains its target's name.
   static Map<String, byte[]> read(String name, byte[] zip) {
-    for (Charset names :
-        List.of(StandardCharsets.UTF_8, Charset.forName("GB18030"), Charset.forName("IBM437"))) {
+    for (Charset names : NAME_CHARSETS) {
       try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(zip), names)) {
         Map<String, byte[]> files = entries(in);
         if (!files.isEmpty()) {
@@ -67,6 +69,10 @@ public final class CourseArchive {
       }
     }
     throw RequestRefusedException.field("file", "content-zip", name);
+  }
+
+  static String pathOf(ZipEntry entry) {
+    return entry.getName().replace('\\', '/').replaceFirst("^\\./", "");
   }
 
   static boolean isHidden(String path) {
@@ -80,7 +86,7 @@ public final class CourseArchive {
     long skipRoom = MAX_SKIPPED_BYTES;
     int count = 0;
     for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
-      String path = entry.getName().replace('\\', '/').replaceFirst("^\\./", "");
+      String path = pathOf(entry);
       if (path.isEmpty() || path.endsWith("/") || isHidden(path)) {
         skipRoom -= in.skip(skipRoom + 1);
       } else {
@@ -100,11 +106,9 @@ public final class CourseArchive {
     return files;
   }
 
-  /// Notes keep their folder, whose name becomes the title of their part.
   private static Map<String, byte[]> withoutCommonFolder(Map<String, byte[]> files) {
     String prefix = files.keySet().iterator().next().split("/", 2)[0] + "/";
-    if (!files.containsKey(prefix + CourseOutlineEditor.FILE)
-        || !files.keySet().stream().allMatch(path -> path.startsWith(prefix))) {
+    if (!files.keySet().stream().allMatch(path -> path.startsWith(prefix))) {
       return files;
     }
     Map<String, byte[]> inner = new TreeMap<>();

@@ -36,10 +36,22 @@ public final class ContentLimits {
     if (path.getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES
         || names.size() > MAX_DEPTH
         || !names.stream().allMatch(NAME.asMatchPredicate())) {
-      throw RequestRefusedException.field(
-          "file", "content-path", RequestRefusedException.shown(path), MAX_PATH_BYTES, MAX_DEPTH);
+      throw badPath(path);
     }
     return path;
+  }
+
+  /// The refusal of a path.
+  public static RequestRefusedException badPath(String path) {
+    return RequestRefusedException.field(
+        "file", "content-path", RequestRefusedException.shown(path), MAX_PATH_BYTES, MAX_DEPTH);
+  }
+
+  /// The size limit of the file at `path`.
+  public static long maxBytes(String path) {
+    return path.matches(".*\\.(md|yaml|java)")
+        ? MAX_TEXT_KIBIBYTES << 10
+        : MAX_FILE_MEBIBYTES << 20;
   }
 
   static void check(ContentTree tree) {
@@ -50,11 +62,9 @@ public final class ContentLimits {
     SortedMap<String, String> lowerCase = new TreeMap<>();
     tree.files()
         .forEach((path, file) -> {
-          int maxKibibytes =
-              path.matches(".*\\.(md|yaml|java)") ? MAX_TEXT_KIBIBYTES : MAX_FILE_MEBIBYTES << 10;
-          if (file.size() > (long) maxKibibytes << 10) {
+          if (file.size() > maxBytes(path)) {
             throw RequestRefusedException.of(
-                HttpStatus.CONTENT_TOO_LARGE, "content-file-size", path, maxKibibytes);
+                HttpStatus.CONTENT_TOO_LARGE, "content-file-size", path, maxBytes(path) >> 10);
           }
           String twin = lowerCase.put(path.toLowerCase(Locale.ROOT), path);
           if (twin != null) {

@@ -1,4 +1,4 @@
-package dev.faultline.importer;
+package dev.faultline.importer.report;
 
 import dev.faultline.content.Language;
 import java.text.MessageFormat;

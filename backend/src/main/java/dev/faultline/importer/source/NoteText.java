@@ -1,10 +1,12 @@
-package dev.faultline.importer;
+package dev.faultline.importer.source;
 
 import dev.faultline.content.WhitespaceNormalizer;
 import dev.faultline.exercise.upload.SourceCharsetDecoder;
+import dev.faultline.importer.report.ImportException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -21,7 +23,13 @@ import org.yaml.snakeyaml.nodes.Node;
 /// @param title from the front matter, or empty
 /// @param summary from the front matter, or empty
 /// @param otherFields the remaining lines of the front matter
-record NoteText(String body, String title, String summary, List<String> otherFields) {
+/// @param fields the values in the front matter
+public record NoteText(
+    String body,
+    String title,
+    String summary,
+    List<String> otherFields,
+    Map<String, String> fields) {
   static final int MAX_BYTES = 8 << 20;
 
   private static final Pattern FRONT_MATTER =
@@ -31,7 +39,7 @@ record NoteText(String body, String title, String summary, List<String> otherFie
   /// Reads a file in any encoding that editors use, with `\n` at the end of each line.
   ///
   /// @param name the file's name for messages
-  static String decode(Path file, String name) throws IOException, ImportException {
+  public static String decode(Path file, String name) throws IOException, ImportException {
     if (Files.size(file) > MAX_BYTES) {
       throw new ImportException("file.too-large", name, MAX_BYTES >> 20);
     }
@@ -49,12 +57,12 @@ record NoteText(String body, String title, String summary, List<String> otherFie
     return text.endsWith("\n") ? text : text + "\n";
   }
 
-  static NoteText of(String decoded) {
+  public static NoteText of(String decoded) {
     // The lesson reader does the same, which turns Typora's zero-width space and tab into code.
     String text = WhitespaceNormalizer.plain(decoded);
     Matcher front = FRONT_MATTER.matcher(text);
     if (!front.lookingAt()) {
-      return new NoteText(text, "", "", List.of());
+      return new NoteText(text, "", "", List.of(), Map.of());
     }
     Map<String, Node> fields;
     try {
@@ -72,11 +80,13 @@ record NoteText(String body, String title, String summary, List<String> otherFie
             .mapToObj(lines::get)
             .toList();
     String body = front.group().replaceAll("[^\\n]", "") + text.substring(front.end());
-    return new NoteText(body, YamlNodes.text(title), YamlNodes.text(summary), others);
+    Map<String, String> values = new HashMap<>();
+    fields.forEach((key, value) -> values.put(key, YamlNodes.text(value)));
+    return new NoteText(body, YamlNodes.text(title), YamlNodes.text(summary), others, values);
   }
 
   /// Whether the front matter says that the note is not for readers.
-  boolean isDraft() {
+  public boolean isDraft() {
     return otherFields.stream()
         .anyMatch(line -> line.matches("(?i)(draft|private): *true *|publish(ed)?: *false *"));
   }

@@ -1,4 +1,4 @@
-package dev.faultline.importer;
+package dev.faultline.importer.markup;
 
 import dev.faultline.content.Language;
 import java.util.Comparator;

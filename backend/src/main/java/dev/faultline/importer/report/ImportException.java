@@ -1,4 +1,4 @@
-package dev.faultline.importer;
+package dev.faultline.importer.report;
 
 import dev.faultline.content.Language;
 
@@ -6,8 +6,12 @@ import dev.faultline.content.Language;
 public final class ImportException extends Exception {
   private final transient ImportMessage reason;
 
-  ImportException(String key, Object... arguments) {
+  public ImportException(String key, Object... arguments) {
     reason = ImportMessage.of(key, arguments);
+  }
+
+  public ImportMessage reason() {
+    return reason;
   }
 
   public String text(Language language) {

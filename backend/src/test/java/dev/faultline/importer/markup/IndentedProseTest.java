@@ -1,8 +1,10 @@
-package dev.faultline.importer;
+package dev.faultline.importer.markup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.vladsch.flexmark.ast.IndentedCodeBlock;
+import dev.faultline.importer.source.NoteText;
+import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +60,8 @@ class IndentedProseTest {
   }
 
   private static NoteSyntax normalized(String text) {
-    return NoteNormalizer.normalize(NoteText.of(text + "\n").body(), (_, _) -> {});
+    NoteBuffer note = new NoteBuffer("a.md", NoteText.of(text + "\n").body(), new ArrayList<>());
+    NoteNormalizer.normalize(note);
+    return note.syntax();
   }
 }

@@ -1,4 +1,4 @@
-package dev.faultline.importer;
+package dev.faultline.importer.markup;
 
 import com.vladsch.flexmark.ast.Code;
 import com.vladsch.flexmark.ast.FencedCodeBlock;
@@ -21,9 +21,9 @@ import java.util.stream.StreamSupport;
 
 /// The Markdown structure of a note. The parser sees a copy of equal length in which comments,
 /// formulas and wiki links are masked, so that nothing in them is taken for a heading or a link.
-final class NoteSyntax {
+public final class NoteSyntax {
   /// Obsidian's `[[target#heading|label]]`; with a leading `!` it embeds the target.
-  static final Pattern WIKI_LINK =
+  public static final Pattern WIKI_LINK =
       Pattern.compile("(?<!\\\\)(!?)\\[\\[(?!_?(?i:toc)_?]])([^\\[\\]\\n]+)]](?!\\()");
 
   private static final Parser PARSER =
@@ -31,15 +31,18 @@ final class NoteSyntax {
           .extensions(List.of(FootnoteExtension.create()))
           .build();
 
-  /// An admonition or a tab of MkDocs. Its body is indented by four spaces, like a list item's.
+  /// The start of an admonition or a tab of MkDocs. Its body is indented like a list item's.
   private static final Pattern ADMONITION =
-      Pattern.compile("(?m)^([ \\t]*)((?:!!!|\\?\\?\\?\\+?) +\\S.*|===[+!]? +\".*)$");
+      Pattern.compile(
+          "(?m)^([ \\t>]*+(?:(?:[-*+:]|[0-9]++\\.) ++)?)(?=(?:!!!|\\?\\?\\?\\+?)(?: +\\S|[A-Za-z])|===[+!]{0,2} +\")[ -~]{4}[^\\n\\x{10000}-\\x{10FFFF}]");
+
+  /// The same holds for the definition of a term.
+  private static final Pattern DEFINITION = Pattern.compile("(?m)^([ \\t>]*+):(?=[ \\t]++\\S)");
 
   private static final Pattern OPAQUE =
       Pattern.compile(
           "(?s)%%.*?%%|(?<![^\\n])%%.*|<!--.*?(?:-->|\\z)|\\$\\$.{1,5000}?\\$\\$"
               + "|(?<![\\\\\\w])\\$(?=\\S)[^$\\n]{1,500}(?<=\\S)\\$(?![0-9])");
-  private static final Pattern NOT_WHITESPACE = Pattern.compile("\\S");
 
   private final String text;
   private final String prose;
@@ -49,9 +52,7 @@ final class NoteSyntax {
   NoteSyntax(String text) {
     this.text = text;
     String listed =
-        ADMONITION
-            .matcher(text)
-            .replaceAll(it -> "$1-   " + "x".repeat(it.group(2).length() - "-   ".length()));
+        DEFINITION.matcher(ADMONITION.matcher(text).replaceAll("$1-   x")).replaceAll("$1-");
     Document unmasked = PARSER.parse(listed);
     StringBuilder visible = new StringBuilder(text);
     for (Node node : unmasked.getDescendants()) {
@@ -69,14 +70,17 @@ final class NoteSyntax {
     prose = visible.toString();
     WIKI_LINK.matcher(prose).results().forEach(it -> mask(parsed, it.start(), it.end()));
     document = listed.contentEquals(parsed) ? unmasked : PARSER.parse(parsed.toString());
-    lineStarts =
-        IntStream.rangeClosed(0, text.length())
-            .filter(at -> at == 0 || text.charAt(at - 1) == '\n')
-            .toArray();
+    lineStarts = lineStarts(text);
+  }
+
+  static int[] lineStarts(String text) {
+    return IntStream.rangeClosed(0, text.length())
+        .filter(at -> at == 0 || text.charAt(at - 1) == '\n')
+        .toArray();
   }
 
   /// The text of one line of Markdown without its markup.
-  static String plainText(String markdown) {
+  public static String plainText(String markdown) {
     String unlinked =
         WIKI_LINK
             .matcher(markdown.replaceAll("%%.*?%%|\\[\\^[^\\]]*]", ""))
@@ -84,22 +88,32 @@ final class NoteSyntax {
     return new TextCollectingVisitor().collectAndGetText(PARSER.parse("# " + unlinked)).strip();
   }
 
-  String text() {
+  public String text() {
     return text;
   }
 
   /// The text with `x` in place of each visible character of code, comments and formulas.
-  String prose() {
+  public String prose() {
     return prose;
   }
 
   /// A copy of the lines, without their line ends.
-  List<String> lines() {
+  public List<String> lines() {
     return new ArrayList<>(text.lines().toList());
   }
 
+  boolean definesLink(String label) {
+    return Parser.REFERENCES.get(document).getFromRaw(label) != null;
+  }
+
+  /// The first line of each top-level block.
+  public IntStream blockStarts() {
+    return StreamSupport.stream(document.getChildren().spliterator(), false)
+        .mapToInt(this::firstLine);
+  }
+
   /// The nodes of one type, in the order of the text.
-  <T> List<T> all(Class<T> type) {
+  public <T> List<T> all(Class<T> type) {
     return StreamSupport.stream(document.getDescendants().spliterator(), false)
         .filter(type::isInstance)
         .map(type::cast)
@@ -107,22 +121,22 @@ final class NoteSyntax {
   }
 
   /// What the author wrote in the place of `chars`, which may be masked.
-  String source(BasedSequence chars) {
+  public String source(BasedSequence chars) {
     return chars.isEmpty() ? "" : text.substring(chars.getStartOffset(), chars.getEndOffset());
   }
 
   /// The index of the line that holds `offset`, from 0.
-  int lineOf(int offset) {
+  public int lineOf(int offset) {
     int found = Arrays.binarySearch(lineStarts, offset);
     return found >= 0 ? found : -found - 2;
   }
 
-  int firstLine(Node node) {
+  public int firstLine(Node node) {
     return lineOf(node.getStartOffset());
   }
 
   /// The last line of `node` that is not blank.
-  int lastLine(Node node) {
+  public int lastLine(Node node) {
     int end = node.getEndOffset() - 1;
     while (end > node.getStartOffset() && Character.isWhitespace(text.charAt(end))) {
       end--;
@@ -131,11 +145,20 @@ final class NoteSyntax {
   }
 
   /// The text between the start of its line and `offset`.
-  String before(int offset) {
+  public String before(int offset) {
     return text.substring(lineStarts[lineOf(offset)], offset);
   }
 
   private static void mask(StringBuilder text, int start, int end) {
-    text.replace(start, end, NOT_WHITESPACE.matcher(text.substring(start, end)).replaceAll("x"));
+    text.replace(start, end, masked(text.substring(start, end)));
+  }
+
+  /// `text` with `x` in place of each visible `char`, so that offsets stay valid.
+  static String masked(String text) {
+    char[] masked = text.toCharArray();
+    for (int i = 0; i < masked.length; i++) {
+      masked[i] = masked[i] <= ' ' ? masked[i] : 'x';
+    }
+    return new String(masked);
   }
 }

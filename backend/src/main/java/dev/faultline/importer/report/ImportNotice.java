@@ -1,4 +1,4 @@
-package dev.faultline.importer;
+package dev.faultline.importer.report;
 
 /// Something in the notes that the author should look at.
 ///

@@ -1,18 +1,16 @@
-package dev.faultline.importer;
+package dev.faultline.importer.markup;
 
 import com.vladsch.flexmark.ast.FencedCodeBlock;
 import com.vladsch.flexmark.ast.Heading;
 import com.vladsch.flexmark.ast.Paragraph;
 import com.vladsch.flexmark.util.ast.Document;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/// Rewrites block syntax that other tools accept into its equivalent in a lesson. The number of
-/// each line stays the same.
+/// Rewrites block syntax that other tools accept into its equivalent in a lesson.
 final class NoteNormalizer {
   private static final int MAX_ROUNDS = 4;
 
@@ -22,43 +20,53 @@ final class NoteNormalizer {
 
   private static final Pattern TIGHT_HEADING = Pattern.compile("^(#{2,6})(?=[^#\\s])");
 
-  /// The opening of a container in Docusaurus or VuePress.
-  private static final Pattern CONTAINER =
-      Pattern.compile(
-          "(?i):::+ ?(note|info|important|tip|warning|caution|danger|details)\\b(?:\\[(.*)]|(.*))");
+  /// Group 1 is the colon of a definition that has a comment or a heading in place of its term.
+  private static final Pattern DEFINITION_WITHOUT_TERM =
+      Pattern.compile("(?m)^ *+(?:<!--.*-->|#++ .*)\\n\\s*+(:) ++\\S");
+
+  /// `[link][^1]`, in which CommonMark takes the footnote for the label of the link.
+  private static final Pattern LINK_BEFORE_FOOTNOTE =
+      Pattern.compile("(?<!])\\[([^\\[\\]^]++)](?=\\[\\^)");
 
   private NoteNormalizer() {}
 
-  /// @param notices receives a line index and the key of a message for each guess that was made
-  static NoteSyntax normalize(String text, BiConsumer<Integer, String> notices) {
-    NoteSyntax syntax = new NoteSyntax(text);
-    for (int round = 0; round < MAX_ROUNDS; round++) {
-      List<String> lines =
-          new IndentedProse(syntax, line -> notices.accept(line, "text.unindented")).unindented();
-      if (join(lines).equals(syntax.text())) {
-        break;
-      }
-      syntax = new NoteSyntax(join(lines));
+  static void normalize(NoteBuffer note) {
+    disambiguate(note);
+    String before = "";
+    for (int round = 0; round < MAX_ROUNDS && !before.equals(note.text()); round++) {
+      before = note.text();
+      note.setLines(
+          new IndentedProse(note.syntax(), line -> note.report(line, "text.unindented"))
+              .unindented());
     }
+    NoteSyntax syntax = note.syntax();
     List<String> lines = syntax.lines();
     for (Paragraph paragraph : syntax.all(Paragraph.class)) {
-      addSpaces(lines, syntax.firstLine(paragraph), syntax.lastLine(paragraph), notices);
+      addSpaces(lines, syntax.firstLine(paragraph), syntax.lastLine(paragraph), note::report);
     }
     syntax.all(Heading.class).forEach(toAtx(syntax, lines));
-    List<String> prose = syntax.prose().lines().toList();
-    for (int line = 0; line < prose.size(); line++) {
-      if (prose.get(line).startsWith(":::")) {
-        lines.set(line, directive(lines.get(line)));
-      }
-    }
     for (FencedCodeBlock code : syntax.all(FencedCodeBlock.class)) {
       // Footnotes that are appended to the last lesson must not become part of its code.
       if (code.getClosingMarker().isEmpty() && code.getParent() instanceof Document) {
-        lines.add(code.getOpeningMarker().toString());
-        notices.accept(syntax.firstLine(code), "code.unclosed");
+        lines.add(lines.removeLast() + "\n" + code.getOpeningMarker());
+        note.report(syntax.firstLine(code), "code.unclosed");
       }
     }
-    return join(lines).equals(syntax.text()) ? syntax : new NoteSyntax(join(lines));
+    note.setLines(lines);
+  }
+
+  private static void disambiguate(NoteBuffer note) {
+    DEFINITION_WITHOUT_TERM
+        .matcher(note.text())
+        .results()
+        .filter(it -> note.syntax().prose().charAt(it.start(1)) == ':')
+        .forEach(it -> note.replace(it.start(1), it.end(1), "-"));
+    for (MatchResult link : note.findInProse(LINK_BEFORE_FOOTNOTE)) {
+      if (note.syntax().definesLink(link.group(1))) {
+        note.replace(link.end() - 1, link.end(), "][]");
+      }
+    }
+    note.apply();
   }
 
   private static void addSpaces(
@@ -84,25 +92,5 @@ final class NoteNormalizer {
         lines.set(first, "#".repeat(heading.getLevel()) + " " + title);
       }
     };
-  }
-
-  private static String directive(String line) {
-    Matcher container = CONTAINER.matcher(line);
-    if (!container.matches()) {
-      return line.matches(":::+\\s*") ? ":::" : line;
-    }
-    String name =
-        switch (container.group(1).toLowerCase(Locale.ROOT)) {
-          case "tip" -> "tip";
-          case "warning", "caution", "danger" -> "warning";
-          case "details" -> "answer";
-          default -> "note";
-        };
-    String title = container.group(2) != null ? container.group(2) : container.group(3);
-    return (":::" + name + " " + title.strip()).strip();
-  }
-
-  private static String join(List<String> lines) {
-    return String.join("\n", lines) + "\n";
   }
 }

@@ -1,7 +1,10 @@
-package dev.faultline.importer;
+package dev.faultline.importer.source;
 
+import com.vladsch.flexmark.util.sequence.Escaping;
 import java.io.File;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -15,11 +18,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The folder that notes are imported from. Nothing outside it is read, and neither are hidden
 /// files such as `.git` or `.env`.
-final class SourceFolder {
+public final class SourceFolder {
+  /// The hidden folders in which generators keep their configuration and images.
+  public static final Pattern GENERATOR_FOLDER =
+      Pattern.compile("(?<![^/])\\.(?:gitbook|vuepress|vitepress)/");
+
+  /// Of those, only the images may be published. A configuration can contain secrets.
+  private static final Pattern HIDDEN =
+      Pattern.compile("(?<![^/])\\.(?!(?:gitbook|vuepress/public)(?:/|$))");
+
   static final int MAX_FILES = 50_000;
   private static final int MAX_DEPTH = 32;
 
@@ -35,29 +48,29 @@ final class SourceFolder {
     this.depth = depth;
   }
 
-  /// @param source the real path of a note or of a folder
-  static SourceFolder of(Path source) {
+  /// The folder for `source`, which is the real path of a note or of a folder
+  public static SourceFolder of(Path source) {
     return Files.isDirectory(source)
         ? new SourceFolder(source, MAX_DEPTH)
         : new SourceFolder(source.resolveSibling("").normalize(), DEPTH_BESIDE_FILE);
   }
 
-  Path root() {
+  public Path root() {
     return root;
   }
 
   /// The path of `file` below this folder, with `/` as the separator.
-  String nameOf(Path file) {
+  public String nameOf(Path file) {
     return root.relativize(file).toString().replace(File.separatorChar, '/');
   }
 
   /// All visible files, in no particular order.
-  List<Path> files() throws IOException {
+  public List<Path> files() throws IOException {
     return index().values().stream().flatMap(List::stream).toList();
   }
 
   /// The file or folder at `path` from the folder `base`, if it exists inside this folder.
-  Optional<Path> resolve(Path base, String path) {
+  public Optional<Path> resolve(Path base, String path) {
     try {
       Path file = base.resolve(path).normalize();
       return isVisible(file) && isVisible(file.toRealPath()) ? Optional.of(file) : Optional.empty();
@@ -68,7 +81,7 @@ final class SourceFolder {
 
   /// The files with the same name as the last element of `path`, ignoring case. The first one has
   /// the longest end in common with `path`; among equals, it is the one nearest to `base`.
-  List<Path> named(Path base, String path) throws IOException {
+  public List<Path> named(Path base, String path) throws IOException {
     String wanted = "/" + fold(path);
     List<Path> found = index().getOrDefault(wanted.replaceFirst("(?s).*/", ""), List.of());
     return found.stream()
@@ -80,8 +93,49 @@ final class SourceFolder {
   }
 
   /// Whether the path of `file` ends with `path`, ignoring case.
-  boolean endsWith(Path file, String path) {
+  public boolean endsWith(Path file, String path) {
     return ("/" + fold(nameOf(file))).endsWith("/" + fold(path).replaceFirst("^\\./", ""));
+  }
+
+  /// Whether `file` may be read for its settings, although it may be hidden from links and
+  /// includes.
+  public boolean isConfiguration(Path file) {
+    try {
+      return Files.isRegularFile(file)
+          && file.toRealPath().startsWith(root)
+          && !HIDDEN
+              .matcher(GENERATOR_FOLDER.matcher(nameOf(file.toRealPath())).replaceAll(""))
+              .find();
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /// The paths that `written` may stand for, the most literal first.
+  public static List<String> spellings(String written) {
+    return Stream.of(written, decode(Escaping.unescapeString(written)))
+        .map(path ->
+            path.replace('\\', '/').replaceFirst("^(file:(//)?|pathname://|@site(?=/))", ""))
+        .distinct()
+        .flatMap(path ->
+            Stream.of(
+                path,
+                path.replaceFirst("(/|\\.html)?$", ".md"),
+                path.replaceFirst("/?$", "/README.md"),
+                path.replaceFirst("/?$", "/index.md"),
+                path.replaceFirst("(/|\\.html|\\.md)?$", ".mdx"),
+                path.replaceFirst("/?$", "/index.mdx"),
+                path.replaceFirst("index\\.(html|md)$", "README.md")))
+        .toList();
+  }
+
+  public static String decode(String text) {
+    try {
+      return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException _) {
+      // A literal percent sign.
+      return text;
+    }
   }
 
   private static int commonEnd(String first, String second) {
@@ -100,9 +154,8 @@ final class SourceFolder {
     return Normalizer.normalize(name, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
   }
 
-  /// GitBook keeps its images in the hidden folder `.gitbook`.
   private boolean isVisible(Path file) {
-    return file.startsWith(root) && !nameOf(file).matches("(?s)(.*/)?\\.(?!gitbook(/|$)).*");
+    return file.startsWith(root) && !HIDDEN.matcher(nameOf(file)).find();
   }
 
   private Map<String, List<Path>> index() throws IOException {
@@ -136,6 +189,6 @@ final class SourceFolder {
         && Files.isReadable(folder)
         && isVisible(folder)
         && !folder.endsWith("node_modules")
-        && !Files.exists(folder.resolve(ImportWriter.OUTLINE));
+        && !Files.exists(folder.resolve("outline.yaml"));
   }
 }

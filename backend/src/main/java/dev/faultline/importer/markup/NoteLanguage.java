@@ -1,10 +1,10 @@
-package dev.faultline.importer;
+package dev.faultline.importer.markup;
 
 import dev.faultline.content.Language;
 import java.util.regex.Pattern;
 
 /// Detects whether a text is Chinese or English.
-final class NoteLanguage {
+public final class NoteLanguage {
   private static final Pattern ADDRESS = Pattern.compile("]\\([^()]*\\)|https?://[!-~]+|<[^<>]*>");
 
   /// A run of `x` is what [NoteSyntax] leaves of code.
@@ -13,7 +13,7 @@ final class NoteLanguage {
   private NoteLanguage() {}
 
   /// Chinese if there are more Chinese characters than English words; English otherwise.
-  static Language of(String text) {
+  public static Language of(String text) {
     String prose = ADDRESS.matcher(text).replaceAll(" ");
     long characters = prose.codePoints().filter(Character::isIdeographic).count();
     return characters > WORD.matcher(prose).results().count() ? Language.ZH : Language.EN;

@@ -1,4 +1,4 @@
-package dev.faultline.importer;
+package dev.faultline.importer.source;
 
 import java.io.StringReader;
 import java.util.LinkedHashMap;
@@ -12,19 +12,19 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /// Reads other tools' YAML as a tree of nodes. No objects are constructed, so tags such as the
 /// `!!python/name` of MkDocs are harmless.
-final class YamlNodes {
+public final class YamlNodes {
   private YamlNodes() {}
 
   /// The entries of the mapping in `text`; none if it holds something else.
   ///
   /// @throws YAMLException if `text` is not YAML
-  static Map<String, Node> parse(String text) {
+  public static Map<String, Node> parse(String text) {
     LoaderOptions options = new LoaderOptions();
     options.setTagInspector(_ -> true);
     return entries(new Yaml(options).compose(new StringReader(text)));
   }
 
-  static Map<String, Node> entries(@Nullable Node node) {
+  public static Map<String, Node> entries(@Nullable Node node) {
     Map<String, Node> entries = new LinkedHashMap<>();
     if (node instanceof MappingNode mapping) {
       mapping.getValue().forEach(it -> entries.put(text(it.getKeyNode()), it.getValueNode()));
@@ -33,9 +33,9 @@ final class YamlNodes {
   }
 
   /// The value of a scalar on one line; empty for any other node.
-  static String text(@Nullable Node node) {
+  public static String text(@Nullable Node node) {
     return node instanceof ScalarNode scalar
-        ? scalar.getValue().strip().replaceAll("[\\s\\p{Cc}]+", " ")
+        ? scalar.getValue().strip().replaceAll("[\\s\\p{Cc}\\p{Co}]+", " ")
         : "";
   }
 }

@@ -1,4 +1,4 @@
-package dev.faultline.importer;
+package dev.faultline.importer.markup;
 
 import com.vladsch.flexmark.ast.IndentedCodeBlock;
 import com.vladsch.flexmark.ast.ListItem;

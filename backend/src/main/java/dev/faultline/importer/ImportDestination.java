@@ -1,0 +1,18 @@
+package dev.faultline.importer;
+
+import java.util.function.ToLongFunction;
+
+/// What the place that stores the imported lessons supports.
+///
+/// @param maxBytes the size limit of a file, by its name
+/// @param showsOutlineTitles whether a lesson can be listed under another title than its own. If
+///   not, its title in the author's table of contents becomes its own
+public record ImportDestination(ToLongFunction<String> maxBytes, boolean showsOutlineTitles) {
+
+  static final ImportDestination FOLDER =
+      new ImportDestination(name -> name.endsWith(".md") ? 1 << 20 : 100 << 20, true);
+
+  long maxLessonBytes() {
+    return maxBytes.applyAsLong("lesson.md");
+  }
+}

@@ -1,0 +1,103 @@
+package dev.faultline.importer;
+
+import dev.faultline.importer.markup.IncludeResolver;
+import dev.faultline.importer.markup.MarkupConverter;
+import dev.faultline.importer.markup.NoteBuffer;
+import dev.faultline.importer.report.ImportException;
+import dev.faultline.importer.report.ImportMessage;
+import dev.faultline.importer.report.ImportNotice;
+import dev.faultline.importer.source.NoteFile;
+import dev.faultline.importer.source.NoteText;
+import dev.faultline.importer.source.SourceFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/// Reads and converts the notes of one import. A note that cannot be read is skipped with a notice.
+final class NoteReader {
+
+  private static final int MAX_TEXT_BYTES = 20 << 20;
+
+  private final SourceFolder folder;
+  private final List<ImportNotice> notices;
+  private final IncludeResolver includes;
+
+  NoteReader(SourceFolder folder, List<ImportNotice> notices) {
+    this.folder = folder;
+    this.notices = notices;
+    includes = new IncludeResolver(folder);
+  }
+
+  List<Note> read(List<NoteFile> files) throws IOException, ImportException {
+    long bytes = 0;
+    for (NoteFile file : files) {
+      bytes += Files.size(file.path());
+      requireWithinLimit(bytes);
+    }
+    List<Note> notes = new ArrayList<>();
+    for (NoteFile file : files) {
+      Optional<Note> note = Optional.empty();
+      try {
+        note = read(file);
+      } catch (ImportException e) {
+        if (files.size() == 1) {
+          throw e;
+        }
+        report(file, "file.skipped");
+        report(file, e.reason().key(), e.reason().arguments().toArray());
+      }
+      note.ifPresent(notes::add);
+      // What its includes have added.
+      bytes += note.map(it -> it.syntax().text().length() - it.text().body().length()).orElse(0);
+      requireWithinLimit(bytes);
+    }
+    notes.removeIf(note -> isPartial(note.file()));
+    for (NoteFile file : files) {
+      if (isPartial(file)) {
+        report(file, "file.partial");
+      } else if (file.placement() == NoteFile.Placement.UNLISTED) {
+        report(file, "nav.unlisted");
+      }
+    }
+    return notes;
+  }
+
+  private Optional<Note> read(NoteFile file) throws ImportException {
+    String name = folder.nameOf(file.path());
+    try {
+      String decoded = NoteText.decode(file.path(), name);
+      NoteText text = NoteText.of(decoded);
+      if (decoded.isBlank()) {
+        report(file, "file.empty");
+        return Optional.empty();
+      } else if (text.isDraft()) {
+        report(file, "file.draft");
+      }
+      NoteBuffer buffer = new NoteBuffer(name, text.body(), notices);
+      MarkupConverter.convert(buffer, file, includes);
+      return Optional.of(new Note(file, text, buffer));
+    } catch (IOException | StackOverflowError e) {
+      // The Markdown parser is recursive, so thousands of levels of nesting exhaust the stack.
+      throw new ImportException("file.unreadable", name, e.getClass().getSimpleName());
+    }
+  }
+
+  /// Whether the file exists only to be included. Docusaurus marks such files with an underscore.
+  private boolean isPartial(NoteFile file) {
+    return includes.wasIncluded(file.path())
+        && (file.placement() == NoteFile.Placement.UNLISTED
+            || ("/" + folder.nameOf(file.path())).contains("/_"));
+  }
+
+  private void report(NoteFile file, String key, Object... arguments) {
+    notices.add(new ImportNotice(folder.nameOf(file.path()), 1, ImportMessage.of(key, arguments)));
+  }
+
+  private static void requireWithinLimit(long bytes) throws ImportException {
+    if (bytes > MAX_TEXT_BYTES) {
+      throw new ImportException("limit.text", MAX_TEXT_BYTES >> 20);
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package dev.faultline.importer.markup;
+
+import dev.faultline.content.Language;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.util.StringUtils;
+
+/// Converts [FencedContainer]s. A lesson's own `:::` callouts can be neither nested nor indented,
+/// so in those places a container becomes a `> [!note]` callout.
+final class ContainerConverter {
+
+  private static final int MAX_DEPTH = 16;
+
+  private static final Set<String> ALIGNMENTS = Set.of("center", "right", "left");
+
+  /// They only arrange their content.
+  private static final Set<String> WRAPPERS =
+      Set.of("code-group", "code-tabs", "tabs", "v-pre", "raw", "caption");
+
+  private final NoteBuffer note;
+  private final List<String> lines;
+
+  private ContainerConverter(NoteBuffer note) {
+    this.note = note;
+    lines = new ArrayList<>(note.text().lines().toList());
+  }
+
+  static void convert(NoteBuffer note) {
+    new ContainerConverter(note).convertAll();
+  }
+
+  private void convertAll() {
+    BitSet closingLines = new BitSet();
+    List<FencedContainer> containers = FencedContainer.allIn(note, closingLines);
+    closingLines.stream()
+        .forEach(
+            line -> lines.set(line, lines.get(line).replaceFirst("[:/].*", "").stripTrailing()));
+    Deque<FencedContainer> enclosing = new ArrayDeque<>();
+    Deque<Runnable> innermostFirst = new ArrayDeque<>();
+    for (FencedContainer found : containers) {
+      enclosing.removeIf(outer -> outer.last() < found.first());
+      boolean isOpen = found.last() == FencedContainer.OPEN;
+      if (enclosing.size() == MAX_DEPTH
+          || (isOpen && directive(found).isEmpty() && !ALIGNMENTS.contains(found.type()))) {
+        String source = lines.get(found.first()).substring(found.margin().length());
+        note.report(found.first(), "markup.text", source);
+        lines.set(found.first(), found.margin() + "\\" + source);
+        continue;
+      }
+      FencedContainer it = isOpen ? closedAtEndOfParent(found) : found;
+      boolean isDirective =
+          it.margin().isEmpty()
+              && (enclosing.isEmpty()
+                  || (enclosing.size() == 1
+                      && it.type().equals("answer")
+                      && enclosing.getFirst().type().matches("note|tip|warning|misbelief|try")));
+      innermostFirst.push(() -> rewrite(it, isDirective));
+      enclosing.push(it);
+    }
+    innermostFirst.forEach(Runnable::run);
+    note.setLines(lines);
+  }
+
+  private FencedContainer closedAtEndOfParent(FencedContainer container) {
+    note.report(container.first(), "container.unclosed", container.type());
+    String margin = MarkdownLines.continued(container.margin());
+    int last = container.first();
+    while (last + 1 < lines.size()
+        && (lines.get(last + 1).startsWith(margin)
+            || lines.get(last + 1).strip().equals(margin.strip()))) {
+      last++;
+    }
+    return container.endingAt(last);
+  }
+
+  private void rewrite(FencedContainer it, boolean isDirective) {
+    String name = directive(it);
+    String title = it.title();
+    if (ALIGNMENTS.contains(it.type())) {
+      enclose(
+          it,
+          "<div align=\"" + it.type() + "\">\n" + (title.isEmpty() ? "" : "\n" + title + "\n"),
+          "</div>\n");
+      return;
+    } else if (name.isEmpty()) {
+      if (!WRAPPERS.contains(it.type())) {
+        note.report(it.first(), "container.unknown", it.type());
+      }
+      // A single word, such as `theorem`, is a label. A name such as `no-print` is a style.
+      if (WRAPPERS.contains(it.type()) || (title.isEmpty() && it.type().contains("-"))) {
+        enclose(it, title, "");
+        return;
+      }
+      name = "note";
+      title = StringUtils.capitalize(it.type()) + (title.isEmpty() ? "" : ": " + title);
+    } else if (it.type().equals("details") && title.isEmpty()) {
+      title =
+          NoteLanguage.of(String.join(" ", lines.subList(it.first() + 1, it.last() + 1)))
+                  == Language.ZH
+              ? "详情"
+              : "Details";
+    }
+    if (isDirective) {
+      enclose(it, (":::" + name + " " + title).strip(), ":::");
+    } else {
+      quote(it);
+      String type = title.isEmpty() ? it.type() : name;
+      enclose(
+          it, ("> [!" + type + (name.equals("answer") ? "]- " : "] ") + title).strip() + "\n>", "");
+    }
+  }
+
+  /// Blank lines keep both ends out of any HTML block above them.
+  private void enclose(FencedContainer it, String opening, String closing) {
+    String newLine = "\n" + MarkdownLines.continued(it.margin());
+    boolean isSeparate =
+        it.first() == 0 || lines.get(it.first() - 1).isBlank() || !newLine.endsWith(it.margin());
+    lines.set(
+        it.first(), it.margin() + (isSeparate ? opening : "\n" + opening).replace("\n", newLine));
+    String last = lines.get(it.last());
+    lines.set(
+        it.last(),
+        last + (last.isBlank() ? "" : newLine) + newLine + closing.replace("\n", newLine));
+  }
+
+  private void quote(FencedContainer it) {
+    String margin = MarkdownLines.continued(it.margin());
+    Pattern ownMargin =
+        Pattern.compile(
+            (margin.contains(">") ? "^[ \\t>]" : "^[ \\t]") + "{0," + margin.length() + "}");
+    lines
+        .subList(it.first() + 1, it.last() + 1)
+        .replaceAll(text ->
+            Stream.of(text.split("\n", -1))
+                .map(line -> ownMargin.matcher(line).replaceFirst(margin + "> "))
+                .collect(Collectors.joining("\n")));
+  }
+
+  /// The lesson's directive with the same meaning, or empty.
+  private static String directive(FencedContainer container) {
+    return switch (container.type()) {
+      case "note", "info", "important", "quote", "tab", "code-group-item" -> "note";
+      case "tip", "hint", "success" -> "tip";
+      case "warning", "caution", "danger", "error", "attention" -> "warning";
+      case "answer", "details", "solution", "spoiler" -> "answer";
+      case "misbelief", "try", "quiz", "trace", "flow" -> container.type();
+      default -> "";
+    };
+  }
+}

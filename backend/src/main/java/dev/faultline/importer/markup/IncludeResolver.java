@@ -1,0 +1,158 @@
+package dev.faultline.importer.markup;
+
+import dev.faultline.importer.report.ImportException;
+import dev.faultline.importer.source.NoteFile;
+import dev.faultline.importer.source.NoteText;
+import dev.faultline.importer.source.SiteLayout;
+import dev.faultline.importer.source.SourceFolder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Replaces includes with the text that they name. It reads only visible files in the source
+/// folder. An include that fails stays as it is, with a notice.
+public final class IncludeResolver {
+
+  private static final int MAX_DEPTH = 10;
+  private static final int MAX_PER_NOTE = 1_000;
+  private static final int MAX_NOTE_MEBIBYTES = 8;
+  private static final int MAX_TOTAL_MEBIBYTES = 200;
+
+  private static final Pattern MARGIN = Pattern.compile(MarkdownLines.MARGIN);
+
+  private final SourceFolder folder;
+  private final Set<Path> included = new HashSet<>();
+  private long totalBytes;
+
+  public IncludeResolver(SourceFolder folder) {
+    this.folder = folder;
+  }
+
+  /// Whether a note has included the whole of `file`.
+  public boolean wasIncluded(Path file) {
+    return included.contains(file);
+  }
+
+  void resolve(NoteBuffer note, NoteFile file) throws IOException {
+    Expansion expansion = new Expansion(note, file.site());
+    for (IncludeDirective directive : IncludeDirective.allIn(note.text())) {
+      expansion.line = note.lineOf(directive.start());
+      note.replace(
+          directive.start(),
+          directive.end(),
+          expansion.replacement(note.text(), directive, List.of(file.path())));
+    }
+    note.apply();
+  }
+
+  /// The includes of one note, with those in the files that it includes.
+  private final class Expansion {
+
+    private final NoteBuffer note;
+    private final SiteLayout site;
+    private int line;
+    private int count;
+    private long characters;
+
+    Expansion(NoteBuffer note, SiteLayout site) {
+      this.note = note;
+      this.site = site;
+    }
+
+    /// @param chain the note, and the included files that lead to `text`
+    String replacement(String text, IncludeDirective directive, List<Path> chain)
+        throws IOException {
+      try {
+        requireWithinLimits(++count <= MAX_PER_NOTE && chain.size() <= MAX_DEPTH);
+        String content = content(directive, chain);
+        Matcher before =
+            MARGIN
+                .matcher(text)
+                .region(text.lastIndexOf('\n', directive.start()) + 1, directive.start());
+        String margin = before.lookingAt() ? MarkdownLines.continued(before.group()) : "";
+        characters += content.length() + content.lines().count() * margin.length();
+        requireWithinLimits(characters <= MAX_NOTE_MEBIBYTES << 20);
+        return content.replace("\n", "\n" + margin);
+      } catch (ImportException e) {
+        note.report(line, e.reason().key(), e.reason().arguments().toArray());
+        return text.substring(directive.start(), directive.end());
+      }
+    }
+
+    private String content(IncludeDirective directive, List<Path> chain)
+        throws IOException, ImportException {
+      Path file = find(directive.path(), chain.getLast());
+      boolean isWhole = directive.selection().isEmpty();
+      if (isWhole && directive.codeInfo().isEmpty() && chain.contains(file)) {
+        throw new ImportException("include.cycle", directive.path());
+      }
+      requireWithinLimits(
+          totalBytes <= MAX_TOTAL_MEBIBYTES << 20 && characters <= MAX_NOTE_MEBIBYTES << 20);
+      totalBytes += Math.min(Files.size(file), MAX_NOTE_MEBIBYTES << 20);
+      String text = NoteText.decode(file, folder.nameOf(file));
+      String selected =
+          IncludeSelection.of(text, directive.selection())
+              .orElseThrow(() ->
+                  new ImportException(
+                      "include.no-selection", directive.path(), directive.selection()));
+      if (directive.codeInfo().isPresent()) {
+        return MarkdownLines.fenced(directive.codeInfo().get(), selected.stripIndent());
+      } else if (isWhole && NoteFile.isMarkdown(file)) {
+        included.add(file);
+        selected = NoteText.of(selected + "\n").body().stripTrailing();
+      }
+      return expanded(selected, Stream.concat(chain.stream(), Stream.of(file)).toList());
+    }
+
+    private String expanded(String text, List<Path> chain) throws IOException {
+      StringBuilder result = new StringBuilder();
+      int copied = 0;
+      for (IncludeDirective inner : IncludeDirective.allIn(text)) {
+        if (inner.start() >= copied && count <= MAX_PER_NOTE) {
+          result.append(text, copied, inner.start()).append(replacement(text, inner, chain));
+          copied = inner.end();
+        }
+      }
+      return result.append(text, copied, text.length()).toString();
+    }
+
+    private Path find(String written, Path including) throws IOException, ImportException {
+      String path = written.replaceFirst("^(@site|@)?/", "");
+      Path base = including.resolveSibling("");
+      List<Path> starts = new ArrayList<>(List.of(site.project(), site.pages(), folder.root()));
+      starts.add(path.equals(written) ? 0 : starts.size(), base);
+      for (Path start : starts) {
+        // In MkDocs, docs/README.md includes the project's README.md under its own name.
+        Optional<Path> file =
+            folder
+                .resolve(start, path)
+                .filter(it -> Files.isRegularFile(it) && !it.equals(including));
+        if (file.isPresent()) {
+          return file.get();
+        }
+      }
+      // A generator can be configured to search other folders.
+      List<Path> named =
+          folder.named(base, path).stream().filter(it -> folder.endsWith(it, path)).toList();
+      if (named.size() != 1) {
+        throw new ImportException("include.missing", written);
+      }
+      return named.getFirst();
+    }
+  }
+
+  private static void requireWithinLimits(boolean isWithin) throws ImportException {
+    if (!isWithin) {
+      throw new ImportException(
+          "include.limit", MAX_DEPTH, MAX_PER_NOTE, MAX_NOTE_MEBIBYTES, MAX_TOTAL_MEBIBYTES);
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package dev.faultline.importer.navigation;
+
+import dev.faultline.importer.markup.NoteSyntax;
+import dev.faultline.importer.source.NoteText;
+import dev.faultline.importer.source.SiteLayout;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/// Reads `SUMMARY.md` of mdBook and GitBook, and `_sidebar.md` of docsify.
+final class SummaryNavigation {
+
+  private static final Pattern HEADING = Pattern.compile("#++ ++(.*)");
+  private static final Pattern ITEM = Pattern.compile("(\\s*+)((?:[-*+]|[0-9]++[.)])\\s++)?(.+)");
+  private static final Pattern LINK =
+      Pattern.compile("[*_]*+\\[(.{0,500}?)]\\(\\s*+<?((?:[^()<>\"]|\\([^()]*+\\))*+)>?[^()]*+\\)");
+
+  private SummaryNavigation() {}
+
+  /// The book that `book.toml` in `project` describes.
+  static Optional<SiteNavigation> readMdBook(NavigationFiles files, Path project) {
+    return files
+        .config(project, "book.toml")
+        .map(files::text)
+        .flatMap(toml ->
+            files
+                .folder()
+                .resolve(project, setting(toml, "src").orElse("src"))
+                .map(pages ->
+                    new SiteNavigation(
+                        new SiteLayout(project, pages, SiteLayout.Dialect.PLAIN),
+                        setting(toml, "title").orElse(""),
+                        entries(files, pages))));
+  }
+
+  /// A book with nothing but a summary.
+  static Optional<SiteNavigation> read(NavigationFiles files, Path pages) {
+    return Optional.of(entries(files, pages))
+        .filter(entries -> !entries.isEmpty())
+        .map(entries ->
+            new SiteNavigation(SiteLayout.plain(pages), "", entries)
+                .withHome(files.config(pages, "README.md")));
+  }
+
+  /// Empty if there is no summary, or if it is an ordinary note that has this name.
+  static List<NavigationEntry> entries(NavigationFiles files, Path pages) {
+    Optional<Path> file = files.config(pages, "SUMMARY.md", "_sidebar.md");
+    String text = NoteText.of(file.map(files::text).orElse("")).body();
+    List<String> lines =
+        Pattern.compile("(?s)<!--.*?(?:-->|\\z)")
+            .matcher(text)
+            .replaceAll(it -> it.group().replaceAll("[^\\n]", ""))
+            .lines()
+            .toList();
+    long links =
+        lines.stream().filter(line -> line.contains("](") && !line.contains("://")).count();
+    long prose = lines.stream().filter(line -> !line.matches("\\s*+([-*+#\\[0-9].*)?")).count();
+    if (links <= prose) {
+      return List.of();
+    }
+    List<NavigationEntry> entries = parse(files, file.orElseThrow(), lines);
+    if (entries.stream().flatMap(NavigationEntry::flattened).allMatch(it -> it.page().isEmpty())) {
+      return List.of();
+    } else if (prose == 0) {
+      files.exclude(file.orElseThrow());
+    }
+    return entries;
+  }
+
+  /// A heading other than the file's title starts a section, and so does a chapter with
+  /// subchapters.
+  private static List<NavigationEntry> parse(NavigationFiles files, Path file, List<String> lines) {
+    List<NavigationEntry> top = new ArrayList<>();
+    List<NavigationEntry> chapters = top;
+    int chapterIndent = Integer.MAX_VALUE;
+    boolean isFirst = true;
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i);
+      Matcher heading = HEADING.matcher(line);
+      Matcher item = ITEM.matcher(line);
+      if (heading.matches() && !(isFirst && line.startsWith("# "))) {
+        top.add(entry(files, file, i + 1, heading.group(1)));
+        chapters = top.getLast().children();
+        chapterIndent = Integer.MAX_VALUE;
+      } else if (item.matches()
+          && (item.group(2) != null || LINK.matcher(item.group(3)).lookingAt())) {
+        boolean isNested = item.group(1).length() > chapterIndent;
+        (isNested ? chapters.getLast().children() : chapters)
+            .add(entry(files, file, i + 1, item.group(3)));
+        chapterIndent =
+            item.group(2) == null
+                ? Integer.MAX_VALUE
+                : Math.min(chapterIndent, item.group(1).length());
+      }
+      isFirst &= line.isBlank();
+    }
+    return top;
+  }
+
+  private static NavigationEntry entry(NavigationFiles files, Path file, int line, String text) {
+    Matcher link = LINK.matcher(text);
+    if (!link.find()) {
+      return new NavigationEntry(NoteSyntax.plainText(text), Optional.empty(), new ArrayList<>());
+    }
+    String label = NoteSyntax.plainText(link.group(1));
+    Optional<Path> page = Optional.empty();
+    if (link.group(2).isBlank()) {
+      files.report(file, line, "nav.draft", label);
+    } else {
+      page = files.page(file, line, NavigationFiles.parent(file), link.group(2).strip());
+    }
+    return new NavigationEntry(label, page, new ArrayList<>());
+  }
+
+  private static Optional<String> setting(String toml, String key) {
+    return Pattern.compile("(?m)^ *+" + key + " *= *([\"'])(.*?)(?<!\\\\)\\1")
+        .matcher(toml)
+        .results()
+        .findFirst()
+        .map(it -> it.group(2).replace("\\\"", "\""));
+  }
+}
