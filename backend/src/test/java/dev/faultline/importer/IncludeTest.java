@@ -38,6 +38,7 @@ class IncludeTest {
           ```¶--8<-- "n.txt:1:1,4:4"¶``` → 1¶4
           ```¶--8<--¶code/n.txt:4¶; no.txt¶code/regions.txt:s¶--8<--¶``` → 4¶d
           <<< @/code/regions.txt#r{1} → e
+          ```js file=../code/n.txt#L2-L3¶``` → 2¶3
           @[code{2-3}](../code/n.txt) → 2¶3
           <!--@include: ../code/_part.md--> → 1
           import P from '../code/_part.md';¶¶<P /> → 1

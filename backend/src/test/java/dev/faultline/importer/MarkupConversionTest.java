@@ -51,6 +51,14 @@ class MarkupConversionTest {
           !!! note "Drift[^d]"¶¶    a¶¶[^d]: Measured. → <li id="fn-1"><p>Measured. →
           [a][^1]¶¶[a]: https://a.org¶[^1]: b → <a href="https://a.org">a</a><sup →
           !!! note¶¶    [a] b[^c]¶¶    [a]: https://a.org¶¶    [^c]:¶        d → <a href="https://a.org">a</a> b<sup →
+          [![a]][a]¶¶[a]: img/ring.png → loading="lazy" /></a></p> →
+          [![a][i]][b]¶¶[i]: img/ring.png¶[b]: https://a.org → ^<p><a href="https://a.org"><img →
+          - a[^1]¶¶  [^1]:¶    b → <li id="fn-1"><p>b</p> →
+          -   <!-- a --> <!-- b --> c¶¶    d → <li><p>c</p><p>d</p></li> →
+          <div class="grid" markdown>¶a¶</div> → ^<p>a</p> →
+          :::tip¶a :::¶¶:::note¶b¶::: → <p>b</p> → 1 container.unclosed
+          {* a.py *} → {* a.py *} → 1 check.warning
+          <mermaid>¶graph TB¶subgraph¶A¶end¶</mermaid> → subgraph unnamed9 [ →
           Term¶¶:   a¶¶    ![b](img/ring.png) → ring.png" alt="b" →
           <!-- term -->¶¶:   a¶¶    b → <p>a</p><p>b</p> →
           <mermaid style="a">¶graph LR¶¶  %% c¶  A-->B¶</mermaid> → "language-mermaid">graph LR  %% c  A--&gt;B</code> →
@@ -86,6 +94,8 @@ class MarkupConversionTest {
           <img src={require('./img/ring.png').default} width={30} /> → ring.png" alt="" width="30" →
           import ring from './img/ring.png';¶¶<img src={ring} /> → ring.png" →
           <iframe src="https://a.org"title="Demo"></iframe> → <a href="https://a.org">Demo</a> → 1 markup.player
+          :::note¶¶    *a*¶¶::: → <p><em>a</em></p></aside> →
+          $$¶<x> y </x>¶$$ → &lt;x&gt; y →
           Hello {props.name} → Hello {props.name} → 1 markup.text
           """)
   void mdxIsReadAsFarAsItIsMarkdown(String source, String html, @Nullable String notice)

@@ -21,6 +21,9 @@ final class ComponentConverter {
               + MarkdownLines.MARGIN
               + ")<(mermaid(?=[\\s>])|(?:div|pre)(?= class=[\"']mermaid[\"']))[^<>]*+(?<!/)>(.*?)(</\\2>|\\z)");
 
+  /// Only the old Mermaid of VuePress 1 accepts it.
+  private static final Pattern UNNAMED_SUBGRAPH = Pattern.compile("(?m)^([ \\t]*+subgraph) *+$");
+
   /// `{300}`, `{require('./a.png').default}`, `{useBaseUrl('/a.png')}` or `"$withBase('/a.png')"`.
   private static final Pattern CONSTANT =
       Pattern.compile(
@@ -50,6 +53,10 @@ final class ComponentConverter {
                 .replaceAll("(?m)^(?: *>)++", "")
                 .stripTrailing()
                 .replaceFirst("^\\s*\\n", "");
+        source =
+            UNNAMED_SUBGRAPH
+                .matcher(source)
+                .replaceAll(line -> "$1 unnamed" + line.start() + " [\" \"]");
         String block = "\n" + MarkdownLines.fenced("mermaid", source.stripIndent()) + "\n";
         note.replace(
             it.end(1), it.end(), block.replace("\n", "\n" + MarkdownLines.continued(it.group(1))));

@@ -18,8 +18,6 @@ final class ContainerConverter {
 
   private static final int MAX_DEPTH = 16;
 
-  private static final Set<String> ALIGNMENTS = Set.of("center", "right", "left");
-
   /// They only arrange their content.
   private static final Set<String> WRAPPERS =
       Set.of("code-group", "code-tabs", "tabs", "v-pre", "raw", "caption");
@@ -36,6 +34,19 @@ final class ContainerConverter {
     new ContainerConverter(note).convertAll();
   }
 
+  /// MDX has no indented code, so its authors may indent the content of a container.
+  static void unindentBodies(NoteBuffer note) {
+    List<String> lines = new ArrayList<>(note.text().lines().toList());
+    int done = -1;
+    for (FencedContainer it : FencedContainer.allIn(note, new BitSet())) {
+      if (it.first() > done && it.last() > it.first()) {
+        MarkdownInHtml.unindent(lines.subList(it.first() + 1, it.last()), it.margin().length());
+        done = it.last();
+      }
+    }
+    note.setLines(lines);
+  }
+
   private void convertAll() {
     BitSet closingLines = new BitSet();
     List<FencedContainer> containers = FencedContainer.allIn(note, closingLines);
@@ -48,13 +59,15 @@ final class ContainerConverter {
       enclosing.removeIf(outer -> outer.last() < found.first());
       boolean isOpen = found.last() == FencedContainer.OPEN;
       if (enclosing.size() == MAX_DEPTH
-          || (isOpen && directive(found).isEmpty() && !ALIGNMENTS.contains(found.type()))) {
+          || (isOpen
+              && directive(found).isEmpty()
+              && !FencedContainer.ALIGNMENTS.contains(found.type()))) {
         String source = lines.get(found.first()).substring(found.margin().length());
         note.report(found.first(), "markup.text", source);
         lines.set(found.first(), found.margin() + "\\" + source);
         continue;
       }
-      FencedContainer it = isOpen ? closedAtEndOfParent(found) : found;
+      FencedContainer it = isOpen ? closed(found) : found;
       boolean isDirective =
           it.margin().isEmpty()
               && (enclosing.isEmpty()
@@ -68,11 +81,13 @@ final class ContainerConverter {
     note.setLines(lines);
   }
 
-  private FencedContainer closedAtEndOfParent(FencedContainer container) {
+  /// Ends it with its list item or quotation, or before the next container.
+  private FencedContainer closed(FencedContainer container) {
     note.report(container.first(), "container.unclosed", container.type());
     String margin = MarkdownLines.continued(container.margin());
     int last = container.first();
     while (last + 1 < lines.size()
+        && !FencedContainer.LINE.matcher(lines.get(last + 1)).matches()
         && (lines.get(last + 1).startsWith(margin)
             || lines.get(last + 1).strip().equals(margin.strip()))) {
       last++;
@@ -83,7 +98,7 @@ final class ContainerConverter {
   private void rewrite(FencedContainer it, boolean isDirective) {
     String name = directive(it);
     String title = it.title();
-    if (ALIGNMENTS.contains(it.type())) {
+    if (FencedContainer.ALIGNMENTS.contains(it.type())) {
       enclose(
           it,
           "<div align=\"" + it.type() + "\">\n" + (title.isEmpty() ? "" : "\n" + title + "\n"),

@@ -24,6 +24,7 @@ record FencedContainer(
     int first, int last, String margin, String fence, String type, String title) {
 
   static final int OPEN = -1;
+  static final Set<String> ALIGNMENTS = Set.of("center", "right", "left");
 
   /// Groups: the margin, the fence, and the rest of the line.
   static final Pattern LINE =
@@ -73,6 +74,9 @@ record FencedContainer(
       if (it.last == OPEN
           && !it.type.isEmpty()
           && sorted.get(i + 1).margin.length() >= it.margin.length()) {
+        if (sorted.get(i + 1).last != OPEN && !ALIGNMENTS.contains(sorted.get(i + 1).type)) {
+          note.report(it.first, "container.unclosed", it.type);
+        }
         sorted.set(i, it.endingAt(sorted.get(i + 1).last));
       }
     }

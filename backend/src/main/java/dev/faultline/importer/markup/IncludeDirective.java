@@ -36,6 +36,9 @@ record IncludeDirective(
           "\\{%\\s*+include(?:-markdown|_relative)?\\s++[\"']?([^\"'%\\s]++)[\"']?\\s*+%}");
   private static final Pattern MARKDOWN_INCLUDE =
       Pattern.compile("(?m)^[ \\t]*+(\\{!>? *+([^\\s!{}]++) *+!}) *$");
+  private static final Pattern FILE_FENCE =
+      Pattern.compile(
+          "(?m)^ *+(```(\\w++[^`\\n]{0,200}?) file=\"?([^\\s\"#]++)(?:#L([0-9L-]++))?\"?([^`\\n]*+)\\s++```) *$");
   private static final Pattern PARTIAL = Pattern.compile("<([A-Z]\\w*+)(?:\\s[^<>]*)?/>");
   private static final Pattern RAW_CODE =
       Pattern.compile("<CodeBlock\\b([^<>]*+)>\\s*+\\{(\\w++)}\\s*+</CodeBlock>");
@@ -78,6 +81,13 @@ record IncludeDirective(
         .results()
         .forEach(it ->
             found.add(of(it, 0, it.group(1), group(it, 2) + group(it, 3).replaceAll("[,-]", ":"))));
+    FILE_FENCE
+        .matcher(text)
+        .results()
+        .forEach(it ->
+            found.add(
+                of(it, 1, it.group(3), group(it, 4).replaceAll("-L?", ":"))
+                    .asCode(it.group(2) + it.group(5))));
     addImported(prose, found);
     found.sort(Comparator.comparingInt(IncludeDirective::start));
     return found;

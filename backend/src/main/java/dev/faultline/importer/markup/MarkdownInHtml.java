@@ -14,6 +14,10 @@ final class MarkdownInHtml {
       Pattern.compile("[A-Z].*|div|details|figure|center|section|blockquote");
   private static final Pattern MARKED = Pattern.compile("\\smarkdown[\\s=>]");
 
+  /// It only applies the site's styles, and would keep the lesson's from its paragraphs.
+  private static final Pattern WRAPPER =
+      Pattern.compile("<div(?: (?:class|className|markdown)(?:=\"[^\"]*+\")?)*+></div>");
+
   /// Bounds the work for deeply nested elements.
   private static final int MAX_VISITS_PER_LINE = 16;
 
@@ -41,6 +45,10 @@ final class MarkdownInHtml {
         int column = MarkdownLines.indent(lines.get(opening));
         unindent(lines.subList(first, closing), column);
         unindent(lines.subList(closing, closing + 1), column);
+        if (WRAPPER.matcher(lines.get(opening).strip() + lines.get(closing).strip()).matches()) {
+          lines.set(opening, "");
+          lines.set(closing, "");
+        }
         blankAfter.set(first - 1);
         blankAfter.set(closing - 1, closing + 1);
       }
@@ -53,7 +61,7 @@ final class MarkdownInHtml {
   }
 
   /// Moves the lines left to `column`. A fenced block moves as a whole, and so does a list.
-  private static void unindent(List<String> lines, int column) {
+  static void unindent(List<String> lines, int column) {
     int excess = Integer.MAX_VALUE;
     List<String> prose =
         List.of(MarkdownLines.withoutFences(String.join("\n", lines)).split("\n", -1));

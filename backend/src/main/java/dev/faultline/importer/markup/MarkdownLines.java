@@ -13,7 +13,8 @@ final class MarkdownLines {
 
   private static final Pattern FENCE = Pattern.compile(MARGIN + "(`{3,}+(?!.*`)|~{3,}+)(.*)");
   private static final Pattern SPAN =
-      Pattern.compile("(?<![`\\\\])(`++).+?(?<!`)\\1(?!`)|<!--(?s:.*?)(?:-->|\\z)");
+      Pattern.compile(
+          "(?<![`\\\\])(`++).+?(?<!`)\\1(?!`)|\\$\\$(?s:.{1,5000}?)\\$\\$|<!--(?s:.*?)(?:-->|\\z)");
 
   private MarkdownLines() {}
 
@@ -39,7 +40,7 @@ final class MarkdownLines {
     return fence + info + "\n" + code + "\n" + fence;
   }
 
-  /// Masks comments, code spans, and fenced code at any indentation, also inside HTML.
+  /// Masks comments, formulas, code spans, and fenced code at any indentation, also inside HTML.
   static String prose(String text) {
     return SPAN.matcher(withoutFences(text)).replaceAll(it -> NoteSyntax.masked(it.group()));
   }

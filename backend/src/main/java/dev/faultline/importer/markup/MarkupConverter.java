@@ -27,6 +27,7 @@ public final class MarkupConverter {
       MdxStatements.hide(note);
       MarkdownInHtml.separate(note, true);
       ComponentConverter.convert(note, MarkdownLines.prose(note.text()), imports);
+      ContainerConverter.unindentBodies(note);
     } else if (file.site().dialect() == SiteLayout.Dialect.VUE) {
       ComponentConverter.convert(note, note.syntax().prose(), Map.of());
     } else {

@@ -28,6 +28,14 @@ final class NoteNormalizer {
   private static final Pattern LINK_BEFORE_FOOTNOTE =
       Pattern.compile("(?<!])\\[([^\\[\\]^]++)](?=\\[\\^)");
 
+  /// `[![image]][link]`, whose outer link the parser does not see. Group 2 is its label.
+  private static final Pattern LINKED_IMAGE =
+      Pattern.compile("\\[!(?:\\[[^\\[\\]]*+]){1,2}](\\[([^\\[\\]]++)])");
+
+  /// MkDocs measures the indentation of a footnote's text from the margin, also below a list.
+  private static final Pattern INDENTED_FOOTNOTE =
+      Pattern.compile("(?m)^ {1,3}(?=\\[\\^[^\\[\\]]++]: *+\\n {4}\\S)");
+
   private NoteNormalizer() {}
 
   static void normalize(NoteBuffer note) {
@@ -62,10 +70,16 @@ final class NoteNormalizer {
         .filter(it -> note.syntax().prose().charAt(it.start(1)) == ':')
         .forEach(it -> note.replace(it.start(1), it.end(1), "-"));
     for (MatchResult link : note.findInProse(LINK_BEFORE_FOOTNOTE)) {
-      if (note.syntax().definesLink(link.group(1))) {
+      if (note.syntax().definedUrl(link.group(1)).isPresent()) {
         note.replace(link.end() - 1, link.end(), "][]");
       }
     }
+    for (MatchResult link : note.findInProse(LINKED_IMAGE)) {
+      note.syntax()
+          .definedUrl(link.group(2))
+          .ifPresent(url -> note.replace(link.start(1), link.end(1), "(" + url + ")"));
+    }
+    note.findInProse(INDENTED_FOOTNOTE).forEach(it -> note.replace(it.start(), it.end(), ""));
     note.apply();
   }
 

@@ -13,6 +13,7 @@ import com.vladsch.flexmark.util.sequence.BasedSequence;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -102,8 +103,10 @@ public final class NoteSyntax {
     return new ArrayList<>(text.lines().toList());
   }
 
-  boolean definesLink(String label) {
-    return Parser.REFERENCES.get(document).getFromRaw(label) != null;
+  /// The destination in the link definition for `label`.
+  Optional<String> definedUrl(String label) {
+    return Optional.ofNullable(Parser.REFERENCES.get(document).getFromRaw(label))
+        .map(it -> source(it.getUrl()));
   }
 
   /// The first line of each top-level block.

@@ -66,7 +66,8 @@ final class BlockHtmlWriter {
       case OrderedList list -> orderedList(list, out);
       case DefinitionList list -> element("dl", list, out);
       case DefinitionTerm term -> element("dt", term, out);
-      case DefinitionItem item -> element("dd", item, out);
+      case DefinitionItem item ->
+          element(item.getParent() instanceof DefinitionList ? "dd" : "div", item, out);
       case ListItem item -> listItem(item, out);
       case Heading heading -> heading(heading, out);
       case BlockQuote quote ->

@@ -109,7 +109,8 @@ final class CodeBlockText {
     return at;
   }
 
-  private static int lineStart(BasedSequence whole, int offset) {
+  /// The library's `startOfLine` overlooks a line break at offset 0.
+  static int lineStart(BasedSequence whole, int offset) {
     int at = offset;
     while (at > 0 && whole.charAt(at - 1) != '\n') {
       at--;

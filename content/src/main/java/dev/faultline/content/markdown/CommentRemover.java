@@ -22,6 +22,10 @@ final class CommentRemover {
 
   private static final Pattern OPENING = Pattern.compile("\\\\.|%%|<!--");
 
+  private static final Pattern MARGIN =
+      Pattern.compile("(?m)^[ >]*+(?:(?:[-*+:]|[0-9]++[.)]) ++)?\\z");
+  private static final int MAX_MARGIN = 40;
+
   private final String text;
   private final LineNumberIndex lines;
   private final MarkdownContext context;
@@ -80,6 +84,10 @@ final class CommentRemover {
         }
         text.substring(start, from).chars().filter(c -> c == '\n').forEach(_ -> out.append('\n'));
         copied = from;
+        // Spaces after the comment would change the indentation of its line or list item.
+        while (copied < text.length() && text.charAt(copied) == ' ' && endsInMargin(out)) {
+          copied++;
+        }
         // Code that seemed to start inside the comment is not code, so the rest must be reparsed.
         if (code.get(from - 1) && code.get(from)) {
           break;
@@ -87,6 +95,14 @@ final class CommentRemover {
       }
     }
     return out.append(text, copied, text.length()).toString();
+  }
+
+  private static boolean endsInMargin(StringBuilder out) {
+    return MARGIN
+        .matcher(out)
+        .region(Math.max(0, out.length() - MAX_MARGIN), out.length())
+        .useAnchoringBounds(false)
+        .find();
   }
 
   /// An unclosed comment hides the rest of the text if it starts a line, else of its paragraph.

@@ -75,7 +75,8 @@ final class ParagraphLinter {
     Matcher margin = MARGIN.matcher(line);
     return index > 0
         ? (margin.lookingAt() ? margin.end() : 0)
-        : run.getStartOffset() - run.getChars().getBaseSequence().startOfLine(run.getStartOffset());
+        : run.getStartOffset()
+            - CodeBlockText.lineStart(run.getChars().getBaseSequence(), run.getStartOffset());
   }
 
   private boolean isWholeLine(int index, int start) {

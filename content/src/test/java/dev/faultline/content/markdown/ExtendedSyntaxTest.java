@@ -62,6 +62,7 @@ class ExtendedSyntaxTest {
           `TTL`¶: Time *to* live → <dl><dt><code>TTL</code></dt><dd><p>Time <em>to</em> live</p></dd></dl>
           A¶¶:   b¶¶    c¶¶D¶: e → <dt>A</dt><dd><p>b</p><p>c</p></dd><dt>D</dt>
           - A¶  : b → <dt>A</dt><dd><p>b</p></dd>
+          a¶¶  <!-- b -->  c → <p>a</p><p>c</p>
           > ## Quoted → <blockquote><h2 id="quoted">Quoted</h2></blockquote>
           """)
   void isRendered(String markdown, String expected) {
