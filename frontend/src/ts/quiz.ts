@@ -3,7 +3,7 @@ import { detail } from "./panel";
 /** Keeps a quiz's status line true when the selection changes, or the server refuses an answer. */
 export function quizStatus(): void {
   document.addEventListener("change", (event) => {
-    if (statusOf(event)?.dataset.result === "recorded") {
+    if ((event.target as Element).closest(".quiz [method=post]")) {
       showUnsent(event);
     }
   });

@@ -17,6 +17,9 @@ alter table assignment add column is_assessed boolean default false not null;
 -- 0 means no limit in both columns.
 alter table assignment add column max_attempts integer default 0 not null;
 alter table assignment add column limit_minutes integer default 0 not null;
+alter table assignment add column keeps_solutions_closed boolean default false not null;
+-- Set if an extension was granted after the quiz results had appeared, so that they stay.
+alter table assignment add column results_released boolean default false not null;
 
 create table assignment_timer (
   assignment    uuid    not null references assignment (id) on delete cascade,

@@ -4,7 +4,10 @@ package dev.faultline.course;
 ///
 /// @param attempts for each exercise and quiz
 /// @param minutes from each learner's start
-public record AssessmentLimits(int attempts, int minutes) {
+/// @param keepsSolutionsClosed whether the course's own solutions and keys stay closed after the
+///   end, for reuse
+public record AssessmentLimits(int attempts, int minutes, boolean keepsSolutionsClosed) {
 
-  public static final AssessmentLimits NONE = new AssessmentLimits(0, 0);
+  public static final AssessmentLimits NONE =
+      new AssessmentLimits(0, 0, /* keepsSolutionsClosed= */ false);
 }

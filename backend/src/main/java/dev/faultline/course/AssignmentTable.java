@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -36,16 +37,17 @@ public final class AssignmentTable {
           """
           update assignment set title = :title, opens_at = :opens, due_at = :due, late_days = :days,
               late_percent = :percent, weight = :weight, withholds = :withholds, late_zone = :zone,
-            is_assessed = :assessed, max_attempts = :attempts, limit_minutes = :minutes
+            is_assessed = :assessed, max_attempts = :attempts, limit_minutes = :minutes,
+            keeps_solutions_closed = :closed, results_released = (results_released and due_at = :due)
           where id = :id and course = :course
           """;
       String insert =
           """
           insert into assignment
               (id, course, title, opens_at, due_at, late_days, late_percent, weight, withholds,
-             late_zone, is_assessed, max_attempts, limit_minutes)
+             late_zone, is_assessed, max_attempts, limit_minutes, keeps_solutions_closed)
           values (:id, :course, :title, :opens, :due, :days, :percent, :weight, :withholds,
-            :zone, :assessed, :attempts, :minutes)
+            :zone, :assessed, :attempts, :minutes, :closed)
           """;
       if (bind(update, assignment).update() == 0) {
         bind(insert, assignment).update();
@@ -137,7 +139,27 @@ public final class AssignmentTable {
         .query(row -> {
           frozen.put(MemberItem.read(row), instant(row, "frozen_at"));
         });
-    return new CourseSchedule(of(scope.course()), extensions(scope.course()), timers, frozen);
+    Set<UUID> released =
+        jdbc.sql("select id from assignment where course = ? and results_released")
+            .param(scope.course())
+            .query((row, _) -> row.getObject(1, UUID.class))
+            .set();
+    return new CourseSchedule(
+        of(scope.course()), extensions(scope.course()), timers, frozen, released);
+  }
+
+  /// Keeps the quiz results visible to those who have finished, until the deadline changes.
+  public void keepResultsReleased(UUID assignment) {
+    jdbc.sql("update assignment set results_released = true where id = ?")
+        .param(assignment)
+        .update();
+  }
+
+  /// Closes the solutions of all assessed assignments of `course`, even after their end.
+  public void keepSolutionsClosed(UUID course) {
+    jdbc.sql("update assignment set keeps_solutions_closed = true where course = ? and is_assessed")
+        .param(course)
+        .update();
   }
 
   /// Starts a learner's timer, unless it has been started.
@@ -178,7 +200,8 @@ public final class AssignmentTable {
         .param("zone", assignment.latePolicy().zone().getId())
         .param("assessed", assignment.isAssessed())
         .param("attempts", assignment.limits().attempts())
-        .param("minutes", assignment.limits().minutes());
+        .param("minutes", assignment.limits().minutes())
+        .param("closed", assignment.limits().keepsSolutionsClosed());
   }
 
   private static Assignment read(ResultSet row, Map<UUID, List<AssignmentItem>> items)
@@ -199,7 +222,10 @@ public final class AssignmentTable {
         items.getOrDefault(id, List.of()),
         row.getBoolean("is_assessed")
             ? Optional.of(
-                new AssessmentLimits(row.getInt("max_attempts"), row.getInt("limit_minutes")))
+                new AssessmentLimits(
+                    row.getInt("max_attempts"),
+                    row.getInt("limit_minutes"),
+                    row.getBoolean("keeps_solutions_closed")))
             : Optional.empty());
   }
 

@@ -19,11 +19,17 @@ public final class CourseMemberTable {
   private final JdbcClient jdbc;
   private final WorkRecorder work;
   private final TransactionOperations transactions;
+  private final CourseAuditLog audit;
 
-  CourseMemberTable(JdbcClient jdbc, WorkRecorder work, TransactionOperations transactions) {
+  CourseMemberTable(
+      JdbcClient jdbc,
+      WorkRecorder work,
+      TransactionOperations transactions,
+      CourseAuditLog audit) {
     this.jdbc = jdbc;
     this.work = work;
     this.transactions = transactions;
+    this.audit = audit;
   }
 
   /// Adds `member`, unless the course has one with that account or email address.
@@ -61,6 +67,13 @@ public final class CourseMemberTable {
         claim(entry.id(), account.id());
       } else {
         rejoin(entry.id(), account.id());
+        withAccount(course, account.id())
+            .ifPresent(it ->
+                audit.append(
+                    it,
+                    Optional.of(it.id()),
+                    own.isPresent() ? "rejoined" : "rejoined-anew",
+                    List.of()));
       }
     });
     return withAccount(course, account.id());

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,7 @@ public final class CourseSchedule {
   private final Map<MemberAssignment, Instant> extensions;
   private final Map<MemberAssignment, AssignmentTimer> timers;
   private final Map<MemberItem, Instant> frozen;
+  private final Set<UUID> released;
   private final Map<UUID, Instant> ends = new HashMap<>();
 
   record AssignmentTimer(Optional<Instant> startedAt, int extraMinutes) {
@@ -25,11 +27,13 @@ public final class CourseSchedule {
       List<Assignment> assignments,
       Map<MemberAssignment, Instant> extensions,
       Map<MemberAssignment, AssignmentTimer> timers,
-      Map<MemberItem, Instant> frozen) {
+      Map<MemberItem, Instant> frozen,
+      Set<UUID> released) {
     this.assignments = assignments;
     this.extensions = extensions;
     this.timers = timers;
     this.frozen = frozen;
+    this.released = released;
     Map<UUID, Instant> latest = new HashMap<>();
     extensions.forEach((cell, due) -> latest.merge(cell.assignment(), due, CourseSchedule::later));
     assignments.forEach(
@@ -48,10 +52,12 @@ public final class CourseSchedule {
     Instant lateUntil = assignment.latePolicy().closesAt(dueAt);
     AssignmentTimer timer = timers.getOrDefault(cell, AssignmentTimer.NONE);
     int minutes = assignment.limits().minutes();
+    Instant endsAt = later(lateUntil, ends.get(assignment.id()));
     return new LearnerSchedule(
         dueAt,
         lateUntil,
-        later(lateUntil, ends.get(assignment.id())),
+        endsAt,
+        released.contains(assignment.id()) ? lateUntil : endsAt,
         minutes == 0 ? 0 : minutes + timer.extraMinutes(),
         timer.startedAt());
   }

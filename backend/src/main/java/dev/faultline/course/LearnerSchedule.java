@@ -2,6 +2,7 @@ package dev.faultline.course;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /// One learner's times for an assignment.
@@ -9,16 +10,26 @@ import java.util.Optional;
 /// @param dueAt includes their extension
 /// @param lateUntil the end of their last late day
 /// @param endsAt the end of the last late day of the whole class, extensions included
+/// @param resultsAt when their quiz results appear
 /// @param minutes their time limit; 0 if there is none
 /// @param startedAt when they started the timer
 public record LearnerSchedule(
-    Instant dueAt, Instant lateUntil, Instant endsAt, int minutes, Optional<Instant> startedAt) {
+    Instant dueAt,
+    Instant lateUntil,
+    Instant endsAt,
+    Instant resultsAt,
+    int minutes,
+    Optional<Instant> startedAt) {
 
-  /// The last moment at which their work counts.
+  /// The last moment at which their work counts. Like a deadline, a timer includes its whole last
+  /// minute.
   public Instant closesAt() {
     return startedAt
         .filter(_ -> minutes > 0)
-        .map(it -> it.plus(Duration.ofMinutes(minutes)))
+        .map(it ->
+            it.truncatedTo(ChronoUnit.MINUTES)
+                .plus(Duration.ofMinutes(minutes + 1L))
+                .minus(1, ChronoUnit.MICROS))
         .filter(lateUntil::isAfter)
         .orElse(lateUntil);
   }

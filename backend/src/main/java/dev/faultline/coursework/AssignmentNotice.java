@@ -14,6 +14,7 @@ public record AssignmentNotice(
     String path,
     AssignmentState state,
     boolean isAssessed,
+    boolean withholds,
     String due,
     String closes,
     int attemptsUsed,

@@ -28,14 +28,15 @@ public final class WithheldSubmissionTable {
         jdbc.sql(
                 """
                 select s.id from submission s join withheld_submission w on w.submission = s.id
-                where s.visitor = ? and s.exercise = ? and s.created_at < ?
-                  and (select replaces_older from submission_preview where submission = ?)
+                where s.exercise = :exercise and s.created_at < :at
+                  and (select replaces_older from submission_preview where submission = :id)
+                  and (select count(*) from recorded_attempt where submission = s.id) < 2
+                  and s.visitor in (:visitors)
                 """)
-            .params(
-                submission.visitor(),
-                submission.exercise(),
-                submission.createdAt().atOffset(ZoneOffset.UTC),
-                submission.id())
+            .param("exercise", submission.exercise())
+            .param("at", submission.createdAt().atOffset(ZoneOffset.UTC))
+            .param("id", submission.id())
+            .param("visitors", accountsBehind(submission))
             .query((row, _) -> row.getObject("id", UUID.class))
             .list();
     for (UUID id : older) {
@@ -103,5 +104,21 @@ public final class WithheldSubmissionTable {
   /// Whether the submission was still withheld.
   public boolean remove(UUID id) {
     return jdbc.sql("delete from withheld_submission where submission = ?").param(id).update() == 1;
+  }
+
+  /// The submitter's account, and any that they deleted before rejoining the course.
+  private List<UUID> accountsBehind(StoredSubmission submission) {
+    return jdbc.sql(
+            """
+            select visitor from submission where id = :id
+            union select s.visitor from (
+                select id from course_member where visitor = :visitor
+                union select member from recorded_attempt where submission = :id) m
+              join recorded_attempt r on r.member = m.id join submission s on s.id = r.submission
+            """)
+        .param("id", submission.id())
+        .param("visitor", submission.visitor())
+        .query((row, _) -> row.getObject(1, UUID.class))
+        .list();
   }
 }

@@ -60,7 +60,7 @@ class LtiScoreTest {
     AssignmentGrade grade =
         new AssignmentGrade(
             assignment,
-            new LearnerSchedule(DUE, DUE, DUE, 0, Optional.empty()),
+            new LearnerSchedule(DUE, DUE, DUE, DUE, 0, Optional.empty()),
             List.of(item(first), item(second)),
             Optional.empty());
     LtiScore last = new LtiScore(new LtiGrade(ID, lastKind, lastPercent), DUE, 0, "", false);

@@ -115,6 +115,7 @@ class AssessedExerciseTest {
         .contains("data-kind=\"rejected\"", "does not count", "Your submission from");
     assertThat(learner.body(right))
         .contains("data-kind=\"passed\"", "will count")
+        .contains("passed the visible scenarios")
         .doesNotContain("100 of 100");
     assertThat(learner.body(term.page())).contains(right);
     assertThat(teacher.body(term.learnerPage()))
@@ -196,5 +197,42 @@ class AssessedExerciseTest {
                   .value())
           .isEqualTo(303);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"false", "true"})
+  void deletingTheAccountNeitherReleasesNorProtectsAWithheldSubmission(String assessed) {
+    String lab = term.assign("EXERCISE:" + COFFEE, "withholds", "on", "assessed", assessed);
+    term.submit(learner, COFFEE, RIGHT);
+    learner.post("/en/mine/deletion", "sure", "yes");
+    term.waitMinutes(1);
+    term.signIn(learner).post(term.joinLink());
+
+    assertThat(term.grade(lab)).isZero();
+    term.submit(learner, COFFEE, WRONG);
+    term.waitMinutes(90);
+    assertThat(term.grade(lab)).isZero();
+    assertThat(teacher.body(term.page() + "/audit")).contains("with a new account");
+  }
+
+  @Test
+  void extensionAfterClosingKeepsTheClassesResultsAndIgnoresLaterWork() {
+    String exam = term.assign("QUIZ:" + QUIZ, "item", "EXERCISE:" + COFFEE, "assessed", "true");
+    Browser classmate = TestAccounts.signedIn(server, "Cy", AccountRole.LEARNER).browser();
+    classmate.post(term.joinLink());
+    classmate.post("/en/quizzes/" + QUIZ, "answer", "2");
+    term.waitMinutes(90);
+    term.submit(learner, COFFEE, RIGHT);
+
+    teacher.post(
+        term.page() + "/assignments/" + exam + "/extensions",
+        "member",
+        term.course().member().id().toString(),
+        "due",
+        term.in(60));
+    learner.post("/en/quizzes/" + QUIZ, "answer", "2");
+
+    assertThat(classmate.body(term.page())).contains("1 / 1", "Your answer:");
+    assertThat(term.grade(exam)).isZero();
   }
 }

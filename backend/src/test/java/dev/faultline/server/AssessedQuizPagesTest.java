@@ -89,9 +89,9 @@ class AssessedQuizPagesTest {
   }
 
   @Test
-  void simultaneousAnswersDoNotExceedTheLimit() {
+  void simultaneousAndRepeatedAnswersUseOneAttempt() {
     author.publish();
-    term.assign("QUIZ:" + quiz, "assessed", "true", "maxAttempts", "2");
+    term.assign("QUIZ:" + quiz, "assessed", "true", "maxAttempts", "1");
     List<Browser> tabs =
         Stream.generate(() -> TestAccounts.browser(server, term.course().learner().account()))
             .limit(6)
@@ -101,12 +101,16 @@ class AssessedQuizPagesTest {
         tabs.stream()
             .map(tab ->
                 CompletableFuture.supplyAsync(
-                    () -> tab.post(url, "answer", "2").getStatus().value(),
+                    () ->
+                        tab.post(url, "answer", String.valueOf(1 + tabs.indexOf(tab) % 2))
+                            .getStatus()
+                            .value(),
                     Thread::startVirtualThread))
             .toList();
 
     assertThat(statuses.stream().map(CompletableFuture::join))
-        .containsExactlyInAnyOrder(303, 303, 409, 409, 409, 409);
+        .containsExactlyInAnyOrder(303, 303, 303, 409, 409, 409);
+    assertThat(learner.body(url)).contains("Attempts used: 1 of 1");
   }
 
   @ParameterizedTest
@@ -167,5 +171,29 @@ class AssessedQuizPagesTest {
 
     assertThat(displayed.getFirst()).hasSize(3).isEqualTo(displayed.getLast());
     assertThat(teacher.body(term.learnerPage())).contains("Correct. StepC | StepA | StepB");
+  }
+
+  @Test
+  void neitherPracticeNorTheOriginalOfACopyGivesTheKeyAway() {
+    author.publish();
+    term.assign("QUIZ:" + quiz, "assessed", "true", "opens", term.in(10));
+
+    assertThat(
+            teacher
+                .post(
+                    term.page() + "/assignments",
+                    "title",
+                    "Practice",
+                    "due",
+                    term.in(5),
+                    "item",
+                    "QUIZ:" + quiz)
+                .getStatus()
+                .value())
+        .isEqualTo(400);
+    term.waitMinutes(90);
+    teacher.post(term.page() + "/copy", "title", "Next term", "firstDay", "2100-01-01");
+    assertThat(learner.body(url + "?answer=2")).doesNotContain("look the same");
+    assertThat(learner.post(url, "answer", "2").getStatus().value()).isEqualTo(409);
   }
 }

@@ -11,6 +11,7 @@ import dev.faultline.coursework.AssignmentState;
 import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.ItemKind;
 import dev.faultline.coursework.ItemRules;
+import dev.faultline.coursework.NewAttempt;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Instant;
 import java.util.List;
@@ -50,13 +51,11 @@ record AssignedItem(
     return state.acceptsWork() && !hasAttemptsLeft() ? AssignmentState.NO_ATTEMPTS : state;
   }
 
-  /// Code that misses the deadline is recorded too, so that an extension can make it count.
-  boolean recordsAttempt() {
-    return state().acceptsWork()
-        || (state() == AssignmentState.CLOSED
-            && key().kind() == ItemKind.EXERCISE
-            && hasAttemptsLeft()
-            && !grade.schedule().awaitsStart());
+  /// Whether `attempt` only repeats the recorded answer, as a double click does.
+  boolean isRepeatedBy(NewAttempt attempt) {
+    return grade.state(now).acceptsWork()
+        && !attempt.answer().isEmpty()
+        && attempt.answer().equals(item.lastAnswer());
   }
 
   /// Why this assessment forbids an attempt, if it does.
@@ -80,7 +79,9 @@ record AssignedItem(
   }
 
   private boolean isUnderAssessment() {
-    return grade.isUnderAssessment(now);
+    return grade.isUnderAssessment(now)
+        || (grade.assignment().limits().keepsSolutionsClosed()
+            && ContentNamespace.of(key().id()).isPresent());
   }
 
   private boolean isLocked() {
@@ -103,12 +104,12 @@ record AssignedItem(
   }
 
   private AssignmentNotice notice() {
-    String answer = item.assessed().isEmpty() ? "" : item.assessed().getLast().answer();
     return new AssignmentNotice(
         grade.assignment().title(),
         "courses/" + course.id() + "#assignment-" + grade.assignment().id(),
         state(),
         grade.assignment().isAssessed(),
+        withholds() && key().kind() == ItemKind.EXERCISE,
         format(grade.dueAt().isBefore(grade.closesAt()) ? grade.dueAt() : grade.closesAt()),
         format(grade.closesAt()),
         item.attemptsUsed(),
@@ -117,7 +118,7 @@ record AssignedItem(
             .filter(it -> !it.receivedAt().isAfter(grade.closesAt()))
             .map(it ->
                 new AssignmentNotice.CountedAttempt(
-                    it.submission(), course.format(it.receivedAt()), answer)));
+                    it.submission(), course.format(it.receivedAt()), item.lastAnswer())));
   }
 
   private String format(Instant time) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.support.TransactionOperations;
@@ -30,6 +31,17 @@ final class CourseAssignmentRules implements AssignmentRules {
         left join assignment_extension e on e.assignment = a.id and e.member = m.id
       where m.visitor = :visitor and m.course_role = 'LEARNER' and i.kind = :kind and i.item = :item
       """;
+
+  /// The assignments that have recorded the visitor's submissions, even if the account is deleted.
+  private static final String RECORDED =
+      """
+      select count(*) from submission s
+        join recorded_attempt r on r.submission = s.id
+        join assignment a on a.id = r.assignment
+        left join assignment_extension e on e.assignment = a.id and e.member = r.member
+      where s.visitor = :visitor and s.exercise = :item
+      """;
+
   private static final String WITHHELD =
       " and a.withholds and a.opens_at <= :now and (a.due_at >= :now or e.due_at >= :now)";
 
@@ -54,17 +66,18 @@ final class CourseAssignmentRules implements AssignmentRules {
 
   @Override
   public int assignmentCount(UUID visitor, String exercise) {
-    return count("", visitor, ItemKey.exercise(exercise));
+    return count(ASSIGNED, visitor, ItemKey.exercise(exercise));
   }
 
   @Override
   public boolean isWithheld(UUID visitor, String exercise) {
-    return count(WITHHELD, visitor, ItemKey.exercise(exercise)) > 0;
+    return Stream.of(ASSIGNED, RECORDED)
+        .anyMatch(it -> count(it + WITHHELD, visitor, ItemKey.exercise(exercise)) > 0);
   }
 
   @Override
   public ItemRules of(UUID visitor, ItemKey item) {
-    return count("", visitor, item) == 0
+    return count(ASSIGNED, visitor, item) == 0
         ? ItemRules.NONE
         : AssignedItem.rules(items.of(visitor, clock.instant()).getOrDefault(item, List.of()));
   }
@@ -77,7 +90,7 @@ final class CourseAssignmentRules implements AssignmentRules {
 
   @Override
   public void record(UUID visitor, NewAttempt attempt) {
-    if (count(" and a.is_assessed", visitor, attempt.item()) == 0) {
+    if (count(ASSIGNED + " and a.is_assessed", visitor, attempt.item()) == 0) {
       return;
     }
     transactions.executeWithoutResult(_ -> {
@@ -92,17 +105,19 @@ final class CourseAssignmentRules implements AssignmentRules {
               .toList();
       Optional<RequestRefusedException> refusal =
           assessed.reversed().stream().flatMap(it -> it.refusal().stream()).findFirst();
-      if (refusal.isPresent() && assessed.stream().noneMatch(it -> it.state().acceptsWork())) {
+      if (refusal.isPresent()
+          && assessed.stream()
+              .noneMatch(it -> it.state().acceptsWork() || it.isRepeatedBy(attempt))) {
         throw refusal.get();
       }
       assessed.stream()
-          .filter(AssignedItem::recordsAttempt)
+          .filter(it -> it.state().acceptsWork() && !it.isRepeatedBy(attempt))
           .forEach(it -> work.addAssessed(it.cell(), attempt));
     });
   }
 
-  private int count(String condition, UUID visitor, ItemKey item) {
-    return jdbc.sql(ASSIGNED + condition)
+  private int count(String sql, UUID visitor, ItemKey item) {
+    return jdbc.sql(sql)
         .param("visitor", visitor)
         .param("kind", item.kind().name())
         .param("item", item.id())

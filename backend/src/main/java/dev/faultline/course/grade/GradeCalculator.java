@@ -80,7 +80,7 @@ record GradeCalculator(
     }
     ItemAttempt last = inTime.getLast();
     return List.of(
-        now.isAfter(times.endsAt())
+        now.isAfter(times.resultsAt())
             ? last
             : new ItemAttempt(Optional.empty(), last.receivedAt(), 0, /* isPending= */ true));
   }

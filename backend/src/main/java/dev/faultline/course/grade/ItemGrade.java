@@ -83,4 +83,9 @@ public record ItemGrade(
   public int attemptsUsed() {
     return (int) assessed.stream().filter(RecordedAttempt::usesAttempt).count();
   }
+
+  /// The last recorded answer to an assessed quiz; otherwise empty.
+  public String lastAnswer() {
+    return assessed.isEmpty() ? "" : assessed.getLast().answer();
+  }
 }

@@ -20,6 +20,7 @@ record AssignmentForm(
     @Nullable Boolean assessed,
     @Nullable String maxAttempts,
     @Nullable String limitMinutes,
+    @Nullable Boolean keepsSolutionsClosed,
     @Nullable List<AssignmentItemForm> items) {
 
   /// @param kind `exercise`, `puzzle` or `quiz`
@@ -47,6 +48,7 @@ record AssignmentForm(
         "true".equals(fields.getFirst("assessed")),
         fields.getFirst("maxAttempts"),
         fields.getFirst("limitMinutes"),
+        fields.containsKey("keepsSolutionsClosed"),
         items);
   }
 
@@ -62,6 +64,7 @@ record AssignmentForm(
         it.isAssessed(),
         limit(it.limits().attempts()),
         limit(it.limits().minutes()),
+        it.limits().keepsSolutionsClosed(),
         it.items().stream()
             .map(item ->
                 new AssignmentItemForm(

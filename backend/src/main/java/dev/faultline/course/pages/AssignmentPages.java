@@ -4,7 +4,6 @@ import dev.faultline.course.Assignment;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseMember;
-import dev.faultline.course.CourseMemberTable;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.FormPageResponder;
 import dev.faultline.web.RequestLanguageResolver;
@@ -32,20 +31,20 @@ final class AssignmentPages {
   private final CourseAccess access;
   private final AssignmentService assignments;
   private final AssignmentViewFactory views;
-  private final CourseMemberTable members;
   private final FormPageResponder pages;
+  private final ExtensionService extensions;
 
   AssignmentPages(
       CourseAccess access,
       AssignmentService assignments,
       AssignmentViewFactory views,
-      CourseMemberTable members,
-      FormPageResponder pages) {
+      FormPageResponder pages,
+      ExtensionService extensions) {
     this.access = access;
     this.assignments = assignments;
     this.views = views;
-    this.members = members;
     this.pages = pages;
+    this.extensions = extensions;
   }
 
   @GetMapping({ALL + "/new", ONE})
@@ -61,7 +60,8 @@ final class AssignmentPages {
         existing
             .map(it -> AssignmentForm.of(it, taught.zone()))
             .orElse(
-                new AssignmentForm("", "", "", "0", "10", "1", false, false, "", "", List.of()));
+                new AssignmentForm(
+                    "", "", "", "0", "10", "1", false, false, "", "", false, List.of()));
     return pages.show(
         TEMPLATE,
         views.model(taught, existing, form, RequestLanguageResolver.named(language)),
@@ -100,13 +100,9 @@ final class AssignmentPages {
     CourseAccess.Membership teacher = access.instructor(course, requester);
     Assignment extended = assignments.find(teacher.course(), assignment);
     MultiValueMap<String, String> fields = fields(exchange);
-    CourseMember learner =
-        members.of(course).stream()
-            .filter(it -> it.id().toString().equals(fields.getFirst("member")))
-            .findFirst()
-            .orElseThrow(RequestRefusedException::notFound);
+    CourseMember learner = extensions.learner(course, fields.getFirst("member"));
     try {
-      assignments.extend(
+      extensions.extend(
           teacher,
           extended,
           learner,

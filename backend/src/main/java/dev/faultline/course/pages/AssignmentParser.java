@@ -1,5 +1,6 @@
 package dev.faultline.course.pages;
 
+import dev.faultline.content.ContentNamespace;
 import dev.faultline.course.AssessmentLimits;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.AssignmentItem;
@@ -88,7 +89,8 @@ final class AssignmentParser {
     AssessmentLimits limits =
         new AssessmentLimits(
             CourseFields.number("maxAttempts", form.maxAttempts(), 0, MAX_ATTEMPTS),
-            CourseFields.number("limitMinutes", form.limitMinutes(), 0, MAX_MINUTES));
+            CourseFields.number("limitMinutes", form.limitMinutes(), 0, MAX_MINUTES),
+            isAssessed && Boolean.TRUE.equals(form.keepsSolutionsClosed()));
     if (!isAssessed && !limits.equals(AssessmentLimits.NONE)) {
       throw RequestRefusedException.field("assessed", "practice-limits");
     }
@@ -99,6 +101,31 @@ final class AssignmentParser {
       throw RequestRefusedException.field("assessed", "assignment-kind", existing.get().title());
     }
     return Optional.of(limits).filter(_ -> isAssessed);
+  }
+
+  /// Practice checks answers for free, so a course's own quiz cannot be practised before its
+  /// assessment has closed.
+  static void requireSecretKeys(Assignment one, Assignment other) {
+    Assignment assessed = one.isAssessed() ? one : other;
+    Assignment practice = one.isAssessed() ? other : one;
+    if (one.id().equals(other.id())
+        || one.isAssessed() == other.isAssessed()
+        || (practice.opensAt().isAfter(assessed.latePolicy().closesAt(assessed.dueAt()))
+            && !assessed.limits().keepsSolutionsClosed())) {
+      return;
+    }
+    for (AssignmentItem item : assessed.items()) {
+      if (item.kind() == ItemKind.QUIZ
+          && ContentNamespace.of(item.id()).isPresent()
+          && practice.items().stream().anyMatch(it -> it.key().equals(item.key()))) {
+        throw RequestRefusedException.field(
+            "items",
+            "quiz-practised",
+            ContentNamespace.local(item.id()),
+            assessed.title(),
+            practice.title());
+      }
+    }
   }
 
   private boolean hasWork(Assignment assignment) {

@@ -78,7 +78,10 @@ final class AssignmentViewFactory {
     Map<ItemKey, String> usedIn = new HashMap<>();
     schedule.assignments().stream()
         .filter(it -> !existing.equals(Optional.of(it)))
-        .forEach(it -> it.items().forEach(item -> usedIn.put(item.key(), it.title())));
+        .forEach(it ->
+            it.items()
+                .forEach(item ->
+                    usedIn.merge(item.key(), it.title(), (first, next) -> first + "”, “" + next)));
     Map<String, Object> model =
         new HashMap<>(
             Map.of(

@@ -44,10 +44,7 @@ final class CourseCopyPages {
     CourseAccess.Membership teacher = access.instructor(course, requester);
     try {
       return FormPageResponder.redirect(
-          "/"
-              + language
-              + "/courses/"
-              + copies.copy(teacher.course(), requester.signedIn(), form).id());
+          "/" + language + "/courses/" + copies.copy(teacher, requester.signedIn(), form).id());
     } catch (RequestRefusedException e) {
       Map<String, Object> model =
           views.teaching(teacher, RequestLanguageResolver.named(language), exchange);

@@ -49,8 +49,10 @@ final class CourseCopyService {
   /// @param firstDay on which the earliest assignment opens, such as `2027-09-06`
   record CopyForm(@Nullable String title, @Nullable String firstDay) {}
 
-  /// Every date moves by the same number of days, and keeps its local time.
-  Course copy(Course original, Account account, CopyForm form) {
+  /// Every date moves by the same number of days, and keeps its local time. The original closes its
+  /// assessed solutions, which are also the copy's.
+  Course copy(CourseAccess.Membership teacher, Account account, CopyForm form) {
+    Course original = teacher.course();
     ZoneId zone = original.zone();
     LocalDate firstDay = CourseFields.day("firstDay", form.firstDay());
     List<Assignment> all = assignments.of(original.id());
@@ -65,6 +67,9 @@ final class CourseCopyService {
           CourseAccess.Membership owner =
               courses.create(account, new CourseForm(form.title(), zone.getId()));
           all.forEach(it -> assignments.save(shifted(it, owner.course(), days)));
+          assignments.keepSolutionsClosed(original.id());
+          audit.append(
+              teacher.member(), Optional.empty(), "copy-made", List.of(owner.course().title()));
           events.publishEvent(new CourseCopiedEvent(original.id(), owner.member()));
           audit.append(
               owner.member(),

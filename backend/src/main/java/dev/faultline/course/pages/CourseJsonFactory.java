@@ -48,6 +48,7 @@ final class CourseJsonFactory {
       boolean assessed,
       int maxAttempts,
       int limitMinutes,
+      boolean keepsSolutionsClosed,
       List<AssignmentItemJson> items) {}
 
   record AssignmentItemJson(String kind, String id, int points) {}
@@ -84,6 +85,7 @@ final class CourseJsonFactory {
         it.isAssessed(),
         it.limits().attempts(),
         it.limits().minutes(),
+        it.limits().keepsSolutionsClosed(),
         it.items().stream()
             .map(item ->
                 new AssignmentItemJson(

@@ -48,7 +48,8 @@ final class LearningViewFactory {
       AssignmentGrade grade, AssignmentState state, List<LearnerItemView> items) {}
 
   /// @param isLinked false if the counted submission is from an account that they have deleted
-  record LearnerItemView(ItemCatalogue.ItemLabel label, ItemGrade grade, boolean isLinked) {}
+  record LearnerItemView(
+      ItemCatalogue.ItemLabel label, ItemGrade grade, boolean isLinked, String answer) {}
 
   /// The assignments that have opened. Those that still accept work come first.
   Map<String, Object> model(CourseAccess.Membership learner, Language language) {
@@ -70,6 +71,8 @@ final class LearningViewFactory {
             opened,
             "total",
             own.total(now),
+            "isPending",
+            opened.stream().anyMatch(it -> it.grade().isPending()),
             "comments",
             comments.of(learner.member()),
             "ownLessons",
@@ -87,7 +90,10 @@ final class LearningViewFactory {
                     .flatMap(ItemAttempt::submission)
                     .flatMap(submissions::find)
                     .map(StoredSubmission::visitor)
-                    .equals(learner.account())))
+                    .equals(learner.account()),
+                it.lastAnswer().isEmpty()
+                    ? ""
+                    : items.answerText(it.item(), it.lastAnswer(), language)))
         .toList();
   }
 }
