@@ -2,6 +2,7 @@ package dev.faultline.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.visitor.AccountRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -195,5 +196,32 @@ class AssessedQuizPagesTest {
     teacher.post(term.page() + "/copy", "title", "Next term", "firstDay", "2100-01-01");
     assertThat(learner.body(url + "?answer=2")).doesNotContain("look the same");
     assertThat(learner.post(url, "answer", "2").getStatus().value()).isEqualTo(409);
+  }
+
+  @Test
+  void duringAnExtensionClassmatesSubmitOnlyForAnotherAssignment() {
+    author.publish();
+    String exercise = author.published() + "/call";
+    String exam = term.assign("QUIZ:" + quiz, "item", "EXERCISE:" + exercise, "assessed", "true");
+    term.assign("QUIZ:" + quiz, "opens", term.in(70), "due", term.in(200));
+    teacher.post(
+        term.page() + "/assignments/" + exam + "/extensions",
+        "member",
+        term.course().member().id().toString(),
+        "due",
+        term.in(120));
+    term.waitMinutes(90);
+    Browser classmate = TestAccounts.signedIn(server, "Cy", AccountRole.LEARNER).browser();
+    classmate.post(term.joinLink());
+
+    classmate.post(url, "answer", "2");
+
+    assertThat(classmate.body(term.page())).containsOnlyOnce("1 / 1");
+    assertThat(learner.body(url + "?answer=2")).doesNotContain("look the same");
+    assertThat(classmate.submit(exercise, TestTerm.RIGHT, "submit").getStatus().value())
+        .isEqualTo(409);
+    term.waitMinutes(60);
+    assertThat(classmate.submit(exercise, TestTerm.RIGHT, "submit").getStatus().value())
+        .isEqualTo(303);
   }
 }

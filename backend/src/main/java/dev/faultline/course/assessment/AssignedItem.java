@@ -34,8 +34,21 @@ record AssignedItem(
     return new ItemRules(
         opened.stream().map(AssignedItem::notice).toList(),
         isLocked,
-        isLocked || opened.stream().anyMatch(AssignedItem::isUnderAssessment),
+        isLocked || !assessments(opened).isEmpty(),
         all.stream().anyMatch(it -> it.isUnderAssessment() || it.withholds()));
+  }
+
+  /// The assessments in progress among `all`. One that has closed for the learner gives way to an
+  /// open practice assignment, whose marks they could not earn otherwise.
+  static List<AssignedItem> assessments(List<AssignedItem> all) {
+    List<AssignedItem> active = all.stream().filter(it -> it.learner.isActive()).toList();
+    boolean isPractised =
+        active.stream()
+            .anyMatch(it -> !it.grade.assignment().isAssessed() && it.state().acceptsWork());
+    return active.stream()
+        .filter(
+            it -> it.isUnderAssessment() && !(isPractised && it.state() == AssignmentState.CLOSED))
+        .toList();
   }
 
   ItemKey key() {
@@ -74,18 +87,22 @@ record AssignedItem(
               RequestRefusedException.of(
                   HttpStatus.CONFLICT, "assessment-attempts", title, maxAttempts()));
       case TIME_UP -> Optional.of(closed);
-      case CLOSED -> Optional.of(closed).filter(_ -> key().kind() == ItemKind.QUIZ);
+      // Hidden results would help those who are still working. Built-in ones are public anyway.
+      case CLOSED -> Optional.of(closed).filter(_ -> key().kind() == ItemKind.QUIZ || isOwn());
     };
   }
 
   private boolean isUnderAssessment() {
     return grade.isUnderAssessment(now)
-        || (grade.assignment().limits().keepsSolutionsClosed()
-            && ContentNamespace.of(key().id()).isPresent());
+        || (grade.assignment().limits().keepsSolutionsClosed() && isOwn());
+  }
+
+  private boolean isOwn() {
+    return ContentNamespace.of(key().id()).isPresent();
   }
 
   private boolean isLocked() {
-    return grade.hidesItems(now) && ContentNamespace.of(key().id()).isPresent();
+    return grade.hidesItems(now) && isOwn();
   }
 
   private boolean withholds() {

@@ -100,9 +100,8 @@ final class CourseAssignmentRules implements AssignmentRules {
           .query()
           .listOfRows();
       List<AssignedItem> assessed =
-          items.of(visitor, attempt.receivedAt()).getOrDefault(attempt.item(), List.of()).stream()
-              .filter(it -> it.learner().isActive() && it.grade().assignment().isAssessed())
-              .toList();
+          AssignedItem.assessments(
+              items.of(visitor, attempt.receivedAt()).getOrDefault(attempt.item(), List.of()));
       Optional<RequestRefusedException> refusal =
           assessed.reversed().stream().flatMap(it -> it.refusal().stream()).findFirst();
       if (refusal.isPresent()
