@@ -60,7 +60,7 @@ final class GradeAllCommand {
     roster
         .metadataProblem()
         .ifPresent(problem -> console.report("the rows have no names: " + problem));
-    VerdictSummary summaries = new VerdictSummary(exercise.spec().engine(), language);
+    VerdictSummary summaries = new VerdictSummary(exercise.spec(), language);
     BatchGradingResults results =
         new BatchGradingResults(roster.students(), table, summaries, console);
     GradingSecret secret = SubmissionArguments.secret(arguments, console);

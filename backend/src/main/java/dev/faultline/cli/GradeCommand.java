@@ -61,7 +61,7 @@ final class GradeCommand {
         arguments.has("--quick")
             ? judge.grade(submission, secret, GradingProgressListener.NONE)
             : judge.gradeFully(submission, secret);
-    VerdictLocalizedText texts = VerdictLocalizedText.of(spec.engine(), language);
+    VerdictLocalizedText texts = VerdictLocalizedText.of(spec, language);
     console
         .out()
         .println(

@@ -116,8 +116,7 @@ final class ReplayCommand {
                 trace.family(),
                 HexFormat.of().toHexDigits(trace.digest())));
     run.message()
-        .ifPresent(message ->
-            print(SentenceRenderer.of(trace.engine(), language.locale()).render(message)));
+        .ifPresent(message -> print(SentenceRenderer.of(trace, language.locale()).render(message)));
     print("");
     lines.forEach(this::print);
   }

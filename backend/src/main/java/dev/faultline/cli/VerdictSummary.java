@@ -4,6 +4,7 @@ import dev.faultline.content.model.Language;
 import dev.faultline.exercise.upload.FilesToGrade;
 import dev.faultline.exercise.upload.StudentSubmission;
 import dev.faultline.exercise.upload.UploadReadFailure;
+import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.CompileMessage;
 import dev.faultline.grader.compile.RequiredSourceFiles;
@@ -20,9 +21,9 @@ final class VerdictSummary {
   private final VerdictLocalizedText verdicts;
   private final ResourceBundle bundle;
 
-  VerdictSummary(String engine, Language language) {
+  VerdictSummary(ExerciseSpec spec, Language language) {
     this.language = language;
-    this.verdicts = VerdictLocalizedText.of(engine, language);
+    this.verdicts = VerdictLocalizedText.of(spec, language);
     this.bundle = ResourceBundle.getBundle("i18n.web", language.locale());
   }
 

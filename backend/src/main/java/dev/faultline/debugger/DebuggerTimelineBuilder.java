@@ -153,7 +153,9 @@ final class DebuggerTimelineBuilder {
             .toList();
     return new DebuggerTimeline.Node(
         index,
-        run.isFlow() || index >= names.size() ? "#" + (index + 1) : names.get(index),
+        run.isFlow() || index >= names.size()
+            ? "#" + (index + 1)
+            : run.messages().nodeName(names.get(index)),
         recording.initialFields().getOrDefault(index, Map.of()),
         disk,
         NodeDowntimes.down(run.trace(), index));

@@ -47,10 +47,12 @@ record DebuggerViewFactory(
 
   DebuggerView replayed(
       DebugResult.Replayed replayed, Optional<Trace> recorded, boolean withDiagram) {
-    String engine = submission.exercise().engine();
     Outcome outcome = Outcome.of(replayed.run().outcome());
     String message =
-        outcome.message().map(VerdictLocalizedText.of(engine, language)::render).orElse("");
+        outcome
+            .message()
+            .map(VerdictLocalizedText.of(submission.exercise(), language)::render)
+            .orElse("");
     if (recorded.isEmpty()) {
       return new DebuggerView(outcome.kind(), isEdited, message, List.of(), List.of(), null, "");
     }

@@ -17,7 +17,7 @@ record DescribedTrace(Trace trace, View view, SentenceRenderer messages, boolean
     return new DescribedTrace(
         trace,
         engine.view(trace),
-        SentenceRenderer.of(trace.engine(), language.locale()),
+        SentenceRenderer.of(trace, language.locale()),
         FlowEngine.isFlow(engine, trace.role()));
   }
 

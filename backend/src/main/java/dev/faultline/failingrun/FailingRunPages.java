@@ -196,7 +196,7 @@ final class FailingRunPages {
     return new RunView(
         path,
         testUrl(run.hash(), trace, replay, language),
-        SentenceRenderer.of(trace.engine(), language.locale()).render(run.message()),
+        SentenceRenderer.of(trace, language.locale()).render(run.message()),
         run.violationAt(),
         read.isMinimal(),
         read.isModelChecked(),

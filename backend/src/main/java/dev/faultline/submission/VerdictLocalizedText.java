@@ -1,6 +1,7 @@
 package dev.faultline.submission;
 
 import dev.faultline.content.model.Language;
+import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.CompileMessage;
 import dev.faultline.grader.Verdict.FamilyResult;
@@ -34,10 +35,12 @@ public final class VerdictLocalizedText {
 
   /// The messages for an exercise's verdicts.
   ///
-  /// @param engine the exercise's engine; null if the exercise no longer exists
-  public static VerdictLocalizedText of(@Nullable String engine, Language language) {
+  /// @param spec null if the exercise no longer exists
+  public static VerdictLocalizedText of(@Nullable ExerciseSpec spec, Language language) {
     return new VerdictLocalizedText(
-        engine == null ? null : VerdictMessageRenderer.of(engine, language.locale()),
+        spec == null
+            ? null
+            : VerdictMessageRenderer.of(spec.engine(), language.locale()).forRole(spec.role()),
         ResourceBundle.getBundle("i18n.web", language.locale(), NO_FALLBACK),
         language.locale());
   }

@@ -159,7 +159,7 @@ class GradeAllTest {
     new BatchGradingResults(
             students,
             new VerdictCsv(table, Optional.empty()),
-            new VerdictSummary("consensus", Language.EN),
+            new VerdictSummary(exercise.spec(), Language.EN),
             console)
         .begin(exercise);
 

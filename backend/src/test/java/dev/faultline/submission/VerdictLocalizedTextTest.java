@@ -3,6 +3,7 @@ package dev.faultline.submission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.Language;
+import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.Verdict;
 import dev.faultline.sim.Sentence;
 import java.util.List;
@@ -24,7 +25,11 @@ class VerdictLocalizedTextTest {
     Verdict verdict =
         exceptionVerdict(Sentence.of("stopped.threw", "db", thrown, "A.java:1", "onStart"));
 
-    assertThat(VerdictLocalizedText.of("store", Language.EN).explanation(verdict)).contains(advice);
+    ExerciseSpec spec =
+        new ExerciseSpec(
+            "wal/x", "1", "store", "recovery", "A", List.of(), 1, ExerciseSpec.Reveal.TRACE);
+
+    assertThat(VerdictLocalizedText.of(spec, Language.EN).explanation(verdict)).contains(advice);
   }
 
   private static Verdict exceptionVerdict(Sentence message) {

@@ -95,7 +95,8 @@ final class CallTimelinePainter {
         bar.part() == View.Bar.Part.LAST ? "fig-fail" : isUnrelated ? "fig-soft" : "fig-ink";
     out.start("g").set("class", "call").set("data-part", bar.part().name());
     String label =
-        TextTruncation.fit(bar.client() + " " + messages.render(bar.does()), LEFT - 10, SIZE);
+        TextTruncation.fit(
+            messages.nodeName(bar.client()) + " " + messages.render(bar.does()), LEFT - 10, SIZE);
     text(cssClass, 0, top + 12, SIZE, label);
     text(cssClass, 0, top + 27, SMALL, TextTruncation.fit(note(bar), LEFT - 10, SMALL));
     double middle = top + ROW / 2 - 4;
@@ -119,7 +120,8 @@ final class CallTimelinePainter {
     String operation = messages.render(bar.does());
     String until = bar.isAnswered() ? time(bar.to()) : "";
     String key = bar.isAnswered() ? "history.call" : "history.call.open";
-    return texts.format(key, bar.client(), operation, time(bar.from()), until, note(bar));
+    return texts.format(
+        key, messages.nodeName(bar.client()), operation, time(bar.from()), until, note(bar));
   }
 
   private double end(View.Bar bar) {

@@ -83,7 +83,9 @@ record DiagramModel(
   String name(View.Cell cell, SentenceRenderer messages) {
     String name = messages.text(cell.name());
     boolean isElsewhere = view.rows().get(cell.row()).lane() != cell.lane();
-    return isElsewhere ? view.lanes().get(cell.lane()).name() + " " + name : name;
+    return isElsewhere
+        ? messages.nodeName(view.lanes().get(cell.lane()).name()) + " " + name
+        : name;
   }
 
   /// Whether the run has a single node with a queue.

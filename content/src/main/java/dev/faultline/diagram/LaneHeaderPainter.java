@@ -91,7 +91,7 @@ final class LaneHeaderPainter {
       View.Lane lane = run.view().lanes().get(i);
       double room = layout.laneWidth() - 3;
       double x = layout.x(i);
-      name(lane.name(), x, room);
+      name(messages.nodeName(lane.name()), x, room);
       double roleY = ROLE;
       for (String line : role(i)) {
         out.label("role", XmlWriter.Anchor.MIDDLE, x, roleY, TextTruncation.fit(line, room, SIZE));

@@ -103,7 +103,7 @@ public final class SequenceDiagram {
   private SequenceDiagram(Trace trace, int violationAt, Locale locale) {
     this.trace = trace;
     moments = TraceEventGroups.of(trace);
-    messages = SentenceRenderer.of(trace.engine(), locale);
+    messages = SentenceRenderer.of(trace, locale);
     engineView = Engines.named(trace.engine()).view(trace);
     view = engineView.withRoleNames(messages);
     texts = DiagramLocalizedText.in(locale);
@@ -139,7 +139,7 @@ public final class SequenceDiagram {
   public Rendered draw(Options options) {
     if (moments.size() == 0) {
       Steps none = new Steps(0, 0, 0, 0, 0, 0, 0, 0, 0);
-      return new Rendered("", "", "", "", "", trace.nodes(), none, false);
+      return new Rendered("", "", "", "", "", names(allLanes()), none, false);
     }
     TraceEventGroups.Moment cursor = moments.of(focus(options.cursor()));
     DiagramRowRange extent = DiagramRowRange.around(moments, cursor.index());
@@ -160,7 +160,7 @@ public final class SequenceDiagram {
             : "",
         new RunTranscriptWriter(run, messages, texts).write(options, folding),
         history(options.prefix()),
-        trace.nodes(),
+        names(allLanes()),
         steps(cursor),
         folding.isFolded());
   }
@@ -187,7 +187,7 @@ public final class SequenceDiagram {
         "",
         new RunTranscriptWriter(run, messages, texts).write(options, folding, window),
         history(options.prefix()),
-        trace.nodes(),
+        names(allLanes()),
         steps(cursor),
         folding.isFolded());
   }
@@ -239,7 +239,7 @@ public final class SequenceDiagram {
         new RunTranscriptWriter(run, messages, texts)
             .write(new Options(prefix, last, true, ""), folding),
         history(prefix),
-        run.lanes().stream().map(trace.nodes()::get).toList(),
+        names(run.lanes()),
         steps(moments.of(trace.events().size() - 1)),
         false);
   }
@@ -269,6 +269,10 @@ public final class SequenceDiagram {
   private DiagramModel run(int cursor, List<MessageTransit> transits, List<Integer> lanes) {
     return new DiagramModel(
         view, moments, transits, lanes, violation, cursor, Engines.isCustom(trace.engine()));
+  }
+
+  private List<String> names(List<Integer> lanes) {
+    return lanes.stream().map(trace.nodes()::get).map(messages::nodeName).toList();
   }
 
   private List<Integer> allLanes() {

@@ -14,9 +14,11 @@ import java.util.List;
 /// @param outages the value is the node that is down
 /// @param partitions the value is one side of the partition
 /// @param actors shown in place of the node, if the run has only one
+/// @param widgets the drawings of state, in the boxes and below them
 /// @param legend explains the strips; may be empty
 public record StateTimeline(
     List<Node> nodes,
+    BoardLayout layout,
     int firstStep,
     List<Long> timesMicros,
     List<Interval<Message>> messages,
@@ -27,6 +29,7 @@ public record StateTimeline(
     List<Interval<Integer>> outages,
     List<Interval<List<Integer>>> partitions,
     List<Interval<Actor>> actors,
+    List<Interval<LocalizedWidget>> widgets,
     String legend) {
 
   /// The end of an interval that lasts beyond the run.
@@ -61,6 +64,7 @@ public record StateTimeline(
 
   /// The end of a sequence of boxes, such as a log.
   ///
+  /// @param name without the name of its node
   /// @param skipped how many pieces precede `pieces`
   public record Strip(int node, String name, int skipped, List<Piece> pieces) {}
 

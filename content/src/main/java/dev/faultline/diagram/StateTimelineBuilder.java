@@ -9,6 +9,7 @@ import dev.faultline.sim.View;
 import dev.faultline.sim.trace.TraceEventGroups;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -46,18 +47,25 @@ final class StateTimelineBuilder {
   StateTimeline build(List<Fault.Partition> planned) {
     return new StateTimeline(
         view.lanes().stream()
-            .map(lane -> new StateTimeline.Node(lane.name(), messages.text(lane.role())))
+            .map(lane ->
+                new StateTimeline.Node(messages.nodeName(lane.name()), messages.text(lane.role())))
             .toList(),
+        BoardLayout.of(view, messages),
         range.first(),
         IntStream.rangeClosed(range.first(), range.last()).mapToObj(this::timeMicros).toList(),
         inRange(transits()),
         roles(),
         cells(),
-        untilReplaced(view.strips(), View.Strip::row, View.Strip::name, this::strip),
+        untilReplaced(strips(), View.Strip::row, View.Strip::name, this::strip),
         inRange(timers()),
         inRange(outages()),
         inRange(partitions(planned)),
         untilReplaced(view.actors(), View.Actor::row, View.Actor::name, this::actor),
+        untilReplaced(
+            view.drawings(),
+            View.Drawing::row,
+            it -> List.of(it.lane(), it.title()),
+            it -> LocalizedWidget.of(it, view.topology(), messages)),
         legend());
   }
 
@@ -69,9 +77,15 @@ final class StateTimelineBuilder {
         actor.facts().stream().map(messages::render).toList());
   }
 
+  private List<View.Strip> strips() {
+    return view.strips().stream().filter(strip -> !isHidden(strip.name().key())).toList();
+  }
+
   private String legend() {
-    return view.strips().stream()
-        .map(strip -> strip.name().key() + ".legend")
+    return Stream.concat(
+            strips().stream().map(View.Strip::name),
+            view.drawings().stream().map(View.Drawing::title))
+        .map(name -> name.key() + ".legend")
         .distinct()
         .flatMap(key -> messages.find(key).stream())
         .collect(Collectors.joining(" "));
@@ -80,7 +94,9 @@ final class StateTimelineBuilder {
   /// A message has its label from the lessons' figures, if the engine gives it one.
   private String label(int send) {
     FigureLabels.Label label = view.figureLabels().labels().get(send);
-    return label == null ? view.rows().get(send).label() : messages.render(label.text());
+    return label == null
+        ? messages.withNodeNames(view.rows().get(send).label())
+        : messages.render(label.text());
   }
 
   private List<Interval<StateTimeline.Message>> transits() {
@@ -110,17 +126,22 @@ final class StateTimelineBuilder {
 
   /// A node that would have an empty box shows its state from the lessons' figures.
   private List<Interval<StateTimeline.Cell>> cells() {
-    Set<Integer> filled = view.cells().stream().map(View.Cell::lane).collect(Collectors.toSet());
+    Set<Integer> filled =
+        view.cells().stream().map(View.Cell::lane).collect(Collectors.toCollection(HashSet::new));
+    view.drawings().forEach(drawing -> filled.add(drawing.lane()));
     Stream<View.Cell> ofFigures =
         view.figureLabels().cells().stream().filter(cell -> !filled.contains(cell.lane()));
     return untilReplaced(
         Stream.concat(view.cells().stream(), ofFigures.map(this::translated))
-            .filter(cell -> !cell.isRole() && !isHidden(cell))
+            .filter(cell -> !cell.isRole() && !isHidden(cell.name()))
             .toList(),
         View.Cell::row,
         cell -> List.of(cell.lane(), cell.name()),
         cell ->
-            new StateTimeline.Cell(cell.lane(), messages.text(cell.name()), shorten(cell.value())));
+            new StateTimeline.Cell(
+                cell.lane(),
+                messages.text(cell.name()),
+                shorten(messages.withNodeNames(cell.value()))));
   }
 
   /// In a figure's state, a value of the form `@key` is a message.
@@ -128,9 +149,9 @@ final class StateTimelineBuilder {
     return new View.Cell(cell.row(), cell.lane(), cell.name(), messages.argument(cell.value()));
   }
 
-  /// An engine's bundle can hide a cell that only repeats what the node's box shows anyway.
-  private boolean isHidden(View.Cell cell) {
-    return messages.text(cell.name() + ".state-view").equals("hidden");
+  /// An engine's bundle can hide a cell or a strip that only repeats what is shown anyway.
+  private boolean isHidden(String key) {
+    return messages.text(key + ".state-view").equals("hidden");
   }
 
   /// A strip belongs to a node if the first argument of its name is that node's name.
@@ -141,16 +162,18 @@ final class StateTimelineBuilder {
             ? StateTimeline.WHOLE_SYSTEM
             : names.indexOf(arguments.getFirst());
     int skipped = Math.max(0, strip.pieces().size() - MAX_PIECES);
+    String name = messages.render(strip.name());
     return new StateTimeline.Strip(
         node,
-        shorten(messages.render(strip.name())),
+        shorten(
+            node < 0 ? name : name.replace(messages.withNodeNames(names.get(node)), "").strip()),
         skipped,
         strip.pieces().stream().skip(skipped).map(it -> piece(it, strip)).toList());
   }
 
   private StateTimeline.Piece piece(View.Piece piece, View.Strip strip) {
     String title = piece.says().isEmpty() ? "" : messages.text(piece.says());
-    String text = shorten(piece.text());
+    String text = shorten(messages.withNodeNames(piece.text()));
     return strip.isTally()
         ? new StateTimeline.Piece(
             (title + " " + text).strip(), NodeStateBoardPainter.cssClass(piece), "", "")

@@ -68,7 +68,7 @@ record DraftExerciseCheck(
               folder + "/" + position.group(1), Integer.parseInt(position.group(2)), false, reason)
           : new CheckFinding(folder + "/Spec.java", 1, false, reason);
     }
-    VerdictLocalizedText texts = VerdictLocalizedText.of(exercise.spec().engine(), language);
+    VerdictLocalizedText texts = VerdictLocalizedText.of(exercise.spec(), language);
     return verdict.compile().stream()
         .filter(it -> it.severity().equals("error"))
         .findFirst()

@@ -134,8 +134,7 @@ final class RegradeService {
           RegradeDryRun.NewVerdict it = verdicts.get(submission);
           if (it != null && it.score() != it.oldScore()) {
             String headline =
-                VerdictLocalizedText.of(it.exercise().spec().engine(), language)
-                    .render(it.headline());
+                VerdictLocalizedText.of(it.exercise().spec(), language).render(it.headline());
             reasons.add(
                 new ScoreChange(
                     submission,

@@ -69,8 +69,7 @@ final class SubmissionReviewService {
         .ifPresent(verdict -> {
           model.put("verdict", verdict);
           model.put(
-              "headline",
-              VerdictLocalizedText.of(exercise.spec().engine(), language).headline(verdict));
+              "headline", VerdictLocalizedText.of(exercise.spec(), language).headline(verdict));
           Verdict.Counterexample shown = verdict.counterexample();
           if (shown != null && !shown.traceJson().isEmpty()) {
             model.put(

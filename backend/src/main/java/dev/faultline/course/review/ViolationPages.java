@@ -96,7 +96,7 @@ final class ViolationPages {
           rule(it.verdict().orElseThrow())
               .ifPresent(rule -> byRule.computeIfAbsent(rule, _ -> new ArrayList<>()).add(it)));
     }
-    VerdictLocalizedText texts = VerdictLocalizedText.of(exercise.spec().engine(), language);
+    VerdictLocalizedText texts = VerdictLocalizedText.of(exercise.spec(), language);
     List<RuleViolations> rules =
         byRule.entrySet().stream()
             .map(it -> summary(it.getKey(), it.getValue(), latest, texts))

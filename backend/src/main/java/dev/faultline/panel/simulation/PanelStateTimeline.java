@@ -46,7 +46,7 @@ final class PanelStateTimeline {
       nodes.add(
           new SimulationPanelView.Node(
               node,
-              lane.name(),
+              messages.nodeName(lane.name()),
               messages.render(Sentence.of(lane.role())),
               NodeDowntimes.down(trace, node).stream().map(this::during).toList(),
               cells(node),

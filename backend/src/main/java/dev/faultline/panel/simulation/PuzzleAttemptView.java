@@ -57,7 +57,7 @@ public record PuzzleAttemptView(
             .filter(node ->
                 NodeDowntimes.down(run.trace(), node).stream()
                     .anyMatch(it -> it.to() == EventSpan.OPEN))
-            .mapToObj(nodes::get)
+            .mapToObj(node -> messages.nodeName(nodes.get(node)))
             .toList());
   }
 

@@ -7,6 +7,7 @@ import dev.faultline.sim.Preset;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.View;
 import dev.faultline.sim.replay.ShareLinkToken;
 import dev.faultline.sim.trace.TraceEventGroups;
 import java.util.List;
@@ -113,13 +114,18 @@ record SimulationPanelRun(
   }
 
   /// Whether interaction continues from the end of the run. That includes a single node without
-  /// actors for the state view, since it has no in-flight messages to act on.
+  /// actors, since it has no in-flight messages to act on.
   private boolean startsAtEnd() {
-    return setup.isPrologue() || !hasStateView();
+    return setup.isPrologue()
+        || (trace.nodes().size() == 1 && engine.view(trace).actors().isEmpty());
   }
 
-  /// Whether there are several nodes, or several actors on one node, to show side by side.
+  /// Whether there are several nodes to draw, or the actors or widgets of a single one.
   boolean hasStateView() {
-    return trace.nodes().size() > 1 || !engine.view(trace).actors().isEmpty();
+    if (trace.nodes().size() > 1) {
+      return true;
+    }
+    View view = engine.view(trace);
+    return !view.actors().isEmpty() || !view.drawings().isEmpty();
   }
 }

@@ -40,7 +40,8 @@ final class SimulationPanelViewFactory {
     this.run = run;
     this.at = run.cursor(run.isHttp() ? Integer.MAX_VALUE : at);
     this.language = language;
-    messages = SentenceRenderer.of(run.engine().name(), language.locale());
+    messages =
+        SentenceRenderer.of(run.engine().name(), language.locale()).forRole(run.trace().role());
     state = new PanelStateTimeline(run, this.at, messages);
   }
 
@@ -87,7 +88,9 @@ final class SimulationPanelViewFactory {
         run.setup().requestNodes().stream()
             .map(node ->
                 new SimulationPanelView.RequestTarget(
-                    node, run.trace().nodes().get(node), run.setup().requests(run.engine(), node)))
+                    node,
+                    messages.nodeName(run.trace().nodes().get(node)),
+                    run.setup().requests(run.engine(), node)))
             .toList(),
         run.setup().requests().stream().map(this::request).toList(),
         offer.of(run.setup().actionKinds()),

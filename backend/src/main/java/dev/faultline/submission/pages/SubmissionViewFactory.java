@@ -7,6 +7,7 @@ import dev.faultline.failingrun.CounterexampleView;
 import dev.faultline.failingrun.DownloadableRun;
 import dev.faultline.failingrun.StoredFailingRun;
 import dev.faultline.failingrun.TraceJsonReader;
+import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.Counterexample;
 import dev.faultline.panel.simulation.SimulationPanelService;
@@ -136,14 +137,14 @@ final class SubmissionViewFactory {
   }
 
   VerdictLocalizedText texts(StoredSubmission submission, Language language) {
-    @Nullable String engine =
+    @Nullable ExerciseSpec spec =
         contentHolder
             .current()
             .catalogue()
             .exercise(submission.exercise())
-            .map(exercise -> exercise.spec().engine())
+            .map(exercise -> exercise.spec())
             .orElse(null);
-    return VerdictLocalizedText.of(engine, language);
+    return VerdictLocalizedText.of(spec, language);
   }
 
   private @Nullable VerdictView verdict(

@@ -49,7 +49,7 @@ record FigureEvents(View view, SentenceRenderer messages) {
         .map(FigureLabels.Label::text)
         .or(() -> messages.text(key).equals(key) ? Optional.empty() : Optional.of(byKind))
         .map(messages::render)
-        .orElse(row.label());
+        .orElseGet(() -> messages.withNodeNames(row.label()));
   }
 
   /// Whether `pattern` selects `row`, by its label in a storyboard or in a sequence diagram.

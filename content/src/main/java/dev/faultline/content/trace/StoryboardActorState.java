@@ -75,7 +75,7 @@ final class StoryboardActorState {
 
   /// A value of the form `@key` is a message.
   private String value(View.Cell cell) {
-    return cell.value().startsWith("@") ? text(cell.value().substring(1)) : cell.value();
+    return events.messages().argument(cell.value());
   }
 
   private String text(String key) {

@@ -48,7 +48,9 @@ public final class StoryboardBuilder {
     if (!match.mismatches().isEmpty()) {
       return Optional.empty();
     }
-    FigureEvents events = new FigureEvents(view, SentenceRenderer.of(engine, locale));
+    FigureEvents events =
+        new FigureEvents(
+            view, SentenceRenderer.of(engine, locale).forRole(completed.trace().role()));
     return Optional.of(new StoryboardBuilder(run, completed, events, match).build());
   }
 
@@ -85,16 +87,17 @@ public final class StoryboardBuilder {
   }
 
   private Storyboard.Column column(int index, List<State> state) {
-    String actor = actors.get(index);
+    String actor = events.messages().nodeName(actors.get(index));
     List<StoryboardScript.Column> written = run.storyboard().columns();
     if (!written.isEmpty() && !written.get(index).title().isEmpty()) {
       String title = written.get(index).title();
       boolean namesActor = title.toLowerCase(Locale.ROOT).contains(actor.toLowerCase(Locale.ROOT));
       return new Storyboard.Column(title, namesActor ? "" : actor, state);
     }
-    int node = events.node(actor);
+    int node = events.node(actors.get(index));
     String role = node < 0 ? "" : events.messages().text(events.view().lanes().get(node).role());
-    return new Storyboard.Column(actor, role, state);
+    boolean namesRole = actor.toLowerCase(Locale.ROOT).contains(role.toLowerCase(Locale.ROOT));
+    return new Storyboard.Column(actor, namesRole ? "" : role, state);
   }
 
   /// The state of each column after event `now`, with its changes since event `before`.

@@ -25,6 +25,11 @@ public final class VerdictMessageRenderer {
         GraderLocalizedText.of(language), SentenceRenderer.of(engine, language));
   }
 
+  /// These messages, with the names of the nodes of `role` in place of their ids.
+  public VerdictMessageRenderer forRole(String role) {
+    return new VerdictMessageRenderer(grader, engine.forRole(role));
+  }
+
   /// Renders `sentence`; returns its key if no bundle has it.
   public String render(Sentence sentence) {
     if (!grader.has(sentence.key())) {

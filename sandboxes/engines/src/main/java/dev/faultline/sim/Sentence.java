@@ -30,6 +30,11 @@ public record Sentence(String key, List<String> arguments) {
     return new Sentence(key, List.of(texts));
   }
 
+  /// `value` if it is a sentence, and otherwise a sentence that consists of it.
+  public static Sentence plain(Object value) {
+    return value instanceof Sentence sentence ? sentence : of("plain", value);
+  }
+
   /// This sentence followed by the sentence `noteKey`. The note is stored as one more argument, so
   /// the key and the other arguments stay as they are.
   public Sentence withNote(String noteKey, Object first, int second) {

@@ -7,6 +7,8 @@ import java.util.Locale;
 import java.util.MissingResourceException;
 import java.util.Optional;
 import java.util.ResourceBundle;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Renders sentences in a reader's language. An engine's bundle is `messages_LANGUAGE.properties`
 /// beside its class; the kernel's is beside this one. Bundles in the packages below an engine's
@@ -16,11 +18,20 @@ public final class SentenceRenderer {
   private static final ResourceBundle.Control NO_FALLBACK =
       ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
 
+  /// A node's id with a number, as a word of its own: not in a path, an address or an assignment.
+  private static final Pattern NUMBERED_ID =
+      Pattern.compile("(?<![\\w./=@\"-])[a-z]+[0-9]+(?![\\w/=@\"-]|\\.\\w)");
+
+  private static final Pattern ID = Pattern.compile("([a-z]+)([0-9]*)");
+
   private final List<ResourceBundle> bundles;
   private final Locale locale;
   private final Optional<Engine> custom;
+  private final String role;
 
-  private SentenceRenderer(List<ResourceBundle> bundles, Locale locale, Optional<Engine> custom) {
+  private SentenceRenderer(
+      List<ResourceBundle> bundles, Locale locale, Optional<Engine> custom, String role) {
+    this.role = role;
     this.custom = custom;
     this.bundles = bundles;
     this.locale = locale;
@@ -38,7 +49,17 @@ public final class SentenceRenderer {
                     bundle("dev.faultline.custom", locale, SentenceRenderer.class.getClassLoader()))
                 : in(Engines.typeOf(engine), locale));
     all.add(bundle("dev.faultline.sim", locale, SentenceRenderer.class.getClassLoader()));
-    return new SentenceRenderer(all, locale, custom);
+    return new SentenceRenderer(all, locale, custom, "");
+  }
+
+  /// The messages for `trace`, with the names of its role's nodes.
+  public static SentenceRenderer of(Trace trace, Locale locale) {
+    return of(trace.engine(), locale).forRole(trace.role());
+  }
+
+  /// These messages, with the names of the nodes of `role` in place of their ids.
+  public SentenceRenderer forRole(String role) {
+    return new SentenceRenderer(bundles, locale, custom, role);
   }
 
   /// The bundle beside the class `engine`, and those in the packages below it.
@@ -82,9 +103,41 @@ public final class SentenceRenderer {
     return Optional.of(text(key)).filter(text -> !text.equals(key));
   }
 
-  /// An argument of the form `@key` is itself a key.
+  /// An argument of the form `@key` is itself a key. In any other, nodes get their names.
   public String argument(String argument) {
-    return argument.startsWith("@") ? text(argument.substring(1)) : argument;
+    return argument.startsWith("@") ? text(argument.substring(1)) : withNodeNames(argument);
+  }
+
+  /// The name that readers see for the node `id`, or else `id`. For `a2` it is the message
+  /// `node.ROLE.a2`, or `node.ROLE.a` with the argument 2.
+  public String nodeName(String id) {
+    Matcher parts = ID.matcher(id);
+    if (role.isEmpty() || !parts.matches()) {
+      return id;
+    }
+    String prefix = "node." + role + ".";
+    return find(prefix + id)
+        .filter(name -> !name.contains("{0}"))
+        .or(() ->
+            find(prefix + parts.group(1))
+                .filter(name -> name.contains("{0}") && !parts.group(2).isEmpty())
+                .map(name -> name.replace("{0}", parts.group(2))))
+        .orElse(id);
+  }
+
+  /// `text` with node names in place of ids. An id without a number, such as `shop`, is replaced
+  /// only if it is the whole text. It keeps its case, since `alice` may also be a user name.
+  public String withNodeNames(String text) {
+    if (role.isEmpty()) {
+      return text;
+    }
+    if (ID.matcher(text).matches()) {
+      String name = nodeName(text);
+      return name.equalsIgnoreCase(text) ? text : name;
+    }
+    return NUMBERED_ID
+        .matcher(text)
+        .replaceAll(id -> Matcher.quoteReplacement(nodeName(id.group())));
   }
 
   private static ResourceBundle bundle(String packageName, Locale locale, ClassLoader loader) {

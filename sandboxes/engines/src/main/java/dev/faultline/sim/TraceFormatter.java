@@ -70,6 +70,11 @@ public interface TraceFormatter {
     return List.of();
   }
 
+  /// The architecture that the state view draws; called once, after the last event.
+  default Topology topology() {
+    return Topology.EMPTY;
+  }
+
   /// A new labeler for the lesson figures that show `trace`.
   default FigureLabeler figureLabeler(Trace trace) {
     return (_, _) -> {};
@@ -109,8 +114,17 @@ public interface TraceFormatter {
     /// the event's description; otherwise all strips are at the top of the lanes.
     void strip(Sentence name, List<View.Piece> pieces);
 
-    /// The same for a few unlike items, such as account balances. Each is drawn with its caption if
-    /// there is space.
+    /// From here on, the state view shows `widget` below the nodes, in place of any with this
+    /// title.
+    default void widget(Sentence title, Widget widget) {
+      widget(View.Drawing.WHOLE_SYSTEM, title, widget);
+    }
+
+    /// The same inside the box of `node`, which has room for a few short lines.
+    default void widget(int node, Sentence title, Widget widget) {}
+
+    /// As [#strip], for a few unlike items, such as account balances. Each is drawn with its
+    /// caption if there is space.
     default void tally(Sentence name, List<View.Piece> pieces) {
       strip(name, pieces);
     }

@@ -2,6 +2,8 @@ package dev.faultline.sim;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// Builds the view of one trace.
 final class TraceViewBuilder {
@@ -15,6 +17,8 @@ final class TraceViewBuilder {
   private final List<View.Strip> strips = new ArrayList<>();
   private final List<View.Gone> gone = new ArrayList<>();
   private final List<View.Actor> actors = new ArrayList<>();
+  private final List<View.Drawing> drawings = new ArrayList<>();
+  private final Map<String, Widget> latestWidgets = new TreeMap<>();
 
   TraceViewBuilder(Trace trace, TraceFormatter formatter) {
     this.trace = trace;
@@ -38,7 +42,9 @@ final class TraceViewBuilder {
         gone,
         formatter.histories(),
         actors,
-        labels);
+        labels,
+        formatter.topology(),
+        drawings);
   }
 
   private void add(TraceEvent event) {
@@ -103,6 +109,13 @@ final class TraceViewBuilder {
     @Override
     public void strip(Sentence name, List<View.Piece> pieces) {
       strips.add(new View.Strip(row, name, pieces));
+    }
+
+    @Override
+    public void widget(int node, Sentence title, Widget widget) {
+      if (!widget.equals(latestWidgets.put(node + " " + title.key() + title.arguments(), widget))) {
+        drawings.add(new View.Drawing(row, node, title, widget));
+      }
     }
 
     @Override

@@ -16,6 +16,8 @@ import java.util.List;
 /// @param histories anomalous client histories
 /// @param actors states of participants that are not nodes, such as transactions
 /// @param figureLabels labels and state for lesson figures
+/// @param topology the architecture that the state view draws
+/// @param drawings widgets of the state view, after each row that changed them
 public record View(
     List<Lane> lanes,
     List<Row> rows,
@@ -26,7 +28,9 @@ public record View(
     List<Gone> gone,
     List<History> histories,
     List<Actor> actors,
-    FigureLabels figureLabels) {
+    FigureLabels figureLabels,
+    Topology topology,
+    List<Drawing> drawings) {
 
   public View {
     lanes = List.copyOf(lanes);
@@ -38,6 +42,34 @@ public record View(
     gone = List.copyOf(gone);
     histories = List.copyOf(histories);
     actors = List.copyOf(actors);
+    drawings = List.copyOf(drawings);
+  }
+
+  /// A view without a topology and widgets.
+  public View(
+      List<Lane> lanes,
+      List<Row> rows,
+      List<Cell> cells,
+      List<Lamp> indicators,
+      List<Queue> queues,
+      List<Strip> strips,
+      List<Gone> discardedWrites,
+      List<History> histories,
+      List<Actor> actors,
+      FigureLabels figureLabels) {
+    this(
+        lanes,
+        rows,
+        cells,
+        indicators,
+        queues,
+        strips,
+        discardedWrites,
+        histories,
+        actors,
+        figureLabels,
+        Topology.EMPTY,
+        List.of());
   }
 
   /// A view without actors and figure labels.
@@ -80,20 +112,32 @@ public record View(
     return new TraceViewBuilder(trace, formatter).view();
   }
 
-  /// This view with the keys in its role cells replaced by their text, so that a renderer can show
-  /// every cell's value as it is.
+  /// This view with the keys in its role cells replaced by their text, and the ids in cells and
+  /// labels by node names, so that a renderer can show them as they are.
   public View withRoleNames(SentenceRenderer messages) {
     List<Cell> named =
         cells.stream()
             .map(it ->
-                it.isRole() ? new Cell(it.row, it.lane, it.name, messages.text(it.value)) : it)
+                new Cell(
+                    it.row,
+                    it.lane,
+                    it.name,
+                    it.isRole() ? messages.text(it.value) : messages.withNodeNames(it.value)))
             .toList();
-    return new View(lanes, rows, named, lamps, queues, strips, gone, histories);
+    List<Row> labelled =
+        rows.stream()
+            // The label of a partition lists the ids of one side, and is not displayed.
+            .map(it ->
+                it.kind == TraceEvent.Kind.CUT
+                    ? it
+                    : it.withLabel(messages.withNodeNames(it.label)))
+            .toList();
+    return new View(lanes, labelled, named, lamps, queues, strips, gone, histories);
   }
 
   /// One node.
   ///
-  /// @param name such as `a2`
+  /// @param name its id, such as `a2`; readers see [SentenceRenderer#nodeName]
   /// @param role key of the role's name in the bundle, such as `role.acceptor`
   public record Lane(String name, String role) {}
 
@@ -112,7 +156,12 @@ public record View(
       int peer,
       int cause,
       String label,
-      Sentence says) {}
+      Sentence says) {
+
+    private Row withLabel(String text) {
+      return new Row(event, timeMicros, kind, lane, peer, cause, text, says);
+    }
+  }
 
   /// From row `row` on, the state `name` (a key) of `lane` reads `value`.
   public record Cell(int row, int lane, String name, String value) {
@@ -135,6 +184,13 @@ public record View(
     public Actor {
       facts = List.copyOf(facts);
     }
+  }
+
+  /// From row `row` on, the state view shows `widget` in the box of `lane`.
+  public record Drawing(int row, int lane, Sentence title, Widget widget) {
+
+    /// The lane of a widget that is drawn below the nodes.
+    public static final int WHOLE_SYSTEM = -1;
   }
 
   /// From row `row` on, what row `write` wrote is not on the disk.

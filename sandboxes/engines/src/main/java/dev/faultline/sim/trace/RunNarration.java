@@ -42,7 +42,8 @@ public record RunNarration(List<String> lanes, List<Step> steps) {
   /// @param failedAt index of the violating event, from 0
   public static RunNarration of(Trace trace, int failedAt, Locale locale) {
     View view = Engines.named(trace.engine()).view(trace);
-    SentenceRenderer messages = SentenceRenderer.of(trace.engine(), locale);
+    SentenceRenderer messages = SentenceRenderer.of(trace, locale);
+    List<String> names = view.lanes().stream().map(lane -> messages.nodeName(lane.name())).toList();
     int failedRow = failedRow(view, failedAt);
     List<Step> steps = new ArrayList<>(view.rows().size());
     for (View.Row row : view.rows()) {
@@ -54,11 +55,11 @@ public record RunNarration(List<String> lanes, List<Step> steps) {
               row.event(),
               timestamp(row.timeMicros()),
               row.kind(),
-              row.lane() < 0 ? "" : view.lanes().get(row.lane()).name(),
+              row.lane() < 0 ? "" : names.get(row.lane()),
               messages.render(row.says()),
               row.event() == failedRow));
     }
-    return new RunNarration(view.lanes().stream().map(View.Lane::name).toList(), steps);
+    return new RunNarration(names, steps);
   }
 
   /// The steps as plain text; an arrow marks the violation.

@@ -55,7 +55,9 @@ public record Trial(String engine, Scenario scenario, long stepBudget) {
   }
 
   static Optional<Failure> describe(String engine, RunResult result, Locale locale) {
-    SentenceRenderer messages = SentenceRenderer.of(engine, locale);
+    Trace trace = result.trace();
+    SentenceRenderer messages =
+        trace == null ? SentenceRenderer.of(engine, locale) : SentenceRenderer.of(trace, locale);
     return switch (result.outcome()) {
       case RunOutcome.Passed() -> Optional.empty();
       case RunOutcome.Broken(String property, _, int failedAt, Sentence message) -> {
