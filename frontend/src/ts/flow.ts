@@ -3,6 +3,7 @@ import { showFigures } from "./film";
 import { mend } from "./mend";
 import { Projector } from "./projector";
 import { saveSolvedPuzzle } from "./puzzle";
+import { showTasks } from "./tasks";
 
 const PATIENCE_MILLIS = 30_000;
 
@@ -85,6 +86,7 @@ class FlowPanel {
     fresh.querySelector(".flow-form")!.id = this.form.id;
     fresh.querySelectorAll("[form]").forEach((field) => field.setAttribute("form", this.form.id));
     this.panel.replaceWith(fresh);
+    showTasks(fresh, this.panel);
     copyButtons(fresh);
     new FlowPanel(fresh);
     fresh.querySelector<HTMLElement>(".preset[aria-current]")?.focus();
@@ -217,4 +219,7 @@ class FlowPanel {
   }
 }
 
-document.querySelectorAll<HTMLElement>(".flow").forEach((panel) => new FlowPanel(panel));
+document.querySelectorAll<HTMLElement>(".flow").forEach((panel) => {
+  showTasks(panel);
+  new FlowPanel(panel);
+});

@@ -1,5 +1,6 @@
 import { required } from "./stateview/dom";
 import { StateView } from "./stateview/view";
+import { showTasks } from "./tasks";
 
 /** What the panel's script reports after an action has replaced a panel. */
 interface Replacement {
@@ -7,41 +8,26 @@ interface Replacement {
   readonly focused: Element | null;
 }
 
-/** Gives `panel` its tabs and its state view. A panel with a single node and no actors has neither. */
+/** Gives `panel` its tabs and its state view. A single node without actors or widgets has neither. */
 function start(panel: HTMLElement, replaced?: Replacement): void {
+  showTasks(panel, replaced?.previous);
   const view = panel.querySelector<HTMLElement>(".state-view");
   if (!view) {
     return;
   }
   const status = required(panel, ".state-status");
-  for (const part of [view, status, required(panel, ".view-tabs")]) {
+  for (const part of [view, status, required(panel, ".view-tabs"), required(panel, ".state-hint")]) {
     part.hidden = false;
   }
   // Whatever appears during a run goes below the picture, where it moves no control.
   status.prepend(...panel.querySelectorAll(".explore-says, .note:is(.undone, .over, .cut-short)"));
   status.append(required(panel, ".lamps"));
-  showTasks(panel, replaced?.previous);
   startTabs(panel, replaced?.previous.dataset.view ?? "state");
   new StateView(panel, view).start();
   if (replaced) {
+    panel.querySelector(".more-actions")?.toggleAttribute("open", replaced.previous.querySelector(".more-actions[open]") !== null);
     required<HTMLSelectElement>(panel, ".speed").value = required<HTMLSelectElement>(replaced.previous, ".speed").value;
     restoreFocus(panel, replaced.focused);
-  }
-}
-
-/** Moves the lesson's "things to try", which follow the panel, to its side, where both are seen together. */
-function showTasks(panel: HTMLElement, previous: HTMLElement | undefined): void {
-  const tasks = previous
-    ? previous.querySelector(".state-tasks > *")
-    : panel.closest(".band")?.nextElementSibling?.querySelector(":scope > aside.try:first-child:not(:has(form))");
-  if (tasks) {
-    const place = required(panel, ".state-tasks");
-    place.append(tasks);
-    place.hidden = false;
-    place.scrollTop = Number(previous?.dataset.tasksScroll ?? 0);
-    place.addEventListener("scroll", () => {
-      panel.dataset.tasksScroll = String(place.scrollTop);
-    });
   }
 }
 

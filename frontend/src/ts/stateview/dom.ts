@@ -27,3 +27,14 @@ export function setText(element: Element, text: string): void {
     element.textContent = text;
   }
 }
+
+/** Appends a new SVG element to `parent`. */
+export function appendSvg(parent: Element, tag: string, attributes: Record<string, string | number>, text = ""): SVGElement {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", tag);
+  for (const [name, value] of Object.entries(attributes)) {
+    element.setAttribute(name, String(value));
+  }
+  element.textContent = text;
+  parent.append(element);
+  return element;
+}

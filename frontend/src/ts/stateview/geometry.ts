@@ -11,29 +11,51 @@ export interface Size {
 /** A cubic Bézier curve. */
 export type Curve = readonly [Point, Point, Point, Point];
 
-/** A node's box, by its centre. Coordinates are pixels from the corner of the network area. */
+/** A node's box, by its centre. Coordinates are pixels from the corner of the stage. */
 export type Box = Point & Size;
 
-/** The share of the distance to the other node by which a link leaves the middle of a box's edge. */
-const FAN_OUT = 0.14;
+/** How far the middle of a link may be pulled aside, in the order in which that is tried. */
+const BENDS = [0, 70, 140, 210, 280];
+/** A shorter link has no room for a message. */
+const MIN_LINK = 44;
+const SAMPLES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 
 export function clamp(value: number, low: number, high: number): number {
   return Math.max(low, Math.min(high, value));
 }
 
-/** The link between two boxes that stand around `area`. It stays inside the area, so it crosses no box. */
-export function link(from: Box, to: Box, area: Size): Curve {
-  const [start, end] = [anchor(from, to, area), anchor(to, from, area)];
-  const sameEdge = start.y === end.y && (from.y < 0 || from.y > area.height);
-  // Links within a row bend inwards, and longer ones bend further, which keeps them apart.
-  const bend = sameEdge ? 0.45 + (0.8 * Math.abs(start.x - end.x)) / area.width : 0.6;
-  const control = (point: Point) => ({ x: point.x, y: point.y + (area.height / 2 - point.y) * bend });
-  return [start, control(start), control(end), end];
+/** The straightest link between two of `boxes` that stays inside `area` and crosses the fewest others. */
+export function route(from: Box, to: Box, boxes: readonly Box[], area: Size): Curve {
+  const inwards = Math.sign((area.width / 2 - from.x) * (from.y - to.y) + (area.height / 2 - from.y) * (to.x - from.x)) || 1;
+  const candidates = BENDS.flatMap((bend) => [link(from, to, bend * inwards), link(from, to, -bend * inwards)]);
+  const costs = candidates.map((curve) => {
+    const points = SAMPLES.map((t) => ({ ...pointAt(curve, t), width: 0, height: 0 }));
+    const isOutside = ({ x, y }: Point) => x < 0 || y < 0 || x > area.width || y > area.height;
+    const length = 2 * Math.hypot(pointAt(curve, 0.5).x - curve[0].x, pointAt(curve, 0.5).y - curve[0].y);
+    const blocked = points.filter((point) => isOutside(point) || boxes.some((box) => overlap(point, box)));
+    return blocked.length + (length < MIN_LINK ? 1 : 0);
+  });
+  return candidates[costs.indexOf(Math.min(...costs))] ?? link(from, to, 0);
 }
 
-function anchor(box: Box, other: Box, area: Size): Point {
-  const shift = clamp((other.x - box.x) * FAN_OUT, -box.width * 0.4, box.width * 0.4);
-  return { x: clamp(box.x + shift, 0, area.width), y: clamp(box.y, 0, area.height) };
+/** A link from the edge of one box to the edge of another, pulled `bend` pixels to its right. */
+export function link(from: Box, to: Box, bend: number): Curve {
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const distance = Math.hypot(dx, dy) || 1;
+  const middle = { x: from.x + dx / 2 - (bend * dy) / distance, y: from.y + dy / 2 + (bend * dx) / distance };
+  const [start, end] = bend === 0 ? [edge(from, to), edge(to, from)] : [edge(from, middle), edge(to, middle)];
+  const control = (point: Point, other: Point) => (bend === 0 ? between(point, other, 1 / 3) : between(point, middle, 2 / 3));
+  return [start, control(start, end), control(end, start), end];
+}
+
+/** Where the line from the centre of `box` to `target` leaves the box. */
+function edge(box: Box, target: Point): Point {
+  const share = Math.min(box.width / 2 / Math.abs(target.x - box.x), box.height / 2 / Math.abs(target.y - box.y));
+  return between(box, target, Math.min(1, share) || 0);
+}
+
+function between(a: Point, b: Point, share: number): Point {
+  return { x: a.x + (b.x - a.x) * share, y: a.y + (b.y - a.y) * share };
 }
 
 /** The point at `t`, from 0 to 1. */
@@ -53,9 +75,17 @@ export function svgPath([a, b, c, d]: Curve): string {
   return `M${a.x} ${a.y}C${b.x} ${b.y} ${c.x} ${c.y} ${d.x} ${d.y}`;
 }
 
-/** Changes of `t`, and then vertical offsets in label heights, in the order in which they are tried. */
+/** Changes of `t`, and then offsets in label widths and heights, in the order in which they are tried. */
 const SLIDES = [0, 0.07, -0.07, 0.14, -0.14, 0.22, -0.22, 0.3, -0.3, 0.4, 0.5];
-const OFFSETS = [0, 0.6, -0.6, 1.1, -1.1, 2.2, -2.2];
+const OFFSETS = [
+  [0, 0],
+  ...[0.6, 1.1, 1.7, 2.3].flatMap((by) => [
+    [0, -by],
+    [0, by],
+    [by / 2, 0],
+    [-by / 2, 0],
+  ]),
+];
 const GAP = 2;
 
 /** A place near `t` on `curve` where a label of `size` is inside `area` and covers none of `taken`. */
@@ -66,15 +96,15 @@ export function freePlace(
   area: Size,
   taken: readonly Box[],
 ): (Box & { t: number }) | undefined {
-  for (const offset of OFFSETS) {
+  for (const [right = 0, down = 0] of OFFSETS) {
     for (const slide of SLIDES) {
       const at = clamp(t + slide, 0.1, 0.9);
       const { x, y } = pointAt(curve, at);
       const box = {
         ...size,
         t: at,
-        x: clamp(x, size.width / 2, area.width - size.width / 2),
-        y: clamp(y + offset * size.height, size.height / 2 + GAP, area.height - size.height / 2 - GAP),
+        x: clamp(x + right * size.width, size.width / 2, area.width - size.width / 2),
+        y: clamp(y + down * size.height, size.height / 2 + GAP, area.height - size.height / 2 - GAP),
       };
       if (!taken.some((other) => overlap(box, other))) {
         return box;

@@ -1,5 +1,5 @@
-import { append, required } from "./dom";
-import { type Box, type Curve, directionAt, freePlace, link, type Point, pointAt, type Size, svgPath } from "./geometry";
+import { append, appendSvg, required } from "./dom";
+import { type Box, type Curve, directionAt, freePlace, type Point, pointAt, route, type Size, svgPath } from "./geometry";
 import { type Interval, type Message, OPEN, type Timeline, valuesAt } from "./timeline";
 
 /** The panel's form lists the messages beyond this number. */
@@ -22,38 +22,36 @@ interface Label {
   place?: Place;
 }
 
-/** The area between the nodes: their links, and the messages that travel on them. */
+/** The links between the nodes, and the messages that travel on them. */
 export class Network {
   private readonly labels = new Map<Interval<Message>, Label>();
-  private readonly links: { a: number; b: number; path: SVGPathElement }[] = [];
-  private boxes: Box[] = [];
+  private readonly links: { a: number; b: number; path: SVGElement }[] = [];
+  private readonly curves = new Map<string, Curve>();
+  private boxes: readonly Box[] = [];
+  private obstacles: readonly Box[] = [];
   private area: Size = { width: 0, height: 0 };
 
-  /** `formRow` finds a message's row in the panel's form, by the event that sent it. */
+  /** `isHeld` tells by the event that sent a message whether it is held back. */
   constructor(
     private readonly element: HTMLElement,
     private readonly timeline: Timeline,
-    private readonly formRow: (send: number) => HTMLElement | null,
+    private readonly isHeld: (send: number) => boolean,
   ) {
-    const svg = required<SVGSVGElement>(element, "svg");
-    for (const { value } of timeline.messages) {
-      const [a, b] = [Math.min(value.from, value.to), Math.max(value.from, value.to)];
+    const svg = required(element, "svg");
+    for (const [from, to] of [...timeline.layout.links, ...timeline.messages.map(({ value }) => [value.from, value.to] as const)]) {
+      const [a, b] = [Math.min(from, to), Math.max(from, to)];
       if (a !== b && !this.links.some((known) => known.a === a && known.b === b)) {
-        const path = document.createElementNS("http://www.w3.org/2000/svg", "path");
-        svg.append(path);
-        this.links.push({ a, b, path });
+        this.links.push({ a, b, path: appendSvg(svg, "path", {}) });
       }
     }
   }
 
-  /** Measures the boxes of `nodes` and lays the links between them. */
-  layOut(nodes: readonly HTMLElement[]): void {
-    const area = this.element.getBoundingClientRect();
-    this.area = { width: area.width, height: area.height };
-    this.boxes = nodes.map((node) => {
-      const { x, y, width, height } = node.getBoundingClientRect();
-      return { x: x + width / 2 - area.x, y: y + height / 2 - area.y, width, height };
-    });
+  /** Lays the links between the `boxes` of the nodes. Messages also keep clear of `captions`. */
+  layOut(boxes: readonly Box[], captions: readonly Box[], area: Size): void {
+    this.boxes = boxes;
+    this.obstacles = [...boxes, ...captions];
+    this.area = area;
+    this.curves.clear();
     for (const { a, b, path } of this.links) {
       path.setAttribute("d", svgPath(this.curve(a, b)));
     }
@@ -108,7 +106,7 @@ export class Network {
     }
     label.element.disabled = step === message.end;
     label.element.classList.toggle("dropped", step === message.end);
-    label.element.classList.toggle("on-hold", this.formRow(send)?.matches(".held") ?? false);
+    label.element.classList.toggle("on-hold", this.isHeld(send));
     return label;
   }
 
@@ -117,7 +115,9 @@ export class Network {
     const curve = this.curve(value.from, value.to);
     const stalled = end === OPEN || step === end || label.element.matches(".on-hold");
     const t = stalled ? 0.5 : SENT + ((ARRIVING - SENT) * (step - start)) / Math.max(2, end - start - 1);
-    const free = label.size && freePlace(curve, t, label.size, this.area, taken);
+    // A label covers part of a node only if there is no other place.
+    const near = (obstacles: readonly Box[]) => label.size && freePlace(curve, t, label.size, this.area, obstacles);
+    const free = near([...this.obstacles, ...taken]) ?? near(taken);
     if (free) {
       taken.push(free);
     }
@@ -156,9 +156,17 @@ export class Network {
     }
   }
 
+  /** Both directions of a link have the same route. */
   private curve(from: number, to: number): Curve {
+    if (from > to) {
+      const [a, b, c, d] = this.curve(to, from);
+      return [d, c, b, a];
+    }
     const nowhere = { x: 0, y: 0, width: 0, height: 0 };
-    return link(this.boxes[from] ?? nowhere, this.boxes[to] ?? nowhere, this.area);
+    const curve =
+      this.curves.get(`${from} ${to}`) ?? route(this.boxes[from] ?? nowhere, this.boxes[to] ?? nowhere, this.boxes, this.area);
+    this.curves.set(`${from} ${to}`, curve);
+    return curve;
   }
 }
 

@@ -1,123 +1,121 @@
 import { append, setText } from "./dom";
 import { namesOf, StripRow } from "./strips";
-import { type Cell, type NodeInfo, type Timeline, valuesAt } from "./timeline";
+import { appendSymbol } from "./symbols";
+import { duration, longest, type Timeline, type Timer, valuesAt, type Words } from "./timeline";
+import { type WidgetSlot, widgetSlots } from "./widgets";
 
 const MAX_CELLS = 4;
 const MAX_STRIPS = 2;
-const PIECE_PIXELS = 19;
-const TAGGED_PIECE_PIXELS = 38;
-/** A cell whose name and value have more characters than this takes two lines. */
-const MAX_CELL_LINE = 16;
-const MAX_PER_ROW = 3;
 
-/** The localized words for a node's condition. */
-export interface NodeWords {
-  readonly down: string;
-  readonly partitioned: string;
-  readonly timer: string;
-}
-
-/** A node's box. It has a row for everything that it will ever show, so its size is constant during a run. */
+/** A node's box. It has a row for everything that it will ever show. */
 export class NodeBox {
   readonly element: HTMLButtonElement;
+  private readonly fixedRole: string;
   private readonly role: HTMLElement;
   private readonly condition: HTMLElement;
   private readonly cells = new Map<string, HTMLElement>();
   private readonly strips: StripRow[];
+  private readonly widgets: WidgetSlot[];
   private readonly timerBar: HTMLElement;
-  private maxPieces = 0;
 
   constructor(
     parent: HTMLElement,
     private readonly index: number,
-    private readonly info: NodeInfo,
     private readonly timeline: Timeline,
-    private readonly words: NodeWords,
+    private readonly words: Words,
   ) {
+    const { name = "", role = "" } = timeline.nodes[index] ?? {};
+    const kind = timeline.layout.kinds[index] ?? "";
+    this.fixedRole = name.toLowerCase().includes(role.toLowerCase()) ? "" : role;
     this.element = append(parent, "button", "state-node");
     this.element.type = "button";
     this.element.dataset.node = String(index);
+    this.element.dataset.kind = kind;
     this.element.ariaHasPopup = "dialog";
     const head = append(this.element, "span", "state-node-head");
-    append(head, "strong", "state-name", info.name);
+    appendSymbol(head, kind);
+    append(head, "strong", "state-name", name);
     this.role = append(head, "span", "state-role");
-    for (const name of namesOf(timeline.cells, index).slice(0, MAX_CELLS)) {
+    for (const cell of namesOf(timeline.cells, index).slice(0, MAX_CELLS)) {
       const row = append(this.element, "span", "state-cell");
-      const isLong = ({ node, name: its, text }: Cell) => node === index && its === name && (name + text).length > MAX_CELL_LINE;
-      row.classList.toggle("stacked", timeline.cells.some(({ value }) => isLong(value)));
-      append(row, "span", "state-key", name);
-      this.cells.set(name, append(row, "span", "state-value"));
+      append(row, "span", "state-key", cell);
+      this.cells.set(cell, append(row, "span", "state-value"));
     }
     this.strips = namesOf(timeline.strips, index)
       .slice(0, MAX_STRIPS)
-      .map((name) => new StripRow(this.element, name, name.replace(info.name, "").trim()));
-    this.element.classList.toggle(
-      "tagged",
-      timeline.strips.some(({ value }) => value.pieces.some(({ tag }) => tag)),
-    );
+      .map((strip) => new StripRow(this.element, strip));
+    this.widgets = widgetSlots(timeline.widgets, index, words, () => this.element);
     this.condition = append(this.element, "span", "state-condition");
     this.timerBar = append(this.element, "span", "state-timer");
   }
 
-  /** Adapts the strips to the width of the box. */
-  layOut(): void {
-    const pixels = this.element.matches(".tagged") ? TAGGED_PIECE_PIXELS : PIECE_PIXELS;
-    this.maxPieces = Math.max(2, Math.floor(this.element.offsetWidth / pixels));
+  /** Fills each row with the longest value that it has during the run. */
+  showLargest(): void {
+    const { roles, cells, strips, timers, outages, partitions } = this.timeline;
+    const ever = <T extends { node: number }>(intervals: readonly { value: T }[]) => this.own(intervals.map(({ value }) => value));
+    setText(this.role, longest([this.fixedRole, ...ever(roles).map(({ name }) => name)]) ?? "");
+    for (const [name, element] of this.cells) {
+      setText(element, longest(ever(cells).flatMap((cell) => (cell.name === name ? cell.text : []))) ?? "");
+    }
+    for (const row of this.strips) {
+      row.show([longest(ever(strips).filter(({ name }) => name === row.name)) ?? []].flat());
+    }
+    for (const widget of this.widgets) {
+      widget.showLargest();
+    }
+    const conditions = [
+      ...ever(timers).map((timer) => this.countdown(timer, 888_000)),
+      outages.some(({ value }) => value === this.index) ? this.words.down : "",
+      partitions.length > 0 ? this.words.partitioned : "",
+    ];
+    setText(this.condition, longest(conditions) ?? "");
   }
 
   /** `active` says whether the step happens at this node. */
-  show(step: number, active: boolean): void {
-    const own = <T extends { node: number }>(values: T[]) => values.filter(({ node }) => node === this.index);
-    const down = valuesAt(this.timeline.outages, step).includes(this.index);
-    const [role] = down ? [] : own(valuesAt(this.timeline.roles, step));
-    setText(this.role, role?.name ?? this.info.role);
+  show(step: number, nowMicros: number, active: boolean): void {
+    const { outages, roles, cells, strips } = this.timeline;
+    const down = valuesAt(outages, step).includes(this.index);
+    const [role] = down ? [] : this.own(valuesAt(roles, step));
+    setText(this.role, role?.name ?? this.fixedRole);
     this.element.dataset.role = role?.key ?? "";
     this.element.classList.toggle("active", active);
 
-    const cells = this.timeline.cells.filter(({ start, end, value }) => value.node === this.index && start <= step && step < end);
+    const [now, before] = [this.own(valuesAt(cells, step)), this.own(valuesAt(cells, step - 1))];
     for (const [name, element] of this.cells) {
-      const cell = cells.find(({ value }) => value.name === name);
-      const before = own(valuesAt(this.timeline.cells, step - 1)).find((it) => it.name === name);
-      setText(element, cell?.value.text || "–");
-      element.title = cell?.value.text ?? "";
-      element.classList.toggle("changed", cell?.start === step && cell.value.text !== before?.text);
+      const text = now.find((cell) => cell.name === name)?.text;
+      setText(element, text || "–");
+      element.classList.toggle("changed", text !== before.find((cell) => cell.name === name)?.text);
     }
-    const strips = own(valuesAt(this.timeline.strips, step));
     for (const row of this.strips) {
-      row.show(strips, this.maxPieces);
+      row.show(this.own(valuesAt(strips, step)));
     }
-    this.showCondition(step, down);
+    for (const widget of this.widgets) {
+      widget.show(step, nowMicros);
+    }
+    this.showCondition(step, nowMicros, down);
   }
 
   /** Says that the node is down or partitioned, or else when its next timer fires. */
-  private showCondition(step: number, down: boolean): void {
-    const { partitions, timers, timesMicros, firstStep, nodes } = this.timeline;
+  private showCondition(step: number, nowMicros: number, down: boolean): void {
+    const { partitions, timers, nodes } = this.timeline;
     const partitioned = valuesAt(partitions, step).some(
       (side) => side.includes(this.index) === side.length <= nodes.length / 2,
     );
     // Timers are listed in the order in which they fire.
-    const timer = down ? undefined : valuesAt(timers, step).find(({ node }) => node === this.index);
-    const now = timesMicros[step - firstStep] ?? 0;
-    const left = timer ? timer.firesMicros - now : 0;
-    const countdown = timer ? this.words.timer.replace("{0}", duration(left)) : "";
+    const [timer] = down ? [] : this.own(valuesAt(timers, step));
+    const left = timer ? timer.firesMicros - nowMicros : 0;
+    const countdown = timer ? this.countdown(timer, left) : "";
     this.element.classList.toggle("crashed", down);
     this.element.classList.toggle("partitioned", partitioned);
     setText(this.condition, down ? this.words.down : partitioned ? this.words.partitioned : countdown);
-    this.condition.title = timer?.label ?? "";
     this.timerBar.style.scale = `${timer ? left / Math.max(1, timer.firesMicros - timer.setMicros) : 0} 1`;
   }
-}
 
-function duration(micros: number): string {
-  const [value, unit] = micros < 1e6 ? [micros / 1e3, "ms"] : [micros / 1e6, "s"];
-  return `${Number(value.toFixed(value < 10 ? 1 : 0))} ${unit}`;
-}
+  private countdown({ label }: Timer, leftMicros: number): string {
+    return this.words.timer.replace("{1}", duration(leftMicros)).replace("{0}", () => label);
+  }
 
-/** How many of `nodes` go into the upper row. The rows divide where the role changes, if both then fit a phone. */
-export function upperRowSize(nodes: readonly NodeInfo[]): number {
-  const half = Math.floor(nodes.length / 2);
-  const boundary = nodes.findIndex(
-    ({ role }, i) => i > 0 && role !== nodes[i - 1]?.role && Math.max(i, nodes.length - i) <= MAX_PER_ROW,
-  );
-  return boundary > 0 ? boundary : half;
+  private own<T extends { node: number }>(values: readonly T[]): T[] {
+    return values.filter(({ node }) => node === this.index);
+  }
 }

@@ -3,42 +3,35 @@ import type { Strip } from "./timeline";
 
 /** A row that shows one strip, such as a log or the balances of a shop. */
 export class StripRow {
+  readonly element: HTMLElement;
   private readonly pieces: HTMLElement;
   private shown: Strip | undefined;
-  private limit = 0;
 
   constructor(
     parent: HTMLElement,
-    private readonly name: string,
-    label = name,
+    readonly name: string,
   ) {
-    const row = append(parent, "span", "state-strip");
-    append(row, "span", "state-key", label);
-    this.pieces = append(row, "span", "state-pieces");
+    this.element = append(parent, "span", "state-strip");
+    append(this.element, "span", "state-key", name);
+    this.pieces = append(this.element, "span", "state-pieces");
   }
 
-  /** Shows the strip of this name among `strips`. If it has more than `limit` pieces, the first are counted instead. */
-  show(strips: readonly Strip[], limit: number): void {
+  /** Shows the strip of this name among `strips`. */
+  show(strips: readonly Strip[]): void {
     const strip = strips.find(({ name }) => name === this.name);
-    if (strip === this.shown && limit === this.limit) {
+    if (strip === this.shown) {
       return;
     }
     this.shown = strip;
-    this.limit = limit;
     this.pieces.replaceChildren();
-    if (!strip) {
-      return;
+    if (strip?.skipped) {
+      append(this.pieces, "span", "state-key", `+${strip.skipped}`);
     }
-    const total = strip.skipped + strip.pieces.length;
-    const visible = total > limit ? strip.pieces.slice(1 - limit) : strip.pieces;
-    if (visible.length < total) {
-      append(this.pieces, "span", "state-key", `+${total - visible.length}`);
-    }
-    for (const { text, look, title, tag } of visible) {
-      const piece = append(this.pieces, "span", `state-piece ${look}`, text);
+    for (const { text, look, title, tag } of strip?.pieces ?? []) {
+      const piece = append(this.pieces, "span", `state-item state-piece ${look}`, text);
       piece.title = title;
       if (tag) {
-        append(piece, "small", "state-tag", ` ${tag}`);
+        append(piece, "small", "", ` ${tag}`);
       }
     }
   }

@@ -1,6 +1,9 @@
+import type { Widget } from "./widgetdata";
+
 /** The JSON form of the server's `StateTimeline`. A step is the index of a moment of the run. */
 export interface Timeline {
   readonly nodes: readonly NodeInfo[];
+  readonly layout: Layout;
   /** The step that `timesMicros` starts with. */
   readonly firstStep: number;
   readonly timesMicros: readonly number[];
@@ -15,7 +18,8 @@ export interface Timeline {
   readonly partitions: readonly Interval<readonly number[]>[];
   /** Shown in place of the node, if the run has only one. */
   readonly actors: readonly Interval<Actor>[];
-  /** Explains the strips; may be empty. */
+  readonly widgets: readonly Interval<Widget>[];
+  /** Explains the strips and widgets; may be empty. */
   readonly legend: string;
 }
 
@@ -30,6 +34,25 @@ export interface NodeInfo {
   readonly name: string;
   readonly role: string;
 }
+
+/** The server's `BoardLayout`. */
+export interface Layout {
+  /** A node of -1 is an empty place. */
+  readonly tiers: readonly { readonly nodes: readonly number[]; readonly ring: boolean }[];
+  readonly kinds: readonly string[];
+  readonly groups: readonly Group[];
+  readonly links: readonly (readonly [number, number])[];
+  readonly sections: readonly { readonly kind: string; readonly label: string }[];
+}
+
+export interface Group {
+  readonly boundary: string;
+  readonly label: string;
+  readonly nodes: readonly number[];
+}
+
+/** The localized words of the board. */
+export type Words = Readonly<Record<"down" | "partitioned" | "timer" | "idle" | "empty" | "expired", string>>;
 
 export interface Message {
   /** The event that sent it, by which the panel's form identifies it. */
@@ -92,4 +115,24 @@ export const OPEN = 2 ** 31 - 1;
 /** The values that hold at `step`. */
 export function valuesAt<T>(intervals: readonly Interval<T>[], step: number): T[] {
   return intervals.filter(({ start, end }) => start <= step && step < end).map(({ value }) => value);
+}
+
+/** The one of `values` that has the most text. */
+export function longest<T>(values: readonly T[]): T | undefined {
+  const lengths = values.map((value) => JSON.stringify(value).length);
+  return values[lengths.indexOf(Math.max(...lengths))];
+}
+
+const UNITS: readonly [string, number][] = [
+  ["d", 86_400e6],
+  ["h", 3_600e6],
+  ["min", 60e6],
+  ["s", 1e6],
+];
+
+/** A length of time, in the largest unit of which it has two. */
+export function duration(micros: number): string {
+  const [unit, length] = UNITS.find(([, it]) => micros >= 2 * it) ?? ["ms", 1e3];
+  const value = micros / length;
+  return `${Number(value.toFixed(value < 10 ? 1 : 0))} ${unit}`;
 }

@@ -1,27 +1,16 @@
-import { type ActorBox, actorBoxes } from "./actors";
+import { Board } from "./board";
 import { append, required } from "./dom";
 import { ActionMenu } from "./menu";
-import { Network } from "./network";
-import { NodeBox, upperRowSize } from "./nodes";
-import { namesOf, StripRow } from "./strips";
-import { type Timeline, valuesAt } from "./timeline";
 
 const STEP_MILLIS = 350;
-const MAX_BOARD_ROWS = 4;
-const MAX_BOARD_PIECES = 16;
-const WHOLE_SYSTEM = -1;
 /** A jump over more steps than this is not animated. */
 const MAX_ANIMATED_STEPS = 3;
 const STEPPING_KEYS = ["ArrowLeft", "ArrowRight", "Home", "End"];
 
 /** The animated state view of a panel. It follows the panel's stepper, and acts through the panel's form. */
 export class StateView {
-  private readonly timeline: Timeline;
+  private readonly board: Board;
   private readonly stage: HTMLElement;
-  private readonly boxes: NodeBox[];
-  private readonly actors: ActorBox[];
-  private readonly board: StripRow[];
-  private readonly network: Network;
   private readonly menu: ActionMenu;
   private step = -1;
 
@@ -29,26 +18,9 @@ export class StateView {
     private readonly panel: HTMLElement,
     view: HTMLElement,
   ) {
-    const { timeline = "", down = "", partitioned = "", timer = "", idle = "" } = view.dataset;
-    this.timeline = JSON.parse(timeline) as Timeline;
-    this.stage = required(view, ".state-stage");
-    const { actors, strips, legend } = this.timeline;
-    const isAlone = this.timeline.nodes.length === 1;
-    const nodes = isAlone ? [] : this.timeline.nodes;
-    this.stage.classList.toggle("actors", isAlone);
-    this.actors = isAlone ? actorBoxes(this.stage, actors, idle) : [];
-    required(view, ".state-legend").textContent = legend;
-    const upper = upperRowSize(nodes);
-    this.stage.classList.toggle("pair", nodes.length === 2);
-    this.boxes = nodes.map((info, index) => {
-      const row = required(view, index < upper ? ".state-row.upper" : ".state-row.lower");
-      return new NodeBox(row, index, info, this.timeline, { down, partitioned, timer });
-    });
-    this.board = namesOf(strips, WHOLE_SYSTEM)
-      .slice(0, MAX_BOARD_ROWS)
-      .map((name) => new StripRow(required(view, ".state-board"), name));
     this.menu = new ActionMenu(view, panel);
-    this.network = new Network(required(view, ".state-network"), this.timeline, (send) => this.menu.messageRow(send));
+    this.board = new Board(required(view, ".state-picture"), (send) => this.menu.messageRow(send)?.matches(".held") ?? false);
+    this.stage = this.board.stage;
   }
 
   start(): void {
@@ -63,21 +35,7 @@ export class StateView {
         this.menu.toggle(subject);
       }
     });
-    const layOut = () => {
-      for (const box of this.boxes) {
-        box.layOut();
-      }
-      this.network.layOut(this.boxes.map(({ element }) => element));
-      this.show(false);
-    };
-    layOut();
-    let width = this.stage.offsetWidth;
-    new ResizeObserver(() => {
-      if (width !== this.stage.offsetWidth) {
-        width = this.stage.offsetWidth;
-        layOut();
-      }
-    }).observe(this.stage);
+    this.board.start(() => this.show(false));
   }
 
   private show(animated: boolean): void {
@@ -90,20 +48,9 @@ export class StateView {
     this.step = step;
     this.menu.close();
     this.showCaption(line);
-    if (this.panel.dataset.view !== "state") {
-      return;
+    if (this.panel.dataset.view === "state") {
+      this.board.show(step, Number(line.dataset.lane), millis);
     }
-    this.boxes.forEach((box, index) => {
-      box.show(step, index === Number(line.dataset.lane));
-    });
-    for (const box of this.actors) {
-      box.show(step);
-    }
-    const strips = valuesAt(this.timeline.strips, step).filter(({ node }) => node === WHOLE_SYSTEM);
-    for (const row of this.board) {
-      row.show(strips, MAX_BOARD_PIECES);
-    }
-    this.network.show(step, millis);
   }
 
   /** During playback a movement lasts until the next step, so that messages move continuously. */

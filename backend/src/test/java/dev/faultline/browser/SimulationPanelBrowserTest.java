@@ -113,6 +113,7 @@ class SimulationPanelBrowserTest {
     visitor.open("/en" + DUEL);
     step(visitor);
 
+    visitor.page().locator(".more-actions > summary").click();
     visitor.page().locator("input[name=group][value='2']").check();
     visitor.page().locator("button[value=cut]").click();
 
@@ -124,6 +125,7 @@ class SimulationPanelBrowserTest {
   void partitionsNodesByDragging(Visitor visitor) {
     visitor.open("/en" + DUEL);
     step(visitor);
+    visitor.page().locator(".more-actions > summary").click();
     visitor.page().locator(".apart-row").scrollIntoViewIfNeeded();
     BoundingBox first = visitor.page().locator(".apart").nth(2).boundingBox();
     BoundingBox last = visitor.page().locator(".apart").nth(4).boundingBox();

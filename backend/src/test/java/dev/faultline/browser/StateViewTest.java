@@ -34,7 +34,7 @@ class StateViewTest {
   private static final String CONTROL_POSITIONS =
       """
       () => [...document.querySelectorAll(
-              '.state-node, .stepper > *, .state-hint, .state-tasks, .world-acts button')]
+              '.state-node, .stepper > *, .state-hint, .panel-tasks, .world-acts button')]
           .map(control => control.getBoundingClientRect())
           .map(box => `${box.x} ${box.height && Math.round(box.y + scrollY)}`)
       """;
@@ -164,7 +164,7 @@ class StateViewTest {
 
     assertThat(page.locator(IN_FLIGHT)).hasCount(4);
     assertThat(page.evaluate(CONTROL_POSITIONS)).isEqualTo(before);
-    for (String part : List.of(".play", ".state-tasks .try", ".state-row.lower")) {
+    for (String part : List.of(".play", ".panel-tasks .try", ".state-board")) {
       assertThat(page.locator(part)).isInViewport();
     }
   }

@@ -194,10 +194,19 @@ final class StateTimelineBuilder {
                 stepOfEvent[row.cause()],
                 stepOfEvent[row.event()],
                 new StateTimeline.Timer(
-                    row.lane(), shorten(row.label()), setMicros, row.timeMicros())));
+                    row.lane(), shorten(timerName(row)), setMicros, row.timeMicros())));
       }
     }
     return timers;
+  }
+
+  /// A bundle names timers by the first word of their label (`timer.Election`), or for a whole role
+  /// (`timer.role.client`).
+  private String timerName(View.Row fired) {
+    return messages
+        .find("timer." + fired.label().replaceFirst("(?s)[ (].*", ""))
+        .or(() -> messages.find("timer." + view.lanes().get(fired.lane()).role()))
+        .orElseGet(() -> messages.text("timer"));
   }
 
   private List<Interval<Integer>> outages() {
