@@ -44,6 +44,12 @@ public interface FuzzSpec {
   /// The next request, at `atMicros`, which never decreases.
   Operation ask(long atMicros);
 
+  /// The next request, which stays in progress for about `forMicros` although no node or message
+  /// fails. If the task has no such requests, it is an ordinary one.
+  default Operation askSlow(long atMicros, long forMicros) {
+    return ask(atMicros);
+  }
+
   /// Whether a new request is needed after the faults stop, because a crash loses pending ones.
   default boolean asksAnew() {
     return false;

@@ -36,6 +36,12 @@ public final class Fuzzer {
   /// Of a long session in a role with [LimitScenarios], the tactics get at most this many events.
   private static final int MAX_TACTIC_EVENTS = 5 * EVENTS;
 
+  /// The same if the scenarios are [secondary][LimitScenarios#secondary].
+  private static final int MAX_PRIMARY_TACTIC_EVENTS = 15 * EVENTS;
+
+  /// Secondary scenarios are searched in one short session out of this many.
+  private static final int SECONDARY_ODDS = 4;
+
   /// The [LimitSearch] that follows gets about this many.
   private static final int MAX_LIMIT_EVENTS = 5 * EVENTS / 2;
 
@@ -114,11 +120,14 @@ public final class Fuzzer {
     CodeProbes.beginSession();
     LimitScenarios limits = specs.limits();
     boolean hasLimits = !limits.equals(LimitScenarios.NONE);
-    int tacticEvents = hasLimits ? Math.min(events, MAX_TACTIC_EVENTS) : events;
+    int maxTacticEvents = limits.isSecondary() ? MAX_PRIMARY_TACTIC_EVENTS : MAX_TACTIC_EVENTS;
+    int tacticEvents = hasLimits ? Math.min(events, maxTacticEvents) : events;
     FuzzBudget budget = new FuzzBudget(role, runs, reference, stepBudget, tacticEvents);
     runTactics(seed, budget);
-    if (hasLimits) {
-      new LimitSearch(limits, dictionary, SeededRandom.stream(seed, LIMITS), budget)
+    SeededRandom random = SeededRandom.stream(seed, LIMITS);
+    if (hasLimits
+        && (!limits.isSecondary() || budget.isExtended() || random.oneIn(SECONDARY_ODDS))) {
+      new LimitSearch(limits, dictionary, random, budget)
           .search(Math.min(events, MAX_LIMIT_EVENTS));
     }
     return budget.result();

@@ -21,9 +21,11 @@ import java.util.stream.Stream;
 ///     .lasting(600, KeeperLimits::outage)
 ///     .withValues(KeeperLimits::edgeValues);
 /// ```
-public record LimitScenarios(List<Sized> sized, List<WithValues> values) {
+///
+/// @param isSecondary see [#secondary]
+public record LimitScenarios(List<Sized> sized, List<WithValues> values, boolean isSecondary) {
   /// No scenarios.
-  public static final LimitScenarios NONE = new LimitScenarios(List.of(), List.of());
+  public static final LimitScenarios NONE = new LimitScenarios(List.of(), List.of(), false);
 
   private static final long MICROS_PER_SECOND = 1_000_000;
 
@@ -66,7 +68,7 @@ public record LimitScenarios(List<Sized> sized, List<WithValues> values) {
 
   /// These scenarios, and one that has up to `max` of `unit`.
   public LimitScenarios sized(Unit unit, int max, OfSize generator) {
-    return new LimitScenarios(append(sized, new Sized(unit, max, generator)), values);
+    return new LimitScenarios(append(sized, new Sized(unit, max, generator)), values, isSecondary);
   }
 
   /// These scenarios, and one that lasts up to `maxSeconds`.
@@ -79,7 +81,13 @@ public record LimitScenarios(List<Sized> sized, List<WithValues> values) {
 
   /// These scenarios, and one with unusual values.
   public LimitScenarios withValues(WithValues generator) {
-    return new LimitScenarios(sized, append(values, generator));
+    return new LimitScenarios(sized, append(values, generator), isSecondary);
+  }
+
+  /// These scenarios, for a role in which ordinary fuzzing finds most bugs and needs its time. Only
+  /// one short session in four then has a limit search, and long sessions stay mostly ordinary.
+  public LimitScenarios secondary() {
+    return new LimitScenarios(sized, values, true);
   }
 
   /// For learners: the largest size of each unit, one phrase each. Outages and delays may differ by

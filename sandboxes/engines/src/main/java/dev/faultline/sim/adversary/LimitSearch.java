@@ -59,14 +59,17 @@ final class LimitSearch {
   /// are unreached comparisons, or in the extended check.
   void search(int events) {
     List<LimitTarget> unreached = LimitTarget.ofUnreachedComparisons(dictionary);
+    List<LimitTarget> reached = LimitTarget.ofReachedComparisons(dictionary);
     long end = budget.spent() + events;
     tryValues(budget.spent() + events / (budget.isExtended() ? CONSTANTS_PART : VALUES_PART));
     boolean _ = coverage.hasGrown();
     maxSteps = MANY_STEPS;
     tryTargets(unreached, end);
     maxSteps = budget.isExtended() ? MANY_STEPS : FEW_STEPS;
-    int part = budget.isExtended() ? 2 : CONSTANTS_PART;
-    tryTargets(LimitTarget.ofConstants(dictionary), budget.spent() + events / part);
+    long constantEvents = events / (budget.isExtended() ? 2 : CONSTANTS_PART);
+    long constantsEnd = budget.spent() + constantEvents;
+    tryTargets(reached, constantsEnd - constantEvents / 2);
+    tryTargets(LimitTarget.ofConstants(dictionary), constantsEnd);
     if (budget.isExtended()) {
       tryLargest(Math.max(end, budget.spent() + events / 3));
     }

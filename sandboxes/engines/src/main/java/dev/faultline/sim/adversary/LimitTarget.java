@@ -4,6 +4,8 @@ import dev.faultline.sim.CodeProbes;
 import dev.faultline.sim.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A suspected limit in the strategy's code, which a run should exceed.
 ///
@@ -19,6 +21,9 @@ record LimitTarget(boolean isDuration, long size, int comparison) {
 
   private static final long MIN_MICROS = 2 * SECOND;
 
+  /// A shorter timeout is suspected only if no run has reached it, and is tried as one second.
+  private static final long MIN_UNREACHED_MICROS = SECOND / 10;
+
   /// A larger constant is more likely a timeout in microseconds, unless it is a power of two.
   private static final long MAX_ROUND_COUNT = 1_100;
 
@@ -31,7 +36,21 @@ record LimitTarget(boolean isDuration, long size, int comparison) {
 
   /// One target for each constant that could be a count or a duration.
   static List<LimitTarget> ofConstants(ValueDictionary dictionary) {
-    return dictionary.constants().stream()
+    return of(dictionary.constants().stream());
+  }
+
+  /// Targets for the constants that a comparison has reached in this session. That did no harm, but
+  /// it may in another scenario.
+  static List<LimitTarget> ofReachedComparisons(ValueDictionary dictionary) {
+    return of(
+        IntStream.range(0, CodeProbes.MAX_COMPARISONS)
+            .filter(probe -> CodeProbes.closestDistance(probe) == 0)
+            .mapToObj(probe -> limit(dictionary, CodeProbes.farthestDistance(probe)))
+            .distinct());
+  }
+
+  private static List<LimitTarget> of(Stream<Long> constants) {
+    return constants
         .filter(constant -> constant >= MIN_COUNT)
         .filter(it -> it <= MAX_ROUND_COUNT || it >= MIN_MICROS || Long.bitCount(it) == 1)
         .map(constant ->
@@ -52,6 +71,9 @@ record LimitTarget(boolean isDuration, long size, int comparison) {
         targets.add(new LimitTarget(true, limit / SECOND, probe));
       } else if (limit > 0) {
         targets.add(new LimitTarget(false, limit, probe));
+        if (limit >= MIN_UNREACHED_MICROS) {
+          targets.add(new LimitTarget(true, 1, probe));
+        }
         for (long perSecond : RATES) {
           if (limit / perSecond >= MIN_MICROS / SECOND) {
             targets.add(new LimitTarget(true, limit / perSecond, probe));

@@ -6,6 +6,7 @@ import dev.faultline.sim.Plan;
 import dev.faultline.sim.adversary.FuzzSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ public final class FuzzSpecBuilder {
   private List<Integer> bounds = List.of();
   private int maxRequests;
   private @Nullable LongFunction<Operation> nextRequest;
+  private @Nullable BiFunction<Long, Long, Operation> nextSlowRequest;
   private int typicalRequests = FuzzSpec.TYPICAL_REQUESTS;
   private boolean requestsAfterRestart;
   private boolean requestsAfterFaults;
@@ -57,6 +59,12 @@ public final class FuzzSpecBuilder {
   public FuzzSpecBuilder requests(int max, LongFunction<Operation> next) {
     maxRequests = max;
     nextRequest = next;
+    return this;
+  }
+
+  /// Creates a request for [FuzzSpec#askSlow], given its time and its duration in microseconds.
+  public FuzzSpecBuilder slowRequests(BiFunction<Long, Long, Operation> next) {
+    nextSlowRequest = next;
     return this;
   }
 
@@ -124,6 +132,7 @@ public final class FuzzSpecBuilder {
         maxRequests,
         typicalRequests,
         nextRequest,
+        nextSlowRequest,
         requestsAfterRestart,
         requestsAfterFaults,
         network,
@@ -140,6 +149,7 @@ public final class FuzzSpecBuilder {
       int mostAsked,
       int usuallyAsked,
       LongFunction<Operation> generator,
+      @Nullable BiFunction<Long, Long, Operation> slowGenerator,
       boolean isAskedAgain,
       boolean staysBusy,
       NetworkModel network,
@@ -152,6 +162,11 @@ public final class FuzzSpecBuilder {
     @Override
     public Operation ask(long atMicros) {
       return generator.apply(atMicros);
+    }
+
+    @Override
+    public Operation askSlow(long atMicros, long forMicros) {
+      return slowGenerator == null ? ask(atMicros) : slowGenerator.apply(atMicros, forMicros);
     }
 
     @Override

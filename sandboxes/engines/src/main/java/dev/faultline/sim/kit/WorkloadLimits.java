@@ -28,6 +28,9 @@ public record WorkloadLimits(
 
   private static final int MAX_HOPS = 6;
 
+  /// The slow requests of a [#crowd] last this long, which exceeds the tasks' latency bounds.
+  private static final long CROWD_MICROS = 300 * MILLI;
+
   public WorkloadLimits {
     links = List.copyOf(links);
   }
@@ -35,7 +38,7 @@ public record WorkloadLimits(
   /// The messages of one type from one node to another, as in [PlanBuilder#lose].
   public record Link(String type, int from, int to) {}
 
-  /// All scenarios except [#restarts].
+  /// All scenarios except [#restarts] and [#longRequest].
   ///
   /// @param sequential the most requests that follow each other
   /// @param concurrent the most requests that are pending together
@@ -48,6 +51,7 @@ public record WorkloadLimits(
         .sized(Unit.REQUESTS, sequential, this::lateTail)
         .sized(Unit.REQUESTS, concurrent, this::burst)
         .sized(Unit.REQUESTS, concurrent, this::backlog)
+        .sized(Unit.REQUESTS, concurrent, this::crowd)
         .lasting(outageSeconds, this::outage)
         .lasting(delaySeconds, this::straggler);
   }
@@ -99,6 +103,29 @@ public record WorkloadLimits(
     return script.build(end + script.hop, count);
   }
 
+  /// `count` slow requests are in progress when an ordinary one arrives. There is no fault, since
+  /// rules on latency and on unnecessary aborts apply only then.
+  public Plan crowd(SeededRandom random, int count) {
+    Script script = new Script(random);
+    long from = START + gapMicros;
+    for (int i = 0; i < count; i++) {
+      script.plan.request(script.spec.askSlow(from + i * script.hop / count, CROWD_MICROS));
+    }
+    script.request(from + 2 * script.hop);
+    return script.build(from + CROWD_MICROS + MAX_HOPS * script.hop, count);
+  }
+
+  /// Without any fault, one or two slow requests stay in progress for `micros`. An outage or a
+  /// delay cannot replace this: it would let the strategy time them out.
+  public Plan longRequest(SeededRandom random, long micros) {
+    Script script = new Script(random);
+    for (int i = random.oneIn(3) ? 2 : 1; i > 0; i--) {
+      script.plan.request(script.spec.askSlow(START + gapMicros, micros));
+    }
+    script.request(START + micros);
+    return script.build(START + micros + RETRIED_MICROS, 2);
+  }
+
   /// One node restarts `count` times, with a request after each restart or only after the last.
   public Plan restarts(SeededRandom random, int count) {
     Script script = new Script(random);
@@ -126,12 +153,14 @@ public record WorkloadLimits(
     return script.build(end + script.hop, 2);
   }
 
-  /// A message of the first request arrives `micros` late, just after a request that lets the
-  /// strategy expire old state.
+  /// A message of the first request arrives `micros` late. It follows either a request that lets
+  /// the strategy purge old state, or a silence that lets an idle session expire.
   public Plan straggler(SeededRandom random, long micros) {
     Script script = new Script(random);
     long arrival = START + RETRIED_MICROS + micros;
-    script.request(arrival - 2 * gapMicros);
+    if (random.nextBoolean()) {
+      script.request(arrival - 2 * gapMicros);
+    }
     return script.withLateMessage(arrival);
   }
 

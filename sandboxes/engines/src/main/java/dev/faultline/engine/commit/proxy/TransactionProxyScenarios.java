@@ -57,6 +57,7 @@ final class TransactionProxyScenarios {
   private static final int MAX_XIDS = 900;
   private static final int MAX_WAITING = 300;
   private static final int MAX_DELAY_SECONDS = 1_800;
+  private static final int MAX_OPEN_SECONDS = 600;
 
   private static final int SUPPLY = 400;
   private static final int TOO_MANY_BOOKS = 2_000;
@@ -94,19 +95,21 @@ final class TransactionProxyScenarios {
                 random.oneIn(8)
                     ? new Operation(at, PROXY, RESTART_DATABASE)
                     : Purchase.CODEC.at(at, SHOP, scenarios.anyPurchase()))
+        .slowRequests((at, micros) -> Purchase.CODEC.at(at, SHOP, scenarios.slowPurchase(micros)))
         .requestsAfterRestart()
         .mayCrash(FuzzSpec.nodes(SHOP, PROXY))
         .scriptedPlans(scenarios::fuzz)
         .build(SETTLE_MICROS);
   }
 
-  /// The long and wide runs: many XIDs that wait or have ended, and very late statements.
+  /// The long and wide runs: many XIDs that wait or have ended, very late statements, and long
+  /// transactions.
   static LimitScenarios limits() {
     List<WorkloadLimits.Link> links =
         List.of(
             new WorkloadLimits.Link("Sql", ACCOUNT, PROXY),
             new WorkloadLimits.Link("End", SHOP, PROXY));
-    WorkloadLimits late =
+    WorkloadLimits workload =
         new WorkloadLimits(TransactionProxyScenarios::fuzzing, 20 * MILLI, 0, links);
     LimitScenarios.Unit xids = LimitScenarios.Unit.TRANSACTIONS;
     return LimitScenarios.NONE
@@ -118,7 +121,8 @@ final class TransactionProxyScenarios {
             LimitScenarios.Unit.RESTARTS,
             MAX_WAITING,
             (random, count) -> withUnusualIds(random).manyRestarts(count))
-        .lasting(MAX_DELAY_SECONDS, late::straggler);
+        .lasting(MAX_DELAY_SECONDS, workload::straggler)
+        .lasting(MAX_OPEN_SECONDS, workload::longRequest);
   }
 
   private static TransactionProxyScenarios withUnusualIds(SeededRandom random) {
@@ -307,6 +311,11 @@ final class TransactionProxyScenarios {
       case 1 -> new Purchase(newOrder(), calls, Ending.FORGET, 0);
       default -> new Purchase(newOrder(), calls, Ending.COMMIT, between(0, 2 * max));
     };
+  }
+
+  /// Statement 2 comes after `micros`. The retries of statement 3 keep the XID from being idle.
+  private Purchase slowPurchase(long micros) {
+    return new Purchase(newOrder(), List.of(0, (int) (micros / MILLI), 0), Ending.COMMIT, 0);
   }
 
   /// Most orders are alike, and a few cannot be paid or shipped.

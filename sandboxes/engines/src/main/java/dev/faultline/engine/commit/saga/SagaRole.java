@@ -83,6 +83,7 @@ public final class SagaRole implements RoleProvider {
     return new FuzzSpecBuilder(ShopTopology.SIZES)
         .bounds(bounds)
         .requests(16, atMicros -> SagaOrder.CODEC.at(atMicros, SHOP, next.apply(generator)))
+        .slowRequests((at, micros) -> SagaOrder.CODEC.at(at, SHOP, generator.delayed(micros)))
         .typicalRequests(3)
         .requestsAfterRestart()
         .network(SagaExpectations.NETWORK)

@@ -19,7 +19,7 @@ final class WalRecoveryLimits {
 
   private final SeededRandom random;
   private final DatabaseScript script = new DatabaseScript();
-  private final int pool;
+  private int pool;
   private final boolean checkpoints;
 
   /// How the long transaction ends: 0 commits, 1 aborts, and the others leave it to the crash.
@@ -57,7 +57,9 @@ final class WalRecoveryLimits {
         .withValues((random, dictionary) -> new WalRecoveryLimits(random).values(dictionary));
   }
 
+  /// The buffer pool may have room for all `pages`, so that they are dirty together.
   private Plan longTransaction(int changes, int pages) {
+    pool = random.nextBoolean() ? pool : pages;
     for (int i = 0; i < changes; i++) {
       change(1, i % pages);
     }

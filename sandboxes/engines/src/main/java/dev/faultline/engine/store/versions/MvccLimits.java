@@ -59,6 +59,7 @@ final class MvccLimits {
     for (int i = 0; i < count; i++) {
       script.by(begin(), "write 0", ending);
     }
+    script.by(begin(), "read 0", "commit");
     if (purges) {
       script.then(PURGE);
     }
