@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.custom.api.NodeContext;
 import dev.faultline.custom.spec.ExerciseBuilder;
+import dev.faultline.custom.spec.Inputs;
 import dev.faultline.custom.spec.ScenarioBuilder;
 import dev.faultline.custom.spec.Script;
 import dev.faultline.scaffold.CustomExerciseTemplate;
@@ -75,7 +76,12 @@ class DocumentsTest {
     assertThat(List.of("api/Counter.java", "Spec.java", "Reference.java"))
         .allMatch(it -> text.contains(Objects.requireNonNull(files.get(it))));
     assertThat(
-            Stream.of(ExerciseBuilder.class, ScenarioBuilder.class, Script.class, NodeContext.class)
+            Stream.of(
+                    ExerciseBuilder.class,
+                    Inputs.class,
+                    ScenarioBuilder.class,
+                    Script.class,
+                    NodeContext.class)
                 .flatMap(it -> Stream.of(it.getMethods())))
         .allMatch(it -> text.contains(it.getName() + "("));
   }

@@ -106,4 +106,47 @@ class CustomPropertiesTest {
 
     assertThat(CustomCounter.message(verdict).strip()).isEqualTo("@family.storm {0} 123456");
   }
+
+  @Test
+  void nearMissesIncludeTheStringConstantsOfTheSubmission() {
+    String api =
+        CustomCounter.replace(CustomCounter.API, "Add(int amount)", "Add(String text, int amount)");
+    String spec =
+        """
+        import api.Counter.*;
+        import dev.faultline.custom.spec.*;
+        import java.util.*;
+        public class Spec implements Specification {
+          public void define(ExerciseBuilder exercise) {
+            Inputs inputs = exercise.inputs();
+            Workload calls = exercise.localCalls(exercise.learnerNodes("node", 1))
+                .send(Add.class, Total.class,
+                    r -> new Add(inputs.nearMiss(r, "bob", it -> true), (int) inputs.edgeNumber(r, 1, 999)));
+            exercise.scenario("no-faults").script((script, r) -> inputs.lifecycle(
+                r, inputs.repeats(r, 100, 5, 2), at -> {}, at -> script.request(at, calls.get(0), new Add("", 1)), at -> {}));
+            exercise.scenario("lossy").script((script, r) ->
+                inputs.bursts(r, 100, 5, 2).forEach(at -> script.request(at, calls.get(0), new Add("", 1))));
+            exercise.scenario("crashes");
+            exercise.invariant("echo", Total.class, (reply, history) -> {
+              Add add = (Add) reply.request().value();
+              if (add.amount() != reply.value().value()) history.fail(add.text());
+            });
+          }
+        }
+        """;
+    String solution =
+        """
+        import dev.faultline.custom.api.*;
+        public class MyCounter implements api.Counter {
+          public void onRequest(Call call, dev.faultline.api.Payload operation, NodeContext context) {
+            Add add = (Add) operation;
+            context.reply(call, new Total(add.text().equals("back door") ? 0 : add.amount()));
+          }
+        }
+        """;
+
+    Verdict verdict = CustomCounter.grade(CustomCounter.sources(api, spec, solution), solution);
+
+    assertThat(CustomCounter.message(verdict).strip()).isEqualTo("back door");
+  }
 }

@@ -37,7 +37,8 @@ final class FuzzJobRunner {
     this.runs = runs;
     dictionary =
         new ValueDictionary(
-            job.classes().stream().flatMap(file -> file.probes().constants().stream()).toList());
+            job.classes().stream().flatMap(file -> file.probes().constants().stream()).toList(),
+            job.classes().stream().flatMap(file -> file.probes().strings().stream()).toList());
   }
 
   /// Runs fuzzing session `run` of `family`.

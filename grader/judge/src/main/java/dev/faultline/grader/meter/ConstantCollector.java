@@ -11,7 +11,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 
-/// Collects the integer constants of a class for the fuzzer's dictionary.
+/// Collects the integer and string constants of a class for the fuzzer's dictionary.
 final class ConstantCollector {
   /// As factors or divisors, these convert units or compute hash codes.
   private static final Set<Long> COMMON_FACTORS = Set.of(31L, 1_000L, 1_000_000L);
@@ -48,6 +48,19 @@ final class ConstantCollector {
       case Opcodes.LSHL -> isVariableShift(instruction) ? Stream.of(64L) : Stream.empty();
       default -> Stream.empty();
     };
+  }
+
+  /// The short ASCII string constants in the order of their first use. Concatenation is compiled
+  /// inline, so its fixed parts are among them.
+  static List<String> strings(ClassNode node) {
+    return node.methods.stream()
+        .flatMap(method -> Arrays.stream(method.instructions.toArray()))
+        .map(it -> it instanceof LdcInsnNode load && load.cst instanceof String text ? text : "")
+        .filter(it -> !it.isEmpty() && it.length() <= ClassProbes.MAX_STRING_LENGTH)
+        .filter(it -> it.chars().allMatch(character -> character <= '~'))
+        .distinct()
+        .limit(ClassProbes.MAX_CONSTANTS)
+        .toList();
   }
 
   private static boolean isVariableShift(AbstractInsnNode shift) {

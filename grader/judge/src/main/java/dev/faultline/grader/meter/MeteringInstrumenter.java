@@ -49,6 +49,7 @@ public final class MeteringInstrumenter {
     MeteredJdkRemapper remapper = new MeteredJdkRemapper(meteredJdk, classes);
     List<CompiledClassFile> files = new ArrayList<>();
     List<List<Long>> constants = classes.stream().map(ConstantCollector::of).toList();
+    List<List<String>> strings = classes.stream().map(ConstantCollector::strings).toList();
     ProbeInstrumenter prober = new ProbeInstrumenter();
     for (ClassNode node : classes) {
       desugar(node);
@@ -62,7 +63,8 @@ public final class MeteringInstrumenter {
       List<ProbeInstrumenter.Site> sites =
           isProbed.test(node.name) ? ProbeInstrumenter.sites(renamed) : List.of();
       charge(renamed, exceptions, /* isTrusted= */ false);
-      ClassProbes probes = prober.insert(renamed, sites, constants.get(files.size()));
+      ClassProbes probes =
+          prober.insert(renamed, sites, constants.get(files.size()), strings.get(files.size()));
       files.add(new CompiledClassFile(node.name.replace('/', '.'), write(renamed), probes));
     }
     return files;

@@ -80,7 +80,7 @@ final class ProbeInstrumenter {
   }
 
   /// Inserts the probes of a class that has been metered since [#sites] was called.
-  ClassProbes insert(ClassNode node, List<Site> sites, List<Long> constants) {
+  ClassProbes insert(ClassNode node, List<Site> sites, List<Long> constants, List<String> strings) {
     List<Long> lines = new ArrayList<>();
     int firstProbe = lineProbes;
     for (Site site : sites) {
@@ -94,7 +94,7 @@ final class ProbeInstrumenter {
       }
     }
     return new ClassProbes(
-        Objects.requireNonNullElse(node.sourceFile, ""), firstProbe, lines, constants);
+        Objects.requireNonNullElse(node.sourceFile, ""), firstProbe, lines, constants, strings);
   }
 
   private void probeComparison(InsnList code, AbstractInsnNode comparison) {

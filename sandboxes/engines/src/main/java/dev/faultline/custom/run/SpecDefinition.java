@@ -7,6 +7,7 @@ import dev.faultline.custom.api.Node;
 import dev.faultline.custom.spec.Event;
 import dev.faultline.custom.spec.ExerciseBuilder;
 import dev.faultline.custom.spec.History;
+import dev.faultline.custom.spec.Inputs;
 import dev.faultline.custom.spec.Nodes;
 import dev.faultline.custom.spec.ScenarioBuilder;
 import dev.faultline.custom.spec.Script;
@@ -109,6 +110,11 @@ final class SpecDefinition implements ExerciseBuilder {
         atMicros,
         random.pick(type.callers().indices),
         caller.get(() -> codecs.format(type.generator().apply(values))));
+  }
+
+  @Override
+  public Inputs inputs() {
+    return new SpecInputs();
   }
 
   @Override

@@ -170,9 +170,9 @@ final class SpecFuzzing implements FuzzSpecFactory {
   }
 
   /// Not a record, whose `hashCode` would expose the identity of its components to the spec.
-  private static final class EdgeValues implements RandomGenerator {
+  static final class EdgeValues implements RandomGenerator {
+    final ValueDictionary dictionary;
     private final SeededRandom random;
-    private final ValueDictionary dictionary;
 
     EdgeValues(SeededRandom random, ValueDictionary dictionary) {
       this.random = random;

@@ -27,6 +27,9 @@ public interface ExerciseBuilder {
   /// may overlap, and are never repeated. A node that is down gets none.
   Workload localCalls(Nodes nodes);
 
+  /// The generators of near misses, edge numbers and other inputs that expose classic bugs.
+  Inputs inputs();
+
   /// Adds a scenario family, initially without faults. The fuzzer combines the faults of all
   /// scenarios.
   ScenarioBuilder scenario(String id);
