@@ -83,7 +83,10 @@ stages:
       - { id: loss, visible: 3, hidden: 22, points: 15 }
       - { id: partitions, visible: 2, hidden: 23, points: 10 }
       - { id: storm, adversary: 50000, points: 10 }
+topology:
+  ring: site
 texts:
+  node.site: { zh: 站点, en: Site }
   role.site: { zh: 站点, en: site }
   cell.vector: { zh: 向量, en: vector }
   cell.buffered: { zh: 缓冲数, en: buffered }
@@ -103,11 +106,11 @@ texts:
   property.delivered: { zh: 最终交付, en: Eventual delivery }
   property.delivered.about: { zh: 每个帖子都得到响应，并在所有站点交付。, en: Every post gets a reply and is delivered at every site. }
   preset.conversation: { zh: 一问一答, en: Question and answer }
-  preset.conversation.about: { zh: site1 的用户提问，site2 的用户回答。, en: "A user of site1 asks a question, and a user of site2 answers it." }
+  preset.conversation.about: { zh: 站点 1 的用户提问，站点 2 的用户回答。, en: "A user of Site 1 asks a question, and a user of Site 2 answers it." }
   preset.slow-link: { zh: 慢链路, en: Slow link }
-  preset.slow-link.about: { zh: 问题比回答更晚到达 site3。, en: The question reaches site3 after the answer. }
+  preset.slow-link.about: { zh: 问题比回答更晚到达站点 3。, en: The question reaches Site 3 after the answer. }
   preset.concurrent: { zh: 并发的帖子, en: Concurrent posts }
-  preset.concurrent.about: { zh: site1 和 site3 同时发帖，随后 site2 回答。, en: "site1 and site3 post at the same time, and then site2 answers." }
+  preset.concurrent.about: { zh: 站点 1 和站点 3 同时发帖，随后站点 2 回答。, en: "Site 1 and Site 3 post at the same time, and then Site 2 answers." }
 wrong:
   WallClock:
     breaks: timestamp-order

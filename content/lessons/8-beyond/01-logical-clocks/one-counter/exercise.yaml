@@ -13,8 +13,8 @@ tools: [drop, hold]
 property: causal-order
 steps: 400000
 hints:
-  - zh: 能不能让 site2 和 site3 各自只交付一个帖子，而且不是同一个？
-    en: Can you leave site2 and site3 with one post each, but not the same one?
+  - zh: 能不能让站点 2 和站点 3 各自只交付一个帖子，而且不是同一个？
+    en: Can you leave Site 2 and Site 3 with one post each, but not the same one?
 explanation:
   zh: |
     作者和接收方各交付了一个帖子，却不是同一个。`[1, 0, 0]` 和 `[0, 0, 1]` 的总数相同。一个数字说明不了缺的是*哪些*帖子，Lamport 时间戳也是如此。

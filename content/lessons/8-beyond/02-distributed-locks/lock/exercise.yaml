@@ -78,7 +78,13 @@ stages:
       - { id: lock-crashes, visible: 3, hidden: 12, points: 10 }
       - { id: store-crashes, visible: 3, hidden: 17, points: 10 }
       - { id: storm, adversary: 50000, points: 10 }
+topology:
+  tiers: [worker, lock store]
+  kinds: { worker: client, lock: controller, store: database }
 texts:
+  node.worker: { zh: 工作节点, en: Worker }
+  node.lock: { zh: 锁服务, en: Lock service }
+  node.store: { zh: 存储, en: Store }
   role.lock: { zh: 锁服务, en: lock service }
   role.store: { zh: 存储, en: store }
   role.worker: { zh: 工作节点, en: worker }
@@ -101,9 +107,9 @@ texts:
   property.jobs-finish: { zh: 任务最终完成, en: Jobs finish }
   property.jobs-finish.about: { zh: 故障停止后，每个任务都开出发票。, en: Every job issues its invoice once the faults have stopped. }
   preset.in-turn: { zh: 轮流加锁, en: Taking turns }
-  preset.in-turn.about: { zh: worker1 先开一张发票，worker2 在第 30 毫秒开始。, en: "worker1 issues an invoice, and worker2 starts at 30 ms." }
+  preset.in-turn.about: { zh: 工作节点 1 先开一张发票，工作节点 2 在第 30 毫秒开始。, en: "Worker 1 issues an invoice, and Worker 2 starts at 30 ms." }
   preset.pause: { zh: 暂停的持有者, en: Paused holder }
-  preset.pause.about: { zh: worker1 在写入前暂停 180 毫秒，worker2 在第 120 毫秒开始。, en: "worker1 pauses for 180 ms before its write, and worker2 starts at 120 ms." }
+  preset.pause.about: { zh: 工作节点 1 在写入前暂停 180 毫秒，工作节点 2 在第 120 毫秒开始。, en: "Worker 1 pauses for 180 ms before its write, and Worker 2 starts at 120 ms." }
 wrong:
   IgnoresRelease:
     breaks: jobs-finish

@@ -5,16 +5,16 @@ difficulty: easy
 title: { zh: 只记住写入的令牌, en: Fencing only the writes }
 task:
   zh: |
-    这个存储会拒绝过小的令牌，但只在*写入*时才更新最大令牌。worker1 读取之后会暂停到第 185 毫秒，worker2 在第 120 毫秒开始。请让它们开出号码相同的发票。
+    这个存储会拒绝过小的令牌，但只在*写入*时才更新最大令牌。工作节点 1 读取之后会暂停到第 185 毫秒，工作节点 2 在第 120 毫秒开始。请让它们开出号码相同的发票。
   en: |
-    This store rejects a token that is too low, but raises its highest token only on a *write*. After its read, worker1 pauses until 185 ms. worker2 starts at 120 ms. Make them issue the same invoice number.
+    This store rejects a token that is too low, but raises its highest token only on a *write*. After its read, Worker 1 pauses until 185 ms. Worker 2 starts at 120 ms. Make them issue the same invoice number.
 preset: pause
 tools: [drop, hold]
 property: no-lost-update
 steps: 400000
 hints:
-  - zh: 让 worker1 的写入落在 worker2 的读和写之间。别忘了 worker2 会重试。
-    en: Let the write of worker1 arrive between the read and the write of worker2. Remember that worker2 retries.
+  - zh: 让工作节点 1 的写入落在工作节点 2 的读和写之间。别忘了工作节点 2 会重试。
+    en: Let the write of Worker 1 arrive between the read and the write of Worker 2. Remember that Worker 2 retries.
 explanation:
   zh: |
     两个工作节点都读到了 100。随后的两次写入恰好按令牌从小到大到达，所以存储都接受了。

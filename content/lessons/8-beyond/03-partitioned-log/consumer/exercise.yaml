@@ -71,7 +71,15 @@ stages:
     solution: Reference
     families:
       - { id: storm, adversary: 50000, points: 20 }
+topology:
+  tiers: [broker, consumer, database]
+  kinds: { broker: queue, database: database }
+  groups:
+    - { boundary: zone, nodes: consumer, label: { zh: 消费者组, en: Consumer group } }
 texts:
+  node.broker: { zh: Broker, en: Broker }
+  node.consumer: { zh: 消费者, en: Consumer }
+  node.database: { zh: 数据库, en: Database }
   role.broker: { zh: Broker, en: broker }
   role.consumer: { zh: 消费者, en: consumer }
   role.database: { zh: 数据库, en: database }

@@ -5,13 +5,13 @@ download: true
 title: { zh: 迁移分片，不丢写入, en: Move a shard without losing writes }
 task:
   zh: |
-    实现 `MyServer`。它运行在三台服务器上，服务器之间的消息由你设计。分片 A 和 B 各有一个计数器，起初都在 server1 上。
+    实现 `MyServer`。它运行在三台服务器上，服务器之间的消息由你设计。分片 A 和 B 各有一个计数器，起初都在服务器 1 上。
 
     路由器已经提供，它转发客户端的 `Write`，并发起迁移。客户端每 50 毫秒重试一次，所以服务器可以忽略不归自己负责的分片上的写入。`Read` 可能直接到达任何一台服务器。
 
     路由器和客户端不会崩溃。没有故障时，消息在 2 毫秒内按序送达。故障最终会停止。
   en: |
-    Implement `MyServer` for three servers, and design the messages between them. Shards A and B each hold a counter, and start on server1.
+    Implement `MyServer` for three servers, and design the messages between them. Shards A and B each hold a counter, and start on Server 1.
 
     The provided router forwards each `Write` and starts moves. Clients retry every 50 ms, so a server may ignore writes to a shard that it does not serve. A `Read` can reach any server.
 
@@ -82,7 +82,15 @@ stages:
     solution: Reference
     families:
       - { id: storm, adversary: 75000, points: 15 }
+topology:
+  tiers: [client, router, server]
+  kinds: { client: client, router: proxy, server: database }
+  groups:
+    - { boundary: zone, nodes: server, label: { zh: 分片存储, en: Sharded store } }
 texts:
+  node.client: { zh: 客户端, en: Client }
+  node.router: { zh: 路由器, en: Router }
+  node.server: { zh: 服务器, en: Server }
   role.router: { zh: 路由器, en: router }
   role.server: { zh: 服务器, en: server }
   role.client: { zh: 客户端, en: client }
@@ -101,11 +109,11 @@ texts:
   property.progress: { zh: 请求和迁移都能完成, en: Requests and moves finish }
   property.progress.about: { zh: 故障停止后，所有请求和迁移都会完成。, en: Every request and every move finishes after the faults stop. }
   preset.busy-move: { zh: 迁移期间的写入, en: A write during a move }
-  preset.busy-move.about: { zh: 分片 A 迁往 server2 时，第二次写入到达。, en: A second write arrives while shard A moves to server2. }
+  preset.busy-move.about: { zh: 分片 A 迁往服务器 2 时，第二次写入到达。, en: A second write arrives while shard A moves to Server 2. }
   preset.lost-reply: { zh: 迁移之后的重试, en: A retry after a move }
   preset.lost-reply.about: { zh: 响应丢失，客户端重试之前分片 A 已经迁走。, en: A reply is lost. Shard A moves before the client retries. }
   preset.two-moves: { zh: 两次迁移, en: Two moves }
-  preset.two-moves.about: { zh: 分片 A 先迁到 server2，再迁到 server3。, en: Shard A moves to server2 and then to server3. }
+  preset.two-moves.about: { zh: 分片 A 先迁到服务器 2，再迁到服务器 3。, en: Shard A moves to Server 2 and then to Server 3. }
 wrong:
   NeverFreezes:
     breaks: current

@@ -71,7 +71,7 @@ final class StateTimelineBuilder {
 
   private StateTimeline.Actor actor(View.Actor actor) {
     return new StateTimeline.Actor(
-        actor.name(),
+        messages.nodeName(actor.name()),
         actor.status(),
         messages.text(actor.status()),
         actor.facts().stream().map(messages::render).toList());

@@ -4,6 +4,7 @@ import dev.faultline.custom.CustomEngine;
 import dev.faultline.custom.SpecDescription;
 import dev.faultline.grader.CustomSources;
 import dev.faultline.sim.Engines;
+import dev.faultline.sim.Topology;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -16,6 +17,7 @@ public record CustomExercise(
     CustomSources sources,
     SpecDescription description,
     Map<String, BilingualText> texts,
+    Topology topology,
     boolean isDownloadable) {
   /// Precedes the name of a custom exercise where its lesson names an engine.
   public static final String LOCAL_PREFIX = "./";
@@ -43,7 +45,8 @@ public record CustomExercise(
         engineName,
         sources.engineVersion(),
         description,
-        locale -> locale.getLanguage().equals(Language.ZH.code()) ? zh : en);
+        locale -> locale.getLanguage().equals(Language.ZH.code()) ? zh : en,
+        topology);
   }
 
   private Map<String, String> textsIn(Language language) {

@@ -2,6 +2,7 @@ package dev.faultline.content.parsing;
 
 import dev.faultline.content.custom.SpecDescriber;
 import dev.faultline.content.custom.SpecDescriptionCache;
+import dev.faultline.content.custom.TopologyReader;
 import dev.faultline.content.model.BilingualText;
 import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.content.model.CustomExercise;
@@ -20,6 +21,8 @@ import dev.faultline.grader.InvalidSpecException;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.compile.SourceDiagnostic;
 import dev.faultline.grader.process.ChildProcessException;
+import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -57,19 +61,37 @@ final class CustomExerciseReader {
     Optional<CustomExercise> custom =
         sources(file, className)
             .flatMap(sources ->
-                describe(sources)
-                    .map(it ->
-                        new CustomExercise(
-                            CustomExercise.engineName(folder.id()),
-                            sources,
-                            it,
-                            texts(file, it),
-                            isDownloadable)));
+                describe(sources).map(it -> exercise(file, sources, it, isDownloadable)));
     // The editor's form lists a draft's scenarios and properties while other files have errors.
     if (ContentNamespace.of(folder.id()).filter(ContentNamespace::isDraft).isPresent()) {
       custom.map(CustomExercise::engine).ifPresent(CustomEngines::register);
     }
     return custom;
+  }
+
+  private CustomExercise exercise(
+      YamlMapping file,
+      CustomSources sources,
+      SpecDescription description,
+      boolean isDownloadable) {
+    Map<String, BilingualText> texts = texts(file, description);
+    Function<YamlMapping, Sentence> label =
+        group -> {
+          String key = "group." + texts.size();
+          texts.put(key, text(group, "label"));
+          return Sentence.of(key);
+        };
+    Topology topology =
+        (file.hasValue("topology") ? file.object("topology") : Optional.<YamlMapping>empty())
+            .map(it -> new TopologyReader(description.nodes(), problems).read(it, label))
+            .orElse(Topology.EMPTY);
+    return new CustomExercise(
+        CustomExercise.engineName(folder.id()),
+        sources,
+        description,
+        texts,
+        topology,
+        isDownloadable);
   }
 
   private boolean isDownloadable(YamlMapping file) {
@@ -158,18 +180,11 @@ final class CustomExerciseReader {
     for (String key : written.map(YamlMapping::keys).orElse(Set.of())) {
       int line = written.orElseThrow().line(key);
       if (!known.contains(key)
+          && !(key.startsWith("node.") && known.contains(key.replaceFirst("node", "role")))
           && !(key.startsWith("cell.") && CustomEngine.TEXT_KEY.matcher(key).matches())) {
         problems.warn(line, "custom.text.unused", key, known);
       }
-      BilingualText text =
-          folder
-              .text(written.orElseThrow(), key)
-              .map(BilingualYamlText::plain)
-              .orElse(new BilingualText("", ""));
-      if (Math.max(text.zh().length(), text.en().length()) > MAX_TEXT_CHARACTERS) {
-        problems.at(line, "custom.text.long", key, MAX_TEXT_CHARACTERS);
-      }
-      texts.put(key, text);
+      texts.put(key, text(written.orElseThrow(), key));
     }
     List<String> missing =
         known.stream()
@@ -179,6 +194,15 @@ final class CustomExerciseReader {
       problems.at(file.line("texts"), "custom.text.missing", missing);
     }
     return texts;
+  }
+
+  private BilingualText text(YamlMapping parent, String key) {
+    BilingualText text =
+        folder.text(parent, key).map(BilingualYamlText::plain).orElse(new BilingualText("", ""));
+    if (Math.max(text.zh().length(), text.en().length()) > MAX_TEXT_CHARACTERS) {
+      problems.at(parent.line(key), "custom.text.long", key, MAX_TEXT_CHARACTERS);
+    }
+    return text;
   }
 
   private static Set<String> textKeys(SpecDescription description) {

@@ -47,7 +47,9 @@ public final class ExerciseReader {
   public Optional<Exercise> read(YamlMapping file) {
     boolean isCustom = CustomExerciseReader.isCustom(file, folder);
     Stream<String> engineKeys =
-        isCustom ? Stream.of("interface", "download", "texts") : Stream.of("engine", "role");
+        isCustom
+            ? Stream.of("interface", "download", "texts", "topology")
+            : Stream.of("engine", "role");
     file.allowOnly(Stream.concat(engineKeys, KEYS.stream()).toArray(String[]::new));
     long before = problems.errorCount();
     CommonExerciseFields common =

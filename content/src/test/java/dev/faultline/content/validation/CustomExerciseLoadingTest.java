@@ -17,10 +17,15 @@ import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Lesson;
 import dev.faultline.content.model.LessonBlock;
 import dev.faultline.content.model.PlayableWrongStrategy;
+import dev.faultline.diagram.BoardLayout;
+import dev.faultline.diagram.SequenceDiagram;
+import dev.faultline.diagram.StateTimeline;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.process.ChildProcessException;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.SentenceRenderer;
+import dev.faultline.sim.Trace;
+import dev.faultline.sim.TraceEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,6 +120,53 @@ class CustomExerciseLoadingTest {
     assertThat(catalogue.customExercise(ENGINE)).contains(exercise());
     assertThat(PlayableWrongStrategy.of(lesson).getFirst().strategy().spec().custom()).isPresent();
     assertThat(SentenceRenderer.of(ENGINE, Locale.CHINESE).text("family.lossy")).isEqualTo("丢包");
+  }
+
+  @Test
+  void topologyAndNodeNamesReachThePanelAndKeepTheVersion() {
+    ExerciseSpec before = exercise().spec();
+
+    folder.replace(
+        ContentFolder.EXERCISE,
+        "texts:\n",
+        """
+        topology:
+          tiers: [client, server]
+          kinds: { client: Phone }
+          groups:
+            - { boundary: zone, nodes: "client1, client2", label: { zh: 家, en: "Ann's {home}" } }
+        texts:
+          node.client: { zh: 手机, en: Phone }
+        """);
+
+    assertThat(exercise().spec()).isEqualTo(before);
+    List<String> nodes = List.of("server", "client1", "client2");
+    TraceEvent start = new TraceEvent(0, TraceEvent.Kind.START, 0, -1, -1, "", "");
+    Trace trace = new Trace(Trace.FORMAT, ENGINE, 1, "node", "calm", nodes, List.of(start), 0);
+    StateTimeline timeline = SequenceDiagram.of(trace, -1, Locale.ENGLISH).stateTimeline(0);
+    assertThat(timeline.nodes())
+        .extracting(StateTimeline.Node::name)
+        .containsExactly("server", "Phone 1", "Phone 2");
+    assertThat(timeline.layout().tiers().getFirst().nodes()).containsExactly(1, 2);
+    assertThat(timeline.layout().kinds()).containsExactly("service", "phone", "phone");
+    assertThat(timeline.layout().groups())
+        .containsExactly(new BoardLayout.Group("zone", "Ann's {home}", List.of(1, 2)));
+    assertThat(
+            SentenceRenderer.of(trace, Locale.CHINESE)
+                .argument("client2, client1 /client1 x=client1"))
+        .isEqualTo("手机 2, 手机 1 /client1 x=client1");
+  }
+
+  @Test
+  void topologyWithAnUnknownNodeOrKindIsRefused() {
+    folder.replace(
+        ContentFolder.EXERCISE,
+        "texts:\n",
+        "topology:\n  tiers: [client3]\n  kinds: { server: cloud }\ntexts:\n");
+
+    assertThat(folder.problems())
+        .extracting(it -> it.line() + " " + it.error().key())
+        .containsExactly("8 custom.topology.node", "9 custom.topology.value");
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.faultline.sim.Preset;
 import dev.faultline.sim.Role;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.Strategy;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.View;
 import dev.faultline.sim.adversary.FuzzSpecFactory;
@@ -21,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,12 +35,17 @@ public class CustomEngine implements Engine, Fuzzable {
 
   /// The keys of the texts that an author may supply.
   public static final Pattern TEXT_KEY =
-      Pattern.compile("(family|property|preset)\\.[a-z0-9-]+(\\.about)?|(role|cell)\\.[a-z0-9-]+");
+      Pattern.compile(
+          "(family|property|preset)\\.[a-z0-9-]+(\\.about)?|(role|cell|node|group)\\.[a-z0-9-]+");
+
+  private static final Pattern NODE_KEY =
+      Pattern.compile("node\\." + ROLE + "\\.([a-z-]+)([0-9]*)");
 
   private final String name;
   private final int version;
   private final SpecDescription description;
   private final Function<Locale, Map<String, String>> texts;
+  private final Topology topology;
 
   /// @param name starts with [Engines#CUSTOM_PREFIX]
   /// @param texts the author's plain texts in a language, by [#TEXT_KEY]
@@ -47,6 +54,17 @@ public class CustomEngine implements Engine, Fuzzable {
       int version,
       SpecDescription description,
       Function<Locale, Map<String, String>> texts) {
+    this(name, version, description, texts, Topology.EMPTY);
+  }
+
+  /// An engine whose panels draw `topology`.
+  public CustomEngine(
+      String name,
+      int version,
+      SpecDescription description,
+      Function<Locale, Map<String, String>> texts,
+      Topology topology) {
+    this.topology = topology;
     this.name = name;
     this.version = version;
     this.description = description;
@@ -84,12 +102,17 @@ public class CustomEngine implements Engine, Fuzzable {
 
   @Override
   public final View view(Trace trace) {
-    return View.of(trace, new CustomTraceFormatter(trace));
+    return View.of(trace, new CustomTraceFormatter(trace, topology));
   }
 
   /// The author's text, or a default that is derived from the id.
   @Override
   public final Optional<String> plainText(String key, Locale locale) {
+    Matcher node = NODE_KEY.matcher(key);
+    if (node.matches()) {
+      return Optional.ofNullable(texts.apply(locale).get("node." + node.group(1)))
+          .map(kind -> (kind + " " + node.group(2)).strip());
+    }
     if (!TEXT_KEY.matcher(key).matches()) {
       return Optional.empty();
     }

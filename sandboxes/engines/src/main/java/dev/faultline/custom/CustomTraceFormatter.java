@@ -2,6 +2,7 @@ package dev.faultline.custom;
 
 import dev.faultline.custom.api.Call;
 import dev.faultline.sim.Abbreviations;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
@@ -19,11 +20,13 @@ final class CustomTraceFormatter implements TraceFormatter {
   private static final int MAX_LABEL_CHARACTERS = 28;
 
   private final List<String> nodes;
+  private final Topology topology;
   private final Abbreviations compact;
   private final Abbreviations detailed;
   private final Map<Integer, Set<String>> cells = new TreeMap<>();
 
-  CustomTraceFormatter(Trace trace) {
+  CustomTraceFormatter(Trace trace, Topology topology) {
+    this.topology = topology;
     nodes = trace.nodes();
     compact =
         abbreviations(
@@ -64,6 +67,11 @@ final class CustomTraceFormatter implements TraceFormatter {
   @Override
   public String role(String node) {
     return "role." + node.replaceAll("[0-9]+$", "");
+  }
+
+  @Override
+  public Topology topology() {
+    return topology;
   }
 
   @Override

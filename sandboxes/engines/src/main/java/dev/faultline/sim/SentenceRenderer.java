@@ -22,7 +22,7 @@ public final class SentenceRenderer {
   private static final Pattern NUMBERED_ID =
       Pattern.compile("(?<![\\w./=@\"-])[a-z]+[0-9]+(?![\\w/=@\"-]|\\.\\w)");
 
-  private static final Pattern ID = Pattern.compile("([a-z]+)([0-9]*)");
+  private static final Pattern ID = Pattern.compile("([a-z-]+)([0-9]*)");
 
   private final List<ResourceBundle> bundles;
   private final Locale locale;
@@ -126,14 +126,15 @@ public final class SentenceRenderer {
   }
 
   /// `text` with node names in place of ids. An id without a number, such as `shop`, is replaced
-  /// only if it is the whole text. It keeps its case, since `alice` may also be a user name.
+  /// only if it is the whole text. If the bundle has `node.case=keep`, a name that differs only in
+  /// case is not used, since `alice` may also be a user name.
   public String withNodeNames(String text) {
     if (role.isEmpty()) {
       return text;
     }
     if (ID.matcher(text).matches()) {
       String name = nodeName(text);
-      return name.equalsIgnoreCase(text) ? text : name;
+      return name.equalsIgnoreCase(text) && text("node.case").equals("keep") ? text : name;
     }
     return NUMBERED_ID
         .matcher(text)
