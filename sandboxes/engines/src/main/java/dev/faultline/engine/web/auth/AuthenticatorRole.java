@@ -36,7 +36,7 @@ final class AuthenticatorRole implements RoleProvider {
         .fuzzing(AuthScenarios::fuzzing)
         .validIf(PlanChecks.nodeCount(4, 4), PlanChecks.noCrashes(), PlanChecks.exactClocks())
         .presets(AuthScenarios::presets)
-        .formatter(trace -> new WebTraceFormatter(AuthenticatorRole::credentialsLabel, new AuthStateModel(trace)))
+        .formatter(_ -> new WebTraceFormatter(AuthenticatorRole::credentialsLabel))
         .build();
   }
 

@@ -10,7 +10,6 @@ import dev.faultline.engine.web.world.WebTraceFormatter;
 import dev.faultline.sim.Cluster;
 import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Strategy;
-import dev.faultline.sim.Topology;
 import dev.faultline.sim.kit.RoleDefinition;
 import dev.faultline.sim.kit.RoleProvider;
 
@@ -32,7 +31,7 @@ final class DeviceClientRole implements RoleProvider {
         .fuzzing(GrantScenarios::fuzzing)
         .validIf(PlanChecks.nodeCount(7, 7), PlanChecks.noCrashes(), PlanChecks.exactClocks())
         .presets(GrantScenarios::presets)
-        .formatter(_ -> new WebTraceFormatter(DeviceClientRole::label, DeviceClientRole::topology))
+        .formatter(_ -> new WebTraceFormatter(DeviceClientRole::label))
         .build();
   }
 
@@ -62,16 +61,6 @@ final class DeviceClientRole implements RoleProvider {
     return request.url().path().startsWith("/private/")
         ? GrantServer.unauthorized("no-token-captured")
         : HttpResponse.of(200).because("no-token-captured");
-  }
-
-  private static Topology topology() {
-    return Topology.EMPTY
-        .tier("tv", "alice", "mallory")
-        .tier("login", "photos", "cdn", "trap")
-        .kind(Topology.Kind.CLIENT, "tv")
-        .kind(Topology.Kind.PHONE, "alice")
-        .kind(Topology.Kind.CONTROLLER, "login")
-        .kind(Topology.Kind.ATTACKER, "mallory", "trap");
   }
 
   private static String label(HttpRequest request) {

@@ -36,7 +36,7 @@ final class JwtVerifierRole implements RoleProvider {
         .fuzzing(JwtScenarios::fuzzing)
         .validIf(PlanChecks.nodeCount(3, 3), PlanChecks.noCrashes(), PlanChecks.exactClocks())
         .presets(JwtScenarios::presets)
-        .formatter(trace -> new WebTraceFormatter(JwtVerifierRole::subjectLabel, new JwtStateModel(trace)))
+        .formatter(_ -> new WebTraceFormatter(JwtVerifierRole::subjectLabel))
         .build();
   }
 

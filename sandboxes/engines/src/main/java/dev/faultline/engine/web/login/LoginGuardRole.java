@@ -40,7 +40,7 @@ final class LoginGuardRole implements RoleProvider {
   }
 
   private static TraceFormatter formatter(Trace trace) {
-    TraceFormatter http = new WebTraceFormatter(it -> UrlEncodedForm.field(it.body(), "user"), new LoginStateModel());
+    TraceFormatter http = new WebTraceFormatter(it -> UrlEncodedForm.field(it.body(), "user"));
     return trace.family().startsWith(LoginPresets.ANIMATED)
         ? new LoginAttackTraceFormatter(trace, http)
         : http;

@@ -34,7 +34,7 @@ final class PasswordStoreRole implements RoleProvider {
             PlanChecks.crashesOnly(
                 "only the shop crashes", (_, node) -> node == PasswordScenarios.SHOP))
         .presets(PasswordScenarios::presets)
-        .formatter(_ -> new WebTraceFormatter(PasswordStoreRole::userLabel, new PasswordStateModel()))
+        .formatter(_ -> new WebTraceFormatter(PasswordStoreRole::userLabel))
         .build();
   }
 

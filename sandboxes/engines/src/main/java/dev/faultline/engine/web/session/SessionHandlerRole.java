@@ -46,7 +46,7 @@ final class SessionHandlerRole implements RoleProvider {
                 (_, node) -> SessionScenarios.SHOPS.contains(node)),
             PlanChecks.exactClocks())
         .presets(SessionScenarios::presets)
-        .formatter(trace -> new WebTraceFormatter(SessionHandlerRole::cookieLabel, new SessionStateModel(trace)))
+        .formatter(_ -> new WebTraceFormatter(SessionHandlerRole::cookieLabel))
         .build();
   }
 

@@ -23,11 +23,7 @@ public final class HttpTrafficLog {
   private long endSeconds = WebCluster.START_SECONDS;
 
   /// One line of the log.
-  public sealed interface Entry {
-
-    /// The index of its last trace event, other than a delivery.
-    int event();
-  }
+  public sealed interface Entry {}
 
   /// A [WebCluster#note], a crash or a restart.
   ///
@@ -37,12 +33,10 @@ public final class HttpTrafficLog {
   /// A request and its response. If the network duplicated the request, each response has an entry.
   ///
   /// @param event the trace event that sent the response, or the request if there is no response
-  /// @param requestEvent the trace event that sent the request
   /// @param isReceived whether the browser received the response
   /// @param rejectedCookies why the browser did not store a `Set-Cookie` of the response
   public record ExchangeEntry(
       int event,
-      int requestEvent,
       int number,
       int client,
       int server,
@@ -60,7 +54,7 @@ public final class HttpTrafficLog {
     private ExchangeEntry with(
         int sent, HttpResponse reply, boolean received, List<Sentence> rejections) {
       return new ExchangeEntry(
-          sent, requestEvent, number, client, server, request, Optional.of(reply), received, rejections);
+          sent, number, client, server, request, Optional.of(reply), received, rejections);
     }
   }
 
@@ -106,7 +100,6 @@ public final class HttpTrafficLog {
     positionByNumber.put(message.exchange(), entries.size());
     entries.add(
         new ExchangeEntry(
-            index,
             index,
             message.exchange(),
             event.node(),

@@ -10,7 +10,6 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.View;
-import dev.faultline.sim.Widget;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -26,7 +25,7 @@ class LoginPresetsTest {
     View view = run("stuffing");
 
     assertThat(indicators(view)).containsExactly(TAKEOVER + "user3");
-    assertThat(tallies(view)).isNotEmpty().allMatch(text -> text.contains(" · 1/"));
+    assertThat(tallies(view)).isNotEmpty().allMatch(text -> text.contains(" 1/"));
   }
 
   @Test
@@ -71,9 +70,9 @@ class LoginPresetsTest {
   }
 
   private static List<String> tallies(View view) {
-    return view.drawings().stream()
-        .map(it -> (Widget.Bars) it.widget())
-        .flatMap(it -> it.bars().stream().map(bar -> bar.label().text().arguments().getFirst() + " · " + bar.value() + "/" + it.max()))
+    return view.strips().stream()
+        .flatMap(it -> it.pieces().stream())
+        .map(View.Piece::text)
         .toList();
   }
 }
