@@ -7,11 +7,11 @@ title:
   en: The participant
 task:
   zh: |
-    实现两阶段提交的**参与者**：`MyParticipant implements Participant`。协调者 c0 是现成的，而且是正确的。
+    实现两阶段提交的**参与者**：`MyParticipant implements Participant`。协调者是现成的，而且是正确的。运行记录中的参与者叫银行 1、银行 2，依此类推。
 
     在 `onPrepare` 中用 `Vote` 响应，`context.canCommit(transaction)` 返回数据库此刻能否提交。决定在 `onDecided` 中收到，`context.decide(transaction, decision)` 执行决定并释放锁。
   en: |
-    Implement a **participant** of two-phase commit: `MyParticipant implements Participant`. The coordinator, c0, is provided and correct.
+    Implement a **participant** of two-phase commit: `MyParticipant implements Participant`. The coordinator is provided and correct. In a run, the participants are named Bank 1, Bank 2 and so on.
 
     Reply to `onPrepare` with a `Vote`. `context.canCommit(transaction)` says whether your database can commit now. The decision arrives in `onDecided`. `context.decide(transaction, decision)` applies it and releases the locks.
 steps: 50000000

@@ -7,17 +7,17 @@ title:
   en: Non-blocking commit
 task:
   zh: |
-    实现一个提交协议：`MyCommit implements NonBlockingCommit`。四个节点都运行它：0 号是 `shop`，1 至 3 号是三个服务。消息由你自己定义。
+    实现一个提交协议：`MyCommit implements NonBlockingCommit`。四个节点都运行它：0 号是书店，1 至 3 号是三个服务。消息由你自己定义。
 
     服务用 `context.vote(order)` 投票，每个节点用 `context.decide(order, decision)` 作决定。投票和决定崩溃后不会丢失。
 
-    `shop` 收到 `onOrder`，或者服务投出赞成票之后，订单在这个节点上就是**未决**的，直到它作出决定。其间 `onTimeout` 会反复被调用。
+    书店收到 `onOrder`，或者服务投出赞成票之后，订单在这个节点上就是**未决**的，直到它作出决定。其间 `onTimeout` 会反复被调用。
   en: |
-    Implement a commit protocol: `MyCommit implements NonBlockingCommit`. It runs on four nodes: 0 is `shop`, and 1 to 3 are the services. You define the messages.
+    Implement a commit protocol: `MyCommit implements NonBlockingCommit`. It runs on four nodes: 0 is Shop, and 1 to 3 are the services. You define the messages.
 
     Services vote with `context.vote(order)`, and every node decides with `context.decide(order, decision)`. Votes and decisions survive crashes.
 
-    An order becomes **open** at `shop` with `onOrder`, and at a service with its yes vote. It stays open until that node decides. Meanwhile `onTimeout` is called repeatedly.
+    An order becomes **open** at Shop with `onOrder`, and at a service with its yes vote. It stays open until that node decides. Meanwhile `onTimeout` is called repeatedly.
 steps: 100000000
 reveal: trace
 stages:
@@ -63,31 +63,31 @@ stages:
         en: While all four nodes are healthy, each must decide an open order within 5 s. The time starts when the order opens or the nodes become healthy, whichever is later.
     hints:
       - zh: |
-          本关用两阶段提交就够了。`shop` 超时可以中止；服务超时只能发送 `Query`，`context.decision(order)` 不为空的节点用 `Do` 响应。已有决定的节点忽略迟到的票。
+          本关用两阶段提交就够了。书店超时可以中止；服务超时只能发送 `Query`，`context.decision(order)` 不为空的节点用 `Do` 响应。已有决定的节点忽略迟到的票。
         en: |
-          Two-phase commit is enough here. On a timeout, `shop` may abort, but a service may only send a `Query`. Any node that has a `context.decision(order)` replies with a `Do`. A node that has decided ignores late votes.
+          Two-phase commit is enough here. On a timeout, Shop may abort, but a service may only send a `Query`. Any node that has a `context.decision(order)` replies with a `Do`. A node that has decided ignores late votes.
     families:
       - { id: bad-network, visible: 4, hidden: 8, points: 5 }
       - { id: three-split, visible: 6, hidden: 20, points: 10 }
   - title: { zh: 由多数派决定, en: Decide with a majority }
     task:
       zh: |
-        某个节点（可能是 `shop`）可能永久宕机，或者与其他节点完全断开。
+        某个节点（可能是书店）可能永久宕机，或者与其他节点完全断开。
       en: |
-        One node, possibly `shop`, may now stay down or completely isolated forever.
+        One node, possibly Shop, may now stay down or completely isolated forever.
     rules:
       - property: majority-decides
         zh: 第四个节点宕机或完全断开时，5 秒的时限同样适用于其余三个健康的节点。
         en: The 5 s limit also applies to three healthy nodes while the fourth is down or completely isolated.
     hints:
       - zh: |
-          `shop` 不能再独自决定了。收齐赞成票后先发送 `Pre`，连自己在内有三个节点确认，才作决定。
+          书店不能再独自决定了。收齐赞成票后先发送 `Pre`，连自己在内有三个节点确认，才作决定。
         en: |
-          `shop` can no longer decide alone. With all votes in, it sends a `Pre`, and decides when three nodes, including itself, have acknowledged it.
+          Shop can no longer decide alone. With all votes in, it sends a `Pre`, and decides when three nodes, including itself, have acknowledged it.
       - zh: |
-          超时的节点（`shop` 也一样）先收集三个节点的状态，再走同样的一轮 `Pre`。
+          超时的节点（书店也一样）先收集三个节点的状态，再走同样的一轮 `Pre`。
         en: |
-          A node that times out, including `shop`, first collects the states of three nodes. It then runs the same `Pre` round.
+          A node that times out, including Shop, first collects the states of three nodes. It then runs the same `Pre` round.
     families:
       - { id: three-shop-gone, visible: 8, hidden: 14, points: 15 }
       - { id: three-service-gone, visible: 4, hidden: 8, points: 5 }

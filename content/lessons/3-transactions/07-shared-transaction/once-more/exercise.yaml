@@ -8,7 +8,7 @@ title:
   en: Repeating a commit on the old connection
 task:
   zh: |
-    `shop` 重试提交时，这个代理会在那个 XID 用过的连接上再提交一次，它以为那里没有开着的事务。请让它提交一个 `shop` 没有请求提交的事务。
+    书店重试提交时，这个代理会在那个 XID 用过的连接上再提交一次，它以为那里没有开着的事务。请让它提交一个书店没有请求提交的事务。
   en: |
     When the shop retries a commit, this proxy commits again on the connection that the XID used. It assumes that no transaction is open there. Make it commit a transaction without a request from the shop.
 preset: proxy-shop
@@ -17,7 +17,7 @@ property: commit-on-request
 steps: 400000
 hints:
   - zh: |
-      先让 `shop` 重试。重试到达时，c0 绑定的是哪个 XID？
+      先让书店重试。重试到达时，c0 绑定的是哪个 XID？
     en: |
       First make the shop retry. Which XID has c0 when the retry arrives?
 explanation:

@@ -7,7 +7,7 @@ title:
   en: The transaction proxy
 task:
   zh: |
-    实现服务与数据库之间的**事务代理**：`MyProxy implements TransactionProxy`。每笔订单有一个 XID 和三条语句，编号 1 到 3，最后 `shop` 请求提交或回滚。
+    实现服务与数据库之间的**事务代理**：`MyProxy implements TransactionProxy`。每笔订单有一个 XID 和三条语句，编号 1 到 3，最后书店请求提交或回滚。
 
     你决定何时、在哪个连接上对每条语句调用 `pool.execute`。等锁和响应服务由数据库负责。不用考虑代理自己崩溃的情况。
   en: |
@@ -34,7 +34,7 @@ stages:
         zh: XID 已有连接，而且它的下一条语句已经到达，就必须在回调返回之前执行。
         en: If an XID has a connection and its next statement has arrived, execute it before the callback returns.
       - property: commit-on-request
-        zh: "`shop` 请求之后才能提交。"
+        zh: "书店请求之后才能提交。"
         en: Commit a transaction only when the shop has requested it.
       - property: true-ending
         zh: "`onCommit` 或 `onRollback` 返回之前，必须结束事务。"
@@ -69,7 +69,7 @@ stages:
   - title: { zh: 重复、乱序与延迟, en: "Duplicates, reordering and delays" }
     task:
       zh: |
-        所有请求都可能重复、乱序，延迟多久都有可能。XID 已提交、已回滚，或者 `shop` 已请求回滚，就算**结束**。回滚请求可能比 1 号语句还早到。
+        所有请求都可能重复、乱序，延迟多久都有可能。XID 已提交、已回滚，或者书店已请求回滚，就算**结束**。回滚请求可能比 1 号语句还早到。
       en: |
         All requests can be duplicated, reordered or delayed by any amount. An XID has **ended** once it is committed or rolled back, or the shop has requested its rollback. That request can arrive before statement 1.
     rules:
@@ -96,7 +96,7 @@ stages:
   - title: { zh: 空闲超时, en: Idle timeout }
     task:
       zh: |
-        `shop` 可能崩溃，留下孤儿事务。定时器是准时的，每条语句设一个也可以。
+        书店可能崩溃，留下孤儿事务。定时器是准时的，每条语句设一个也可以。
 
         还在等连接的 XID 也可能成为孤儿，连续 100 毫秒没有语句到达就可以放弃它。如果它一条语句都没执行过，算它已经结束或者允许它重新开始都可以。
       en: |
@@ -105,7 +105,7 @@ stages:
         An XID can also be orphaned while it waits for a connection. You may drop it after 100 ms without a statement. If none of its statements was executed, you may then reject its later statements or let it start again.
     rules:
       - property: rollback-for-cause
-        zh: "`shop` 没有请求时，这个 XID 连续 100 毫秒没有语句到达，才能回滚。重复的语句也算到达。"
+        zh: "书店没有请求时，这个 XID 连续 100 毫秒没有语句到达，才能回滚。重复的语句也算到达。"
         en: Without a request from the shop, roll back only after no statement of the XID has arrived for 100 ms. Duplicates count as arrivals.
       - property: idle-limit
         zh: 从最近一次有语句到达或被执行算起，开着的事务最迟 200 毫秒必须回滚。

@@ -17,7 +17,7 @@ property: nothing-reopened
 steps: 400000
 hints:
   - zh: |
-      `shop` 收不到结果就会重试。扣住一条语句的第一个副本，直到第二笔订单结束。
+      书店收不到结果就会重试。扣住一条语句的第一个副本，直到第二笔订单结束。
     en: |
       The shop retries when it gets no result. Hold the first copy of a statement until the second order has ended.
 explanation:

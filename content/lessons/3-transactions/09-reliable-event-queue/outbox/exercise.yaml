@@ -7,11 +7,11 @@ title:
   en: An outbox and its consumers
 task:
   zh: |
-    实现 `MyOutbox implements OutboxService`。`account`、`stock` 和 `merchant` 运行的都是这个类，各有自己的数据库。消息和表里的行由你用 record 定义。
+    实现 `MyOutbox implements OutboxService`。账户服务、库存服务和商家服务运行的都是这个类，各有自己的数据库。消息和表里的行由你用 record 定义。
 
     每调用一次 `context.apply(order)`，就在当前事务里执行一次本服务的步骤（扣款、出库或收款）。它在 `context.db().commit()` 时生效，此后不能撤销。余额或库存不够时，`apply` 什么也不改，返回 `false`。
   en: |
-    Implement `MyOutbox implements OutboxService`. The class runs on `account`, `stock` and `merchant`, each with its own database. You define the messages and rows as records.
+    Implement `MyOutbox implements OutboxService`. The class runs on Account, Stock and Merchant, each with its own database. You define the messages and rows as records.
 
     Every call to `context.apply(order)` performs this service's step (pay, ship or credit) in the open transaction. It takes effect at `context.db().commit()` and cannot be undone afterwards. If the balance or the stock is insufficient, `apply` changes nothing and returns `false`.
 steps: 100000000
@@ -20,9 +20,9 @@ stages:
   - title: { zh: 扣款、出库、收款, en: "Pay, ship, credit" }
     task:
       zh: |
-        订单只发给 `account`。余额不足的订单直接忽略，余额不会再增加。出库和收款谁先谁后不限。没有故障时，一条消息最多走 2 毫秒。
+        订单只发给账户服务。余额不足的订单直接忽略，余额不会再增加。出库和收款谁先谁后不限。没有故障时，一条消息最多走 2 毫秒。
       en: |
-        Orders arrive at `account`. Ignore an order that the buyer cannot afford; the balance never increases. Shipping and crediting may happen in either order. Without faults, a message takes at most 2 ms.
+        Orders arrive at Account. Ignore an order that the buyer cannot afford; the balance never increases. Shipping and crediting may happen in either order. Without faults, a message takes at most 2 ms.
     rules:
       - property: paid-at-once
         zh: 只要余额足够，`onOrder` 返回时扣款就必须已经提交。
@@ -55,9 +55,9 @@ stages:
         en: Apply each step of an order at most once, including the payment.
     hints:
       - zh: |
-          每执行一步，就用 `context.db().put(key, row)` 写一行，键里带上订单 id；执行之前先用 `get` 查一下。行可以是任何实现了 `Payload` 的 record。`account` 也要这样做。
+          每执行一步，就用 `context.db().put(key, row)` 写一行，键里带上订单 id；执行之前先用 `get` 查一下。行可以是任何实现了 `Payload` 的 record。账户服务也要这样做。
         en: |
-          With each step, store a row whose key contains the order's id, using `context.db().put(key, row)`. Look for it with `get` before you apply. A row is any record that implements `Payload`. `account` needs this too.
+          With each step, store a row whose key contains the order's id, using `context.db().put(key, row)`. Look for it with `get` before you apply. A row is any record that implements `Payload`. Account needs this too.
     families:
       - { id: outbox-echoes, visible: 4, hidden: 26, points: 15 }
   - title: { zh: 重试到确认为止, en: Retry until acknowledged }

@@ -17,9 +17,9 @@ property: one-effect
 steps: 400000
 hints:
   - zh: |
-      怎样才能让 `account` 重发一条已经执行过的事件？
+      怎样才能让账户服务重发一条已经执行过的事件？
     en: |
-      What makes `account` resend an event that has already been applied?
+      What makes Account resend an event that has already been applied?
   - zh: |
       重试在 15 毫秒之后，足够再处理一笔订单。
     en: |

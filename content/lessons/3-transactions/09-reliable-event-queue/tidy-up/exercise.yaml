@@ -8,9 +8,9 @@ title:
   en: Deleting ids after the acknowledgement
 task:
   zh: |
-    `account` 收到确认之后，就再也不会发送这条事件。于是它发送 `Forget`，让消费者删除这笔订单的 ID。请让消费者把某一步执行两次。
+    账户服务收到确认之后，就再也不会发送这条事件。于是它发送 `Forget`，让消费者删除这笔订单的 ID。请让消费者把某一步执行两次。
   en: |
-    After `account` has received an acknowledgement, it never sends that event again. It therefore sends `Forget`, and the consumer deletes the order's id. Make the consumer apply a step twice.
+    After Account has received an acknowledgement, it never sends that event again. It therefore sends `Forget`, and the consumer deletes the order's id. Make the consumer apply a step twice.
 preset: outbox-shop
 tools: [hold]
 property: one-effect
@@ -21,9 +21,9 @@ hints:
     en: |
       An event that is never sent again can still arrive again.
   - zh: |
-      扣住一条事件，让 `account` 重试。等 `Forget` 到达之后再送达它。
+      扣住一条事件，让账户服务重试。等 `Forget` 到达之后再送达它。
     en: |
-      Hold an event so that `account` retries. Deliver it after the `Forget`.
+      Hold an event so that Account retries. Deliver it after the `Forget`.
 explanation:
   zh: |
     消费者删除 ID 时，事件的一个旧副本还在路上，到达后看上去像新事件。

@@ -7,13 +7,13 @@ title:
   en: A TCC participant
 task:
   zh: |
-    实现 `MyParticipant implements TccParticipant`。`account`、`stock` 和 `merchant` 各运行一个实例，各有自己的数据库。协调者是现成的。
+    实现 `MyParticipant implements TccParticipant`。账户服务、库存服务和商家服务各运行一个实例，各有自己的数据库。协调者是现成的。
 
     `db.reserve`、`db.consume` 和 `db.release` 只改总数，不做任何检查。它们和你写的记录一起，在 `db.commit()` 时生效；方法返回时还没提交的一律回滚。
 
     一次运行最多有 70 笔订单。订单号不重复，但没有先后顺序。
   en: |
-    Implement `MyParticipant implements TccParticipant`. `account`, `stock` and `merchant` each run an instance with its own database. The coordinator is provided.
+    Implement `MyParticipant implements TccParticipant`. Account, Stock and Merchant each run an instance with its own database. The coordinator is provided.
 
     `db.reserve`, `db.consume` and `db.release` only change totals, and check nothing. They take effect together with your own records at `db.commit()`. Anything uncommitted is rolled back when a method returns.
 

@@ -17,13 +17,13 @@ property: saga-truthful
 steps: 400000
 hints:
   - zh: |
-      关于 `PAY` 这一步，`account` 会响应不止一次。
+      关于 `PAY` 这一步，账户服务会响应不止一次。
     en: |
-      `account` sends more than one reply about the step `PAY`.
+      Account sends more than one reply about the step `PAY`.
   - zh: |
-      扣住 `PAY` 的第一条响应，`shop` 会重试。等它开始补偿，再让这条响应送达。
+      扣住 `PAY` 的第一条响应，书店会重试。等它开始补偿，再让这条响应送达。
     en: |
-      Hold the first reply to `PAY`, so that `shop` retries. Deliver that reply once the compensation has started.
+      Hold the first reply to `PAY`, so that Shop retries. Deliver that reply once the compensation has started.
 explanation:
   zh: |
     步骤和它的补偿，订单号和步骤名都相同。扣款的 `DONE` 迟到了，被当成了退款的确认，而退款请求仍然可能丢失。

@@ -7,13 +7,13 @@ title:
   en: The orchestrator
 task:
   zh: |
-    实现运行在 `shop` 上的 SAGA **编排器**：`MyOrchestrator implements Orchestrator`。三个服务是现成的，都是幂等的。
+    实现运行在书店上的 SAGA **编排器**：`MyOrchestrator implements Orchestrator`。三个服务是现成的，都是幂等的。
 
     与课文不同，**三个步骤的顺序和关键步骤（`pivot`）因订单而异**，请从订单的 `Saga` 读取。关键步骤之前的步骤都可以补偿，`SHIP` 也不例外。图中用方括号标出关键步骤：`SHIP [PAY] CREDIT`。
 
     用 `context.execute` 和 `context.compensate` 发送请求，在 `onReply` 中接收响应，用 `context.report` 报告结果。没有故障时，一次往返最多 4 毫秒，写盘不花时间。一次运行最多有 200 笔订单。
   en: |
-    Implement the saga **orchestrator** on the node `shop`: `MyOrchestrator implements Orchestrator`. The three services are provided and idempotent.
+    Implement the saga **orchestrator** on the node Shop: `MyOrchestrator implements Orchestrator`. The three services are provided and idempotent.
 
     Unlike in the lesson, **the sequence of the three steps and the pivot differ between orders**. Read them from the order’s `Saga`. Every step before the pivot can be compensated, even `SHIP`. Diagrams put the pivot in brackets: `SHIP [PAY] CREDIT`.
 

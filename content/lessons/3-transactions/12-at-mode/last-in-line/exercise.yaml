@@ -8,9 +8,9 @@ title:
   en: No images for the last branch
 task:
   zh: |
-    `merchant` 执行的是最后一个分支，这个资源端认为它不会被回滚，所以不为它保存镜像。请让它报告一次并未发生的回滚。
+    商家服务执行的是最后一个分支，这个资源端认为它不会被回滚，所以不为它保存镜像。请让它报告一次并未发生的回滚。
   en: |
-    `merchant` runs the last branch, so this resource assumes that it is never rolled back, and stores no images for it. Make it report a rollback that did not happen.
+    Merchant runs the last branch, so this resource assumes that it is never rolled back, and stores no images for it. Make it report a rollback that did not happen.
 preset: at-shop
 tools: [crash]
 property: honest-branch

@@ -7,11 +7,11 @@ title:
   en: An AT resource
 task:
   zh: |
-    实现 `MyResource implements AtResource`。`account`、`stock` 和 `merchant` 各运行一个实例。`shop` 上管理全局锁的协调者是现成的。
+    实现 `MyResource implements AtResource`。账户服务、库存服务和商家服务各运行一个实例。书店上管理全局锁的协调者是现成的。
 
     `onBranch` 收到订单的更新。用 `context.lock()` 申请全局锁，响应在 `onLock` 中收到；先更新还是先加锁都可以。二阶段会调用 `onCommit` 或 `onRollback`。用 `context.report` 向协调者报告状态。
   en: |
-    Implement `MyResource implements AtResource`. `account`, `stock` and `merchant` each run an instance. The coordinator on `shop`, which keeps the global locks, is provided.
+    Implement `MyResource implements AtResource`. Account, Stock and Merchant each run an instance. The coordinator on Shop, which keeps the global locks, is provided.
 
     `onBranch` receives an order's updates. Request the global lock with `context.lock()`; the reply arrives in `onLock`. You may apply the updates before or after you get the lock. Phase two calls `onCommit` or `onRollback`. Send each status to the coordinator with `context.report`.
 steps: 20000000

@@ -51,7 +51,8 @@ class CommitLessonTest {
 
     page.locator("button[value='crash.0']").click();
 
-    assertThat(page.locator(".lamps")).containsText("When c0 crashed, in doubt: p1, p2");
+    assertThat(page.locator(".lamps"))
+        .containsText("In doubt when the coordinator crashed: Bank 1, Bank 2");
   }
 
   private static String source(String name) {

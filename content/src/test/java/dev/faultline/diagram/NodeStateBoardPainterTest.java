@@ -62,7 +62,7 @@ class NodeStateBoardPainterTest {
 
     assertThat(logs(paid)).containsExactly("buyer 70in transit 30merchant 0", "stock 3shipped 0");
     assertThat(paid.outside()).isEmpty();
-    assertThat(paid.ofClass("node")).extracting(Element::getTextContent).contains("merchant");
+    assertThat(paid.ofClass("node")).extracting(Element::getTextContent).contains("Merchant");
   }
 
   private static Trace figureEight(int events) {

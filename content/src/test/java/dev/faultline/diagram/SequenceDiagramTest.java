@@ -138,8 +138,8 @@ class SequenceDiagramTest {
             true,
             Locale.ENGLISH);
 
-    assertThat(rendered.pictureHtml()).contains(">p1 locks<").contains(">in doubt<");
-    assertThat(rendered.transcriptHtml()).contains(">p1 locks<").contains(">in doubt<");
+    assertThat(rendered.pictureHtml()).contains(">Bank 1 locks<").contains(">in doubt<");
+    assertThat(rendered.transcriptHtml()).contains(">Bank 1 locks<").contains(">in doubt<");
   }
 
   @Test

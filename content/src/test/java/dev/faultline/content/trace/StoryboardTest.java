@@ -48,9 +48,7 @@ class StoryboardTest {
     Storyboard board =
         StoryboardBuilder.build(run, run.inputs().runDefault(), Locale.CHINESE).orElseThrow();
 
-    assertThat(board.columns())
-        .extracting(Storyboard.Column::title)
-        .containsExactly("shop", "account");
+    assertThat(board.columns()).extracting(Storyboard.Column::title).containsExactly("书店", "账户服务");
     assertThat(marks(board)).extracting(Mark::label).containsExactly("退款 30");
   }
 

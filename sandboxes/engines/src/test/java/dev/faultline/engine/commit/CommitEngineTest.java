@@ -51,7 +51,7 @@ class CommitEngineTest {
         .contains("cell.locks", "cell.in-doubt", "cell.decided");
     assertThat(view.lamps()).extracting(View.Lamp::name).containsExactly("lamp.left");
     assertThat(english().render(view.lamps().getFirst().says()))
-        .isEqualTo("When c0 crashed, in doubt: p1, p2");
+        .isEqualTo("In doubt when the coordinator crashed: p1, p2");
   }
 
   @ParameterizedTest

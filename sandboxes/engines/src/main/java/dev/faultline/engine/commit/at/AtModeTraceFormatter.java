@@ -6,6 +6,7 @@ import dev.faultline.engine.commit.api.AtUpdate;
 import dev.faultline.engine.commit.api.Order;
 import dev.faultline.engine.commit.api.Step;
 import dev.faultline.engine.commit.shop.LedgerEntry;
+import dev.faultline.engine.commit.shop.ShopConstants;
 import dev.faultline.engine.commit.shop.ShopTraceFormatter;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
@@ -46,8 +47,15 @@ final class AtModeTraceFormatter extends ShopTraceFormatter {
           .with("Image(key, before, after)", "{key} {before}→{after}")
           .with("Undo(images)", "{images.*}");
 
+  private final AtModeWidgets widgets = new AtModeWidgets();
+
   /// Whether a commit was incorrect. Later ledger adjustments then come from it, not from outside.
   private boolean isCorrupted;
+
+  @Override
+  public String role(String node) {
+    return node.equals(ShopConstants.SHOP_NAME) ? "role.coordinator" : "role.at-branch";
+  }
 
   @Override
   protected String describe(TraceValue payload) {
@@ -96,6 +104,7 @@ final class AtModeTraceFormatter extends ShopTraceFormatter {
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
     super.changes(event, brief, changes);
+    widgets.onEvent(event, brief, changes);
     String note = note(event);
     boolean isFresh = event.kind() == Kind.START || event.kind() == Kind.CRASH;
     if (event.kind() == Kind.START && event.node() != AtModeMessages.SHOP) {

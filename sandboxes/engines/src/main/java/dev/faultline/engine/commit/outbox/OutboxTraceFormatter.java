@@ -3,10 +3,12 @@ package dev.faultline.engine.commit.outbox;
 import dev.faultline.engine.commit.api.Order;
 import dev.faultline.engine.commit.api.Step;
 import dev.faultline.engine.commit.shop.LedgerEntry;
+import dev.faultline.engine.commit.shop.ShopConstants;
 import dev.faultline.engine.commit.shop.ShopTraceFormatter;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceValue;
@@ -37,6 +39,13 @@ final class OutboxTraceFormatter extends ShopTraceFormatter {
 
   OutboxTraceFormatter(Trace trace) {
     outbox = new OutboxTableView(trace);
+  }
+
+  @Override
+  public String role(String node) {
+    return node.equals(ShopConstants.service(Step.PAY))
+        ? "role.outbox-producer"
+        : "role.outbox-consumer";
   }
 
   /// An order is written as `#7 30 2`.
@@ -82,6 +91,16 @@ final class OutboxTraceFormatter extends ShopTraceFormatter {
       case BREAK -> "event.outbox.judged";
       default -> super.sentence(event, node);
     };
+  }
+
+  @Override
+  public Topology topology() {
+    return Topology.EMPTY
+        .tier("account")
+        .tier("stock", "merchant")
+        .kind(Topology.Kind.DATABASE, "account", "stock", "merchant")
+        .link("account", "stock")
+        .link("account", "merchant");
   }
 
   @Override

@@ -5,15 +5,21 @@ import dev.faultline.engine.commit.api.Order;
 import dev.faultline.engine.commit.phases.ThreePhaseMessages.State;
 import dev.faultline.engine.commit.phases.ThreePhaseMessages.Vote;
 import dev.faultline.engine.commit.shop.LedgerEntry;
+import dev.faultline.engine.commit.shop.PhaseTable;
+import dev.faultline.engine.commit.shop.ShopConstants;
 import dev.faultline.engine.commit.shop.ShopTraceFormatter;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceValue;
+import dev.faultline.sim.Widget.Item;
+import dev.faultline.sim.Widget.Style;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -32,12 +38,21 @@ final class NonBlockingCommitTraceFormatter extends ShopTraceFormatter {
           .withField("pauseMicros", TraceValue::isInteger, "")
           .withField("attempt", it -> it.isInteger() && it.asLong() == 0, "");
 
+  private final PhaseTable phases = PhaseTable.ofServices("widget.3pc", "can", "pre", "do");
   private final boolean hasOneOrder;
-  private final String[] unsynced = {"", "", "", ""};
+  private final Map<Integer, Proposal> unsynced = new TreeMap<>();
   private final Map<String, String> outcomes = new LinkedHashMap<>();
+
+  /// An accepted proposal, and the brief of the write that stores it.
+  private record Proposal(String phase, String brief) {}
 
   NonBlockingCommitTraceFormatter(Trace trace) {
     hasOneOrder = trace.events().stream().filter(it -> it.type().equals("Purchase")).count() <= 1;
+  }
+
+  @Override
+  public String role(String node) {
+    return node.equals(ShopConstants.SHOP_NAME) ? "role.coordinator" : "role.participant";
   }
 
   /// `Pre(order=Order(id=1, …), attempt=5, decision=COMMIT)` as `PreCommit(#1, attempt=5)`.
@@ -77,6 +92,7 @@ final class NonBlockingCommitTraceFormatter extends ShopTraceFormatter {
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
     super.changes(event, brief, changes);
+    showPhase(event, changes);
     int node = event.node();
     switch (event.kind()) {
       case EXECUTE ->
@@ -87,19 +103,63 @@ final class NonBlockingCommitTraceFormatter extends ShopTraceFormatter {
       case WRITE -> {
         TraceValue state = event.payload().find(State.class);
         boolean hasProposal = state.exists() && !phase(state).equals("wait");
-        unsynced[node] = hasProposal ? phase(state) + order(brief) : "";
+        unsynced.compute(node, (_, _) -> hasProposal ? new Proposal(phase(state), brief) : null);
       }
-      case SYNC -> {
-        if (!unsynced[node].isEmpty()) {
-          show(unsynced[node], changes);
-        }
-        unsynced[node] = "";
-      }
-      case CRASH -> unsynced[node] = "";
+      case SYNC ->
+          Optional.ofNullable(unsynced.remove(node))
+              .ifPresent(it -> showProposal(node, it, changes));
+      case CRASH -> unsynced.remove(node);
       case DECIDE -> onDecision(brief, changes);
       default -> {
         // The others change no state.
       }
+    }
+  }
+
+  /// Shows how far each service has come, as the messages and its decision reveal it.
+  private void showPhase(TraceEvent event, Changes changes) {
+    TraceValue message = unwrap(event.payload());
+    long order = message.find(Order.class).get("id").asLong();
+    if (event.kind() == TraceEvent.Kind.START && event.timeMicros() == 0) {
+      phases.showEmpty(changes);
+    } else if (event.kind() == TraceEvent.Kind.DECIDE) {
+      Item outcome =
+          message.word(0).equals("commit")
+              ? Item.of("@figure.commit.status.Commit", Style.HIGHLIGHTED)
+              : Item.box("@figure.commit.status.Abort");
+      long decided = TraceValue.parse(message.word(1).replace("#", "")).asLong();
+      phases.set(decided, "do", event.node(), outcome, changes);
+    } else if (event.kind() == TraceEvent.Kind.SEND && order > 0) {
+      Item sent = Item.of("@phase.sent", Style.TENTATIVE);
+      switch (name(message)) {
+        case "CanCommit" -> phases.set(order, "can", event.peer(), sent, changes);
+        case "PreCommit" -> phases.set(order, "pre", event.peer(), sent, changes);
+        case "DoCommit" -> phases.set(order, "do", event.peer(), sent, changes);
+        case "Yes" ->
+            phases.set(
+                order,
+                "can",
+                event.node(),
+                Item.of("@figure.commit.yes", Style.HIGHLIGHTED),
+                changes);
+        case "No" ->
+            phases.set(
+                order, "can", event.node(), Item.of("@figure.commit.no", Style.FAILED), changes);
+        default -> {
+          // A strategy may define any other message.
+        }
+      }
+    }
+  }
+
+  /// Shows the proposal that `node` has synced, such as `pre-commit`.
+  private void showProposal(int node, Proposal proposal, Changes changes) {
+    Style style = proposal.phase().equals("pre-commit") ? Style.HIGHLIGHTED : Style.BOX;
+    show(proposal.phase() + order(proposal.brief()), changes);
+    Matcher id = ID.matcher(proposal.brief());
+    if (id.find()) {
+      long order = TraceValue.parse(id.group().substring(1)).asLong();
+      phases.set(order, "pre", node, Item.of(proposal.phase(), style), changes);
     }
   }
 

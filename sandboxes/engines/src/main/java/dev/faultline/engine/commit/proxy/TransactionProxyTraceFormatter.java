@@ -11,10 +11,14 @@ import dev.faultline.engine.commit.shop.ShopTraceFormatter;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceValue;
 import dev.faultline.sim.View;
+import dev.faultline.sim.Widget;
+import dev.faultline.sim.Widget.Item;
+import dev.faultline.sim.Widget.Style;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -22,8 +26,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// Formats a trace of a proxy's run: `#1.2` is statement 2 of XID 1 and `c0` a connection. It shows
 /// the pool in addition to the ledger.
@@ -44,6 +46,7 @@ final class TransactionProxyTraceFormatter extends ShopTraceFormatter {
           .with(RestartDatabase.class, TransactionProxyMessages.RESTART_DATABASE);
   private static final int MAX_QUEUED = 4;
 
+  private final SharedDatabaseWidget database = new SharedDatabaseWidget();
   private final List<Slot> pool = new ArrayList<>();
 
   /// XIDs whose first statement has found every connection taken.
@@ -102,6 +105,16 @@ final class TransactionProxyTraceFormatter extends ShopTraceFormatter {
   }
 
   @Override
+  public Topology topology() {
+    return Topology.EMPTY
+        .tier("shop")
+        .tier("account", "stock", "merchant")
+        .tier("proxy")
+        .kind(Topology.Kind.CLIENT, "shop")
+        .kind(Topology.Kind.DATABASE, "proxy");
+  }
+
+  @Override
   public FigureLabeler figureLabeler(Trace trace) {
     return new TransactionProxyFigureLabeler(trace);
   }
@@ -109,11 +122,14 @@ final class TransactionProxyTraceFormatter extends ShopTraceFormatter {
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
     super.changes(event, brief, changes);
+    LedgerEntry.of(event).ifPresent(entry -> database.onEntry(entry, changes));
     List<Slot> before = List.copyOf(pool);
     int queuedBefore = queued.size();
     ConnectionPoolEvent.of(event).ifPresent(this::apply);
     if (event.kind() == TraceEvent.Kind.DELIVER && event.node() == TransactionProxyMessages.PROXY) {
       onMessage(event.payload());
+    } else if (event.kind() == TraceEvent.Kind.DELIVER && event.payload().is(Call.class)) {
+      changes.cell("cell.proxy.xid", event.payload().find("xid").asText());
     }
     LedgerEntry.of(event)
         .filter(entry -> entry.kind() == LedgerEntry.Kind.LOCK)
@@ -125,14 +141,29 @@ final class TransactionProxyTraceFormatter extends ShopTraceFormatter {
       changes.cell("cell.proxy.told", brief);
     }
     if (!pool.equals(before) || queued.size() != queuedBefore) {
-      Stream<View.Piece> queue =
-          queued.stream()
-              .limit(MAX_QUEUED)
-              .map(xid -> new View.Piece("#" + xid, View.Piece.Look.LOOSE, "piece.proxy.queued"));
-      changes.tally(
-          Sentence.of("strip.proxy.pool"),
-          Stream.concat(IntStream.range(0, pool.size()).mapToObj(this::piece), queue).toList());
+      showPool(changes);
     }
+  }
+
+  private void showPool(Changes changes) {
+    List<View.Piece> pieces = new ArrayList<>();
+    List<Item> items = new ArrayList<>();
+    for (int connection = 0; connection < pool.size(); connection++) {
+      Slot slot = pool.get(connection);
+      String state = "piece.proxy." + slot.state;
+      String name = "c" + connection;
+      pieces.add(new View.Piece(name + (slot.xid == 0 ? "" : " #" + slot.xid), slot.look, state));
+      items.add(
+          Item.box(name + (slot.xid == 0 ? "" : ": XID " + slot.xid))
+              .withNotes("@" + state)
+              .withTint(slot.xid));
+    }
+    for (int xid : queued.stream().limit(MAX_QUEUED).toList()) {
+      pieces.add(new View.Piece("#" + xid, View.Piece.Look.LOOSE, "piece.proxy.queued"));
+      items.add(Item.of("XID " + xid, Style.TENTATIVE).withNotes("@piece.proxy.queued"));
+    }
+    changes.tally(Sentence.of("strip.proxy.pool"), pieces);
+    changes.widget(Sentence.of("widget.proxy-pool"), new Widget.Slots(items, 0));
   }
 
   private void onMessage(TraceValue message) {
@@ -168,12 +199,6 @@ final class TransactionProxyTraceFormatter extends ShopTraceFormatter {
       case RESET -> pool.set(at, pool.get(at).xid == 0 ? Slot.FREE : pool.get(at));
       case RESTART -> Collections.fill(pool, Slot.FREE);
     }
-  }
-
-  private View.Piece piece(int connection) {
-    Slot slot = pool.get(connection);
-    String text = "c" + connection + (slot.xid == 0 ? "" : " #" + slot.xid);
-    return new View.Piece(text, slot.look, "piece.proxy." + slot.state);
   }
 
   private static String brief(ConnectionPoolEvent poolEvent) {

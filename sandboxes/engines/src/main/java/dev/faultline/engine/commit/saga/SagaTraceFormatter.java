@@ -1,6 +1,7 @@
 package dev.faultline.engine.commit.saga;
 
 import dev.faultline.engine.commit.api.Saga;
+import dev.faultline.engine.commit.shop.ShopConstants;
 import dev.faultline.engine.commit.shop.ShopTraceFormatter;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
@@ -24,6 +25,13 @@ final class SagaTraceFormatter extends ShopTraceFormatter {
   private static final Pattern ORDER = Pattern.compile("\\border=(\\d+)");
   private static final Pattern WRAPPER = Pattern.compile("\\b(?:Reply|Noted)\\(");
   private static final Pattern STEP = Pattern.compile(" (?:PAY|SHIP|CREDIT)(?= #)");
+
+  private final SagaChainWidgets chains = new SagaChainWidgets();
+
+  @Override
+  public String role(String node) {
+    return node.equals(ShopConstants.SHOP_NAME) ? "role.orchestrator" : super.role(node);
+  }
 
   /// `Execute PAY #1`, `DONE PAY #1`; an order is `#1: PAY [SHIP] CREDIT`, with its pivot marked.
   @Override
@@ -84,6 +92,7 @@ final class SagaTraceFormatter extends ShopTraceFormatter {
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
     super.changes(event, brief, changes);
+    chains.onEvent(event, changes);
     if (event.kind() == TraceEvent.Kind.CLIENT) {
       changes.cell("cell.saga.steps", brief.substring(brief.indexOf(' ') + 1));
     } else if (event.kind() == TraceEvent.Kind.COMPLETE) {

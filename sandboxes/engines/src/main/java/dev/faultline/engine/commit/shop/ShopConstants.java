@@ -26,6 +26,11 @@ public final class ShopConstants {
     return "@shop.step." + step;
   }
 
+  /// The argument that gives readers the name of the service that does `step`.
+  public static String serviceName(Step step) {
+    return "@shop.service." + step;
+  }
+
   /// Name of the node that does `step`.
   public static String service(Step step) {
     return switch (step) {

@@ -3,6 +3,7 @@ package dev.faultline.engine.commit.shop;
 import dev.faultline.engine.commit.api.Step;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
@@ -52,6 +53,19 @@ public class ShopTraceFormatter implements TraceFormatter {
     return LedgerEntry.of(event)
         .map(it -> "shop." + it.kind() + "." + it.step())
         .orElseGet(() -> TraceFormatter.super.sentence(event, node));
+  }
+
+  /// The shop coordinates three services, each of which owns a database.
+  @Override
+  public Topology topology() {
+    return Topology.EMPTY
+        .tier("shop")
+        .tier("account", "stock", "merchant")
+        .kind(Topology.Kind.CONTROLLER, "shop")
+        .kind(Topology.Kind.DATABASE, "account", "stock", "merchant")
+        .link("shop", "account")
+        .link("shop", "stock")
+        .link("shop", "merchant");
   }
 
   @Override

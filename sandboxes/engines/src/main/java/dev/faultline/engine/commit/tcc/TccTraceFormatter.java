@@ -1,6 +1,7 @@
 package dev.faultline.engine.commit.tcc;
 
 import dev.faultline.engine.commit.api.TccBranch;
+import dev.faultline.engine.commit.shop.ShopConstants;
 import dev.faultline.engine.commit.shop.ShopDatabase;
 import dev.faultline.engine.commit.shop.ShopTraceFormatter;
 import dev.faultline.sim.Abbreviations;
@@ -33,6 +34,7 @@ final class TccTraceFormatter extends ShopTraceFormatter {
 
   private final List<Unsynced> nodes =
       Stream.generate(Unsynced::new).limit(1 + TccTopology.SERVICES).toList();
+  private final TccPhaseWidget phases = new TccPhaseWidget();
   private int events;
 
   /// What a node has written since its last sync.
@@ -41,6 +43,11 @@ final class TccTraceFormatter extends ShopTraceFormatter {
     String key = "";
     String cell = "";
     String deleted = "";
+  }
+
+  @Override
+  public String role(String node) {
+    return node.equals(ShopConstants.SHOP_NAME) ? "role.coordinator" : "role.participant";
   }
 
   /// A call is `Try #1 (30, 1000 ms)` with its quantity and deadline, its response `Yes #1`. Rows
@@ -90,6 +97,7 @@ final class TccTraceFormatter extends ShopTraceFormatter {
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
     super.changes(event, brief, changes);
+    phases.onEvent(event, changes);
     Unsynced node = nodes.get(event.node());
     boolean isShop = event.node() == TccTopology.SHOP;
     if (event.kind() == Kind.WRITE) {

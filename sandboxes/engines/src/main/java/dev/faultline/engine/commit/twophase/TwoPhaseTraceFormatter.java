@@ -8,6 +8,7 @@ import dev.faultline.engine.commit.api.Vote;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
@@ -41,17 +42,19 @@ final class TwoPhaseTraceFormatter implements TraceFormatter {
   /// By node; the coordinator's stays empty.
   private final List<ParticipantLocks> nodes;
 
+  private final TwoPhaseWidgets widgets;
   private final Set<Integer> requested = new LinkedHashSet<>();
   private final Map<String, String> shown = new LinkedHashMap<>();
   private boolean isBlockingShown;
 
   TwoPhaseTraceFormatter(Trace trace) {
     nodes = trace.nodes().stream().map(_ -> new ParticipantLocks()).toList();
+    widgets = new TwoPhaseWidgets(trace.nodes());
   }
 
   @Override
   public String role(String node) {
-    return node.startsWith("c") ? "role.coordinator" : "role.participant";
+    return node.startsWith("c") ? "role.transaction-manager" : "role.participant";
   }
 
   @Override
@@ -66,12 +69,23 @@ final class TwoPhaseTraceFormatter implements TraceFormatter {
   }
 
   @Override
+  public Topology topology() {
+    return Topology.EMPTY
+        .tier("c")
+        .tier("p")
+        .kind(Topology.Kind.CONTROLLER, "c")
+        .kind(Topology.Kind.DATABASE, "p")
+        .link("c", "p");
+  }
+
+  @Override
   public FigureLabeler figureLabeler(Trace trace) {
     return new TwoPhaseFigureLabeler();
   }
 
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
+    widgets.onEvent(event, brief, changes);
     int node = event.node();
     TraceValue payload = event.payload();
     if (event.kind() == Kind.CLIENT && payload.is(CommitRequest.class)) {

@@ -8,11 +8,14 @@ import dev.faultline.engine.network.api.DnsResponse;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
 import dev.faultline.sim.TraceValue;
 import dev.faultline.sim.View;
+import dev.faultline.sim.Widget;
+import dev.faultline.sim.Widget.Item;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +44,7 @@ final class DnsTraceFormatter implements TraceFormatter {
   private final Map<String, Entry> resolverCache = new LinkedHashMap<>();
   private long shownSeconds = -1;
 
-  private record Entry(String text, long expirySeconds) {}
+  private record Entry(String text, long sinceSeconds, long expirySeconds) {}
 
   @Override
   public String role(String node) {
@@ -92,6 +95,8 @@ final class DnsTraceFormatter implements TraceFormatter {
     long now = event.timeMicros() / SECOND;
     int shop = DnsServer.SHOP.node();
     if (shownSeconds < 0) {
+      changes.cell(DnsServer.ROOT.node(), "cell.dns-delegates", "example");
+      changes.cell(DnsServer.TLD.node(), "cell.dns-delegates", "shop.example");
       changes.cell(shop, "cell.dns-www", DnsZones.INITIAL_WWW.value());
     }
     if (payload.is(DnsCommand.Update.class) && payload.get("name").asText().equals(DnsZones.WWW)) {
@@ -109,7 +114,24 @@ final class DnsTraceFormatter implements TraceFormatter {
       changes.cell(DnsServer.RESOLVER_NODE, "cell.dns-clock", now + " s");
       changes.strip(Sentence.of("strip.dns-browser"), pieces(browserCache, now));
       changes.strip(Sentence.of("strip.dns-resolver"), pieces(resolverCache, now));
+      changes.widget(Sentence.of("widget.dns-browser"), countdowns(browserCache));
+      changes.widget(Sentence.of("widget.dns-resolver"), countdowns(resolverCache));
     }
+  }
+
+  @Override
+  public Topology topology() {
+    return Topology.EMPTY
+        .tier("-", "browser", "-")
+        .tier("-", "resolver", "mallory")
+        .tier("root", "tld", "shop")
+        .kind(Topology.Kind.CLIENT, "browser")
+        .kind(Topology.Kind.CACHE, "resolver")
+        .kind(Topology.Kind.ATTACKER, "mallory")
+        .kind(Topology.Kind.DATABASE, "root", "tld", "shop")
+        .group(Topology.Boundary.ZONE, Sentence.of("group.dns-servers"), "root", "tld", "shop")
+        .link("root", "tld")
+        .link("tld", "shop");
   }
 
   @Override
@@ -132,7 +154,7 @@ final class DnsTraceFormatter implements TraceFormatter {
   private void remember(TraceEvent event, TraceValue record, long now) {
     String name = record.get("name").asText();
     String text = name + " " + value(record);
-    Entry entry = new Entry(text, now + record.get("ttlSeconds").asLong());
+    Entry entry = new Entry(text, now, now + record.get("ttlSeconds").asLong());
     String key = name + " " + isDelegation(record);
     if (event.node() == DnsServer.BROWSER_NODE) {
       browserCache.put(key, entry);
@@ -147,6 +169,16 @@ final class DnsTraceFormatter implements TraceFormatter {
         .map(it ->
             new View.Piece(it.text(), View.Piece.Look.PLAIN, "", "" + (it.expirySeconds() - now)))
         .toList();
+  }
+
+  private static Widget countdowns(Map<String, Entry> cache) {
+    return new Widget.Countdowns(
+        cache.values().stream()
+            .skip(Math.max(0, cache.size() - Widget.MAX_ITEMS))
+            .map(it ->
+                new Widget.Countdown(
+                    Item.text(it.text()), it.sinceSeconds() * SECOND, it.expirySeconds() * SECOND))
+            .toList());
   }
 
   private static String records(TraceValue response) {

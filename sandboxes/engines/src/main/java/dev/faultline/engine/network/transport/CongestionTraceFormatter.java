@@ -22,6 +22,7 @@ final class CongestionTraceFormatter implements TraceFormatter {
   private static final List<String> TRENDS = List.of("↓", "→", "↑");
 
   private final List<View.Piece> windows = new ArrayList<>();
+  private final CongestionWidgets widgets = new CongestionWidgets();
   private String size = "0";
   private int lastWindow;
   private boolean wasReduced;
@@ -41,6 +42,7 @@ final class CongestionTraceFormatter implements TraceFormatter {
 
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
+    widgets.onEvent(event, changes);
     TraceValue line = event.payload();
     if (line.is(TransportCommand.Download.class)) {
       size = line.get("packets").asText();

@@ -20,7 +20,10 @@ final class OAuthFigureLabeler implements FigureLabeler {
     String key = "figure.oauth." + message.type();
     int sender = event.kind() == TraceEvent.Kind.SEND ? event.node() : event.peer();
     switch (message.type()) {
-      case "Visit", "AuthorizeRequest", "Tokens", "Photos" -> figure.label(key);
+      case "Visit", "AuthorizeRequest", "Tokens", "Photos", "Introspect" -> figure.label(key);
+      case "Introspection" ->
+          figure.label(
+              message.get("access").isNone() ? "figure.oauth.invalid" : "figure.oauth.valid");
       case "Go" -> figure.label(sender == OAuthTopology.ATTACKER ? "figure.oauth.link" : key);
       case "Redirect", "Callback" ->
           message.get("parameters").entries().stream()

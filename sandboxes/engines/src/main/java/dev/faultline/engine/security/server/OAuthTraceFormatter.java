@@ -7,6 +7,7 @@ import dev.faultline.engine.security.protocol.OAuthTopology;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
@@ -27,6 +28,7 @@ final class OAuthTraceFormatter implements TraceFormatter {
       Abbreviations.NONE.with(AuthorizeRequest.class, "AuthorizeRequest(\"{clientId}\")");
 
   private final Trace trace;
+  private final OAuthCredentialsWidget credentials = new OAuthCredentialsWidget();
   private boolean isImpersonating;
 
   OAuthTraceFormatter(Trace trace) {
@@ -84,12 +86,32 @@ final class OAuthTraceFormatter implements TraceFormatter {
   }
 
   @Override
+  public Topology topology() {
+    return Topology.EMPTY
+        .tier("-", "u", "-")
+        .tier("e", "-", "c")
+        .tier("s5", "s2", "r")
+        .kind(Topology.Kind.PERSON, "u")
+        .kind(Topology.Kind.CLIENT, "c")
+        .kind(Topology.Kind.ATTACKER, "e")
+        .kind(Topology.Kind.CONTROLLER, "s")
+        .kind(Topology.Kind.DATABASE, "r")
+        .group(Topology.Boundary.TRUST, Sentence.of("group.oauth-provider"), "s", "r")
+        .link("u", "c")
+        .link("u", "s2")
+        .link("c", "s")
+        .link("c", "r")
+        .link("r", "s2");
+  }
+
+  @Override
   public FigureLabeler figureLabeler(Trace trace) {
     return new OAuthFigureLabeler();
   }
 
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
+    credentials.onEvent(event, changes);
     boolean isAttacker = event.node() == OAuthTopology.ATTACKER;
     if (event.kind() == TraceEvent.Kind.SEND && isAttacker) {
       isImpersonating =
