@@ -41,6 +41,10 @@ export class Board {
     this.network = new Network(required(view, ".state-network"), timeline, isHeld);
 
     const board = required(view, ".state-board");
+    if (isAlone) {
+      // The stage takes the focus, so it must not be empty.
+      this.stage.append(board);
+    }
     const sections = layout.sections.map(({ kind, label }) => {
       const section = append(board, "div", "state-section");
       section.dataset.kind = kind;

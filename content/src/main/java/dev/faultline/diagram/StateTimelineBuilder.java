@@ -187,7 +187,10 @@ final class StateTimelineBuilder {
   private List<Interval<StateTimeline.Timer>> timers() {
     List<Interval<StateTimeline.Timer>> timers = new ArrayList<>();
     for (View.Row row : view.rows()) {
-      if (row.kind() == Kind.TIMER && row.cause() >= 0 && row.cause() < row.event()) {
+      if (row.kind() == Kind.TIMER
+          && row.cause() >= 0
+          && row.cause() < row.event()
+          && !timerName(row).equals("hidden")) {
         long setMicros = view.rows().get(row.cause()).timeMicros();
         timers.add(
             new Interval<>(
