@@ -36,9 +36,14 @@ public record WorkloadLimits(
   }
 
   /// The messages of one type from one node to another, as in [PlanBuilder#lose].
-  public record Link(String type, int from, int to) {}
+  public record Link(String type, int from, int to) {
+    /// A link whose message types the strategy defines. It suits [#withoutMessageFaults].
+    public Link(int from, int to) {
+      this("", from, to);
+    }
+  }
 
-  /// All scenarios except [#restarts] and [#longRequest].
+  /// All scenarios except [#absence], [#restarts] and [#longRequest].
   ///
   /// @param sequential the most requests that follow each other
   /// @param concurrent the most requests that are pending together
@@ -54,6 +59,17 @@ public record WorkloadLimits(
         .sized(Unit.REQUESTS, concurrent, this::crowd)
         .lasting(outageSeconds, this::outage)
         .lasting(delaySeconds, this::straggler);
+  }
+
+  /// The scenarios for replicas, which need no known message types: sequential requests, requests
+  /// that one replica misses, restarts, an outage and an idle period.
+  public LimitScenarios withoutMessageFaults(int sequential, int missed, int seconds) {
+    return LimitScenarios.NONE
+        .sized(Unit.REQUESTS, sequential, this::sequence)
+        .sized(Unit.REQUESTS, missed, this::absence)
+        .sized(Unit.RESTARTS, sequential, this::restarts)
+        .lasting(seconds, this::outage)
+        .lasting(seconds, this::straggler);
   }
 
   /// A message of the first request arrives after `count` more requests have completed.
@@ -99,6 +115,17 @@ public record WorkloadLimits(
     script.outageUntil(end);
     for (int i = 0; i < count; i++) {
       script.request(script.faultMicros + i * script.hop / 16);
+    }
+    return script.build(end + script.hop, count);
+  }
+
+  /// `count` requests follow each other during an outage of one link or of its receiver.
+  public Plan absence(SeededRandom random, int count) {
+    Script script = new Script(random);
+    long end = script.faultMicros + (count + 1) * gapMicros;
+    script.outageUntil(end);
+    for (int i = 1; i <= count; i++) {
+      script.request(script.faultMicros + i * gapMicros);
     }
     return script.build(end + script.hop, count);
   }
@@ -209,7 +236,9 @@ public record WorkloadLimits(
     Plan withLateMessage(long atMicros) {
       restarted.ifPresent(node -> plan.crash(node, atMicros - hop, hop / 2));
       request(atMicros);
-      plan.delay(link.type(), link.from(), link.to(), 0, atMicros - START + jitterMicros);
+      if (!link.type().isEmpty()) {
+        plan.delay(link.type(), link.from(), link.to(), 0, atMicros - START + jitterMicros);
+      }
       return build(atMicros + 4 * MAX_HOPS * hop, 2);
     }
 

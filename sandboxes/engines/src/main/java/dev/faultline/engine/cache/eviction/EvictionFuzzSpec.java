@@ -1,10 +1,14 @@
 package dev.faultline.engine.cache.eviction;
 
 import dev.faultline.sim.Operation;
+import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
 import dev.faultline.sim.adversary.FuzzSpecFactory;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
 import java.util.Arrays;
+import java.util.stream.LongStream;
 
 /// The fuzzing workload: phases of random, sequential or repeated access to a shifting set of keys,
 /// with occasional deletes.
@@ -92,6 +96,28 @@ final class EvictionFuzzSpec implements SingleCacheFuzzSpec {
     }
     deletions = random.nextBoolean() ? 0 : random.nextDouble() * 0.3;
     this.isLong = isLong;
+  }
+
+  /// Caches of thousands of entries, and counts as high as the task tests.
+  static LimitScenarios limits() {
+    return LimitScenarios.NONE
+        .sized(Unit.KEYS, MAX_LARGE, (_, capacity) -> largeCache(capacity))
+        .sized(Unit.REQUESTS, 80_000, (random, hits) -> manyHits(hits, random.scaled(1, hits)))
+        .secondary();
+  }
+
+  /// A full cache has a hit on its oldest key, and then as many new keys as it has entries.
+  private static Plan largeCache(int capacity) {
+    LongStream keys = LongStream.rangeClosed(0, 2L * capacity).map(i -> i == capacity ? 0 : i);
+    return new EvictionPlanBuilder().get(keys.toArray()).plan(capacity);
+  }
+
+  /// One key has `hits` hits, and a more recently used one has about `hits - lead`.
+  private static Plan manyHits(int hits, long lead) {
+    EvictionPlanBuilder plan = new EvictionPlanBuilder().get(1, 2);
+    plan.add(EvictionRequest.again(1, hits));
+    plan.add(EvictionRequest.again(2, Math.max(1, hits - lead)));
+    return plan.get(3, 4).plan(2);
   }
 
   /// Spreads keys over the whole key range. An odd factor keeps them distinct.

@@ -35,7 +35,7 @@ final class EvictionPlanBuilder {
     return new Plan(List.of(1), List.of(capacity), operations, NO_FAULTS);
   }
 
-  private void add(String request) {
+  void add(String request) {
     operations.add(new Operation((operations.size() + 1) * MILLI, EvictionRole.CACHE, request));
   }
 }

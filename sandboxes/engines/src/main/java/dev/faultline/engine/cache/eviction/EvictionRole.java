@@ -27,7 +27,7 @@ abstract class EvictionRole implements RoleProvider {
         .scenarios(EvictionScenarioFamily.values())
         .cluster(this::cluster)
         .reference(rule::reference)
-        .fuzzing(new EvictionFuzzSpec.Factory())
+        .fuzzing(new EvictionFuzzSpec.Factory(), EvictionFuzzSpec::limits)
         .validIf(PlanChecks.noCrashes())
         // The presets of both rules, so that they can be compared.
         .presets(() -> EvictionPresets.ALL)

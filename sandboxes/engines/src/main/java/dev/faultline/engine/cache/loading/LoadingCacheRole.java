@@ -4,6 +4,7 @@ import dev.faultline.engine.cache.api.LoadingCache;
 import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowFault;
 import dev.faultline.sim.flow.FlowParameter;
@@ -57,6 +58,11 @@ public final class LoadingCacheRole implements FlowRole<LoadingCache> {
   @Override
   public TrafficScript storm(SeededRandom random, boolean isExtended) {
     return new LoadingCacheScriptGenerator(random).draw(isExtended);
+  }
+
+  @Override
+  public LimitScenarios limits() {
+    return LoadingCacheScriptGenerator.limits();
   }
 
   @Override

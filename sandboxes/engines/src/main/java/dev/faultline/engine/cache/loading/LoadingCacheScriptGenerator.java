@@ -21,7 +21,10 @@ import static dev.faultline.engine.cache.loading.LoadingCacheParameters.SLOW;
 import static dev.faultline.engine.cache.loading.LoadingCacheParameters.STALL_MICROS;
 import static dev.faultline.engine.cache.loading.LoadingCacheParameters.WORKERS;
 
+import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
 import dev.faultline.sim.flow.FlowFault;
 import dev.faultline.sim.flow.TrafficScript;
 
@@ -264,6 +267,18 @@ final class LoadingCacheScriptGenerator {
       at += 2_600;
     }
     return until(at - 1_500);
+  }
+
+  /// Hundreds of requests wait for one load. Many keys are covered by [#randomKeys].
+  static LimitScenarios limits() {
+    LimitScenarios.OfSize burst = (random, n) -> new LoadingCacheScriptGenerator(random).waiters(n);
+    return LimitScenarios.NONE.sized(Unit.REQUESTS, 900, burst).secondary();
+  }
+
+  private Plan waiters(int count) {
+    script = script.with(INSTANCES, 1 + random.index(2)).with(LOAD_MILLIS, MAX_LOAD_MILLIS);
+    trickle(random.oneIn(4) ? MISSING : HOT, 0, 100, MAX_LOAD_MILLIS, count);
+    return until(1_000).plan();
   }
 
   private FlowFault randomFault(int at) {

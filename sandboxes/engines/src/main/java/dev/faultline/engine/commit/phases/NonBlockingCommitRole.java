@@ -25,10 +25,14 @@ import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.RoleDefinition;
 import dev.faultline.sim.kit.RoleProvider;
+import dev.faultline.sim.kit.WorkloadLimits;
+import dev.faultline.sim.kit.WorkloadLimits.Link;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -49,7 +53,7 @@ public final class NonBlockingCommitRole implements RoleProvider {
         .scenarios(NonBlockingCommitScenarios.FAMILIES)
         .cluster(NonBlockingCommitRole::cluster)
         .reference(() -> PlainPhases::new)
-        .fuzzing(NonBlockingCommitRole::fuzzing)
+        .fuzzing(NonBlockingCommitRole::fuzzing, NonBlockingCommitRole::limits)
         .validIf(
             PlanChecks.exactClocks(),
             PlanChecks.noTornWrites(),
@@ -99,6 +103,17 @@ public final class NonBlockingCommitRole implements RoleProvider {
         .mayStayDown(1)
         .scriptedPlans(() -> new NonBlockingCommitFuzzScenarios(random).fuzz())
         .build(NonBlockingCommitScenarios.SETTLE_MICROS);
+  }
+
+  /// Hundreds of orders, and outages of minutes.
+  private static LimitScenarios limits() {
+    List<Link> links = List.of(new Link(SHOP, ACCOUNT), new Link(ACCOUNT, SHOP));
+    WorkloadLimits limits =
+        new WorkloadLimits(NonBlockingCommitRole::fuzzing, 20 * MILLI, 0, links);
+    return limits
+        .withoutMessageFaults(300, 300, 600)
+        .sized(Unit.REQUESTS, 300, limits::crowd)
+        .secondary();
   }
 
   private static List<Preset> presets() {

@@ -28,7 +28,8 @@ final class ParticipantRole implements RoleProvider {
                 plan, false, PlainCoordinator::new, () -> (Participant) strategy.create()))
         .reference(() -> PlainParticipant::new)
         .fuzzing(
-            random -> new TwoPhaseCommitFuzzSpec(random, TwoPhaseCommitFuzzSpec.PARTICIPANT_LIMIT))
+            random -> new TwoPhaseCommitFuzzSpec(random, TwoPhaseCommitFuzzSpec.PARTICIPANT_LIMIT),
+            () -> TwoPhaseCommitFuzzSpec.limits().secondary())
         .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2))
         .presets(() -> TwoPhaseCommitPresets.ALL)
         // A transaction can be requested only once, so each offered request is a new one.

@@ -33,7 +33,7 @@ final class TwoPhaseCommitFuzzSpec implements FuzzSpec {
     topology = new TwoPhaseCommitTopology(TwoPhaseCommitScenarios.participants(random));
   }
 
-  /// The long and wide runs for a coordinator.
+  /// The long and wide runs, for a coordinator or its participants.
   static LimitScenarios limits() {
     int coordinator = TwoPhaseCommitTopology.COORDINATOR;
     int participant = coordinator + 1;

@@ -6,6 +6,11 @@ import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
+import dev.faultline.sim.kit.FuzzSpecBuilder;
+import dev.faultline.sim.kit.WorkloadLimits;
+import dev.faultline.sim.kit.WorkloadLimits.Link;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +46,34 @@ final class KvStoreFuzzSpec implements FuzzSpec {
             : NetworkModel.calm(200, 400);
     probes = random.index(SINGLE_PROBE_ODDS) == 0 ? 1 : ConvergenceCheck.DEFAULT_PROBES;
     strictHalves = random.index(3);
+  }
+
+  /// Hundreds of requests or restarts, and outages of minutes. A strict request may wait during
+  /// faults and the deadline is short, so only an outage and a sequence have such requests.
+  static LimitScenarios limits() {
+    List<Link> links = List.of(new Link(0, 1), new Link(1, 0));
+    WorkloadLimits strict = new WorkloadLimits(random -> oneKey(random, "s:p"), 20_000, 0, links);
+    return new WorkloadLimits(random -> oneKey(random, "a:p"), 2_000, 0, links)
+        .withoutMessageFaults(300, 130, 120)
+        .sized(Unit.REQUESTS, 300, strict::sequence)
+        .lasting(120, strict::outage)
+        .secondary();
+  }
+
+  /// Node 0 writes `key`, and any node reads it now and then.
+  private static FuzzSpec oneKey(SeededRandom random, String key) {
+    return new FuzzSpecBuilder(List.of(KvStoreRole.NODES))
+        .bounds(List.of(ConvergenceCheck.DEFAULT_PROBES))
+        .network(NetworkModel.calm(200, 400))
+        .requests(
+            1,
+            at ->
+                random.oneIn(8)
+                    ? new Operation(
+                        at, random.index(KvStoreRole.NODES), KvRequestParser.reading(key))
+                    : new Operation(at, 0, KvRequestParser.writing(key, random.index(1_000))))
+        .allMayCrash()
+        .build(KvProgressDeadline.SETTLE_MICROS);
   }
 
   @Override

@@ -5,7 +5,10 @@ import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.adversary.Suspicion;
+import dev.faultline.sim.kit.WorkloadLimits;
+import dev.faultline.sim.kit.WorkloadLimits.Link;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,6 +34,14 @@ final class PaxosNodeFuzzSpec implements FuzzSpec {
           case 1 -> NetworkModel.calm(500, random.between(500, MAX_HOP_MICROS));
           default -> PaxosNodeScenarioFamily.QUIET;
         };
+  }
+
+  /// Hundreds of proposals or restarts, and outages of minutes, which make the ballots grow.
+  static LimitScenarios limits() {
+    List<Link> links = List.of(new Link(0, 1), new Link(1, 2), new Link(2, 0));
+    return new WorkloadLimits(PaxosNodeFuzzSpec::new, 5 * MAX_HOP_MICROS, 0, links)
+        .withoutMessageFaults(300, MAX_REQUESTS, 600)
+        .secondary();
   }
 
   private static NetworkModel steady(long hop) {

@@ -4,6 +4,8 @@ import dev.faultline.engine.consensus.replica.LeaderChangeScenarios.Feature;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -36,6 +38,27 @@ final class ReplicatedLogScenarios {
       builder.commandForAll().pause(11 + random.index(8));
     }
     return builder.withNetwork(EVEN).plan();
+  }
+
+  /// Hundreds of entries or terms. No follower falls far behind, because the task gives the
+  /// recovery deadline no allowance for a long repair.
+  static LimitScenarios limits() {
+    return LimitScenarios.NONE
+        .sized(Unit.REQUESTS, 600, (random, count) -> history(random, count, 1))
+        .sized(Unit.FAULTS, 300, (random, count) -> history(random, 2, count))
+        .secondary();
+  }
+
+  /// After `commands`, `elections` are forced and a node restarts. The limits on fault-free runs,
+  /// which assume a short log, therefore do not apply.
+  private static Plan history(SeededRandom random, int commands, int elections) {
+    ReplicatedLogPlanBuilder builder = new ReplicatedLogPlanBuilder(random, 3).pause(SECOND);
+    int node = random.index(3);
+    for (int i = 0; i < commands; i++) {
+      builder.commandForAll().pause(11);
+    }
+    builder.campaign(node, elections, 3 * ReplicatedLogPlanBuilder.ROUND).restart(random.index(3));
+    return ReplicationScenarioEndings.any(random, builder, node);
   }
 
   /// The likely leader is permanently partitioned, in the largest possible minority.

@@ -5,8 +5,11 @@ import dev.faultline.engine.security.protocol.OAuthTopology;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Operation;
+import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -39,6 +42,36 @@ public final class OAuthFuzzSpec implements FuzzSpec {
     this.random = random;
     topology = new OAuthTopology(random.nextBoolean());
     followsSessions = random.nextBoolean();
+  }
+
+  /// A replay after many sign-ins or refreshes, which fit into the 30 s in which it must revoke the
+  /// grant, or after up to 20 days.
+  public static LimitScenarios limits() {
+    return LimitScenarios.NONE
+        .sized(Unit.REQUESTS, 300, (_, count) -> lateReplay(count, false, 0))
+        .sized(Unit.REQUESTS, 200, (_, count) -> lateReplay(count, true, 0))
+        .lasting(20 * 86_400, (random, micros) -> lateReplay(1, random.nextBoolean(), micros))
+        .secondary();
+  }
+
+  /// A code and a refresh token are used, and used again after `count` requests and `micros`.
+  private static Plan lateReplay(int count, boolean signsIn, long micros) {
+    long step = signsIn ? OAuthPlanBuilder.SIGNED_IN : 9 * OAuthPlanBuilder.HOP;
+    OAuthPlanBuilder plan =
+        new OAuthPlanBuilder()
+            .attacker(0, "lure client=quiz")
+            .attacker(step, "redeem")
+            .user(2 * step, "sign-in")
+            .application(4 * step, "leak")
+            .application(5 * step, "renew");
+    long time = 6 * step + micros;
+    for (int i = 0; i < count; i++, time += step) {
+      plan = signsIn ? plan.user(time, "sign-in") : plan.application(time, "renew");
+    }
+    return plan.attacker(time, "renew")
+        .application(time + step, "photos")
+        .attacker(time + 2 * step, "redeem")
+        .plan();
   }
 
   @Override

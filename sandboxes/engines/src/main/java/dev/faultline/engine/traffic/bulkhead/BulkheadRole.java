@@ -4,6 +4,7 @@ import dev.faultline.engine.traffic.api.Bulkhead;
 import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowFault;
 import dev.faultline.sim.flow.FlowParameter;
@@ -70,6 +71,11 @@ public final class BulkheadRole implements FlowRole<Bulkhead> {
   @Override
   public TrafficScript storm(SeededRandom random, boolean isExtended) {
     return new BulkheadScriptGenerator(random).script(isExtended);
+  }
+
+  @Override
+  public LimitScenarios limits() {
+    return BulkheadScriptGenerator.limits();
   }
 
   @Override

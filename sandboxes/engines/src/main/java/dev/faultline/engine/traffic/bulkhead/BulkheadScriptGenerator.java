@@ -1,6 +1,9 @@
 package dev.faultline.engine.traffic.bulkhead;
 
+import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
 import dev.faultline.sim.flow.FlowFault;
 import dev.faultline.sim.flow.QueueingStationHealth;
 import dev.faultline.sim.flow.TrafficScript;
@@ -38,6 +41,28 @@ final class BulkheadScriptGenerator {
     return isExtended && random.chance(0.3)
         ? worstPair()
         : episodes(isExtended && random.chance(0.3));
+  }
+
+  /// One fault of a module recurs, lasts long, or comes late.
+  static LimitScenarios limits() {
+    return LimitScenarios.NONE
+        .sized(Unit.FAULTS, 18, (random, count) -> recurring(random, count, 0, 2_000))
+        .lasting(110, (random, micros) -> recurring(random, 1, 500, (int) (micros / 1_000)))
+        .lasting(110, (random, micros) -> recurring(random, 1, (int) (micros / 1_000), 2_000))
+        .secondary();
+  }
+
+  private static Plan recurring(SeededRandom random, int count, int from, int length) {
+    FlowFault.Kind kind =
+        random.pick(
+            List.of(QueueingStationHealth.HANG, MonolithParameters.CRASH, MonolithParameters.LEAK));
+    int module = random.index(MODULES);
+    int period = length + TAIL_MILLIS;
+    TrafficScript script = TrafficScript.CALM.onAnyDay(random).with(MonolithParameters.WORKERS, 60);
+    for (int i = 0; i < count; i++) {
+      script = script.with(kind.strikes(module, kind.amount().usual(), from + i * period, length));
+    }
+    return script.with(MonolithParameters.SECONDS, (from + count * period) / 1_000 + 4).plan();
   }
 
   /// Two concurrent kinds of fault, as severe and in as many modules as the task allows, for a

@@ -4,6 +4,7 @@ import dev.faultline.engine.traffic.api.CallPolicy;
 import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowFault;
 import dev.faultline.sim.flow.FlowParameter;
@@ -52,6 +53,11 @@ public final class CallPolicyRole implements FlowRole<CallPolicy> {
   @Override
   public TrafficScript storm(SeededRandom random, boolean isExtended) {
     return CallPolicyScenarioFamily.fuzz(random, isExtended);
+  }
+
+  @Override
+  public LimitScenarios limits() {
+    return CallPolicyScenarioFamily.limits();
   }
 
   @Override

@@ -1,7 +1,10 @@
 package dev.faultline.engine.traffic.calls;
 
 import dev.faultline.engine.traffic.api.CallKind;
+import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
 import dev.faultline.sim.flow.FlowFault;
 import dev.faultline.sim.flow.FlowRole;
 import dev.faultline.sim.flow.QueueingStationHealth;
@@ -144,6 +147,28 @@ enum CallPolicyScenarioFamily implements FlowRole.Family {
     return random.chance(0.2)
         ? script.with(ServiceChainSimulation.KIND, ServiceChainSimulation.MIXED)
         : script;
+  }
+
+  /// An outage of one or all replicas recurs, lasts long, or comes late.
+  static LimitScenarios limits() {
+    return LimitScenarios.NONE
+        .sized(Unit.FAULTS, 18, (random, count) -> recurring(random, count, 0, 2_000))
+        .lasting(105, (random, micros) -> recurring(random, 1, 500, (int) (micros / 1_000)))
+        .lasting(105, (random, micros) -> recurring(random, 1, (int) (micros / 1_000), 5_000))
+        .secondary();
+  }
+
+  private static Plan recurring(SeededRandom random, int count, int from, int millis) {
+    int period = millis + 4_000;
+    TrafficScript script =
+        of(random.pick(ServiceChainSimulation.KINDS), MIN_RATE, (from + count * period) / 1_000 + 6)
+            .onAnyDay(random);
+    FlowFault fault = outage(random, from, millis);
+    int target = random.nextBoolean() ? ServiceChainSimulation.ALL : 1;
+    for (int i = 0; i < count; i++) {
+      script = script.with(fault.at(target, from + i * period, millis));
+    }
+    return script.plan();
   }
 
   private static FlowFault outage(SeededRandom random, int from, int millis) {
