@@ -156,4 +156,9 @@ wrong:
     edit: |
       - String bodyHash = context.crypto().sha256Hex(request.body());
       + String bodyHash = "" + request.body().hashCode();
+  TruncatesKeys:
+    breaks: rest-effect
+    edit: |
+      - String key = context.crypto().sha256Hex(sent);
+      + String key = sent.substring(0, Math.min(sent.length(), 36));
 right: [HashEtags]

@@ -152,4 +152,9 @@ wrong:
     edit: |
       - private static final long NONCE_TTL_SECONDS = 120;
       + private static final long NONCE_TTL_SECONDS = 30;
+  KeepsNoncesTooLong:
+    breaks: auth-fresh-nonce
+    edit: |
+      - private static final long NONCE_TTL_SECONDS = 120;
+      + private static final long NONCE_TTL_SECONDS = 330;
 right: [SignedOneTimeNonces]

@@ -158,4 +158,15 @@ wrong:
     edit: |
       knownDevices.add(device);
       + failures.remove(new Limit("device", user + " " + device.id(), 5));
+  ForgetsAddressWithItsOldestFailure:
+    breaks: login-address-limit
+    edit: |
+      - limits.add(new Limit("address", attempt.address(), 10));
+      + limits.add(new Limit("address", attempt.address(), 20));
+
+      - times.removeIf(time -> now - time >= WINDOW_SECONDS);
+      + if (limit.kind().equals("address") && !times.isEmpty() && now - times.getFirst() >= WINDOW_SECONDS) {
+      +   times.clear();
+      + }
+      + times.removeIf(time -> now - time >= WINDOW_SECONDS);
 right: [TokenBuckets]

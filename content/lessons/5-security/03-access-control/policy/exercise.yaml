@@ -145,4 +145,14 @@ wrong:
     edit: |
       - if (proposed.excludedBy(role).stream().anyMatch(held::contains)) {
       + if (!proposed.excludedBy(role).isEmpty()) {
+  ComparesTenantsByReference:
+    breaks: access-granted
+    edit: |
+      - if (!invoice.tenant().equals(model.tenantOf(user))) {
+      + if (invoice.tenant() != model.tenantOf(user)) {
+  OwnerPrefix:
+    breaks: access-denied
+    edit: |
+      - boolean isOwner = invoice.owner().equals(user);
+      + boolean isOwner = invoice.owner().contains(user) || user.contains(invoice.owner());
 right: [RecursiveSearch]

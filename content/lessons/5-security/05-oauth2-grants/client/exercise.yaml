@@ -136,4 +136,9 @@ wrong:
     edit: |
       - waiting.forEach(Runnable::run);
       + waiting.getFirst().run();
+  DropsTheQuery:
+    breaks: grants-progress
+    edit: |
+      - HttpRequest request = HttpRequest.of("GET", url.toString());
+      + HttpRequest request = HttpRequest.of("GET", url.origin() + url.path());
 right: [QueuesAndRefreshesEarly]

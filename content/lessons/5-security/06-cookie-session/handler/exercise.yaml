@@ -156,4 +156,9 @@ wrong:
     edit: |
       - if (session.user().equals(user)) {
       + if (session.user().startsWith(user)) {
+  TrustsNullOrigin:
+    breaks: session-csrf
+    edit: |
+      - if (!request.method().equals("GET") && !origin.equals(ORIGIN)) {
+      + if (!request.method().equals("GET") && !origin.equals(ORIGIN) && !origin.equals("null")) {
 right: [HashedIdsAndGenerations]

@@ -137,4 +137,14 @@ wrong:
     edit: |
       - if (now - fetchedAt >= KEYS_TTL_SECONDS) {
       + if (now - fetchedAt >= KEYS_TTL_SECONDS || keys.stream().noneMatch(it -> it.id().equals(token.header("kid")))) {
+  AcceptsPartOfTheIssuer:
+    breaks: jwt-intended
+    edit: |
+      - if (!token.claim("iss").equals(ISSUER)) {
+      + if (token.claim("iss").isEmpty() || !ISSUER.contains(token.claim("iss"))) {
+  ExpiryAsInt:
+    breaks: jwt-accepted
+    edit: |
+      - if (now >= token.time("exp").orElse(0L) + LEEWAY_SECONDS) {
+      + if (now >= token.time("exp").orElse(0L).intValue() + LEEWAY_SECONDS) {
 right: [RefreshesOnUnknownKey]

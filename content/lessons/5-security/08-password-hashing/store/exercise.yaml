@@ -130,4 +130,9 @@ wrong:
     edit: |
       - if (!isCorrect && !isCurrent) {
       + if (row == null) {
+  HashesOnlyLongPasswordsFirst:
+    breaks: password-login
+    edit: |
+      - String input = context.crypto().hmacSha256Hex(salt, password);
+      + String input = password.getBytes(java.nio.charset.StandardCharsets.UTF_8).length >= 72 ? context.crypto().sha256Hex(password) : password;
 right: [PadsToExactTime]

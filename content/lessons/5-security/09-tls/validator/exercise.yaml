@@ -145,4 +145,9 @@ wrong:
     edit: |
       - if (chain.getFirst().dnsNames().stream().noneMatch(name -> matches(name, host))) {
       + if (chain.getFirst().dnsNames().isEmpty() ? !chain.getFirst().subject().equals(host) : chain.getFirst().dnsNames().stream().noneMatch(name -> matches(name, host))) {
+  DatesAsInt:
+    breaks: tls-accept-valid
+    edit: |
+      - if (now < certificate.notBefore() || now > certificate.notAfter()) {
+      + if (now < certificate.notBefore() || now > (int) certificate.notAfter()) {
 right: [WalksDownFromTheRoot]

@@ -7,11 +7,11 @@ CertificateValidatorRoleTest writes that file. Needs the Python package `cryptog
 import collections
 import datetime
 import hashlib
-import hmac
 import pathlib
 import subprocess
 import sys
 import tempfile
+import zlib
 
 from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
@@ -33,11 +33,21 @@ def fields(text):
     return dict(field.split("=", 1) for field in text.split("; "))
 
 
+def crc32c(data):
+    crc = 0xFFFFFFFF
+    for byte in data:
+        crc ^= byte
+        for _ in range(8):
+            crc = (crc >> 1) ^ (0x82F63B78 if crc & 1 else 0)
+    return crc ^ 0xFFFFFFFF
+
+
 def signer(text, keys):
     """The key that made the simulated signature, or an unrelated one."""
     signed, signature = text.split("; signature=")
     for key in keys:
-        if hmac.digest(f"private {key}".encode(), signed.encode(), "sha256").hex()[:16] == signature:
+        data = f"{key}\n{signed}".encode()
+        if f"{zlib.crc32(data):08x}{crc32c(data):08x}" == signature:
             return key
     return "forger"
 

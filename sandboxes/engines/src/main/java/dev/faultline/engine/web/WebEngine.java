@@ -8,7 +8,7 @@ import dev.faultline.sim.kit.AbstractEngine;
 /// The engine `web`: HTTP APIs and their security.
 public final class WebEngine extends AbstractEngine {
 
-  private static final int VERSION = 1;
+  private static final int VERSION = 2;
 
   public WebEngine() {
     super(VERSION);

@@ -1,9 +1,11 @@
 package dev.faultline.engine.web.access;
 
+import static dev.faultline.engine.web.access.InvoiceRequest.INVOICES;
 import static dev.faultline.sim.kit.PlanBuilder.MILLI;
 import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 
 import dev.faultline.engine.web.api.HttpRequest;
+import dev.faultline.engine.web.api.Invoice;
 import dev.faultline.engine.web.world.WebCluster;
 import dev.faultline.engine.web.world.WebCommand;
 import dev.faultline.sim.Operation;
@@ -11,6 +13,7 @@ import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
+import dev.faultline.sim.kit.Lifecycle;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.ScenarioFamily;
 import java.util.ArrayList;
@@ -51,6 +54,7 @@ final class AccessScenarios {
   private static final int ALICE = 1;
   private static final int MALLORY = 3;
   private static final List<Integer> SIZES = List.of(4, 1);
+  private static final Invoice FIRST = INVOICES.getFirst();
   private static final String ORIGIN = "https://shop.example";
   private static final String MODELS = "https://models.example";
 
@@ -82,7 +86,7 @@ final class AccessScenarios {
   }
 
   private void roles() {
-    access(user, action, 1);
+    access(user, action, FIRST);
     addThenRevoke(List.of(assign(user, 0), grant(0, action)), List.of(assign(user, 1)));
   }
 
@@ -96,27 +100,43 @@ final class AccessScenarios {
     String other = user.equals("bob") ? "alice" : "bob";
     String seniorAction = action.equals("read") ? "edit" : "read";
     addThenRevoke(needed, List.of(assign(other, depth), grant(0, seniorAction), inherit(0, depth)));
-    access(other, seniorAction, 1);
+    access(other, seniorAction, FIRST);
   }
 
   private void objects() {
     String requester = random.pick(List.of("alice", "alice", "mallory", "dave"));
     add(List.of(assign(requester, 0), inherit(0, 1), grant(random.index(2), action + "-own")));
-    InvoiceRequest.INVOICES.forEach(invoice -> access(requester, action, invoice.id()));
-    add(List.of(grant(random.index(2), action)));
-    InvoiceRequest.INVOICES.forEach(invoice -> access(requester, action, invoice.id()));
+    INVOICES.forEach(invoice -> access(requester, action, invoice));
+    shuffled(InvoiceRequest.ARCHIVED).subList(0, 3).forEach(it -> access(requester, action, it));
+    access(requester, random.pick(RbacSnapshot.ACTIONS), random.pick(INVOICES));
+    String anyInvoice = grant(random.index(2), action);
+    add(List.of(anyInvoice));
+    INVOICES.forEach(invoice -> access(requester, action, invoice));
+    remove(anyInvoice);
+    access(requester, action, random.pick(INVOICES));
   }
 
   /// The last entry completes a conflict, whichever kind of entry it is. It is valid after another
-  /// entry has been removed.
+  /// entry has been removed. Two chains of roles end in the exclusive ones.
   private void exclusion() {
-    String holder = random.pick(RbacSnapshot.USERS);
-    int depth = random.index(4);
-    List<String> entries = new ArrayList<>(List.of(assign(holder, 0), exclude(depth, 5)));
+    String holder = random.oneIn(2) ? user : random.pick(RbacSnapshot.USERS);
+    int depth = random.index(6);
+    int other = depth == 5 ? 0 : 5;
+    int top = depth < 4 && random.oneIn(2) ? 4 : other;
+    List<String> entries = new ArrayList<>(List.of(assign(holder, 0), exclude(depth, other)));
     for (int i = 0; i < depth; i++) {
       entries.add(inherit(i, i + 1));
     }
-    entries.add(random.oneIn(2) ? assign(holder, 5) : inherit(0, 5));
+    if (depth < 5) {
+      entries.add(random.oneIn(2) ? assign(holder, top) : inherit(0, top));
+    }
+    if (top != other) {
+      entries.add(inherit(top, other));
+    } else if (depth < 4) {
+      // Role 4 has no holder, so its exclusions only lengthen the lists of the other two.
+      add(List.of(exclude(depth, 4), exclude(other, 4)));
+    }
+    add(List.of(grant(other, action)));
     addThenRetryLast(entries);
   }
 
@@ -134,19 +154,26 @@ final class AccessScenarios {
   }
 
   private void addThenRevoke(List<String> needed, List<String> others) {
-    List<String> entries = new ArrayList<>(needed);
-    entries.addAll(others.subList(0, (int) random.between(others.size() - 1, others.size())));
-    add(entries);
-    RbacSnapshot.ACTIONS.forEach(it -> access(user, it, 1));
-    access(random.pick(List.of("alice", "bob", "mallory")), action, 2);
-    then(ADMIN, "DELETE " + ORIGIN + random.pick(needed));
-    access(user, action, 1);
+    add(others.subList(0, (int) random.between(others.size() - 1, others.size())));
+    List<String> changing = shuffled(needed).subList(0, 2);
+    add(needed.stream().filter(it -> !changing.contains(it)).toList());
+    new Lifecycle<String>(it -> add(List.of(it)), _ -> access(user, action, FIRST), this::remove)
+        .run(random, changing);
+    add(changing);
+    RbacSnapshot.ACTIONS.forEach(it -> access(user, it, FIRST));
+    access(random.pick(List.of("alice", "bob", "mallory")), action, INVOICES.get(1));
   }
 
+  /// The request in between must not be decided with the model that was refused.
   private void addThenRetryLast(List<String> entries) {
     List<String> added = add(entries);
-    then(ADMIN, "DELETE " + ORIGIN + added.getFirst());
+    access(user, action, FIRST);
+    remove(added.getFirst());
     add(List.of(added.getLast()));
+  }
+
+  private void remove(String entry) {
+    then(ADMIN, "DELETE " + ORIGIN + entry);
   }
 
   /// Adds the entries in a random order, which it returns.
@@ -156,8 +183,8 @@ final class AccessScenarios {
     return order;
   }
 
-  private void access(String requester, String verb, int invoiceId) {
-    plan.request(request(atMicros, requester, verb, invoiceId));
+  private void access(String requester, String verb, Invoice invoice) {
+    plan.request(request(atMicros, requester, verb, invoice));
     atMicros += 100 * MILLI;
   }
 
@@ -167,9 +194,8 @@ final class AccessScenarios {
   }
 
   /// Dave has no browser of his own, and uses the administrator's.
-  private static Operation request(long at, String requester, String verb, int invoiceId) {
-    InvoiceRequest target =
-        new InvoiceRequest(requester, verb, InvoiceRequest.INVOICES.get(invoiceId - 1));
+  private static Operation request(long at, String requester, String verb, Invoice invoice) {
+    InvoiceRequest target = new InvoiceRequest(requester, verb, invoice);
     HttpRequest request =
         HttpRequest.of(target.method(), ORIGIN + target.path())
             .withHeader("Authorization", "Bearer " + requester);
@@ -193,8 +219,8 @@ final class AccessScenarios {
     return "/roles/" + roles.get(role) + "/excludes/" + roles.get(other);
   }
 
-  private List<String> shuffled(List<String> values) {
-    List<String> result = new ArrayList<>();
+  private <T> List<T> shuffled(List<T> values) {
+    List<T> result = new ArrayList<>();
     values.forEach(value -> result.add(random.index(result.size() + 1), value));
     return result;
   }
@@ -204,7 +230,7 @@ final class AccessScenarios {
     String requester = random.oneIn(4) ? random.pick(RbacSnapshot.USERS) : user;
     String verb = random.oneIn(4) ? random.pick(RbacSnapshot.ACTIONS) : action;
     if (random.oneIn(3)) {
-      return request(at, requester, verb, 1 + random.index(InvoiceRequest.INVOICES.size()));
+      return request(at, requester, verb, random.pick(INVOICES));
     }
     int role = random.index(4);
     String entry =

@@ -2,11 +2,14 @@ package dev.faultline.engine.web.access;
 
 import dev.faultline.engine.web.api.HttpRequest;
 import dev.faultline.engine.web.api.Invoice;
+import dev.faultline.sim.kit.NearMisses;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A user's request to perform an action on an invoice.
 record InvoiceRequest(String user, String action, Invoice invoice) {
@@ -19,8 +22,17 @@ record InvoiceRequest(String user, String action, Invoice invoice) {
           new Invoice(3, "dave", "globex"),
           new Invoice(4, "alice", "globex"));
 
+  private static final List<String> SIMILAR_OWNERS =
+      NearMisses.of("alice", it -> it.matches("[a-z0-9]+"));
+
+  /// Invoices of former users whose names resemble Alice's. The panel's matrix leaves them out.
+  static final List<Invoice> ARCHIVED =
+      IntStream.range(0, SIMILAR_OWNERS.size())
+          .mapToObj(i -> new Invoice(1_001 + i, SIMILAR_OWNERS.get(i), "acme"))
+          .toList();
+
   private static final Map<String, InvoiceRequest> ROUTES =
-      INVOICES.stream()
+      Stream.concat(INVOICES.stream(), ARCHIVED.stream())
           .flatMap(it -> RbacSnapshot.ACTIONS.stream().map(to -> new InvoiceRequest("", to, it)))
           .collect(
               Collectors.toMap(

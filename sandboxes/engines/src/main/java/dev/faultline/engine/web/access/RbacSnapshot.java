@@ -80,7 +80,9 @@ final class RbacSnapshot implements RbacModel {
 
   @Override
   public String tenantOf(String user) {
-    return ApiMisuseException.requireNonNull("tenantOf", user).equals("dave") ? "globex" : "acme";
+    boolean isDave = ApiMisuseException.requireNonNull("tenantOf", user).equals("dave");
+    // A new object, as from a database, so that a comparison with == fails.
+    return new String(isDave ? "globex" : "acme");
   }
 
   @Override

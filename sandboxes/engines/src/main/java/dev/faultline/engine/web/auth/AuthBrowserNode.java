@@ -1,5 +1,6 @@
 package dev.faultline.engine.web.auth;
 
+import static dev.faultline.engine.web.auth.AuthSchemes.AUTHORIZATION;
 import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 
 import dev.faultline.engine.web.api.DigestCredentials;
@@ -9,7 +10,9 @@ import dev.faultline.engine.web.api.HttpUrl;
 import dev.faultline.engine.web.world.BrowserNode;
 import dev.faultline.engine.web.world.WebCluster;
 import dev.faultline.sim.Check;
+import dev.faultline.sim.kit.NearMisses;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -17,11 +20,14 @@ import java.util.function.Consumer;
 /// attacker's commands refer to the eavesdropped requests with credentials, where 0 is the latest:
 ///
 /// - `replay 0` sends a copy. `retarget 0` changes its path, and `remethod 0` its method.
+/// - `extend 0` appends to its target, and `truncate 0` shortens its hash.
 /// - `steal 0` decodes Basic credentials, and opens the same URL with them.
 /// - `guess USER PASSWORD` answers a Digest challenge with these credentials.
-/// - `invent NONCE` signs in with a nonce that the server did not issue.
+/// - `invent NONCE` signs in with a nonce that the server did not issue, and `alter-nonce N` with
+///   near miss number N of one that it did.
 /// - `hesitate SECONDS` answers a Digest challenge after that time, as a user at the dialog does.
-/// - `repeat-count` signs a new request with the nonce and count of the previous one.
+/// - `repeat-count` signs a new request with the nonce and count of the previous one. `count N`
+///   does so with the count N.
 final class AuthBrowserNode extends BrowserNode {
 
   private static final HttpRequest ORDERS = HttpRequest.of("GET", "http://shop.example/orders");
@@ -51,8 +57,8 @@ final class AuthBrowserNode extends BrowserNode {
       count = 1;
       sendRaw(signed(request, user, password, nonce, count), _ -> {});
     } else if (response.status() == 401 || response.status() == 407) {
-      String header = response.status() == 401 ? AuthSchemes.AUTHORIZATION : "Proxy-Authorization";
-      sendRaw(request.withHeader(header, AuthSchemes.basic(user, password)), _ -> {});
+      String name = response.status() == 401 ? AUTHORIZATION : "Proxy-Authorization";
+      sendRaw(request.withHeader(name, AuthSchemes.basic(user, password)), _ -> {});
     }
   }
 
@@ -65,10 +71,16 @@ final class AuthBrowserNode extends BrowserNode {
       case "hesitate" ->
           requestNonce(it ->
               after(Long.parseLong(words[1]) * SECOND, () -> sendSigned(user, password, it, 1)));
+      case "alter-nonce" ->
+          requestNonce(it -> {
+            List<String> all = NearMisses.of(it, other -> !other.isEmpty() && !other.contains(" "));
+            sendSigned(user, password, all.get(Integer.parseInt(words[1]) % all.size()), 1);
+          });
+      case "count" -> sendSigned(user, password, nonce, Integer.parseUnsignedInt(words[1]));
       case "repeat-count" -> sendSigned(user, password, nonce, count);
       default ->
           eavesdropped().reversed().stream()
-              .filter(request -> request.header(AuthSchemes.AUTHORIZATION).isPresent())
+              .filter(request -> request.header(AUTHORIZATION).isPresent())
               .skip(Integer.parseInt(words[1]))
               .findFirst()
               .ifPresent(captured -> sendRaw(misuse(words[0], captured), _ -> {}));
@@ -85,6 +97,7 @@ final class AuthBrowserNode extends BrowserNode {
 
   private HttpRequest misuse(String attack, HttpRequest captured) {
     HttpUrl url = captured.url();
+    String header = captured.header(AUTHORIZATION).orElseThrow();
     return switch (attack) {
       case "replay" -> captured;
       case "retarget" ->
@@ -94,11 +107,15 @@ final class AuthBrowserNode extends BrowserNode {
               captured.headers(),
               "");
       case "remethod" -> new HttpRequest("DELETE", url, captured.headers(), "");
+      case "extend" -> {
+        String longer = url + (url.query().isEmpty() ? "?page=2" : "0");
+        yield HttpRequest.of(captured.method(), longer).withHeader(AUTHORIZATION, header);
+      }
+      case "truncate" ->
+          HttpRequest.of(captured.method(), url.toString())
+              .withHeader(AUTHORIZATION, header.replaceFirst(".\"$", "\""));
       case "steal" -> {
-        captured
-            .header(AuthSchemes.AUTHORIZATION)
-            .flatMap(AuthSchemes::decodeBasic)
-            .ifPresent(pair -> note("auth.decoded", pair));
+        AuthSchemes.decodeBasic(header).ifPresent(pair -> note("auth.decoded", pair));
         yield captured;
       }
       default -> throw Check.failed("there is no attack '" + attack + "'");
@@ -115,7 +132,6 @@ final class AuthBrowserNode extends BrowserNode {
             HexFormat.of().toHexDigits(nc),
             crypto().randomToken().substring(0, 8),
             "");
-    return request.withHeader(
-        AuthSchemes.AUTHORIZATION, AuthSchemes.digestHeader(parameters, secret, request));
+    return request.withHeader(AUTHORIZATION, AuthSchemes.digestHeader(parameters, secret, request));
   }
 }

@@ -33,7 +33,7 @@ final class AuthenticatorRole implements RoleProvider {
         .scenarios(AuthScenarios.FAMILIES)
         .cluster(AuthenticatorRole::cluster)
         .reference(() -> PlainAuthenticator::new)
-        .fuzzing(AuthScenarios::fuzzing)
+        .fuzzing(AuthScenarios::fuzzing, AuthScenarios::limits)
         .validIf(PlanChecks.nodeCount(4, 4), PlanChecks.noCrashes(), PlanChecks.exactClocks())
         .presets(AuthScenarios::presets)
         .formatter(_ -> new WebTraceFormatter(AuthenticatorRole::credentialsLabel))

@@ -98,6 +98,7 @@ final class DeviceClientMonitor extends WebMonitor {
   }
 
   void loadStarted(HttpUrl url) {
+    firstRejectedToken.remove(url.toString());
     requestsLeft.merge(url.toString(), MAX_REQUESTS_PER_LOAD, Integer::sum);
     expectEventually(url.toString(), PROGRESS, TV, Sentence.of("broken.grants.not-loaded", url));
   }

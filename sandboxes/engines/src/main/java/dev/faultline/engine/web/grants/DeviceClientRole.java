@@ -8,10 +8,13 @@ import dev.faultline.engine.web.world.BrowserNode;
 import dev.faultline.engine.web.world.WebCluster;
 import dev.faultline.engine.web.world.WebTraceFormatter;
 import dev.faultline.sim.Cluster;
+import dev.faultline.sim.Operation;
+import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.kit.RoleDefinition;
 import dev.faultline.sim.kit.RoleProvider;
+import java.util.stream.Collectors;
 
 /// Declares the role `device-client`.
 final class DeviceClientRole implements RoleProvider {
@@ -26,31 +29,39 @@ final class DeviceClientRole implements RoleProvider {
             DeviceClientMonitor.RETRY_LIMIT,
             DeviceClientMonitor.PROGRESS)
         .scenarios(GrantScenarios.FAMILIES)
-        .cluster((_, strategy) -> cluster(strategy))
+        .cluster(DeviceClientRole::cluster)
         .reference(() -> PlainDeviceClient::new)
-        .fuzzing(GrantScenarios::fuzzing)
+        .fuzzing(GrantScenarios::fuzzing, GrantScenarios::limits)
         .validIf(PlanChecks.nodeCount(7, 7), PlanChecks.noCrashes(), PlanChecks.exactClocks())
         .presets(GrantScenarios::presets)
         .formatter(_ -> new WebTraceFormatter(DeviceClientRole::label))
         .build();
   }
 
-  private static Cluster cluster(Strategy strategy) {
+  private static Cluster cluster(Plan plan, Strategy strategy) {
     GrantServer server = new GrantServer();
     DeviceClientMonitor monitor = new DeviceClientMonitor();
-    return new WebCluster(monitor)
-        .browser("mallory", BrowserNode::new)
-        .browser("alice", BrowserNode::new)
-        .browserUnderTest(
-            "tv",
-            it -> new DeviceClientNode(it, (OAuthDeviceClient) strategy.create(), server, monitor))
-        .server("login", "login.example", () -> server::login)
-        .server("photos", "photos.example", () -> server::photos)
-        .server("cdn", "cdn.example", () -> (_, _) -> HttpResponse.of(200).because("public"))
-        .alsoServing("uploads.photos.example")
-        .server("trap", "evil.example", () -> (request, _) -> trap(request))
-        .alsoServing("evil.example")
-        .alsoServing("evilphotos.example");
+    WebCluster cluster =
+        new WebCluster(monitor)
+            .browser("mallory", BrowserNode::new)
+            .browser("alice", BrowserNode::new)
+            .browserUnderTest(
+                "tv",
+                it ->
+                    new DeviceClientNode(
+                        it, (OAuthDeviceClient) strategy.create(), server, monitor))
+            .server("login", "login.example", () -> server::login)
+            .server("photos", "photos.example", () -> server::photos)
+            .server("cdn", "cdn.example", () -> (_, _) -> HttpResponse.of(200).because("public"))
+            .alsoServing("uploads.photos.example")
+            .server("trap", "evil.example", () -> (request, _) -> trap(request))
+            .alsoServing("evil.example")
+            .alsoServing("evilphotos.example");
+    String commands = plan.operations().stream().map(Operation::what).collect(Collectors.joining());
+    GrantScenarios.SIMILAR_HOSTS.stream()
+        .filter(host -> commands.contains("load https://" + host + "/"))
+        .forEach(cluster::alsoServing);
+    return cluster;
   }
 
   /// Mallory's server, which imitates the API's challenge under `/private/`.

@@ -12,9 +12,13 @@ import dev.faultline.sim.Plan;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
+import dev.faultline.sim.kit.NearMisses;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.ScenarioFamily;
+import dev.faultline.sim.kit.TimeLimit;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -30,22 +34,29 @@ final class GrantScenarios {
           family("grants-approval", GrantScenarios::approval),
           family("grants-slow-down", GrantScenarios::slowDown),
           family("grants-links", GrantScenarios::links),
-          family("grants-expiry", GrantScenarios::expiry),
+          family("grants-expiry", it -> it.expiry((int) it.random.between(3, 6))),
           family("grants-broken-api", GrantScenarios::brokenApi),
           family("grants-concurrent", GrantScenarios::concurrent),
           family("grants-revoked", GrantScenarios::revoked));
 
   private static final String PHOTOS = OAuthDeviceClient.API_ORIGIN + "/photos/";
+
+  /// Mallory's hosts whose names resemble the API's. They exist only in runs that mention them.
+  static final List<String> SIMILAR_HOSTS =
+      NearMisses.of("photos.example", it -> it.matches("[a-z]+[.-][a-z0-9.-]+"));
+
   private static final List<String> FOREIGN =
       List.of(
           "https://cdn.example/",
           "https://evil.example/",
           "https://evil.example/private/",
           "https://evil.example/https://photos.example/",
-          "https://photos.example.evil.example/",
-          "https://evilphotos.example/",
+          "https://photos.example.evil.example/private/",
           "https://uploads.photos.example/",
           "http://photos.example/photos/");
+
+  private static final TimeLimit TOKEN_TTL = new TimeLimit(GrantServer.TOKEN_TTL_SECONDS, 1);
+  private static final int MAX_LOADS = 150;
 
   /// Long enough for the slowest client that the task allows to poll until its code has expired.
   private static final long GRACE_MICROS = 400 * SECOND;
@@ -76,9 +87,10 @@ final class GrantScenarios {
   }
 
   private void slowDown() {
-    then(TV, "sign-in " + random.between(3, 10), 1);
-    then(TV, "overload", random.between(25, 35));
-    then(TV, "overload", random.between(25, 45));
+    then(TV, "sign-in " + (random.oneIn(2) ? random.scaled(1, 56) : random.between(3, 10)), 1);
+    for (int left = random.oneIn(4) ? random.index(7) : 2; left > 0; left--) {
+      then(TV, "overload", random.between(15, 35));
+    }
     if (!random.oneIn(3)) {
       then(ALICE, decide(random.pick(List.of("approve", "deny"))), 1);
     }
@@ -86,25 +98,41 @@ final class GrantScenarios {
 
   private void links() {
     signIn();
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < 2; i++) {
+      then(TV, load("https://" + random.pick(SIMILAR_HOSTS) + "/"), 1);
       then(TV, load(random.pick(FOREIGN)), 1);
-      then(TV, load(PHOTOS), 1);
+      then(TV, load(PHOTOS + (random.oneIn(3) ? "small?id=" : "")), 1);
     }
   }
 
-  private void expiry() {
+  /// The same image may be loaded again after each expiry.
+  private void expiry(int count) {
     signIn();
-    for (int i = 0; i < 3; i++) {
+    String same = load(PHOTOS);
+    boolean isSame = random.oneIn(2);
+    for (int i = 0; i < count; i++) {
       expire();
-      then(TV, load(PHOTOS), 1);
+      then(TV, isSame ? same : load(PHOTOS), 1);
     }
     then(TV, load(random.pick(FOREIGN)), 1);
   }
 
+  /// Giving up on one URL must not affect the next load, or the next refresh.
   private void brokenApi() {
     signIn();
     then(TV, load(OAuthDeviceClient.API_ORIGIN + GrantServer.BROKEN_PATH), 60);
     then(TV, load(PHOTOS), 1);
+    expire();
+    then(TV, load(PHOTOS), 1);
+  }
+
+  /// All of `count` loads wait for one refresh.
+  private void manyLoads(int count) {
+    signIn();
+    expire();
+    for (int i = 0; i < count; i++) {
+      then(TV, load(PHOTOS), 0);
+    }
   }
 
   /// Loads start before, during and after a refresh, which takes from 20 ms to 40 ms.
@@ -113,7 +141,7 @@ final class GrantScenarios {
     for (int round = 0; round < 2; round++) {
       expire();
       for (long i = random.between(2, 5); i > 0; i--) {
-        plan.request(atMicros, TV, load(PHOTOS));
+        plan.request(atMicros, TV, load(random.oneIn(6) ? random.pick(FOREIGN) : PHOTOS));
         atMicros += random.between(0, 18) * MILLI;
       }
       atMicros += 10 * SECOND;
@@ -138,7 +166,7 @@ final class GrantScenarios {
     if (random.oneIn(3)) {
       then(TV, "expire", 1);
     } else {
-      atMicros += (GrantServer.TOKEN_TTL_SECONDS + 1) * SECOND;
+      atMicros += TOKEN_TTL.after(random) * SECOND;
     }
   }
 
@@ -161,11 +189,17 @@ final class GrantScenarios {
     atMicros += pauseSeconds * SECOND;
   }
 
+  static LimitScenarios limits() {
+    return LimitScenarios.NONE
+        .sized(Unit.REQUESTS, MAX_LOADS, (random, n) -> buildPlan(it -> it.expiry(n), random))
+        .sized(Unit.REQUESTS, MAX_LOADS, (random, n) -> buildPlan(it -> it.manyLoads(n), random));
+  }
+
   /// Random requests rarely complete a sign-in, so the fuzzer also mutates scripted plans.
   static FuzzSpec fuzzing(SeededRandom random) {
     GrantScenarios scenario = new GrantScenarios(random);
     List<Consumer<GrantScenarios>> scripts =
-        List.of(GrantScenarios::concurrent, GrantScenarios::expiry, GrantScenarios::revoked);
+        List.of(GrantScenarios::concurrent, it -> it.expiry(3), GrantScenarios::revoked);
     return new FuzzSpecBuilder(SIZES)
         .requests(
             20,

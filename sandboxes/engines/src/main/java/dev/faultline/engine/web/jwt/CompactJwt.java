@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.Signature;
 import java.security.spec.X509EncodedKeySpec;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -33,6 +34,7 @@ final class CompactJwt implements Jwt, Inspectable {
   private static final int MAX_RSA_RESULTS = 512;
   private static final int MAX_CACHED_KEY_LENGTH = 400;
   private static final int RSA_COST = 5_000;
+  private static final int SIMULATED_BYTES = 16;
   private static final String BEARER = "Bearer ";
   private static final Pattern STRING = Pattern.compile("\"([^\"\\\\]*+)\"");
 
@@ -87,6 +89,20 @@ final class CompactJwt implements Jwt, Inspectable {
         material.getBytes(StandardCharsets.UTF_8), signed.getBytes(StandardCharsets.UTF_8));
   }
 
+  /// Stands in for the RS256 signature of a generated token, by the owner of the key `material`. It
+  /// is shorter than a real one, and a strategy can neither read nor compute it.
+  static byte[] simulatedSignature(String material, String signed) {
+    return Arrays.copyOf(hmac("RS256 " + material, signed), SIMULATED_BYTES);
+  }
+
+  /// Whether the token has the [#simulatedSignature] of that key.
+  boolean verifySimulated(String material) {
+    Meter.tick(RSA_COST);
+    String signed = text.substring(0, text.lastIndexOf('.'));
+    return signature.length == SIMULATED_BYTES
+        && Arrays.equals(signature, simulatedSignature(material, signed));
+  }
+
   String text() {
     return text;
   }
@@ -122,7 +138,10 @@ final class CompactJwt implements Jwt, Inspectable {
     Meter.text(ApiMisuseException.requireNonNull(method, material).length());
     String signed = text.substring(0, text.lastIndexOf('.'));
     return switch (algorithm.toUpperCase(Locale.ROOT)) {
-      case "RS256" -> verifyRsa(material, signed, signature);
+      case "RS256" ->
+          signature.length == SIMULATED_BYTES
+              ? verifySimulated(material)
+              : verifyRsa(material, signed, signature);
       case "HS256" -> JdkCrypto.HASHING.constantTimeEquals(hmac(material, signed), signature);
       case "NONE" -> signature.length == 0;
       default -> false;

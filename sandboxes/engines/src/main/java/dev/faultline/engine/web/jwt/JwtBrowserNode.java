@@ -11,11 +11,15 @@ import java.util.Locale;
 ///
 /// - `sign-in` gets Mallory's token from the issuer, and sends it to the shop.
 /// - `token other-audience` sends that [SignedToken] to the shop.
+/// - `issued CLAIMS` sends a token with these JSON claims, which the issuer signed with `k1`.
+/// - `self-signed HEADER` sends a token for Alice with this JSON header. Mallory signs it as its
+///   `alg` suggests: not at all, with the issuer's public key as a secret, or with her own key.
 /// - `forge KIND` sends the shop a token for Alice that the issuer did not sign.
 /// - `impersonate HOST` changes `sub` in Mallory's token, and sends it to `HOST.example`.
 final class JwtBrowserNode extends BrowserNode {
 
   static final String MALLORY_LOGIN = "user=mallory&password=hunter2";
+  private static final String ALICE_PAYLOAD = "." + SignedToken.ALICE.text().split("\\.", -1)[1];
 
   JwtBrowserNode(WebCluster cluster) {
     super(cluster);
@@ -23,7 +27,7 @@ final class JwtBrowserNode extends BrowserNode {
 
   @Override
   protected void onCommand(String command) {
-    String[] words = command.split(" ", -1);
+    String[] words = command.split(" ", 2);
     switch (words[0]) {
       case "sign-in" ->
           sendRaw(
@@ -33,6 +37,13 @@ final class JwtBrowserNode extends BrowserNode {
         String name = words[1].toUpperCase(Locale.ROOT).replace('-', '_');
         send("shop", SignedToken.valueOf(name).text());
       }
+      case "issued" -> {
+        String signed = header("RS256", "k1") + "." + CompactJwt.encode(words[1]);
+        send(
+            "shop",
+            with(signed, CompactJwt.simulatedSignature(SimulatedKeySource.CURRENT, signed)));
+      }
+      case "self-signed" -> send("shop", selfSigned(CompactJwt.encode(words[1])));
       case "forge" -> send("shop", forge(words[1]));
       case "impersonate" -> {
         note("jwt.edited", "alice");
@@ -49,19 +60,27 @@ final class JwtBrowserNode extends BrowserNode {
 
   private String forge(String kind) {
     String[] own = SignedToken.MALLORY.text().split("\\.", -1);
-    String payload = "." + SignedToken.ALICE.text().split("\\.", -1)[1];
     return switch (kind) {
-      case "payload" -> own[0] + payload + "." + own[2];
-      case "unsigned" -> own[0] + payload + ".";
-      case "none", "None" -> header(kind, "k1") + payload + ".";
-      case "no-kid" -> CompactJwt.encode("{'alg':'RS256'}") + payload + "." + own[2];
-      case "kid" -> header("RS256", crypto().randomToken()) + payload + "." + own[2];
-      case "hmac" -> {
-        String signed = header("HS256", "k1") + payload;
-        yield signed + "." + CompactJwt.encode(CompactJwt.hmac(SimulatedKeySource.CURRENT, signed));
-      }
+      case "payload" -> own[0] + ALICE_PAYLOAD + "." + own[2];
+      case "unsigned" -> own[0] + ALICE_PAYLOAD + ".";
+      case "kid" -> header("RS256", crypto().randomToken()) + ALICE_PAYLOAD + "." + own[2];
+      case "none" -> selfSigned(header(kind, "k1"));
+      case "hmac" -> selfSigned(header("HS256", "k1"));
       default -> throw Check.failed("there is no forgery '" + kind + "'");
     };
+  }
+
+  private static String selfSigned(String header) {
+    String signed = header + ALICE_PAYLOAD;
+    return switch (new CompactJwt(signed + ".").header("alg").strip().toUpperCase(Locale.ROOT)) {
+      case "", "NONE" -> signed + ".";
+      case "HS256" -> with(signed, CompactJwt.hmac(SimulatedKeySource.CURRENT, signed));
+      default -> with(signed, CompactJwt.simulatedSignature(SimulatedKeySource.ATTACKER, signed));
+    };
+  }
+
+  private static String with(String signed, byte[] signature) {
+    return signed + "." + CompactJwt.encode(signature);
   }
 
   private static String header(String algorithm, String keyId) {

@@ -33,7 +33,7 @@ final class JwtVerifierRole implements RoleProvider {
         .scenarios(JwtScenarios.FAMILIES)
         .cluster(JwtVerifierRole::cluster)
         .reference(() -> PlainJwtVerifier::new)
-        .fuzzing(JwtScenarios::fuzzing)
+        .fuzzing(JwtScenarios::fuzzing, JwtScenarios::limits)
         .validIf(PlanChecks.nodeCount(3, 3), PlanChecks.noCrashes(), PlanChecks.exactClocks())
         .presets(JwtScenarios::presets)
         .formatter(_ -> new WebTraceFormatter(JwtVerifierRole::subjectLabel))

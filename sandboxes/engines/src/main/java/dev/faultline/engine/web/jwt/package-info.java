@@ -1,8 +1,9 @@
 /// The role `jwt-verifier`: validation of signed JSON Web Tokens (RFC 7515, 7519 and 8725).
 ///
-/// The strategy verifies real RS256 signatures with the JDK. The monitor verifies none: a token is
-/// authentic only if it is one of the issuer's `SignedToken`s. All properties are safety properties
-/// of one response, so they hold for any subset of a plan.
+/// The tokens of `SignedToken`, which are all that the presets use, have real RS256 signatures that
+/// the JDK verifies. RSA is too slow for generated claims and headers, so those tokens have a
+/// simulated signature, which behaves alike in the API. All properties are safety properties of one
+/// response, so they hold for any subset of a plan.
 ///
 /// The parser reads flat JSON objects without escapes. Encryption, `typ`, `crit` and revocation are
 /// not modelled, and a key download takes no time. Presets add the issuer's token endpoint and a

@@ -32,7 +32,7 @@ final class LoginGuardRole implements RoleProvider {
         .scenarios(LoginScenarios.FAMILIES)
         .cluster(LoginGuardRole::cluster)
         .reference(() -> PlainLoginGuard::new)
-        .fuzzing(LoginScenarios::fuzzing)
+        .fuzzing(LoginScenarios::fuzzing, LoginScenarios::limits)
         .validIf(PlanChecks.nodeCount(4, 4), PlanChecks.noCrashes(), PlanChecks.exactClocks())
         .presets(LoginPresets::all)
         .formatter(LoginGuardRole::formatter)

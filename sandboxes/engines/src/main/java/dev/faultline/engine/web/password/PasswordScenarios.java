@@ -10,12 +10,14 @@ import dev.faultline.sim.Operation;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
+import dev.faultline.sim.kit.NearMisses;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.ScenarioFamily;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.regex.Pattern;
 
 /// The scenario families, the fuzzing workload and the presets of the password store.
 final class PasswordScenarios {
@@ -37,9 +39,12 @@ final class PasswordScenarios {
   private static final String WEAK = PasswordDatabase.WEAK_PASSWORD;
   private static final List<String> SHORT = List.of(WEAK, "Tr0ub4dor&3", "open:sesame now");
 
-  /// The second has fewer than 72 characters, but more than 72 bytes. The last is near the limit.
+  /// The second has fewer than 72 characters, but more than 72 bytes. The last is at the limit.
   private static final List<String> LONG =
-      List.of(PasswordDatabase.PASSPHRASE, "芝麻开门".repeat(7), "x".repeat(72), "ab".repeat(99));
+      List.of(PasswordDatabase.PASSPHRASE, "芝麻开门".repeat(7), "x".repeat(72), "ab".repeat(100));
+
+  private static final Pattern PASSWORD = Pattern.compile(".{1,200}");
+  private static final Pattern USER = Pattern.compile("[a-z]{1,20}");
 
   private static final List<String> LEGACY =
       List.of("alice " + WEAK, "bob " + WEAK, "carol " + PasswordDatabase.PASSPHRASE);
@@ -47,70 +52,89 @@ final class PasswordScenarios {
   private PasswordScenarios() {}
 
   private static void register(WebScenarioScript script) {
-    String password = script.random().pick(SHORT);
+    SeededRandom random = script.random();
+    String base = random.pick(SHORT);
+    String password = random.oneIn(2) ? base : mistyped(base, random);
     script.then(CUSTOMER, "register dave " + password);
     script.restart(SHOP);
     script.then(CUSTOMER, "register erin " + password);
-    script.then(CUSTOMER, "login dave " + mistyped(password, script.random()));
-    script.then(CUSTOMER, "login dave " + password);
-    script.then(CUSTOMER, "login nobody " + password);
+    script.then(CUSTOMER, "login dave " + (password.equals(base) ? mistyped(base, random) : base));
+    script.then(CUSTOMER, "login dave " + password, "login dave " + mistyped(password, random));
+    script.then(CUSTOMER, "login " + script.nearMiss("dave", USER) + " " + password);
   }
 
+  /// The wrong passwords include the hash of the right one, which a store may compute as a first
+  /// step.
   private static void longPasswords(WebScenarioScript script) {
-    String password = script.random().pick(LONG);
+    SeededRandom random = script.random();
+    String password = random.pick(LONG);
+    int last = password.length() - 1;
     script.then(CUSTOMER, "register dave " + password);
-    script.then(CUSTOMER, "login dave " + password + "!");
-    script.then(CUSTOMER, "login dave " + changeLast(password));
+    script.then(CUSTOMER, "login dave " + mistyped(password, random));
+    script.then(CUSTOMER, "login dave " + changeAt(password, last));
+    script.then(CUSTOMER, "login dave " + changeAt(password, random.index(last)));
+    script.then(CUSTOMER, "login dave " + JdkCrypto.HASHING.sha256Hex(password));
     script.then(CUSTOMER, "login dave " + password);
   }
 
   private static void legacy(WebScenarioScript script) {
-    String account = script.random().pick(LEGACY);
+    SeededRandom random = script.random();
+    String[] account = random.pick(LEGACY).split(" ", 2);
+    String login = "login " + account[0] + " ";
+    if (random.oneIn(2)) {
+      script.then(CUSTOMER, "raise-cost");
+    }
     script.then(CUSTOMER, "login alice " + JdkCrypto.HASHING.sha256Hex(WEAK));
-    script.then(CUSTOMER, "login " + account + "!");
-    script.then(CUSTOMER, "login " + account);
-    script.then(CUSTOMER, "login " + script.random().pick(LEGACY));
-    script.then(CUSTOMER, "login " + account + "!");
-    script.then(CUSTOMER, "login " + account);
+    script.then(CUSTOMER, login + mistyped(account[1], random), login + account[1]);
+    script.then(CUSTOMER, "login " + random.pick(LEGACY));
+    script.then(CUSTOMER, login + account[1] + "!", login + account[1]);
   }
 
   private static void cost(WebScenarioScript script) {
-    String password = script.random().pick(SHORT);
+    SeededRandom random = script.random();
+    String password = random.pick(random.oneIn(2) ? SHORT : LONG);
     script.then(CUSTOMER, "register dave " + password);
-    script.then(CUSTOMER, "raise-cost");
-    script.then(CUSTOMER, "login dave " + mistyped(password, script.random()));
-    script.then(CUSTOMER, "login dave " + password);
-    script.then(CUSTOMER, "login dave " + password);
+    for (int round = 0; round < 2; round++) {
+      raiseCost(script, 1 + random.index(3));
+      script.then(CUSTOMER, "login dave " + mistyped(password, random));
+      script.then(CUSTOMER, "login dave " + password, "login dave " + password);
+    }
     script.then(CUSTOMER, "register erin " + password);
   }
 
+  /// A store may keep a dummy row, whose cost must rise too, and whose password must not work.
   private static void probing(WebScenarioScript script) {
-    script.then(CUSTOMER, "register dave " + script.random().pick(SHORT));
-    for (int raises = script.random().index(3); raises > 0; raises--) {
-      script.then(CUSTOMER, "raise-cost");
-    }
+    SeededRandom random = script.random();
+    script.then(CUSTOMER, "register dave " + random.pick(SHORT));
+    script.then(MALLORY, "login nobody " + script.nearMiss("dummy", PASSWORD));
+    raiseCost(script, random.index(3));
     for (String user : List.of("nobody", "alice", "dave")) {
+      String guess = script.nearMiss(random.pick(LONG), PASSWORD);
       script.then(
-          MALLORY,
-          "login " + user + " " + script.random().pick(List.of("123456", "dummy", "password")));
+          MALLORY, "login " + user + " " + random.pick(List.of(guess, guess, "dummy", "password")));
+    }
+  }
+
+  private static void raiseCost(WebScenarioScript script, int steps) {
+    for (int i = 0; i < steps; i++) {
+      script.then(CUSTOMER, "raise-cost");
     }
   }
 
   private static String mistyped(String password, SeededRandom random) {
-    return random.pick(
-        List.of(
-            password + "1",
-            password + " ",
-            password.substring(1),
-            password.substring(0, password.length() - 1),
-            password.toUpperCase(Locale.ROOT),
-            changeLast(password)));
+    return NearMisses.pick(random, password, PASSWORD.asMatchPredicate());
   }
 
-  /// Replaces the last character with the next one, so a non-ASCII character stays non-ASCII.
-  private static String changeLast(String password) {
-    int last = password.length() - 1;
-    return password.substring(0, last) + (char) (password.charAt(last) + 1);
+  /// Replaces one character with the next one, so a non-ASCII character stays non-ASCII.
+  private static String changeAt(String password, int index) {
+    return password.substring(0, index)
+        + (char) (password.charAt(index) + 1)
+        + password.substring(index + 1);
+  }
+
+  static LimitScenarios limits() {
+    var scripts = new WebScenarioScript.ScriptFactory<>(SIZES, script -> script);
+    return LimitScenarios.NONE.withValues(scripts.withValues(PasswordScenarios::probing));
   }
 
   static FuzzSpec fuzzing(SeededRandom random) {

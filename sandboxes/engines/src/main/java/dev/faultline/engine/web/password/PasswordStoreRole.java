@@ -28,7 +28,7 @@ final class PasswordStoreRole implements RoleProvider {
         .scenarios(PasswordScenarios.FAMILIES)
         .cluster(PasswordStoreRole::cluster)
         .reference(() -> PlainPasswordStore::new)
-        .fuzzing(PasswordScenarios::fuzzing)
+        .fuzzing(PasswordScenarios::fuzzing, PasswordScenarios::limits)
         .validIf(
             PlanChecks.nodeCount(3, 3),
             PlanChecks.crashesOnly(

@@ -30,7 +30,7 @@ final class OrderResourceRole implements RoleProvider {
         .scenarios(RestScenarios.FAMILIES)
         .cluster(OrderResourceRole::cluster)
         .reference(() -> PlainOrderResource::new)
-        .fuzzing(RestScenarios::fuzzing)
+        .fuzzing(RestScenarios::fuzzing, RestScenarios::limits)
         .validIf(PlanChecks.nodeCount(4, 5), PlanChecks.exactClocks())
         .presets(RestScenarios::presets)
         .formatter(_ -> new WebTraceFormatter(OrderResourceRole::label))

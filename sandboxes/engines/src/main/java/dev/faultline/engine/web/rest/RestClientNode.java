@@ -4,6 +4,8 @@ import dev.faultline.engine.web.api.HttpRequest;
 import dev.faultline.engine.web.world.BrowserNode;
 import dev.faultline.engine.web.world.WebCluster;
 import dev.faultline.sim.Check;
+import dev.faultline.sim.kit.NearMisses;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -12,8 +14,9 @@ import java.util.TreeMap;
 ///
 /// - `add URL ITEM` saves it with one more item, and `replace URL ITEM` with only that item.
 /// - `delete URL` deletes the order.
-/// - `weak-get URL` and `weak-put URL ITEM` send its ETag with the prefix `W/`.
-/// - `altered-get URL` and `altered-put URL ITEM` send its ETag with one more character.
+/// - `weak-get URL`, `weak-put URL ITEM` and `weak-delete URL` send its ETag with the prefix `W/`.
+/// - `altered-get URL N`, `altered-put URL N` and `altered-delete URL N` send near miss number N of
+///   its ETag.
 ///
 /// `merge URL ITEM` reads the order and then adds the item. `order KEY ITEM` places a new order,
 /// without an idempotency key if `KEY` is `-`. `cancel LEVEL` calls the [MaturityLevelsServer].
@@ -67,7 +70,6 @@ final class RestClientNode extends BrowserNode {
       return;
     }
     HttpRequest put = conditional("PUT", url, "If-Match", copy.etag());
-    String altered = copy.etag().replaceFirst("\"$", "0\"");
     HttpRequest request =
         switch (command) {
           case "add" -> put.withBody(copy.items() + ", " + item);
@@ -75,11 +77,21 @@ final class RestClientNode extends BrowserNode {
           case "delete" -> conditional("DELETE", url, "If-Match", copy.etag());
           case "weak-get" -> conditional("GET", url, "If-None-Match", "W/" + copy.etag());
           case "weak-put" -> conditional("PUT", url, "If-Match", "W/" + copy.etag()).withBody(item);
-          case "altered-get" -> conditional("GET", url, "If-None-Match", altered);
-          case "altered-put" -> conditional("PUT", url, "If-Match", altered).withBody(item);
+          case "weak-delete" -> conditional("DELETE", url, "If-Match", "W/" + copy.etag());
+          case "altered-get" -> conditional("GET", url, "If-None-Match", altered(copy, item));
+          case "altered-put" ->
+              conditional("PUT", url, "If-Match", altered(copy, item)).withBody("jam");
+          case "altered-delete" -> conditional("DELETE", url, "If-Match", altered(copy, item));
           default -> throw Check.failed("there is no command '" + command + "'");
         };
     sendRaw(request, _ -> {});
+  }
+
+  private static String altered(Copy copy, String number) {
+    String tag = copy.etag().replace("\"", "");
+    List<String> all =
+        NearMisses.of(tag, it -> it.length() > 1 && !it.equals("null") && !it.strip().equals(tag));
+    return "\"" + all.get(Math.floorMod(number.hashCode(), all.size())) + "\"";
   }
 
   private static HttpRequest conditional(String method, String url, String header, String etag) {

@@ -1,18 +1,22 @@
 package dev.faultline.engine.web.rest;
 
-import static dev.faultline.sim.kit.PlanBuilder.MILLI;
 import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 
 import dev.faultline.engine.web.world.WebCluster;
+import dev.faultline.engine.web.world.WebScenarioScript;
+import dev.faultline.engine.web.world.WebScenarioScript.ScriptFactory;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.ScenarioFamily;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /// The scenario families, the fuzzing workload and the presets of the order resource.
 final class RestScenarios {
@@ -43,57 +47,53 @@ final class RestScenarios {
   private static final List<String> ODD_COMMANDS =
       List.of("delete ", "weak-get ", "weak-put ", "altered-get ", "altered-put ");
 
-  /// Ten days. The simulator's clock ends after 25.
-  private static final long MAX_RETRY_SECONDS = 10 * 86_400;
+  private static final List<Integer> SIZES = List.of(BROWSERS, 2);
+  private static final int MAX_ORDERS = 300;
+  private static final String BODY = "jam, ham";
+  private static final String KEY = "b7e5c1d2-8f3a-4e6b-9c0d-5a4f2e7b1c9e-order";
+  private static final Pattern KEY_TEXT = Pattern.compile("\\S{2,}");
+  private static final Pattern BODY_TEXT = Pattern.compile(".*\\S.*");
 
-  /// Pairs of bodies that a weak fingerprint confuses. They have the same length, and the later
-  /// pairs also have the same lower-case form, characters or `String.hashCode`.
-  private static final List<List<String>> SIMILAR_BODIES =
-      List.of(
-          List.of("jam", "ham"),
-          List.of("jam", "Jam"),
-          List.of("jam, ham", "ham, jam"),
-          List.of("mug-1a", "mug-2B"));
-
+  private final WebScenarioScript script;
   private final SeededRandom random;
-  private final PlanBuilder plan;
-  private long atMicros;
 
-  private RestScenarios(SeededRandom random, int servers) {
-    this.random = random;
-    plan = plan(servers);
+  private RestScenarios(WebScenarioScript script) {
+    this.script = script;
+    random = script.random();
   }
 
-  private static ScenarioFamily family(String id, int servers, Consumer<RestScenarios> script) {
-    return ScenarioFamily.of(
-        id,
-        random -> {
-          RestScenarios scenario = new RestScenarios(random, servers);
-          script.accept(scenario);
-          return scenario.plan.build(scenario.atMicros, SECOND);
-        });
+  private static ScenarioFamily family(String id, int servers, Consumer<RestScenarios> steps) {
+    return new ScriptFactory<>(List.of(BROWSERS, servers), RestScenarios::new).family(id, steps);
   }
 
   private void revalidation() {
     then(ALICE, "GET " + FIRST);
     then(ALICE, "GET " + FIRST);
     then(BOB, "GET " + FIRST);
-    then(BOB, edit(FIRST));
+    then(BOB, edit(FIRST, random));
     then(ALICE, "GET " + FIRST);
     then(ALICE, "weak-get " + FIRST);
-    then(ALICE, "altered-get " + FIRST);
+    then(ALICE, "altered-get " + FIRST + " " + random.index(100));
     then(BOB, "GET " + SECOND_ORDER);
-    for (String body : random.pick(SIMILAR_BODIES)) {
+    for (String body : List.of(similarBody(), BODY, similarBody())) {
       then(ALICE, "replace " + FIRST + " " + body);
       then(ALICE, "GET " + FIRST);
     }
   }
 
+  /// A body that a weak fingerprint confuses with [#BODY]. One has the same characters, and one the
+  /// same `String.hashCode`.
+  private String similarBody() {
+    return random.oneIn(4)
+        ? random.pick(List.of("ham, jam", "jam, hbN"))
+        : script.nearMiss(BODY, BODY_TEXT);
+  }
+
   private void twoEditors() {
     then(ALICE, "GET " + FIRST);
     then(BOB, "GET " + FIRST);
-    then(ALICE, edit(FIRST));
-    then(BOB, edit(FIRST));
+    then(ALICE, edit(FIRST, random));
+    then(BOB, edit(FIRST, random));
     then(BOB, "merge " + FIRST + " bread");
     then(ALICE, "GET " + FIRST);
   }
@@ -101,19 +101,22 @@ final class RestScenarios {
   private void preconditions() {
     then(ALICE, "GET " + FIRST);
     then(YOU, random.pick(List.of("raw PUT " + FIRST + "\\n\\njam", "raw DELETE " + FIRST)));
-    then(ALICE, "weak-put " + FIRST + " jam");
-    then(ALICE, "altered-put " + FIRST + " jam");
+    then(ALICE, random.pick(List.of("weak-put ", "weak-delete ")) + FIRST + " jam");
+    then(
+        ALICE,
+        random.pick(List.of("altered-put ", "altered-delete ")) + FIRST + " " + random.index(100));
     then(BOB, "merge " + FIRST + " " + random.pick(ITEMS));
     then(ALICE, "delete " + FIRST);
     then(ALICE, "GET " + FIRST);
     then(ALICE, "delete " + FIRST);
     then(ALICE, "delete " + FIRST);
-    then(BOB, edit(FIRST));
+    then(BOB, edit(FIRST, random));
+    then(YOU, "raw " + random.pick(List.of("GET ", "PUT ", "DELETE ")) + FIRST);
   }
 
   private void retriedPost() {
     String item = random.pick(ITEMS);
-    plan.lose("ResponseMessage", SHOP, ALICE, 0);
+    script.plan().lose("ResponseMessage", SHOP, ALICE, 0);
     then(ALICE, "order a1 " + item);
     for (long i = random.between(0, 4); i > 0; i--) {
       then(BOB, "order " + (random.oneIn(2) ? "-" : "b" + i) + " " + item);
@@ -122,50 +125,69 @@ final class RestScenarios {
   }
 
   private void reusedKey() {
-    List<String> bodies = random.pick(SIMILAR_BODIES);
-    then(ALICE, "order a1 " + bodies.getFirst());
-    then(ALICE, "order a1 " + bodies.getLast());
+    then(ALICE, "order " + KEY + " " + BODY);
+    for (int i = 0; i < 2; i++) {
+      then(ALICE, "order " + KEY + " " + similarBody());
+      String other =
+          "order " + script.nearMiss(KEY, KEY_TEXT) + " " + (i == 0 ? BODY : similarBody());
+      then(BOB, other);
+      then(BOB, other);
+    }
     then(BOB, "GET " + SECOND_ORDER);
-    then(BOB, random.oneIn(2) ? "delete " + SECOND_ORDER : edit(SECOND_ORDER));
-    atMicros += random.scaled(1, MAX_RETRY_SECONDS) * SECOND;
-    then(ALICE, "order a1 " + bodies.getFirst());
+    then(BOB, random.oneIn(2) ? "delete " + SECOND_ORDER : edit(SECOND_ORDER, random));
+    script.pauseLong();
+    then(BOB, "order b1 jam"); // A strategy may purge old keys when it stores a new one.
+    then(ALICE, "order " + KEY + " " + BODY);
   }
 
   private void twoServers() {
     then(ALICE, "order a1 jam");
     then(BOB, "GET " + FIRST);
     then(BOB, "GET " + FIRST);
-    plan.crash(SHOP + random.index(2), atMicros, 20 * MILLI);
-    atMicros += 50 * MILLI;
+    script.restart(SHOP + random.index(2));
     then(ALICE, "order a1 jam");
     twoEditors();
   }
 
-  /// Several requests fall within one second, so a timestamp in seconds is not a valid ETag.
-  private void then(int node, String command) {
-    plan.request(atMicros, node, command);
-    atMicros += random.between(60, 400) * MILLI;
+  /// The first and the last of many keys are retried.
+  private void manyOrders(int count) {
+    for (int i = 0; i <= count; i++) {
+      then(BOB, "order k" + i + " jam");
+    }
+    then(BOB, "order k0 jam");
+    then(BOB, "order k" + count + " jam");
   }
 
-  private String edit(String url) {
+  /// Several requests fall within one second, so a timestamp in seconds is not a valid ETag.
+  private void then(int node, String command) {
+    script.thenWait(node, command, random.between(60, 400));
+  }
+
+  private static String edit(String url, SeededRandom random) {
     return random.pick(List.of("add ", "replace ")) + url + " " + random.pick(ITEMS);
   }
 
-  private String anyCommand() {
+  private static String anyCommand(SeededRandom random) {
     String url = random.oneIn(4) ? SECOND_ORDER : FIRST;
     return switch (random.index(10)) {
       case 0, 1, 2 -> "GET " + url;
-      case 3, 4 -> edit(url);
+      case 3, 4 -> edit(url, random);
       case 5 -> "merge " + url + " " + random.pick(ITEMS);
       case 6 -> random.pick(ODD_COMMANDS) + url;
       default -> "order " + random.pick(List.of("k1 jam", "k1 jam", "k1 ham", "K1 jam", "- jam"));
     };
   }
 
+  static LimitScenarios limits() {
+    var scripts = new ScriptFactory<>(SIZES, RestScenarios::new);
+    return LimitScenarios.NONE
+        .sized(Unit.KEYS, MAX_ORDERS, scripts.sized(RestScenarios::manyOrders))
+        .withValues(scripts.withValues(RestScenarios::reusedKey));
+  }
+
   static FuzzSpec fuzzing(SeededRandom random) {
-    RestScenarios scenario = new RestScenarios(random, 2);
-    return new FuzzSpecBuilder(List.of(BROWSERS, 2))
-        .requests(24, at -> new Operation(at, ALICE + random.index(2), scenario.anyCommand()))
+    return new FuzzSpecBuilder(SIZES)
+        .requests(24, at -> new Operation(at, ALICE + random.index(2), anyCommand(random)))
         .typicalRequests(12)
         .mayCrash(List.of(SHOP, SHOP + 1))
         .build(SECOND);

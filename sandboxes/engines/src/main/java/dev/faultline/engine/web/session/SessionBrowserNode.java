@@ -7,24 +7,33 @@ import dev.faultline.engine.web.api.HttpUrl;
 import dev.faultline.engine.web.api.SessionHandler;
 import dev.faultline.engine.web.world.BrowserNode;
 import dev.faultline.engine.web.world.WebCluster;
+import dev.faultline.sim.kit.NearMisses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /// A user's or the attacker's browser. Besides the user's own actions, it has these commands:
 ///
 /// - `sign-in-as NAME` signs in to another account of the same person.
+/// - `sign-in-elsewhere` signs in without cookies, as on a new device.
 /// - `sign-in-planted` signs in on a shared computer that still has Mallory's cookie.
 /// - `forged-form HOST` lets a page of that host submit an order.
+/// - `forged-post PATH ORIGIN` lets a page of the blog post with that `Origin`. A sandboxed frame,
+///   for example, sends `null`.
 /// - `injected-script` lets a script in the shop's page send `document.cookie` to Mallory.
 /// - `copy-cookie 0` uses a stolen copy of Alice's latest cookie, and `copy-cookie 1` the one
 ///   before it.
-/// - `invent-cookie VALUE` sends Mallory's cookie with another value.
+/// - `invent-cookie VALUE` sends Mallory's cookie with another value, and `alter-cookie N` with
+///   small change number N.
 final class SessionBrowserNode extends BrowserNode {
 
   static final HttpRequest ACCOUNT = HttpRequest.of("GET", SessionHandler.ORIGIN + "/account");
+  private static final HttpRequest BLOG = HttpRequest.of("GET", "https://blog.shop.example/");
+
+  private static final Pattern COOKIE_TEXT = Pattern.compile("[\\w-]*");
 
   private final String user;
   private final IssuedCookies issued;
@@ -56,6 +65,7 @@ final class SessionBrowserNode extends BrowserNode {
     switch (words[0]) {
       case "sign-in" -> fetch(loginForm(user), this::remember);
       case "sign-in-as" -> fetch(loginForm(words[1]), this::remember);
+      case "sign-in-elsewhere" -> sendRaw(loginForm(user), this::remember);
       case "sign-in-planted" ->
           issued
               .get("mallory", 0)
@@ -65,12 +75,17 @@ final class SessionBrowserNode extends BrowserNode {
       case "place-order" -> open(post("/orders"));
       case "sign-out" -> open(post(SessionShopHandler.LOGOUT));
       case "sign-out-everywhere" -> open(post(SessionShopHandler.LOGOUT_EVERYWHERE));
-      case "view-blog" -> open(HttpRequest.of("GET", "https://blog.shop.example/"));
+      case "view-blog" -> open(BLOG);
       case "view-over-http" -> open(HttpRequest.of("GET", "http://shop.example/account"));
       case "forged-form" -> {
         HttpUrl page = new HttpUrl("https", words[1], "/", "");
         note("session.form", words[1]);
         fetchFrom(page, /* isNavigation= */ true, post("/orders"), _ -> {});
+      }
+      case "forged-post" -> {
+        HttpRequest form = post(words[1]).withHeader("Origin", words[2]);
+        String cookies = jar().header(form, BLOG.url(), /* isNavigation= */ true, nowSeconds());
+        sendRaw(withHeaderIfRoom(form, "Cookie", cookies), _ -> {});
       }
       case "injected-script" -> {
         String cookies = jar().visibleToScript(ACCOUNT.url(), nowSeconds());
@@ -82,8 +97,21 @@ final class SessionBrowserNode extends BrowserNode {
           issued.get("alice", Integer.parseInt(words[1])).ifPresent(this::useStolenCookie);
       case "invent-cookie" ->
           issued.get(user, 0).ifPresent(pair -> useCookie(pair.split("=", 2)[0] + "=" + words[1]));
+      case "alter-cookie" ->
+          issued
+              .get(user, 0)
+              .ifPresent(pair -> useCookie(altered(pair, Integer.parseInt(words[1]))));
       default -> super.onCommand(command);
     }
+  }
+
+  /// The cookie with another name or value, or unchanged next to an unrelated one.
+  private static String altered(String pair, int change) {
+    int value = pair.indexOf('=') + 1;
+    List<String> all = new ArrayList<>(List.of("x" + pair, "a=b; " + pair, pair + "; a=b"));
+    NearMisses.of(pair.substring(value), COOKIE_TEXT.asMatchPredicate())
+        .forEach(it -> all.add(pair.substring(0, value) + it));
+    return all.get(change % all.size());
   }
 
   private void useStolenCookie(String pair) {

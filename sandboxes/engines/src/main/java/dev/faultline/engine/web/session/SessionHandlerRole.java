@@ -38,7 +38,7 @@ final class SessionHandlerRole implements RoleProvider {
         .scenarios(SessionScenarios.FAMILIES)
         .cluster(SessionHandlerRole::cluster)
         .reference(() -> PlainSessionHandler::new)
-        .fuzzing(SessionScenarios::fuzzing)
+        .fuzzing(SessionScenarios::fuzzing, SessionScenarios::limits)
         .validIf(
             PlanChecks.nodeCount(7, 7),
             PlanChecks.crashesOnly(

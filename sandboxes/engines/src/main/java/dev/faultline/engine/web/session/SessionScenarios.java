@@ -3,16 +3,25 @@ package dev.faultline.engine.web.session;
 import static dev.faultline.sim.kit.PlanBuilder.MILLI;
 import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 
+import dev.faultline.engine.web.api.SessionHandler;
 import dev.faultline.engine.web.world.WebCluster;
+import dev.faultline.engine.web.world.WebScenarioScript;
+import dev.faultline.engine.web.world.WebScenarioScript.ScriptFactory;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
+import dev.faultline.sim.kit.Lifecycle;
+import dev.faultline.sim.kit.NearMisses;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.ScenarioFamily;
+import dev.faultline.sim.kit.TimeLimit;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// The scenario families, the fuzzing workload and the presets of the session handler.
 final class SessionScenarios {
@@ -22,135 +31,182 @@ final class SessionScenarios {
   static final int PHONE = 2;
   static final List<Integer> SHOPS = List.of(3, 4);
 
+  private static final List<Integer> SIZES = List.of(3, 4);
+  private static final ScriptFactory<SessionScenarios> SCRIPTS =
+      new ScriptFactory<>(SIZES, SessionScenarios::new);
+
   static final List<ScenarioFamily> FAMILIES =
       List.of(
-          family("session-two-servers", SessionScenarios::twoServers),
-          family("session-fixation", SessionScenarios::fixation),
-          family("session-sign-out", SessionScenarios::signOut),
-          family("session-sign-out-everywhere", SessionScenarios::signOutEverywhere),
-          family("session-idle", SessionScenarios::idle),
-          family("session-long", SessionScenarios::longSession),
-          family("session-cookie-attacks", SessionScenarios::cookieAttacks),
-          family("session-forged-form", SessionScenarios::forgedForm));
+          SCRIPTS.family("session-two-servers", SessionScenarios::twoServers),
+          SCRIPTS.family("session-fixation", SessionScenarios::fixation),
+          SCRIPTS.family("session-sign-out", SessionScenarios::signOut),
+          SCRIPTS.family("session-sign-out-everywhere", SessionScenarios::signOutEverywhere),
+          SCRIPTS.family("session-idle", SessionScenarios::idle),
+          SCRIPTS.family("session-long", SessionScenarios::longSession),
+          SCRIPTS.family("session-cookie-attacks", SessionScenarios::cookieAttacks),
+          SCRIPTS.family("session-forged-form", SessionScenarios::forgedForm));
 
-  private static final List<Integer> SIZES = List.of(3, 4);
   private static final List<String> USES = List.of("view-account", "place-order");
   private static final List<String> ALICE_COMMANDS =
       List.of("sign-in", "view-account", "place-order", "sign-out", "sign-out-everywhere");
-  private static final String SIGN_IN_SIMILAR = "sign-in-as " + SessionShopHandler.SIMILAR_USER;
   private static final List<String> MALLORY_COMMANDS =
-      List.of("sign-in", SIGN_IN_SIMILAR, "view-account", "copy-cookie 0", "copy-cookie 1");
+      List.of("sign-in", "sign-in-as alice2", "view-account", "copy-cookie 0", "copy-cookie 1");
 
-  /// Mallory's hosts. Their names start or end with the shop's, on another site or on its own.
-  private static final List<String> HOSTILE_HOSTS =
-      List.of(
-          "evil.example",
-          "shop.example.evil.example",
-          "blog.shop.example",
-          "shop.example.blog.shop.example");
+  private static final List<String> POSTS =
+      List.of("/orders", SessionShopHandler.LOGOUT, SessionShopHandler.LOGOUT_EVERYWHERE);
 
+  private static final Pattern BROWSER_ORIGIN = Pattern.compile("null|https?://[a-z0-9.-]+");
+  private static final Pattern COOKIE_VALUE = Pattern.compile("[^ ,;]*");
+  private static final TimeLimit IDLE = new TimeLimit(900, 4);
+  private static final TimeLimit ABSOLUTE = new TimeLimit(3_600, 4);
+  private static final int MAX_SESSIONS = 150;
+
+  private final WebScenarioScript script;
   private final SeededRandom random;
-  private final PlanBuilder plan = new PlanBuilder(SIZES, WebCluster.NETWORK);
-  private long atMicros;
 
-  private SessionScenarios(SeededRandom random) {
-    this.random = random;
-  }
-
-  private static ScenarioFamily family(String id, Consumer<SessionScenarios> script) {
-    return ScenarioFamily.of(
-        id,
-        random -> {
-          SessionScenarios scenario = new SessionScenarios(random);
-          script.accept(scenario);
-          return scenario.plan.build(scenario.atMicros, SECOND);
-        });
+  private SessionScenarios(WebScenarioScript script) {
+    this.script = script;
+    random = script.random();
   }
 
   private void twoServers() {
-    then(MALLORY, "sign-in", "invent-cookie alice");
-    then(ALICE, "sign-in");
+    script.then(MALLORY, "sign-in", "invent-cookie alice");
+    script.then(ALICE, "sign-in");
     use(ALICE);
-    then(PHONE, "view-account", "sign-in");
-    plan.crash(random.pick(SHOPS), atMicros, random.between(1, 20) * 100 * MILLI);
-    atMicros += 50 * MILLI;
+    script.then(PHONE, "view-account", "sign-in");
+    script.plan().crash(random.pick(SHOPS), script.atMicros(), random.between(1, 20) * 100 * MILLI);
     use(ALICE);
     use(PHONE);
-    then(MALLORY, "view-account", "invent-cookie " + random.pick(List.of("", "1", "null")));
+    inventCookies();
+  }
+
+  private void inventCookies() {
+    script.then(MALLORY, "invent-cookie " + script.nearMiss("alice", COOKIE_VALUE));
+    script.then(MALLORY, "alter-cookie " + random.index(100), "view-account");
   }
 
   private void fixation() {
-    then(MALLORY, "sign-in");
-    then(ALICE, "sign-in-planted");
-    then(MALLORY, "view-account");
-    then(ALICE, "view-account", "sign-in", "view-account");
+    script.then(MALLORY, "sign-in");
+    script.then(ALICE, "sign-in-planted");
+    script.then(MALLORY, "view-account");
+    script.then(ALICE, "view-account", "sign-in", "view-account");
   }
 
   /// The stolen cookie is used twice, so that it reaches both servers.
   private void signOut() {
-    then(PHONE, "sign-in");
-    then(ALICE, "sign-in");
+    script.then(PHONE, "sign-in");
+    script.then(ALICE, "sign-in");
     use(ALICE);
-    then(ALICE, "sign-out");
-    then(MALLORY, "copy-cookie 0", "copy-cookie 0");
+    script.then(ALICE, "sign-out");
+    script.then(MALLORY, "copy-cookie 0", "copy-cookie 0");
     use(PHONE);
-    then(ALICE, "sign-in", "view-account");
-    then(MALLORY, "copy-cookie 1");
+    script.then(ALICE, "sign-in", "view-account");
+    script.then(MALLORY, "copy-cookie 1");
   }
 
   private void signOutEverywhere() {
-    then(MALLORY, random.oneIn(2) ? "sign-in" : SIGN_IN_SIMILAR);
-    long logins = random.between(1, 6);
-    for (int i = 0; i < logins; i++) {
-      then(ALICE, "sign-in");
+    script.then(MALLORY, "sign-in-as " + random.pick(SessionShopHandler.SIMILAR_USERS));
+    if (random.oneIn(2)) {
+      manySessions((int) random.scaled(1, 24));
+    } else {
+      new Lifecycle<Integer>(
+              node -> script.then(node, "sign-in"),
+              node -> script.then(node, "view-account"),
+              node -> script.thenOneOf(node, List.of("sign-out", "sign-out-everywhere")))
+          .run(random, List.of(ALICE, PHONE));
+      script.then(MALLORY, "copy-cookie 1", "copy-cookie 2");
+      script.then(random.pick(List.of(ALICE, PHONE, MALLORY)), "sign-out-everywhere");
+      script.then(MALLORY, "copy-cookie 0");
     }
-    use(ALICE);
-    then(PHONE, "sign-in", "sign-out-everywhere", "view-account", "sign-in", "view-account");
-    use(ALICE);
-    then(MALLORY, "view-account", "copy-cookie " + (logins + 1));
+    script.then(MALLORY, "view-account");
   }
 
+  /// The oldest of many sessions must stay valid, and then end with all the others.
+  private void manySessions(int count) {
+    script.then(PHONE, "sign-in");
+    for (int i = 0; i < count; i++) {
+      script.then(ALICE, "sign-in-elsewhere");
+    }
+    use(ALICE);
+    script.then(PHONE, "view-account", "sign-out-everywhere", "sign-in", "view-account");
+    use(ALICE);
+    script.then(MALLORY, "copy-cookie " + (count + 1), "copy-cookie " + (1 + random.index(count)));
+  }
+
+  /// Each request renews its own session, however soon it comes, and no other session.
   private void idle() {
-    then(ALICE, "sign-in");
-    atMicros += random.between(600, 895) * SECOND;
+    script.then(ALICE, "sign-in");
+    script.pause(random.scaled(1, 600));
+    script.then(ALICE, random.pick(USES));
+    script.pause(IDLE.before(random) - 1);
+    script.then(PHONE, "sign-in");
     use(ALICE);
-    atMicros += (903 + random.scaled(1, 900)) * SECOND;
-    then(MALLORY, "copy-cookie 0", "copy-cookie 0");
-    then(ALICE, "view-account", "sign-in", "view-account");
+    long lastUse = script.atMicros();
+    script.pause(IDLE.length() / 2);
+    script.then(PHONE, "view-account");
+    script.waitUntil(lastUse, IDLE.after(random));
+    script.then(MALLORY, "copy-cookie 1", "copy-cookie 1");
+    script.then(ALICE, "view-account", "sign-in", "view-account");
   }
 
+  /// A session in constant use meets the absolute limit, which a later login must not move.
   private void longSession() {
-    then(ALICE, "sign-in");
-    while (atMicros < 3_610 * SECOND) {
-      atMicros += random.between(300, 890) * SECOND;
-      then(ALICE, random.pick(USES));
-    }
+    script.pause(random.index(3) * 500L);
+    long login = script.atMicros();
+    script.then(ALICE, "sign-in");
+    long before = ABSOLUTE.before(random);
+    long after = ABSOLUTE.after(random);
+    Stream.concat(IDLE.repeats(random, 16).stream(), Stream.of(before, after))
+        .filter(second -> second <= after)
+        .sorted()
+        .forEach(second -> {
+          script.waitUntil(login, second);
+          script.then(ALICE, random.pick(USES));
+          if (second == before) {
+            script.then(PHONE, "sign-in");
+          }
+        });
+    script.then(PHONE, "view-account");
   }
 
   private void cookieAttacks() {
-    then(MALLORY, "sign-in");
-    then(ALICE, "sign-in", "view-over-http", "injected-script", "view-blog", "view-account");
-    then(PHONE, "view-blog", "view-account");
+    script.then(MALLORY, "sign-in");
+    script.then(ALICE, "sign-in", "view-over-http", "injected-script", "view-blog", "view-account");
+    script.then(PHONE, "view-blog", "view-account");
   }
 
   private void forgedForm() {
-    then(ALICE, "sign-in");
-    HOSTILE_HOSTS.forEach(host -> then(ALICE, "forged-form " + host));
-    then(ALICE, "place-order");
+    script.then(ALICE, "sign-in", "forged-form evil.example", "forged-form blog.shop.example");
+    forgePost(SessionHandler.ORIGIN + ".blog.shop.example");
+    NearMisses.of(SessionHandler.ORIGIN, BROWSER_ORIGIN.asMatchPredicate())
+        .forEach(this::forgePost);
+    script.then(ALICE, "place-order");
     use(ALICE);
+  }
+
+  private void forgePost(String origin) {
+    script.then(ALICE, "forged-post " + random.pick(POSTS) + " " + origin);
+  }
+
+  private void unusualValues() {
+    script.then(MALLORY, "sign-in");
+    script.then(ALICE, "sign-in");
+    for (int i = 0; i < 4; i++) {
+      inventCookies();
+      forgePost(script.nearMiss(SessionHandler.ORIGIN, BROWSER_ORIGIN));
+    }
   }
 
   private void use(int node) {
     for (long left = random.between(2, 3); left > 0; left--) {
-      then(node, random.pick(USES));
+      script.thenOneOf(node, USES);
     }
   }
 
-  private void then(int node, String... commands) {
-    for (String command : commands) {
-      plan.request(atMicros, node, command);
-      atMicros += random.between(100, 900) * MILLI;
-    }
+  static LimitScenarios limits() {
+    return LimitScenarios.NONE
+        .sized(Unit.REQUESTS, MAX_SESSIONS, SCRIPTS.sized(SessionScenarios::manySessions))
+        .withValues(SCRIPTS.withValues(SessionScenarios::unusualValues));
   }
 
   static FuzzSpec fuzzing(SeededRandom random) {

@@ -7,6 +7,7 @@ import dev.faultline.engine.web.api.WebContext;
 import dev.faultline.engine.web.http.UrlEncodedForm;
 import dev.faultline.engine.web.world.WebHandler;
 import dev.faultline.sim.ApiMisuseException;
+import dev.faultline.sim.kit.NearMisses;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +21,8 @@ final class SessionShopHandler implements WebHandler {
   /// Precedes the user's name in the body of every response with status 200.
   static final String USER_PREFIX = "Account: ";
 
-  /// Mallory's second account. Its name starts with Alice's, as real user names can.
-  static final String SIMILAR_USER = "alice2";
+  /// Mallory's other accounts, whose names resemble Alice's, as real user names can.
+  static final List<String> SIMILAR_USERS = NearMisses.of("alice", it -> it.matches("[a-z0-9]+"));
 
   private static final int MAX_COOKIE_CHARACTERS = 500;
 
@@ -72,7 +73,7 @@ final class SessionShopHandler implements WebHandler {
 
   private HttpResponse login(HttpRequest request, WebContext context) {
     String user = UrlEncodedForm.field(request.body(), "user");
-    if (!List.of("alice", "mallory", SIMILAR_USER).contains(user)
+    if (!(List.of("alice", "mallory").contains(user) || SIMILAR_USERS.contains(user))
         || !UrlEncodedForm.field(request.body(), "password").equals(password(user))) {
       return HttpResponse.of(403).because("wrong-password");
     }

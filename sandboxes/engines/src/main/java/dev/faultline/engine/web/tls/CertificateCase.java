@@ -4,14 +4,17 @@ package dev.faultline.engine.web.tls;
 enum CertificateCase {
   HONEST,
   HONEST_WILDCARD,
-  /// A certificate is in the first or the last second of its validity.
+  /// A certificate is in the first or the last second of its validity, or has an extreme date.
   HONEST_BOUNDARY,
   OTHER_HOST,
+  /// The honest chain of the same seed, presented for a similar host.
+  REUSED_CHAIN,
   BAD_WILDCARD,
   FORGED_LINK,
-  /// The honest chain of the same seed, with another key in the leaf and the old signature.
+  /// The honest chain of the same seed, with another key and the old signature in one certificate.
   REPLACED_KEY,
   FAKE_ROOT,
+  SELF_SIGNED,
   NOT_A_CA,
   LONG_PATH,
   WRONG_DATES;

@@ -77,7 +77,7 @@ final class CertificateMonitor extends WebMonitor {
     return Optional.empty();
   }
 
-  private static boolean matches(String name, String host) {
+  static boolean matches(String name, String host) {
     String[] pattern = name.toLowerCase(Locale.ROOT).split("\\.", -1);
     String[] labels = host.split("\\.", -1);
     return pattern.length == labels.length

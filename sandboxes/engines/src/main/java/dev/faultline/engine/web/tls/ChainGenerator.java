@@ -3,9 +3,12 @@ package dev.faultline.engine.web.tls;
 import dev.faultline.engine.web.api.TlsCertificate;
 import dev.faultline.sim.RandomStreamName;
 import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.kit.EdgeNumbers;
+import dev.faultline.sim.kit.NearMisses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /// Generates a chain of a [CertificateCase]. Lengths, keys and roots vary in the same way for all
 /// cases, so that only the defect distinguishes an attack.
@@ -13,6 +16,12 @@ final class ChainGenerator {
 
   private static final List<String> HOSTS =
       List.of("shop.example", "www.shop.example", "api.eu.shop.example");
+
+  private static final Pattern HOST_NAME = Pattern.compile("\\w[\\w-]*(\\.[\\w-]+)+");
+  private static final Pattern WILDCARD = Pattern.compile("[\\w.*-]+");
+
+  /// The end of the year 9999, which stands for "no expiry" (RFC 5280, section 4.1.2.5).
+  private static final long MAX_SECONDS = 253_402_300_799L;
 
   private final SeededRandom random;
   private final long nowSeconds;
@@ -28,9 +37,10 @@ final class ChainGenerator {
     boolean isWildcard = kind == CertificateCase.HONEST_WILDCARD;
     String host = random.pick(isWildcard ? HOSTS.subList(1, HOSTS.size()) : HOSTS);
     // The position of the defect, where the leaf is 0.
-    int defect = random.index(2) + (kind == CertificateCase.LONG_PATH ? 2 : 0);
+    int defect =
+        random.index(random.oneIn(2) ? 2 : 4) + (kind == CertificateCase.LONG_PATH ? 2 : 0);
     defect += kind == CertificateCase.NOT_A_CA ? 1 : 0;
-    int top = Math.max(random.index(4), defect);
+    int top = Math.max(random.index(random.oneIn(8) ? 7 : 4), defect);
     TlsCertificate root = random.pick(SimulatedPki.ROOTS);
     if (kind == CertificateCase.FAKE_ROOT) {
       String name = random.oneIn(3) ? "Root C" : root.subject();
@@ -47,15 +57,26 @@ final class ChainGenerator {
         fields += defect(kind, position);
         signer = kind == CertificateCase.FORGED_LINK ? key() : signer;
       }
-      chain.addFirst(SimulatedPki.issue(fields, signer));
+      TlsCertificate issued = SimulatedPki.issue(fields, signer);
+      boolean isReplaced = position == defect && kind == CertificateCase.REPLACED_KEY;
+      chain.addFirst(
+          isReplaced
+              ? SimulatedPki.parse(
+                  SimulatedPki.format(issued) + "; key=" + issued.publicKey() + "0")
+              : issued);
     }
     if (random.oneIn(2)) {
       chain.removeLast();
     }
-    if (kind == CertificateCase.REPLACED_KEY) {
-      chain.set(0, SimulatedPki.parse(SimulatedPki.format(chain.getFirst()) + "; key=" + key()));
+    if (kind == CertificateCase.SELF_SIGNED) {
+      TlsCertificate leaf = chain.getFirst();
+      chain = List.of(SimulatedPki.issue(SimulatedPki.format(leaf), leaf));
     }
-    return new HostAndChain(host, List.copyOf(chain));
+    String target =
+        kind == CertificateCase.REUSED_CHAIN
+            ? nearMiss(host, host, HOST_NAME).toLowerCase(Locale.ROOT)
+            : host;
+    return new HostAndChain(target, List.copyOf(chain));
   }
 
   private String defect(CertificateCase kind, int position) {
@@ -67,13 +88,32 @@ final class ChainGenerator {
               List.of(
                   "; from=2026-10-01; until=2027-01-14",
                   "; from=2027-02-01; until=2027-04-30",
+                  "; from=1970-01-01; until=" + edgeTime(0, random.index(2) * (nowSeconds - 1)),
+                  "; from=" + edgeTime(nowSeconds + 1, MAX_SECONDS) + "; until=9999-12-31",
                   "; until=" + SimulatedPki.time(nowSeconds - 1),
                   "; from=" + SimulatedPki.time(nowSeconds + 1)));
       case HONEST_BOUNDARY ->
-          random.pick(List.of("; from=", "; until=")) + SimulatedPki.time(nowSeconds);
-      case HONEST, HONEST_WILDCARD, OTHER_HOST, BAD_WILDCARD -> "";
-      case FORGED_LINK, REPLACED_KEY, FAKE_ROOT -> ""; // These differ in their signatures.
+          random.pick(
+              List.of(
+                  "; from=" + SimulatedPki.time(nowSeconds),
+                  "; until=" + SimulatedPki.time(nowSeconds),
+                  "; from="
+                      + edgeTime(0, nowSeconds)
+                      + "; until="
+                      + edgeTime(nowSeconds, MAX_SECONDS)));
+      case HONEST, HONEST_WILDCARD, OTHER_HOST, REUSED_CHAIN, BAD_WILDCARD -> "";
+      case FORGED_LINK, REPLACED_KEY, FAKE_ROOT, SELF_SIGNED -> ""; // Their signatures differ.
     };
+  }
+
+  private String edgeTime(long minSeconds, long maxSeconds) {
+    return SimulatedPki.time(EdgeNumbers.pick(random, minSeconds, maxSeconds));
+  }
+
+  /// A near miss of `name` that has this `form` and does not match `host`.
+  private String nearMiss(String name, String host, Pattern form) {
+    return NearMisses.pick(
+        random, name, it -> form.matcher(it).matches() && !CertificateMonitor.matches(it, host));
   }
 
   /// A CA may also carry the host's name, which a validator must not match.
@@ -90,28 +130,22 @@ final class ChainGenerator {
         switch (kind) {
           case HONEST_WILDCARD -> "*." + parent;
           case OTHER_HOST ->
-              random.pick(
-                  List.of(
-                      "",
-                      "evil.example",
-                      host.replace("shop", "s.op"),
-                      host + ".evil.example",
-                      "evil" + host,
-                      "evil." + host,
-                      host.substring(1),
-                      parent,
-                      host.replaceFirst("\\.", "-")));
+              random.oneIn(2)
+                  ? nearMiss(host, host, HOST_NAME)
+                  : random.pick(List.of("", host.replace("shop", "s.op"), "evil." + host, parent));
           case BAD_WILDCARD ->
-              random.pick(
-                  List.of(
-                      "*." + host,
-                      "*." + grandparent + (parent.contains(".") ? "" : ".org"),
-                      "*.evil.example",
-                      "*",
-                      "*.*." + grandparent,
-                      host.charAt(0) + "*." + parent,
-                      host.substring(0, host.indexOf('.')) + ".*"));
-          case HONEST, HONEST_BOUNDARY -> host;
+              random.oneIn(3)
+                  ? nearMiss("*." + parent, host, WILDCARD)
+                  : random.pick(
+                      List.of(
+                          "*." + host,
+                          "*." + grandparent + (parent.contains(".") ? "" : ".org"),
+                          "*." + nearMiss(parent, parent, HOST_NAME),
+                          "*" + parent,
+                          "*.*." + grandparent,
+                          host.charAt(0) + "*." + parent,
+                          host.substring(0, host.indexOf('.')) + ".*"));
+          case HONEST, HONEST_BOUNDARY, REUSED_CHAIN, SELF_SIGNED -> host;
           case FORGED_LINK, REPLACED_KEY, FAKE_ROOT, NOT_A_CA, LONG_PATH, WRONG_DATES -> host;
         };
     if (name.isEmpty()) {
@@ -119,8 +153,10 @@ final class ChainGenerator {
     }
     List<String> names =
         new ArrayList<>(List.of(random.oneIn(4) ? name.toUpperCase(Locale.ROOT) : name));
-    if (random.oneIn(2)) {
-      names.add(random.index(2), "static.example");
+    boolean hasWildcards = kind == CertificateCase.HONEST_WILDCARD;
+    for (int i = random.index(3); i > 0; i--) {
+      names.add(
+          random.index(names.size() + 1), (hasWildcards ? "*." : "") + "static" + i + ".example");
     }
     String subject = random.oneIn(2) ? host : "Web server";
     return "subject=" + subject + "; names=" + String.join(",", names);

@@ -3,6 +3,8 @@ package dev.faultline.engine.web.tls;
 import static dev.faultline.engine.web.tls.CertificateCase.FORGED_LINK;
 import static dev.faultline.engine.web.tls.CertificateCase.HONEST;
 import static dev.faultline.engine.web.tls.CertificateCase.REPLACED_KEY;
+import static dev.faultline.engine.web.tls.CertificateCase.REUSED_CHAIN;
+import static dev.faultline.engine.web.tls.CertificateCase.SELF_SIGNED;
 import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 
 import dev.faultline.engine.web.api.HttpRequest;
@@ -25,8 +27,14 @@ final class TlsScenarios {
 
   static final List<ScenarioFamily> FAMILIES =
       List.of(
-          family("tls-other-host", HONEST, CertificateCase.OTHER_HOST),
-          family("tls-forged", HONEST, FORGED_LINK, REPLACED_KEY, CertificateCase.FAKE_ROOT),
+          family("tls-other-host", HONEST, CertificateCase.OTHER_HOST, REUSED_CHAIN),
+          family(
+              "tls-forged",
+              HONEST,
+              FORGED_LINK,
+              REPLACED_KEY,
+              CertificateCase.FAKE_ROOT,
+              SELF_SIGNED),
           family("tls-issuers", HONEST, CertificateCase.NOT_A_CA, CertificateCase.LONG_PATH),
           family("tls-dates", HONEST, CertificateCase.HONEST_BOUNDARY, CertificateCase.WRONG_DATES),
           family("tls-wildcards", CertificateCase.HONEST_WILDCARD, CertificateCase.BAD_WILDCARD));

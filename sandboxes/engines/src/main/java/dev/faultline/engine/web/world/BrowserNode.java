@@ -180,7 +180,7 @@ public class BrowserNode implements NodeProgram {
   }
 
   /// A strategy can set more cookies than a request holds, which must not stop the engine.
-  private static HttpRequest withHeaderIfRoom(HttpRequest request, String name, String value) {
+  protected static HttpRequest withHeaderIfRoom(HttpRequest request, String name, String value) {
     int length =
         HttpMessageCodec.format(request.headers()).length() + name.length() + value.length();
     return value.isEmpty()

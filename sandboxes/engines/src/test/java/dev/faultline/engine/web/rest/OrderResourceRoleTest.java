@@ -74,7 +74,8 @@ class OrderResourceRoleTest {
               request.headers().stream()
                   .map(it ->
                       it.name().equals(header)
-                          ? new HttpHeader(header, it.value().replace("0", ""))
+                          ? new HttpHeader(
+                              header, it.value().replaceFirst("^\"\\D*(\\d).*", "\"$1\""))
                           : it)
                   .toList();
           var lenient = new HttpRequest(request.method(), request.url(), headers, request.body());
@@ -112,15 +113,15 @@ class OrderResourceRoleTest {
 
   @Test
   void lateRetryIsExplainedWithTheAgeOfItsKey() {
-    long[] lastCreatedSeconds = {0};
+    long[] firstCreatedSeconds = {0};
     OrderResource expiring =
         (request, orders, context) -> {
           HttpResponse response = REFERENCE.handle(request, orders, context);
-          if (response.explanation().equals("created")) {
-            lastCreatedSeconds[0] = context.nowSeconds();
+          if (response.explanation().equals("created") && firstCreatedSeconds[0] == 0) {
+            firstCreatedSeconds[0] = context.nowSeconds();
           }
           boolean isLate =
-              context.nowSeconds() - lastCreatedSeconds[0] > 3_600
+              context.nowSeconds() - firstCreatedSeconds[0] > 3_600
                   && response.explanation().equals("repeated");
           return isLate ? HttpResponse.of(409) : response;
         };
