@@ -99,7 +99,7 @@ export class Network {
       element.classList.toggle("duplicate", duplicate);
       label = { element, arrow: append(element, "span", "state-arrow") };
       // Among many links, the direction alone does not show the sender and the receiver.
-      const named = nodes.length > FEW_NODES && receiver.length <= SHORT_NAME;
+      const named = nodes.length > FEW_NODES && nodes.every(({ name }) => name.length <= SHORT_NAME);
       append(element, "span", named ? "state-route" : "visually-hidden", `${nodes[from]?.name}→${receiver} `);
       append(element, "span", "state-text", text);
       this.labels.set(message, label);
