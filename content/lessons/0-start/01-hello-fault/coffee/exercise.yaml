@@ -7,11 +7,11 @@ title:
   en: One coffee machine
 task:
   zh: |
-    实现一次远程调用的客户端和服务端：`MyCall implements RemoteCall`。客户端 c1、c2……向服务端 s0 点咖啡。
+    实现一次远程调用的客户端和服务端：`MyCall implements RemoteCall`。客户端（手机）向服务端（咖啡机）点咖啡。
 
     每个节点各有一个 `MyCall` 对象，字段互不可见。节点不会崩溃，但网络会出故障。网络正常时，消息在 2 毫秒内送达。API 中的时间单位是微秒。
   en: |
-    Implement the client and the server of a remote call: `MyCall implements RemoteCall`. The clients c1, c2 and so on order coffee from the server s0.
+    Implement the client and the server of a remote call: `MyCall implements RemoteCall`. The clients (phones) order coffee from the server (the coffee machine).
 
     Each node has its own `MyCall` object, so nodes share no fields. Nodes never crash, but the network can fail. On a healthy network a message arrives within 2 ms. Times in the API are in microseconds.
 steps: 50000000
@@ -126,9 +126,9 @@ stages:
         en: Each client must receive the reply to its own request, even if another client uses the same `id`.
     hints:
       - zh: |
-          c1 和 c2 都有编号为 1 的请求。服务端要靠什么区分它们？
+          手机 1 和手机 2 都有编号为 1 的请求。服务端要靠什么区分它们？
         en: |
-          Both c1 and c2 have a request with id 1. What else does the server know that tells them apart?
+          Both Phone 1 and Phone 2 have a request with id 1. What else does the server know that tells them apart?
       - zh: |
           用客户端和 `id` 一起作为键：
 

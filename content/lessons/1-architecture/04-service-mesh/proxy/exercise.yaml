@@ -7,11 +7,11 @@ title:
   en: A mesh proxy
 task:
   zh: |
-    实现服务网格中的一个代理：`MyProxy implements MeshProxy`。控制平面通过 `onConfig` 推送配置，`route` 为请求选择端点，`shouldRetry` 决定失败后是否重试。
+    实现服务网格中的一个代理：`MyProxy implements MeshProxy`。控制平面通过 `onConfig` 推送配置，`route` 为请求选择端点，`shouldRetry` 决定失败后是否重试。在代码中，实例 1 是端点 `"b1"`。
 
     每个请求落在 0 到 99 号**桶**中的一个。评测程序会对全部 100 个桶调用 `route`，以此测量分流比例。
   en: |
-    Implement one proxy of a service mesh: `MyProxy implements MeshProxy`. The control plane pushes configuration to `onConfig`. `route` chooses the endpoint for a request, and `shouldRetry` decides what happens after a failure.
+    Implement one proxy of a service mesh: `MyProxy implements MeshProxy`. The control plane pushes configuration to `onConfig`. `route` chooses the endpoint for a request, and `shouldRetry` decides what happens after a failure. In code, Instance 1 is the endpoint `"b1"`.
 
     Each request falls into a **bucket** from 0 to 99. The grader measures your split by calling `route` for all 100 buckets.
 steps: 100000000

@@ -8,9 +8,9 @@ title:
   en: An undone rollback
 task:
   zh: |
-    这个代理只采用版本更高的配置，但它在比较版本之前就把每份有效配置写入磁盘，重启时再读出来。版本 2 回滚了有问题的 b2。请让代理在收到版本 2 之后，又把流量分给 b2。
+    这个代理只采用版本更高的配置，但它在比较版本之前就把每份有效配置写入磁盘，重启时再读出来。版本 2 回滚了有问题的实例 2。请让代理在收到版本 2 之后，又把流量分给实例 2。
   en: |
-    This proxy applies only a newer configuration. But it writes each valid one to disk before it compares the versions, and reads the disk after a restart. Version 2 rolls back the faulty release on b2. Make the proxy route to b2 again after it has received version 2.
+    This proxy applies only a newer configuration. But it writes each valid one to disk before it compares the versions, and reads the disk after a restart. Version 2 rolls back the faulty release on Instance 2. Make the proxy route to Instance 2 again after it has received version 2.
 preset: mesh-rollback
 tools: [hold, crash]
 property: mesh-durable

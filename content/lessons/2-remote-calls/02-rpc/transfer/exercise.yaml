@@ -7,11 +7,11 @@ title:
   en: A transfer, at most once
 task:
   zh: |
-    实现转账调用的**两端**：`MyRpc implements RpcEndpoint`。s0 是银行的服务端，c1、c2……是客户端，消息由你自己定义。
+    实现转账调用的**两端**：`MyRpc implements RpcEndpoint`。银行是服务端，手机是客户端，消息由你自己定义。
 
     服务端每调用一次 `context.execute(transfer)` 就付一次款，并返回回执。银行拒付时没有回执，但同一笔转账以后可能被接受。客户端用 `done`、`failed` 或 `unknown` 结束每次调用。
   en: |
-    Implement **both ends** of a money transfer: `MyRpc implements RpcEndpoint`. s0 is the bank's server, and c1, c2, … are clients. You define the messages.
+    Implement **both ends** of a money transfer: `MyRpc implements RpcEndpoint`. The bank is the server, and the phones are its clients. You define the messages.
 
     On the server, each call of `context.execute(transfer)` pays and returns a receipt. If the bank refuses, there is no receipt, but it may accept the same transfer later. On a client, end each call with `done`, `failed` or `unknown`.
 steps: 100000000

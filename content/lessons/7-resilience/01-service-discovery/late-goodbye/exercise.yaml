@@ -8,9 +8,9 @@ title:
   en: A late deregistration
 task:
   zh: |
-    这个注册中心会检查心跳的化身号，但收到任何注销消息都会让实例下线。b1 在第 4 秒注销，第 6 秒再次启动。请让第 8 秒的查询漏掉正在运行的 b1。
+    这个注册中心会检查心跳的化身号，但收到任何注销消息都会让实例下线。实例 1 在第 4 秒注销，第 6 秒再次启动。请让第 8 秒的查询漏掉正在运行的实例 1。
   en: |
-    This registry checks the incarnation of each heartbeat, but applies every deregistration. b1 deregisters at 4 s, and starts again at 6 s. Make the lookup at 8 s omit b1, although it is running.
+    This registry checks the incarnation of each heartbeat, but applies every deregistration. Instance 1 deregisters at 4 s, and starts again at 6 s. Make the lookup at 8 s omit Instance 1, although it is running.
 preset: registry-redeploy
 tools: [drop, hold]
 property: registry-incarnation

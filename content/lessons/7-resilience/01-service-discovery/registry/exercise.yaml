@@ -7,11 +7,11 @@ title:
   en: A registry with leases
 task:
   zh: |
-    实现注册中心的一个副本：`MyRegistry implements ServiceRegistry`。它接收心跳和注销消息，并由 `lookup` 返回可供调用的实例。副本之间的转发已经替你做好，状态保存在字段里即可。
+    实现注册中心的一个副本：`MyRegistry implements ServiceRegistry`。它接收心跳和注销消息，并由 `lookup` 返回可供调用的实例。副本之间的转发已经替你做好，状态保存在字段里即可。在代码中，实例 1 是 `"b1"`。
 
     实例的**静默时长**指它上一次心跳到达至今的时间，被忽略的心跳不算。时间的单位是微秒，每个时限允许 1 秒误差。
   en: |
-    Implement one replica of the registry: `MyRegistry implements ServiceRegistry`. It receives heartbeats and deregistrations, and `lookup` returns the instances to call. Forwarding between replicas is done for you. Keep your state in fields.
+    Implement one replica of the registry: `MyRegistry implements ServiceRegistry`. It receives heartbeats and deregistrations, and `lookup` returns the instances to call. Forwarding between replicas is done for you. Keep your state in fields. In code, Instance 1 is `"b1"`.
 
     An instance's **age** is the time since its last heartbeat arrived, not counting heartbeats that you must ignore. Times are in microseconds, and each limit has a tolerance of 1 s.
 steps: 20000000

@@ -7,11 +7,11 @@ title:
   en: An API gateway
 task:
   zh: |
-    实现书店的网关：`MyGateway implements ApiGateway`。每个请求都会调用一次 `handle`，请返回 `GatewayDecision.forward(backend, path, headers)` 或 `GatewayDecision.reject(status)`。
+    实现书店的网关：`MyGateway implements ApiGateway`。每个请求都会调用一次 `handle`，请返回 `GatewayDecision.forward(backend, path, headers)` 或 `GatewayDecision.reject(status)`。在代码中，租户 1 是 `"c1"`，服务 1 是 `"b1"`。
 
     调用方已经通过认证，`request.tenant()` 是可信的；路径和请求头则不可信。转发时要保留原有的请求头，并加上 `X-Auth-Tenant`，初始代码已经这样做了。
   en: |
-    Implement the bookshop's gateway: `MyGateway implements ApiGateway`. For each request, `handle` returns `GatewayDecision.forward(backend, path, headers)` or `GatewayDecision.reject(status)`.
+    Implement the bookshop's gateway: `MyGateway implements ApiGateway`. For each request, `handle` returns `GatewayDecision.forward(backend, path, headers)` or `GatewayDecision.reject(status)`. In code, Tenant 1 is `"c1"` and Service 1 is `"b1"`.
 
     The caller is already authenticated, so you can trust `request.tenant()`. You cannot trust the path or the headers. A forwarded request keeps its headers and gains `X-Auth-Tenant`. The starter already does that.
 steps: 4000000

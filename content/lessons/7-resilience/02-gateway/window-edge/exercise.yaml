@@ -8,9 +8,9 @@ title:
   en: The edge of the window
 task:
   zh: |
-    容量为 2、每 2 秒补充一个令牌的令牌桶，绝不会在一秒之内放行四个请求。这个网关没有用令牌桶，而是在每个 4 秒的固定窗口里放行 2 个请求。请让它在一秒之内转发全部四个请求。作为对照，c1 的方框显示了令牌桶本应剩下的令牌。
+    容量为 2、每 2 秒补充一个令牌的令牌桶，绝不会在一秒之内放行四个请求。这个网关没有用令牌桶，而是在每个 4 秒的固定窗口里放行 2 个请求。请让它在一秒之内转发全部四个请求。作为对照，租户 1 的方框显示了令牌桶本应剩下的令牌。
   en: |
-    A bucket that holds 2 tokens and gains one every 2 s never admits four requests within a second. Instead of a bucket, this gateway allows 2 requests in each fixed window of 4 s. Make it forward all four requests within one second. For comparison, the box of c1 shows the tokens that a bucket would have.
+    A bucket that holds 2 tokens and gains one every 2 s never admits four requests within a second. Instead of a bucket, this gateway allows 2 requests in each fixed window of 4 s. Make it forward all four requests within one second. For comparison, the box of Tenant 1 shows the tokens that a bucket would have.
 preset: gateway-window
 tools: [hold]
 property: gateway-limit

@@ -7,11 +7,11 @@ title:
   en: A client-side balancer
 task:
   zh: |
-    实现一个客户端的负载均衡器：`MyBalancer implements ClientBalancer`。每个请求发出之前，`candidates` 返回可用的端点；请求结束之后，`onResponse` 告诉你结果。
+    实现一个客户端的负载均衡器：`MyBalancer implements ClientBalancer`。每个请求发出之前，`candidates` 返回可用的端点；请求结束之后，`onResponse` 告诉你结果。在代码中，实例 1 是端点 `"b1"`。
 
     状态保存在字段里即可，时间的单位是微秒。前三关不需要修改 `subset`。
   en: |
-    Implement one client's load balancer: `MyBalancer implements ClientBalancer`. Before each request, `candidates` returns the endpoints that may be used. After it, `onResponse` reports the outcome.
+    Implement one client's load balancer: `MyBalancer implements ClientBalancer`. Before each request, `candidates` returns the endpoints that may be used. After it, `onResponse` reports the outcome. In code, Instance 1 is the endpoint `"b1"`.
 
     Keep your state in fields. Times are in microseconds. You do not need to change `subset` in the first three stages.
 steps: 10000000

@@ -7,11 +7,11 @@ title:
   en: Failover with a lease
 task:
   zh: |
-    实现 `MyFailover implements FailoverPolicy`。仲裁节点和每个站点各自运行一个对象，不共享字段。仲裁节点用 `grantLease` 答复申请；站点通过 `onLease` 收到租约，用 `mayWrite` 决定是否接受订单。
+    实现 `MyFailover implements FailoverPolicy`。仲裁节点和每个站点各自运行一个对象，不共享字段。仲裁节点用 `grantLease` 答复申请；站点通过 `onLease` 收到租约，用 `mayWrite` 决定是否接受订单。在代码中，站点 1 是 `"s1"`。
 
     **主站点**指仲裁节点最近一次授予租约的站点。记 L 为租期 `leaseMicros`，每个站点每隔 L / 3 申请一次。
   en: |
-    Implement `MyFailover implements FailoverPolicy`. The witness and each site run their own object, and share no fields. The witness answers requests in `grantLease`. A site receives grants in `onLease`, and decides in `mayWrite` whether to accept an order.
+    Implement `MyFailover implements FailoverPolicy`. The witness and each site run their own object, and share no fields. The witness answers requests in `grantLease`. A site receives grants in `onLease`, and decides in `mayWrite` whether to accept an order. In code, Site 1 is `"s1"`.
 
     The **primary** is the site that the witness granted the lease to last. Let L be the lease duration, `leaseMicros`. Every site asks for the lease three times per L.
 steps: 4000000

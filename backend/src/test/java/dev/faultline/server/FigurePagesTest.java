@@ -103,7 +103,7 @@ class FigurePagesTest {
     String panel = text(link(figure));
 
     assertThat(panel)
-        .contains("executed request 1 of c1 twice", "moment deliver broken now")
+        .contains("executed request 1 of Phone 1 twice", "moment deliver broken now")
         .doesNotContain("class Forgetful", "whatever comes");
   }
 

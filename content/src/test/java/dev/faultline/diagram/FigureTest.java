@@ -19,12 +19,15 @@ class FigureTest {
 
     assertThat(rendered.transcriptHtml().split("<li ", -1)).hasSize(1 + 3);
     assertThat(rendered.transcriptHtml())
-        .contains("a customer orders at c1", "s0 makes latte #1", "timer for request 1 expires")
-        .doesNotContain("s0 starts", "completes", "href", "aria-current", "left-out");
+        .contains(
+            "a customer orders at Phone 1",
+            "Coffee machine makes latte #1",
+            "timer for request 1 expires")
+        .doesNotContain("Coffee machine starts", "completes", "href", "aria-current", "left-out");
     assertThat(rendered.pictureHtml())
         .contains("3 moments")
         .doesNotContain("after", "now", "flying");
-    assertThat(rendered.lanes()).containsExactly("s0", "c1");
+    assertThat(rendered.lanes()).containsExactly("Coffee machine", "Phone 1");
   }
 
   @Test
@@ -38,7 +41,7 @@ class FigureTest {
   @Test
   void headersShowNamesButNoFinalState() {
     assertThat(figure("reply-lost", 2, 15).headsHtml())
-        .contains(">s0<", ">server<", ">c1<")
+        .contains(">Coffee machine<", ">server<", ">Phone 1<")
         .doesNotContain("state", "cups", "lamp");
   }
 

@@ -29,7 +29,7 @@ class StoryboardTest {
 
     assertThat(board.columns())
         .extracting(column -> column.title() + "/" + column.subtitle())
-        .containsExactly("Phone, old/c1", "s0/server");
+        .containsExactly("Phone, old/Phone 1", "Coffee machine/server");
     assertThat(board.steps().getFirst().sentenceHtml()).isEqualTo("The <em>first</em> try.");
     assertThat(marks(board))
         .containsExactly(

@@ -82,7 +82,14 @@ public final class SentenceRenderer {
     if (custom.isPresent() && bundles.stream().noneMatch(it -> it.containsKey(sentence.key()))) {
       return pattern;
     }
-    Object[] arguments = sentence.arguments().stream().map(this::argument).toArray(Object[]::new);
+    Object[] arguments = sentence.arguments().toArray();
+    for (int i = 0; i < arguments.length; i++) {
+      // Straight quotes mark a literal value, such as an HTTP header, in which ids stay as they
+      // are.
+      if (!pattern.contains("\"{" + i + "}\"")) {
+        arguments[i] = argument(sentence.arguments().get(i));
+      }
+    }
     String text = new MessageFormat(pattern, locale).format(arguments);
     String space = locale.getLanguage().equals(Locale.CHINESE.getLanguage()) ? "" : " ";
     return sentence.note().map(note -> text + space + render(note)).orElse(text);

@@ -30,7 +30,7 @@ final class RemoteCallRole implements RoleProvider {
             RemoteCallIds::violation)
         .presets(() -> RemoteCallPresets.ALL)
         .manualRequests(RemoteCallRole::newCalls)
-        .formatter(_ -> new RemoteCallTraceFormatter())
+        .formatter(RemoteCallTraceFormatter::new)
         .build();
   }
 

@@ -2,9 +2,11 @@ package dev.faultline.engine.remote;
 
 import dev.faultline.engine.remote.api.Reply;
 import dev.faultline.engine.remote.api.Request;
+import dev.faultline.engine.remote.roster.ClientServerTopology;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
@@ -31,7 +33,17 @@ final class RemoteCallTraceFormatter implements TraceFormatter {
   private static final Set<TraceEvent.Kind> CUSTOM_KINDS =
       EnumSet.of(TraceEvent.Kind.LOSE, TraceEvent.Kind.HOLD, TraceEvent.Kind.TIMER);
 
+  private final RemoteCallWidgets widgets;
   private int cups;
+
+  RemoteCallTraceFormatter(Trace trace) {
+    widgets = new RemoteCallWidgets(trace);
+  }
+
+  @Override
+  public Topology topology() {
+    return ClientServerTopology.DRAWING;
+  }
 
   @Override
   public String role(String node) {
@@ -80,6 +92,7 @@ final class RemoteCallTraceFormatter implements TraceFormatter {
 
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
+    widgets.update(event, changes);
     if (event.kind() == TraceEvent.Kind.EXECUTE) {
       cups++;
       changes.cell("cell.cups", String.valueOf(cups));

@@ -50,9 +50,9 @@ final class BalancerTraceFormatter extends FleetTraceFormatter {
     if (event.kind() == Kind.SEND && event.payload().is(UpstreamAttempt.class)) {
       row.requests.merge(trace.nodes().get(event.peer()), 1, Integer::sum);
     } else if (state.equals("subset")) {
-      row.subset = List.of(brief.split(" ", -1));
+      row.subset = List.of(brief.split(", ", -1));
     } else if (state.equals("skipped")) {
-      row.skipped = List.of(brief.split(" ", -1));
+      row.skipped = List.of(brief.split(", ", -1));
     } else if (event.kind() == Kind.START || event.kind() == Kind.RESTART) {
       row.skipped = List.of();
     } else {

@@ -25,6 +25,8 @@ record FailoverSettings(
     ACTIVE
   }
 
+  static final int REQUESTS_PER_LEASE = 3;
+
   private static final List<StandbyMode> MODES = List.of(StandbyMode.values());
 
   static FailoverSettings of(Plan plan) {
@@ -54,6 +56,6 @@ record FailoverSettings(
   }
 
   long requestIntervalMicros() {
-    return leaseMicros() / 3;
+    return leaseMicros() / REQUESTS_PER_LEASE;
   }
 }

@@ -9,6 +9,7 @@ import dev.faultline.engine.fleet.failover.FailoverMessages.SiteOrder;
 import dev.faultline.engine.fleet.world.FleetTraceFormatter;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
@@ -37,6 +38,8 @@ final class FailoverTraceFormatter extends FleetTraceFormatter {
           SiteLeaseGrant.class,
           OrderSnapshot.class);
 
+  private final FailoverWidgets widgets = new FailoverWidgets(trace);
+
   /// The role of a site without the lease.
   private String secondaryRole = "role.node.s";
 
@@ -44,14 +47,29 @@ final class FailoverTraceFormatter extends FleetTraceFormatter {
     super(trace, FAILOVER_ABBREVIATIONS);
   }
 
+  /// Each node has its own zone: the sites are in A, B and so on, and the witness in the last.
+  @Override
+  public Topology topology() {
+    List<String> nodes = trace.nodes();
+    Topology topology =
+        count("s") == 2
+            ? Topology.EMPTY.tier("s1", "-").tier("-", "w").tier("s2", "-")
+            : Topology.EMPTY.tier("s").tier("w");
+    for (int zone = 0; zone < nodes.size(); zone++) {
+      Sentence label = Sentence.of("group.zone", Character.toString('A' + zone));
+      topology =
+          topology.group(Topology.Boundary.ZONE, label, nodes.get((zone + 1) % nodes.size()));
+    }
+    return topology
+        .group(Topology.Boundary.ZONE, Sentence.of("group.region"), "s", "w")
+        .kind(Topology.Kind.DATABASE, "s")
+        .kind(Topology.Kind.CONTROLLER, "w");
+  }
+
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
     String decided = event.kind() == Kind.DECIDE ? event.payload().word(0) : "";
-    if (event.kind() == Kind.START) {
-      // Each node has its own zone: the sites are in A, B and so on, and the witness in the last.
-      int zone = Math.floorMod(event.node() - 1, trace.nodes().size());
-      changes.cell("cell.zone", Character.toString('A' + zone));
-    }
+    widgets.update(event, changes);
     switch (decided) {
       case "active" -> secondaryRole = "role.active";
       case "accepted", "copied" -> changes.cell("cell.orders", brief);

@@ -6,6 +6,8 @@ import dev.faultline.engine.fleet.gateway.GatewayCommand.GetPath;
 import dev.faultline.engine.fleet.gateway.GatewayNode.BackendRequest;
 import dev.faultline.engine.fleet.world.FleetTraceFormatter;
 import dev.faultline.sim.Abbreviations;
+import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
@@ -14,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Shows the gateway's last request, and each tenant's responses and tokens in its client's box.
+/// Shows the gateway's routes and last request, and each tenant's responses and tokens.
 ///
 /// A strategy returns only its decision. The normalized path, the route and the tokens are
 /// therefore those that the rules prescribe.
@@ -27,10 +29,12 @@ final class GatewayTraceFormatter extends FleetTraceFormatter {
           .with(AddRoute.class, GatewayTraceFormatter::route);
 
   private static final String NONE = "–";
+  private static final Sentence ROUTES = Sentence.of("widget.gateway.routes");
 
   private final List<GatewayRoute> routes = new ArrayList<>();
   private final int[] responses = new int[trace.nodes().size()];
   private final int[] served = new int[responses.length];
+  private final int capacity = GatewayWidgets.capacity(trace);
 
   GatewayTraceFormatter(Trace trace) {
     super(trace, GATEWAY_ABBREVIATIONS);
@@ -38,7 +42,22 @@ final class GatewayTraceFormatter extends FleetTraceFormatter {
 
   @Override
   public String role(String node) {
-    return node.startsWith("p") ? "role.node.gateway" : super.role(node);
+    if (node.startsWith("c")) {
+      return super.role(node);
+    }
+    return node.startsWith("p") ? "role.node.gateway" : "role.node.backend";
+  }
+
+  @Override
+  public Topology topology() {
+    return Topology.EMPTY
+        .tier("c")
+        .tier("p")
+        .tier("b")
+        .kind(Topology.Kind.CLIENT, "c")
+        .kind(Topology.Kind.PROXY, "p")
+        .group(Topology.Boundary.TRUST, Sentence.of("group.gateway.internal"), "b")
+        .link("p", "b");
   }
 
   @Override
@@ -51,18 +70,34 @@ final class GatewayTraceFormatter extends FleetTraceFormatter {
       changes.cell("cell.succeeded", served[node] + "/" + ++responses[node]);
       changes.cell("cell.status", brief);
     } else if (event.kind() == Kind.CLIENT && payload.is(AddRoute.class)) {
-      routes.add(
-          new GatewayRoute(
-              payload.get("path").asText(), payload.get("isExact").isTrue(), false, ""));
+      addRoute(payload);
+      changes.widget(ROUTES, GatewayWidgets.routes(routes, Optional.empty()));
+    } else if (event.kind() == Kind.START && capacity > 0 && node < count("c")) {
+      showBucket(trace.nodes().get(node), capacity + ".0", changes);
     } else if (event.kind() == Kind.DELIVER && payload.is(GetPath.class)) {
       showSteps(payload, changes);
     } else if (action.equals("tokens")) {
       changes.cell(trace.nodes().indexOf(payload.word(1)), "cell.tokens", payload.wordsFrom(2));
+      showBucket(payload.word(1), payload.word(2), changes);
     } else if (action.equals("forward") || action.equals("reject")) {
       changes.cell("cell.decision", brief);
     } else {
       super.changes(event, brief, changes);
     }
+  }
+
+  private void addRoute(TraceValue command) {
+    String path = command.get("path").asText();
+    boolean isExact = command.get("isExact").isTrue();
+    routes.removeIf(it -> it.path().equals(path) && it.isExact() == isExact);
+    routes.add(
+        new GatewayRoute(
+            path, isExact, command.get("isInternal").isTrue(), command.get("backend").asText()));
+  }
+
+  private void showBucket(String tenant, String tokens, Changes changes) {
+    changes.widget(
+        Sentence.of("widget.gateway.bucket", tenant), GatewayWidgets.bucket(tokens, capacity));
   }
 
   private void showSteps(TraceValue request, Changes changes) {
@@ -76,6 +111,7 @@ final class GatewayTraceFormatter extends FleetTraceFormatter {
     changes.cell("cell.path", path.orElse(NONE));
     changes.cell("cell.route", route.map(GatewayRoute::path).orElse(NONE));
     changes.cell("cell.forged", String.valueOf(forged));
+    changes.widget(ROUTES, GatewayWidgets.routes(routes, route));
   }
 
   private static List<String> headers(TraceValue request) {

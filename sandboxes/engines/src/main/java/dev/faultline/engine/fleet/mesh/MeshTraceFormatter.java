@@ -7,9 +7,13 @@ import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceValue;
+import dev.faultline.sim.Widget;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Collectors;
 
-/// Shows configurations by their weights, and says when a proxy has no route.
+/// Shows configurations by their weights and each proxy's split as bars, and says when a proxy has
+/// no route.
 final class MeshTraceFormatter extends FleetTraceFormatter {
 
   private static final Abbreviations MESH_ABBREVIATIONS =
@@ -19,6 +23,27 @@ final class MeshTraceFormatter extends FleetTraceFormatter {
 
   MeshTraceFormatter(Trace trace) {
     super(trace, MESH_ABBREVIATIONS);
+  }
+
+  @Override
+  public String role(String node) {
+    String role = super.role(node);
+    return role.equals("role.node.p") ? "role.node.waypoint" : role;
+  }
+
+  @Override
+  public void changes(TraceEvent event, String brief, Changes changes) {
+    super.changes(event, brief, changes);
+    if (event.kind() == TraceEvent.Kind.DECIDE && event.payload().word(0).equals("split")) {
+      List<Widget.Bar> bars = new ArrayList<>();
+      for (String percent : event.payload().word(1).split(":", -1)) {
+        bars.add(
+            new Widget.Bar(Widget.Item.text("b" + (bars.size() + 1)), Long.parseLong(percent)));
+      }
+      changes.widget(
+          Sentence.of("widget.mesh.split", trace.nodes().get(event.node())),
+          new Widget.Bars(bars, MeshProxyNode.BUCKETS));
+    }
   }
 
   @Override

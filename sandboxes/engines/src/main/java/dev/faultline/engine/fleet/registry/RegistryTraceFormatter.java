@@ -11,12 +11,15 @@ import dev.faultline.engine.fleet.registry.RegistryMessages.QuorumTimeout;
 import dev.faultline.engine.fleet.world.FleetTraceFormatter;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
 import dev.faultline.sim.TraceValue;
 import dev.faultline.sim.View;
-import dev.faultline.sim.View.Piece;
+import dev.faultline.sim.Widget;
+import dev.faultline.sim.Widget.Item;
+import dev.faultline.sim.Widget.Style;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Shows, for each replica, the age of each lease and whether self-preservation applies.
+/// Shows, for each replica, the time left on each lease and whether self-preservation applies.
 final class RegistryTraceFormatter extends FleetTraceFormatter {
 
   private static final Abbreviations REGISTRY_ABBREVIATIONS =
@@ -52,12 +55,41 @@ final class RegistryTraceFormatter extends FleetTraceFormatter {
           RegistryCommand.ShutDown.class,
           RegistryCommand.StartUp.class);
 
+  private static final long LEASE_MICROS = 30 * SECOND;
+
+  private final int[] heartbeats = new int[trace.nodes().size()];
   private final Map<Integer, ReceivedLeases> replicas = new TreeMap<>();
   private final Set<Integer> preserving = new TreeSet<>();
   private long shownSecond;
 
   RegistryTraceFormatter(Trace trace) {
     super(trace, REGISTRY_ABBREVIATIONS);
+  }
+
+  /// With several replicas, each is in a zone with the instances that send their heartbeats to it.
+  @Override
+  public Topology topology() {
+    int zones = count("r");
+    Topology topology = Topology.EMPTY.kind(Topology.Kind.CONTROLLER, "r");
+    if (zones == 1) {
+      return topology.tier("b").tier("r");
+    }
+    List<String> instances = new ArrayList<>();
+    List<String> registries = new ArrayList<>();
+    for (int zone = 1; zone <= zones; zone++) {
+      List<String> members = new ArrayList<>(List.of("r" + zone));
+      for (int number = zone; number <= count("b"); number += zones) {
+        members.add("b" + number);
+        instances.add("b" + number);
+        registries.add(number == zone ? "r" + zone : Topology.GAP);
+      }
+      topology =
+          topology.group(
+              Topology.Boundary.ZONE,
+              Sentence.of("group.zone", zone),
+              members.toArray(String[]::new));
+    }
+    return topology.tier(instances.toArray(String[]::new)).tier(registries.toArray(String[]::new));
   }
 
   @Override
@@ -78,6 +110,8 @@ final class RegistryTraceFormatter extends FleetTraceFormatter {
           .computeIfAbsent(event.node(), _ -> new ReceivedLeases())
           .record(payload.get("instance").asText(), incarnation, deregisters, nowMicros);
       isChanged = true;
+    } else if (event.kind() == Kind.SEND && event.node() >= count("r") && !deregisters) {
+      changes.cell("cell.heartbeats", String.valueOf(++heartbeats[event.node()]));
     } else if (event.kind() == Kind.CRASH) {
       isChanged |= replicas.replace(event.node(), new ReceivedLeases()) != null;
     } else if (event.kind() == Kind.CLIENT && payload.is(RegistryCommand.ShutDown.class)) {
@@ -107,18 +141,26 @@ final class RegistryTraceFormatter extends FleetTraceFormatter {
     if (preserves ? preserving.add(replica) : preserving.remove(replica)) {
       changes.cell(replica, View.Cell.ROLE, preserves ? "role.preserving" : "role.node.r");
     }
-    List<Piece> pieces = new ArrayList<>();
+    List<Widget.Countdown> countdowns = new ArrayList<>();
     leases.byInstance.forEach((instance, lease) -> {
-      long ageMicros = nowMicros - lease.heartbeatMicros;
-      String age = (ageMicros + SECOND / 2) / SECOND + " s";
-      Piece.Look look =
-          ageMicros > ReceivedLeases.SILENT_MICROS ? Piece.Look.LOOSE : Piece.Look.PLAIN;
-      pieces.add(
-          lease.isDeregistered
-              ? new Piece(instance + ": –", Piece.Look.VOID, "")
-              : new Piece(instance + ": " + age, look, ""));
+      long endMicros = lease.heartbeatMicros + (lease.isDeregistered ? 0 : LEASE_MICROS);
+      Item label = Item.text(instance);
+      if (lease.isDeregistered) {
+        label = Item.of(instance, Style.INVALID).withNotes("@widget.registry.deregistered");
+      } else if (nowMicros > endMicros) {
+        boolean isKept =
+            preserves && nowMicros - lease.heartbeatMicros <= ReceivedLeases.RETENTION_MICROS;
+        label =
+            isKept
+                ? label.withNotes("@widget.registry.preserved")
+                : Item.of(instance, Style.INVALID);
+      } else if (nowMicros - lease.heartbeatMicros > ReceivedLeases.SILENT_MICROS) {
+        label = label.withNotes("@widget.registry.silent");
+      }
+      countdowns.add(new Widget.Countdown(label, endMicros - LEASE_MICROS, endMicros));
     });
-    // The empty first argument puts a tally below the nodes, where a phone has room for it.
-    changes.tally(Sentence.of("strip.heartbeats", "", trace.nodes().get(replica)), pieces);
+    changes.widget(
+        Sentence.of("widget.registry.leases", trace.nodes().get(replica)),
+        new Widget.Countdowns(countdowns));
   }
 }

@@ -14,6 +14,7 @@ import dev.faultline.engine.fleet.world.FleetMessages.UpstreamAttempt;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
@@ -56,12 +57,54 @@ public class FleetTraceFormatter implements TraceFormatter {
 
   @Override
   public String role(String node) {
-    return "role.node." + node.replaceAll("[0-9]+$", "");
+    String tier = node.replaceAll("[0-9]+$", "");
+    return "role.node." + (tier.equals("p") && hasSidecars() ? "sidecar" : tier);
+  }
+
+  /// Clients, proxies and instances. The control plane is beside the proxies that it configures.
+  @Override
+  public Topology topology() {
+    Topology topology =
+        count("cp") == 0
+            ? Topology.EMPTY.tier("c").tier("p", "app").tier("b")
+            : tiersWithControlPlane();
+    for (int pod = 1; hasSidecars() && pod <= count("c"); pod++) {
+      topology =
+          topology.group(
+              Topology.Boundary.HOST, Sentence.of("group.pod", pod), "c" + pod, "p" + pod);
+    }
+    return topology
+        .kind(Topology.Kind.CLIENT, "c", "app")
+        .kind(Topology.Kind.PROXY, "p")
+        .kind(Topology.Kind.CONTROLLER, "cp")
+        .link("p", "b");
+  }
+
+  private Topology tiersWithControlPlane() {
+    return Topology.EMPTY
+        .tier("c1", "-", "c2")
+        .tier("p1", "app1", "cp", count("p") + count("app") > 1 ? "p2" : "-", "app2")
+        .tier("b1", "-", "b");
+  }
+
+  /// Whether each client has its own proxy.
+  private boolean hasSidecars() {
+    return count("p") >= count("c");
+  }
+
+  /// The number of nodes in the tier with this prefix.
+  protected final int count(String tier) {
+    return (int) trace.nodes().stream().filter(node -> Topology.selects(tier, node)).count();
+  }
+
+  /// A note's value, with commas between the nodes of a list, since their names contain spaces.
+  private static String noteValue(TraceValue note) {
+    return note.wordsFrom(1).replaceAll("(?<=[0-9]) (?=b[0-9])", ", ");
   }
 
   @Override
   public String brief(TraceEvent event, TraceValue payload) {
-    return event.kind() == Kind.DECIDE ? payload.wordsFrom(1) : abbreviations.apply(payload);
+    return event.kind() == Kind.DECIDE ? noteValue(payload) : abbreviations.apply(payload);
   }
 
   @Override
@@ -70,7 +113,7 @@ public class FleetTraceFormatter implements TraceFormatter {
         ? Sentence.of(
             "note." + event.payload().word(0),
             trace.nodes().get(event.node()),
-            event.payload().wordsFrom(1))
+            noteValue(event.payload()))
         : standard;
   }
 
@@ -97,15 +140,20 @@ public class FleetTraceFormatter implements TraceFormatter {
 
   @Override
   public final FigureLabeler figureLabeler(Trace labeled) {
-    return (event, figure) ->
-        figureLabel(event).ifPresent(it -> figure.label(it.key(), it.arguments().toArray()));
+    return (event, figure) -> {
+      figureLabel(event).ifPresent(it -> figure.label(it.key(), it.arguments().toArray()));
+      // The state view shows this in the box of an instance that never gets a request.
+      if (event.kind() == Kind.START && trace.nodes().get(event.node()).startsWith("b")) {
+        figure.state(event.node(), "cell.executed", 0);
+      }
+    };
   }
 
   /// The label of `event` in figures and in the state view, in the reader's language.
   protected Optional<Sentence> figureLabel(TraceEvent event) {
     TraceValue payload = event.payload();
     if (event.kind() == Kind.DECIDE) {
-      return Optional.of(Sentence.of("figure." + payload.word(0), payload.wordsFrom(1)));
+      return Optional.of(Sentence.of("figure." + payload.word(0), noteValue(payload)));
     } else if (event.kind() == Kind.EXECUTE) {
       return Optional.of(Sentence.of("figure.execute", payload));
     } else if (event.kind() == Kind.COMPLETE) {

@@ -5,12 +5,18 @@ import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
 import dev.faultline.sim.TraceValue;
-import dev.faultline.sim.View;
+import dev.faultline.sim.Widget;
+import dev.faultline.sim.Widget.Item;
+import dev.faultline.sim.Widget.Style;
+import dev.faultline.sim.kit.TimerExpiries;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// Displays the function's cold starts and idle time, and the orders as counted by its instance and
 /// by the database.
@@ -29,10 +35,18 @@ final class KeepAliveTraceFormatter implements TraceFormatter {
               FunctionMessage.WindowEdge.class,
               it -> it.get("starts").isTrue() ? "pre-warm" : "keep-alive");
 
+  private static final int MAX_STARTS_SHOWN = 8;
+  private static final List<Item> COMPARISON_HEADER =
+      List.of(Item.text("@cell.keep-alive"), Item.text("@cell.cold"), Item.text("@cell.idle"));
+
   /// False in a graded run, which has only the function.
   private final boolean hasOrders;
 
   private final FixedKeepAliveComparison comparison = new FixedKeepAliveComparison();
+
+  private final TimerExpiries expiries;
+  private final List<Item> latestStarts = new ArrayList<>();
+  private int events;
 
   /// 0 while a policy decides.
   private long fixedSeconds;
@@ -44,6 +58,18 @@ final class KeepAliveTraceFormatter implements TraceFormatter {
 
   KeepAliveTraceFormatter(Trace trace) {
     hasOrders = trace.nodes().contains("database");
+    expiries = new TimerExpiries(trace);
+  }
+
+  @Override
+  public Topology topology() {
+    return Topology.EMPTY
+        .tier("client")
+        .tier("function")
+        .tier("database")
+        .kind(Topology.Kind.CLIENT, "client")
+        .kind(Topology.Kind.DATABASE, "database")
+        .group(Topology.Boundary.HOST, Sentence.of("group.faas"), "function");
   }
 
   @Override
@@ -72,11 +98,13 @@ final class KeepAliveTraceFormatter implements TraceFormatter {
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
     TraceEvent.Kind kind = event.kind();
+    showCountdown(event, changes);
     if (kind == TraceEvent.Kind.DECIDE && event.payload().word(0).equals("fixed")) {
       fixedSeconds = event.payload().token(1).asLong();
       changes.cell("cell.keep-alive", brief);
     } else if (kind == TraceEvent.Kind.DECIDE) {
       instanceChanges(brief, changes);
+      showStart(brief, event.timeMicros() / SECOND, changes);
       changes.cell("cell.idle", duration(event.payload().token(1).asLong()));
     } else if (kind == TraceEvent.Kind.COMPLETE) {
       changes.cell("cell.latency", brief);
@@ -99,6 +127,37 @@ final class KeepAliveTraceFormatter implements TraceFormatter {
     };
   }
 
+  /// Counts down to the moment when the platform reclaims or pre-warms the instance.
+  private void showCountdown(TraceEvent event, Changes changes) {
+    OptionalLong endMicros = expiries.micros(events++);
+    List<Widget.Countdown> countdowns = new ArrayList<>();
+    if (endMicros.isPresent() && event.payload().is(FunctionMessage.WindowEdge.class)) {
+      Item label =
+          Item.text(
+              event.payload().get("starts").isTrue()
+                  ? "@figure.faas.prewarm"
+                  : "@figure.faas.reclaim");
+      countdowns.add(new Widget.Countdown(label, event.timeMicros(), endMicros.getAsLong()));
+    } else if (event.kind() != TraceEvent.Kind.DECIDE || event.payload().word(0).equals("fixed")) {
+      return;
+    }
+    changes.widget(
+        event.node(), Sentence.of("widget.faas.timer"), new Widget.Countdowns(countdowns));
+  }
+
+  private void showStart(String action, long nowSeconds, Changes changes) {
+    if (action.equals("warm") || action.equals("cold")) {
+      Style style = action.equals("cold") ? Style.HIGHLIGHTED : Style.BOX;
+      latestStarts.add(
+          Item.of("@widget.faas." + action, style)
+              .withNotes(Sentence.of("widget.faas.at", duration(nowSeconds))));
+      if (latestStarts.size() > MAX_STARTS_SHOWN) {
+        latestStarts.removeFirst();
+      }
+      changes.widget(Sentence.of("widget.faas.starts"), new Widget.Slots(latestStarts, 0));
+    }
+  }
+
   private void instanceChanges(String action, Changes changes) {
     if (hasOrders && !action.equals("warm")) {
       ordersInMemory = 0;
@@ -119,17 +178,16 @@ final class KeepAliveTraceFormatter implements TraceFormatter {
     if (action.equals("warm") || action.equals("cold")) {
       comparison.invoked(nowSeconds);
     }
+    List<List<Item>> rows = new ArrayList<>();
     for (int seconds : FixedKeepAliveComparison.SECONDS) {
-      View.Piece.Look look =
-          seconds == fixedSeconds ? View.Piece.Look.CHOSEN : View.Piece.Look.PLAIN;
-      changes.tally(
-          Sentence.of("strip.faas", duration(seconds)),
+      rows.add(
           List.of(
-              new View.Piece(
-                  String.valueOf(comparison.coldStarts(seconds)), look, "piece.faas.cold"),
-              new View.Piece(
-                  duration(comparison.idleSeconds(seconds, nowSeconds)), look, "piece.faas.idle")));
+              Item.of(duration(seconds), seconds == fixedSeconds ? Style.HIGHLIGHTED : Style.TEXT),
+              Item.text(comparison.coldStarts(seconds)),
+              Item.text(duration(comparison.idleSeconds(seconds, nowSeconds)))));
     }
+    changes.widget(
+        Sentence.of("widget.faas.comparison"), new Widget.Table(COMPARISON_HEADER, rows));
   }
 
   private static String duration(long seconds) {

@@ -4,6 +4,7 @@ import dev.faultline.engine.remote.api.StockEvent;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
@@ -14,7 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// Displays each system's stock, and the pages that customers saw.
+/// Displays each system's stock, the queues of events, and the pages that customers saw.
 final class ReadModelTraceFormatter implements TraceFormatter {
 
   /// The HTTP status of a page whose query timed out.
@@ -35,10 +36,33 @@ final class ReadModelTraceFormatter implements TraceFormatter {
 
   private final Trace trace;
   private final Map<Integer, Map<String, String>> stocks = new TreeMap<>();
+  private final Map<Integer, StockQueueWidget> queues = new TreeMap<>();
   private final List<String> pages = new ArrayList<>();
 
   ReadModelTraceFormatter(Trace trace) {
     this.trace = trace;
+  }
+
+  @Override
+  public Topology topology() {
+    Topology systems =
+        Topology.EMPTY
+            .tier("warehouse")
+            .tier("broker", "bus", "core")
+            .tier("shop")
+            .kind(Topology.Kind.QUEUE, "broker")
+            .kind(Topology.Kind.PROXY, "bus")
+            .kind(Topology.Kind.CONTROLLER, "core");
+    if (trace.nodes().contains("core")) {
+      return systems.group(
+          Topology.Boundary.HOST, Sentence.of("group.stock.process"), "warehouse", "core", "shop");
+    }
+    Sentence silo = Sentence.of("group.stock.silo");
+    return trace.nodes().size() > 2
+        ? systems
+        : systems
+            .group(Topology.Boundary.HOST, silo, "warehouse")
+            .group(Topology.Boundary.HOST, silo, "shop");
   }
 
   @Override
@@ -86,7 +110,29 @@ final class ReadModelTraceFormatter implements TraceFormatter {
       pages.add(brief);
       int first = Math.max(0, pages.size() - MAX_PAGES_SHOWN);
       changes.cell("cell.pages", String.join(", ", pages.subList(first, pages.size())));
+    } else if (trace.nodes().contains("broker") && event.node() != IntegrationStyle.EVENTS.shop()) {
+      showQueue(event, brief, changes);
+    } else if (event.kind() == TraceEvent.Kind.SEND
+        && event.payload().is(StockMessage.StockQuery.class)
+        && event.node() == IntegrationStyle.HUB) {
+      changes.cell("cell.translated", brief);
     }
+  }
+
+  private void showQueue(TraceEvent event, String brief, Changes changes) {
+    StockQueueWidget queue = queues.computeIfAbsent(event.node(), _ -> new StockQueueWidget());
+    if (event.kind() == TraceEvent.Kind.SEND && event.payload().is(StockEvent.class)) {
+      queue.sent(brief);
+    } else if (event.kind() == TraceEvent.Kind.DELIVER
+        && event.payload().is(StockMessage.StockAck.class)) {
+      queue.acknowledged(ABBREVIATIONS.apply(event.payload().get("event")));
+    } else if (event.kind() != TraceEvent.Kind.START) {
+      return;
+    }
+    if (event.node() == IntegrationStyle.HUB) {
+      changes.cell("cell.waiting", String.valueOf(queue.waiting()));
+    }
+    changes.widget(Sentence.of("widget.stock." + trace.nodes().get(event.node())), queue.widget());
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.faultline.engine.remote.roster;
 
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.adversary.FuzzSpec;
 import java.util.List;
 
@@ -12,6 +13,10 @@ public record ClientServerTopology(int clients) {
 
   public static final int SERVER = 0;
   public static final int FIRST_CLIENT = 1;
+
+  /// The phones in front of their server.
+  public static final Topology DRAWING =
+      Topology.EMPTY.tier("c").tier("s").kind(Topology.Kind.PHONE, "c").link("c", "s");
 
   /// The topology of `plan`.
   ///

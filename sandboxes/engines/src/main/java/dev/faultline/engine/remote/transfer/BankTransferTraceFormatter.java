@@ -6,6 +6,8 @@ import dev.faultline.engine.remote.roster.ClientServerTopology;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
@@ -29,6 +31,14 @@ final class BankTransferTraceFormatter implements TraceFormatter {
           .withField("receipt", it -> it.is(Receipt.class), "{}");
   private static final Abbreviations SUBJECTS = ABBREVIATIONS.with(Transfer.class, "{payee}");
 
+  /// Also shortens the reference's messages, for sentences.
+  private static final Abbreviations BRIEFS =
+      ABBREVIATIONS
+          .with(PlainRpc.Call.class, "Call {life}.{number} {transfer}, floor {floor}")
+          .with(PlainRpc.Answer.class, "Answer {life}.{number} {receipt}")
+          .with(PlainRpc.Timeout.class, "Timeout {number}");
+
+  private final BankDiskWidgets disk = new BankDiskWidgets(ABBREVIATIONS);
   private final List<Integer> unsyncedWrites = new ArrayList<>();
   private final int[] replies = new int[Plan.MAX_NODES];
   private int events;
@@ -48,10 +58,19 @@ final class BankTransferTraceFormatter implements TraceFormatter {
     return node.startsWith("s") ? "role.server" : "role.client";
   }
 
+  @Override
+  public Topology topology() {
+    return ClientServerTopology.DRAWING.section(
+        Topology.Kind.DATABASE,
+        Sentence.of("section.transfer.disk"),
+        BankDiskWidgets.PAYMENTS,
+        BankDiskWidgets.TABLE);
+  }
+
   /// A transfer is written as `ann:10`, a receipt as `#7`.
   @Override
   public String brief(TraceEvent event, TraceValue payload) {
-    return ABBREVIATIONS.apply(payload.unwrap(TransferNodeContext.Letter.class));
+    return BRIEFS.apply(payload.unwrap(TransferNodeContext.Letter.class));
   }
 
   /// `Call(life=2, number=1, floor=1, ann:10)` as `Call 2.1 ann`.
@@ -100,6 +119,7 @@ final class BankTransferTraceFormatter implements TraceFormatter {
   public void changes(TraceEvent event, String brief, Changes changes) {
     if (event.node() == ClientServerTopology.SERVER) {
       serverChanges(event, changes);
+      disk.update(event, changes);
     } else if (event.kind() == Kind.DELIVER) {
       changes.cell("cell.replies", String.valueOf(++replies[event.node()]));
     } else if (event.kind() == Kind.COMPLETE) {

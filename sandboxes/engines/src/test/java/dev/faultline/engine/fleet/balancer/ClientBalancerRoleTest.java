@@ -140,7 +140,7 @@ class ClientBalancerRoleTest {
   void onlyTheFirstRemovalChangesTheSubset() {
     Operation[] removals = {new Operation(1, 0, "remove 2"), new Operation(2, 0, "remove 3")};
     View view = view("lb-subsets", plan -> with(plan, removals));
-    assertThat(cells(view, "app1", "subset")).containsExactly("b1 b2 b3 b4", "b1 b3 b4 b5");
+    assertThat(cells(view, "app1", "subset")).containsExactly("b1, b2, b3, b4", "b1, b3, b4, b5");
   }
 
   @Test

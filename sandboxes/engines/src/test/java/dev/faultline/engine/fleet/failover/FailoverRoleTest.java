@@ -98,15 +98,6 @@ class FailoverRoleTest {
   }
 
   @Test
-  void panelShowsEachNodeInItsOwnZone() {
-    View view = view("failover-active", plan -> plan);
-
-    assertThat(cells(view, "s1", "zone")).containsExactly("A");
-    assertThat(cells(view, "s2", "zone")).containsExactly("B");
-    assertThat(cells(view, "w1", "zone")).containsExactly("C");
-  }
-
-  @Test
   void activeSitesLoseAnOrderWhoseCopyIsDropped() {
     Fault lost = new Fault.Lose("OrderSnapshot", 1, 2, 6);
 

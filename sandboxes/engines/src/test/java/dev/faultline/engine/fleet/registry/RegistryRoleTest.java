@@ -66,9 +66,9 @@ class RegistryRoleTest {
   @Test
   void isolatedReplicaPreservesItsListButHasNoQuorum() {
     View view = view("registry-zones", plan -> plan);
-    assertThat(cells(view, "r1", "lookup")).containsExactly("b1 b2", "b1 b2 b3");
-    assertThat(cells(view, "r1", "quorum")).containsExactly("b1 b2");
-    assertThat(cells(view, "r3", "lookup")).containsExactly("b1 b2 b3");
+    assertThat(cells(view, "r1", "lookup")).containsExactly("b1, b2", "b1, b2, b3");
+    assertThat(cells(view, "r1", "quorum")).containsExactly("b1, b2");
+    assertThat(cells(view, "r3", "lookup")).containsExactly("b1, b2, b3");
     assertThat(cells(view, "r3", "quorum")).containsExactly("503");
     assertThat(view.cells())
         .filteredOn(it -> it.name().equals(View.Cell.ROLE))
@@ -80,13 +80,13 @@ class RegistryRoleTest {
   void selfPreservationAlsoKeepsACrashedInstance() {
     View view = view("registry-zones", plan -> with(plan, new Fault.Kill(3, 4 * SECOND)));
 
-    assertThat(cells(view, "r1", "lookup")).containsExactly("b1 b2 b3", "b2 b3");
+    assertThat(cells(view, "r1", "lookup")).containsExactly("b1, b2, b3", "b2, b3");
   }
 
   @Test
   void restartedReplicaIsEmptyUntilTheNextHeartbeats() {
     View view = view("registry-zones", plan -> with(plan, new Fault.Crash(0, 34 * SECOND, SECOND)));
 
-    assertThat(cells(view, "r1", "lookup")).containsExactly("[]", "b1 b2 b3");
+    assertThat(cells(view, "r1", "lookup")).containsExactly("[]", "b1, b2, b3");
   }
 }

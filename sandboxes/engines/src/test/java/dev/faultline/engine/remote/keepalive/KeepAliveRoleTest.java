@@ -3,6 +3,7 @@ package dev.faultline.engine.remote.keepalive;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.engine.WidgetHistory;
 import dev.faultline.engine.remote.RemoteRuns;
 import dev.faultline.engine.remote.api.KeepAlivePolicy;
 import dev.faultline.engine.remote.api.WarmWindow;
@@ -82,11 +83,12 @@ class KeepAliveRoleTest {
 
   @Test
   void panelComparesEveryFixedKeepAlive() {
-    List<View.Strip> strips = RemoteRuns.view("faas-orders", "").strips();
+    View view = RemoteRuns.view("faas-orders", "");
 
-    assertThat(strips.subList(strips.size() - 4, strips.size()))
-        .extracting(it -> it.pieces().getFirst().text() + ", " + it.pieces().getLast().text())
-        .containsExactly("8, 2 min", "4, 6 min", "2, 25 min", "1, 40 min");
+    assertThat(
+            new WidgetHistory("remote", KeepAliveRole.ID)
+                .of(view, "What each keep-alive would cost so far"))
+        .endsWith("15 s|8|2 min; 1 min HIGHLIGHTED|4|6 min; 10 min|2|25 min; 60 min|1|40 min");
   }
 
   @Test
