@@ -17,9 +17,9 @@ property: intact
 steps: 4000000
 hints:
   - zh: |
-      扣住 c1 发给自己的消息，它就暂停了。p0 没有 acquire，它的新写入就不一定排在 c1 的读取之后。
+      扣住消费者发给自己的消息，它就暂停了。生产者没有 acquire，它的新写入就不一定排在消费者的读取之后。
     en: |
-      Pause c1 by holding the message that it sends to itself. Without an acquire, nothing orders p0's new stores after c1's loads.
+      Pause the consumer by holding the message that it sends to itself. Without an acquire, nothing orders the producer's new stores after the consumer's loads.
 explanation:
   zh: |
     生产者是用普通读取看到空位的，消费者的 release 没有配对的 acquire。新消息的写入与旧消息的读取发生了数据竞争。

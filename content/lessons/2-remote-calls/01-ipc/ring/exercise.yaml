@@ -7,11 +7,11 @@ title:
   en: A ring buffer in shared memory
 task:
   zh: |
-    实现环形缓冲区的**两端**：`MyRing implements Ring`。生产者 p0 调用 `tryPut`，消费者 c1 调用 `tryTake`，各有各的实例。两者只共享 `memory`：`size()` 个 `int` 大小的字，初始为 0，布局由你决定。
+    实现环形缓冲区的**两端**：`MyRing implements Ring`。生产者调用 `tryPut`，消费者调用 `tryTake`，各有各的实例。两者只共享 `memory`：`size()` 个 `int` 大小的字，初始为 0，布局由你决定。
 
     一条消息是 0 到 `longest()` 个任意的 `int`，前后两条可以相同。评测会重放你的代码，所以读到的值相同，行为就必须相同。
   en: |
-    Implement **both ends** of a ring buffer: `MyRing implements Ring`. The producer, p0, calls `tryPut`, and the consumer, c1, calls `tryTake`. Each has its own instance. They share only `memory`: `size()` words of one `int` each, initially 0. You choose the layout.
+    Implement **both ends** of a ring buffer: `MyRing implements Ring`. The producer calls `tryPut`, and the consumer calls `tryTake`. Each has its own instance. They share only `memory`: `size()` words of one `int` each, initially 0. You choose the layout.
 
     A message is 0 to `longest()` arbitrary `int` values, and may equal the previous one. The grader replays your code, so it must behave the same whenever it loads the same values.
 steps: 50000000

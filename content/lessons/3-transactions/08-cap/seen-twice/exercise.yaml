@@ -8,29 +8,29 @@ title:
   en: Skipping the write-back
 task:
   zh: |
-    c0 写严格键 `s:x`，随后 c1 来读，再后来 c4 来读。读的节点只要自己有最新的版本，而且另有一个节点也报告了它，就省掉第二轮。请制造分区、恢复网络，让 c1 读到新值，而 c4 在那之后读到空值（∅）。
+    客户端 0 写严格键 `s:x`，随后客户端 1 来读，再后来客户端 4 来读。读的节点只要自己有最新的版本，而且另有一个节点也报告了它，就省掉第二轮。请制造分区、恢复网络，让客户端 1 读到新值，而客户端 4 在那之后读到空值（∅）。
   en: |
-    c0 writes the strict key `s:x`. Then c1 reads it, and then c4. A reading node skips the second round if it holds the newest version and one other node reports it too. Partition and heal the network so that c1 reads the new value, and c4 then reads the empty value (∅).
+    Client 0 writes the strict key `s:x`. Then Client 1 reads it, and then Client 4. A reading node skips the second round if it holds the newest version and one other node reports it too. Partition and heal the network so that Client 1 reads the new value, and Client 4 then reads the empty value (∅).
 preset: cap-two-reads
 tools: [cut]
 property: linearizable
 steps: 4000000
 hints:
   - zh: |
-      两个节点不是多数派。让写入走完第一轮，而第二轮只到达 n1。
+      两个节点不是多数派。让写入走完第一轮，而第二轮只到达节点 1。
     en: |
-      Two nodes are not a quorum. Let the write finish its first round, and let its second round reach only n1.
+      Two nodes are not a quorum. Let the write finish its first round, and let its second round reach only Node 1.
   - zh: |
-      n1 读的时候需要三个节点；n4 读的时候，不能连上存有新值的那两个节点。
+      节点 1 读的时候需要三个节点；节点 4 读的时候，不能连上存有新值的那两个节点。
     en: |
-      n1 needs three nodes for its read. When n4 reads, it must not reach the two nodes that have the new value.
+      Node 1 needs three nodes for its read. When Node 4 reads, it must not reach the two nodes that have the new value.
 explanation:
   zh: |
-    c1 读到新值时，它只在五个节点中的两个上。另外三个节点构成了一个从未见过它的多数派。
+    客户端 1 读到新值时，它只在五个节点中的两个上。另外三个节点构成了一个从未见过它的多数派。
 
     **修复方法：** 读返回之前，先把版本写回多数派。只有整个多数派都报告了同一个版本，才可以省掉这一轮。
   en: |
-    The new value was on only two of the five nodes when c1 read it. The other three formed a quorum that had never seen it.
+    The new value was on only two of the five nodes when Client 1 read it. The other three formed a quorum that had never seen it.
 
     **Fix:** write the version back to a quorum before a read returns. It is safe to skip that round only if a whole quorum has reported the same version.
 flawed:

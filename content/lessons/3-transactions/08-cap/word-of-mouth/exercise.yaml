@@ -8,25 +8,25 @@ title:
   en: Replicating each key separately
 task:
   zh: |
-    c0 把问题写进 `a:x`；c1 读到后把回答写进 `a:y`；c2 先读回答，再读问题。每个节点都把新的写入转发给其他所有节点，但每条消息只带那一个键。请制造分区、恢复网络，让 c2 读到回答，却读不到问题。
+    客户端 0 把问题写进 `a:x`；客户端 1 读到后把回答写进 `a:y`；客户端 2 先读回答，再读问题。每个节点都把新的写入转发给其他所有节点，但每条消息只带那一个键。请制造分区、恢复网络，让客户端 2 读到回答，却读不到问题。
   en: |
-    c0 writes a question to `a:x`. c1 reads it, and writes the answer to `a:y`. c2 reads the answer, and then the question. Each node forwards every new write to all the others, but each message carries only that one key. Partition and heal the network so that c2 finds the answer but no question.
+    Client 0 writes a question to `a:x`. Client 1 reads it, and writes the answer to `a:y`. Client 2 reads the answer, and then the question. Each node forwards every new write to all the others, but each message carries only that one key. Partition and heal the network so that Client 2 finds the answer but no question.
 preset: cap-reply
 tools: [cut]
 property: causal-order
 steps: 4000000
 hints:
   - zh: |
-      c1 必须读到问题，而 n2 不能从任何节点收到它。每个节点只转发一次。
+      客户端 1 必须读到问题，而节点 2 不能从任何节点收到它。每个节点只转发一次。
     en: |
-      c1 must read the question, but no node may deliver it to n2. Each node forwards a write only once.
+      Client 1 must read the question, but no node may deliver it to Node 2. Each node forwards a write only once.
 explanation:
   zh: |
-    n2 在分区期间错过了问题，之后又单独收到了回答。这违反了因果一致性。
+    节点 2 在分区期间错过了问题，之后又单独收到了回答。这违反了因果一致性。
 
     **修复方法：** 把写入和它所依赖的写入一起复制。键不多时，每条消息都带上所有的键。
   en: |
-    n2 missed the question during the partition, and then received the answer on its own. This violates causal consistency.
+    Node 2 missed the question during the partition, and then received the answer on its own. This violates causal consistency.
 
     **Fix:** replicate a write together with the writes that it depends on. With few keys, send all of them in every message.
 flawed:

@@ -10,20 +10,20 @@ task:
   zh: |
     这些跟随者收到 `AppendEntries` 时，只检查自己的日志够不够长，不核对前一个条目的任期。请让两个节点在同一个索引上应用不同的条目。
 
-    这次运行里，n0 和 n1 被分区隔开，其间 n0 和 n2 各收到一条命令，第 29 毫秒分区恢复。你可以发送命令，也可以发送 `time-out` 让节点的时钟快进。
+    这次运行里，节点 0 和 1 被分区隔开，其间节点 0 和 2 各收到一条命令，第 29 毫秒分区恢复。你可以发送命令，也可以发送 `time-out` 让节点的时钟快进。
   en: |
     On `AppendEntries`, these followers check that their log is long enough, but not that the previous entry has the right term. Make two nodes apply different entries at the same index.
 
-    In this run, a partition isolates n0 and n1 until 29 ms. Meanwhile n0 and n2 each receive a command. You can send commands, or send `time-out` to advance a node's clock.
+    In this run, a partition isolates Nodes 0 and 1 until 29 ms. Meanwhile Nodes 0 and 2 each receive a command. You can send commands, or send `time-out` to advance a node's clock.
 preset: raft-cut-leader
 tools: [drop, ask]
 property: same-log
 steps: 400000
 hints:
   - zh: |
-      n0 和 n1 在索引 2 上的条目没有提交。n2 恰好从索引 2 开始发送，所以会把它覆盖掉。
+      节点 0 和 1 在索引 2 上的条目没有提交。节点 2 恰好从索引 2 开始发送，所以会把它覆盖掉。
     en: |
-      n0 and n1 have an uncommitted entry at index 2. n2 starts sending at exactly that index, so it overwrites the entry.
+      Nodes 0 and 1 have an uncommitted entry at index 2. Node 2 starts sending at exactly that index, so it overwrites the entry.
   - zh: |
       新当选的领导者会先假定跟随者的日志和自己的一样长。
     en: |

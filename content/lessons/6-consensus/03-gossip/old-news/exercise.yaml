@@ -8,9 +8,9 @@ title:
   en: Accepting an update without comparing versions
 task:
   zh: |
-    n0 先写入 `x=1`，再写入 `x=2`。这些节点先比较摘要，再发送对方缺少的条目。接收方不再比较版本，直接保存。请让一个节点从 `x=2` 退回 `x=1`。
+    节点 0 先写入 `x=1`，再写入 `x=2`。这些节点先比较摘要，再发送对方缺少的条目。接收方不再比较版本，直接保存。请让一个节点从 `x=2` 退回 `x=1`。
   en: |
-    n0 writes `x=1`, and later `x=2`. These nodes compare digests, and then send the entries that the peer lacks. The receiver stores them without comparing versions again. Make a node go back from `x=2` to `x=1`.
+    Node 0 writes `x=1`, and later `x=2`. These nodes compare digests, and then send the entries that the peer lacks. The receiver stores them without comparing versions again. Make a node go back from `x=2` to `x=1`.
 preset: overwrite
 tools: [drop, hold]
 property: never-back

@@ -8,9 +8,9 @@ title:
   en: Tombstones that expire too soon
 task:
   zh: |
-    n0 写入 `x=1`，在第 220 毫秒把它删除。这些节点用时钟的毫秒数作版本，并在删除之后 500 毫秒清理墓碑。（面板里的磁盘日志仍会列出已清理的条目。）请让一个见过这次删除的节点重新返回 `x=1`。
+    节点 0 写入 `x=1`，在第 220 毫秒把它删除。这些节点用时钟的毫秒数作版本，并在删除之后 500 毫秒清理墓碑。（面板里的磁盘日志仍会列出已清理的条目。）请让一个见过这次删除的节点重新返回 `x=1`。
   en: |
-    n0 writes `x=1`, and deletes it at 220 ms. These nodes use the clock, in milliseconds, as the version, and discard a tombstone 500 ms after the delete. (The disk log in the panel still lists discarded entries.) Make a node that has seen the delete return `x=1` again.
+    Node 0 writes `x=1`, and deletes it at 220 ms. These nodes use the clock, in milliseconds, as the version, and discard a tombstone 500 ms after the delete. (The disk log in the panel still lists discarded entries.) Make a node that has seen the delete return `x=1` again.
 preset: delete
 tools: [cut]
 property: no-resurrection

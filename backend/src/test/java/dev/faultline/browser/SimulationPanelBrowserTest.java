@@ -118,7 +118,7 @@ class SimulationPanelBrowserTest {
     visitor.page().locator("button[value=cut]").click();
 
     assertThat(visitor.page().locator(".moment.now"))
-        .containsText("You partition a2 from the others");
+        .containsText("You partition Acceptor 2 from the others");
   }
 
   @Test
@@ -143,7 +143,7 @@ class SimulationPanelBrowserTest {
     assertThat(visitor.page().locator("input[name=group]:checked")).hasCount(2);
     visitor.page().locator("button[value=cut]").click();
     assertThat(visitor.page().locator(".moment.now"))
-        .containsText("You partition a2 a4 from the others");
+        .containsText("You partition Acceptor 2, Acceptor 4 from the others");
   }
 
   @Test

@@ -60,7 +60,7 @@ class StateViewTest {
     assertThat(role).hasText("leader");
     assertThat(page.locator(".play")).hasText("Pause");
     page.locator(".state-stage").press("End");
-    assertThat(node(page, 2).locator(".state-piece:not(.loose)"))
+    assertThat(page.locator(".state-table-row").last().locator(".item-box"))
         .hasText(new String[] {"x=1 term 1", "x=2 term 1"});
     assertThat(page.locator(".state-legend")).containsText("dashed until that node applies it");
   }
@@ -120,7 +120,7 @@ class StateViewTest {
 
     node(page, 3).tap();
     page.locator(".state-menu [data-action=cut]").tap();
-    assertThat(page.locator(".state-node.partitioned .state-name")).hasText("a3");
+    assertThat(page.locator(".state-node.partitioned .state-name")).hasText("接受者 3");
     node(page, 1).tap();
     page.locator(".state-menu").getByText("plum").tap();
 
@@ -162,7 +162,7 @@ class StateViewTest {
 
     page.locator(".step-on").click();
 
-    assertThat(page.locator(IN_FLIGHT)).hasCount(4);
+    assertThat(page.locator(IN_FLIGHT)).hasCount(2);
     assertThat(page.evaluate(CONTROL_POSITIONS)).isEqualTo(before);
     for (String part : List.of(".play", ".panel-tasks .try", ".state-board")) {
       assertThat(page.locator(part)).isInViewport();

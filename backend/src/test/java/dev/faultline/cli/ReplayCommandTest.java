@@ -86,7 +86,7 @@ class ReplayCommandTest {
       assertThat(replay(name, "--lang", "en", "--data", folder.toString())).as(name).isZero();
       assertThat(out())
           .contains(
-              "a0 promised ballot 1.2 after it had promised or accepted the higher ballot 2.1.")
+              "Acceptor 0 promised ballot 1.2 after it had promised or accepted the higher ballot 2.1.")
           .containsPattern("(?m)^.*<--$");
     }
     assertThat(Files.getLastModifiedTime(EmbeddedDatabase.file(folder))).isEqualTo(written);

@@ -33,9 +33,9 @@ class FailingRunPagesTest {
 
     assertThat(page("en", hash).getResponseBody())
         .contains(
-            "a0 promised ballot 1.2 after it had promised or accepted the higher ballot 2.1.",
+            "Acceptor 0 promised ballot 1.2 after it had promised or accepted the higher ballot 2.1.",
             "1.234 ms");
-    assertThat(page("zh", hash).getResponseBody()).contains("a0 已经承诺或接受了更高的编号 2.1");
+    assertThat(page("zh", hash).getResponseBody()).contains("接受者 0 已经承诺或接受了更高的编号 2.1");
   }
 
   /// The button that copies the link sends such a request.

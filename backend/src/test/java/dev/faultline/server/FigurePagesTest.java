@@ -93,7 +93,7 @@ class FigurePagesTest {
 
     String panel = text(link(figure));
 
-    assertThat(panel).contains("data-at=\"39\"", "p0 decides apple");
+    assertThat(panel).contains("data-at=\"39\"", "Proposer 0 decides apple");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.failingrun.FailingRunTable;
 import dev.faultline.failingrun.StoredFailingRun;
 import dev.faultline.sim.Engines;
+import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.sim.replay.ShareLinkToken;
 import java.net.URI;
@@ -39,6 +40,21 @@ class PanelControlsTest extends WithServer {
   void truncatedRunHasANoteAtItsLastStep() {
     assertThat(open("consensus/cap-both")).containsPattern(TRUNCATED.formatted("6\\d\\d|599"));
     assertThat(open("memory/one-message")).doesNotContain("cut-short");
+  }
+
+  @Test
+  void shortPresetEndsEarlyUntilTheVisitorActs() {
+    ShareLinkToken.Panel acted =
+        new ShareLinkToken.Panel(
+            "consensus",
+            Engines.named("consensus").version(),
+            new ShareLinkToken.Base.Preset("raft-replication"),
+            new ShareLinkToken.StrategyRef.Engine(),
+            List.of(new ManualAction.Cut(40, List.of(2))));
+
+    assertThat(open("consensus/raft-replication")).containsPattern(TRUNCATED.formatted("99"));
+    assertThat(body("/en/explore/" + acted.encode()))
+        .containsPattern(TRUNCATED.formatted("6\\d\\d|599"));
   }
 
   @Test

@@ -90,8 +90,7 @@ final class NodeStateBoardPainter {
     }
     double y = top;
     for (Map.Entry<Sentence, List<State>> row : rows.entrySet()) {
-      String name =
-          TextTruncation.fit(messages.render(row.getKey()), DiagramLayout.GUTTER - 4, SIZE);
+      String name = name(row.getKey());
       out.label("name", XmlWriter.Anchor.END, DiagramLayout.GUTTER - 4, y + SIZE, name);
       for (State state : row.getValue()) {
         if (state.isNear(run.cursor(), radius) && !state.pieces().isEmpty()) {
@@ -100,6 +99,18 @@ final class NodeStateBoardPainter {
       }
       y += ROW;
     }
+  }
+
+  /// If the name of a node's strip is too long, the node's name is enough.
+  private String name(Sentence strip) {
+    double room = DiagramLayout.GUTTER - 4;
+    String name = messages.render(strip);
+    if (TextTruncation.width(name, SIZE) > room
+        && run.view().lanes().stream()
+            .anyMatch(it -> strip.arguments().equals(List.of(it.name())))) {
+      name = messages.nodeName(strip.arguments().getFirst());
+    }
+    return TextTruncation.fit(name, room, SIZE);
   }
 
   private void draw(XmlWriter out, State state, double y, double width) {

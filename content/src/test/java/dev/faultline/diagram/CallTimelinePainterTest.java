@@ -25,9 +25,9 @@ class CallTimelinePainterTest {
 
     assertThat(texts(drawing, "li"))
         .containsExactly(
-            "c2 reads s:x → ∅, from 0.000 ms to 1.000 ms: plays no part.",
-            "c0 writes s:x = 1, from 2.000 ms to 3.000 ms: part of the conflict.",
-            "c1 reads s:x → ∅, from 4.000 ms to 5.000 ms: cannot be explained.");
+            "Client 2 reads s:x → ∅, from 0.000 ms to 1.000 ms: plays no part.",
+            "Client 0 writes s:x = 1, from 2.000 ms to 3.000 ms: part of the conflict.",
+            "Client 1 reads s:x → ∅, from 4.000 ms to 5.000 ms: cannot be explained.");
     assertThat(drawing.ofClass("fig-fill")).hasSize(1);
     List<Element> filled = drawing.ofClass("fig-sync");
     assertThat(number(filled.get(0), "x") + number(filled.get(0), "width"))
@@ -47,7 +47,7 @@ class CallTimelinePainterTest {
     Drawing drawing = Drawing.read(render(events.size() - 1, Locale.CHINESE).historyHtml());
 
     assertThat(drawing.values("data-part")).containsExactly("CORE", "CORE", "CORE", "CORE", "LAST");
-    assertThat(texts(drawing, "text")).contains("c2 读 a:x → ∅", "无法解释");
+    assertThat(texts(drawing, "text")).contains("客户端 2 读 a:x → ∅", "无法解释");
   }
 
   @Test

@@ -55,10 +55,11 @@ class FigureTest {
             List.of(new ManualAction.Crash(4, 1, ManualAction.CrashTiming.NOW)));
     SequenceDiagram.Rendered rendered = draw(inputs.runDefault(), 6, 36);
 
-    assertThat(rendered.lanes()).containsExactly("p0", "a2", "a3", "a4");
-    assertThat(rendered.headsHtml()).doesNotContain(">p1<");
+    assertThat(rendered.lanes())
+        .containsExactly("Proposer 0", "Acceptor 2", "Acceptor 3", "Acceptor 4");
+    assertThat(rendered.headsHtml()).doesNotContain(">Proposer 1<");
     assertThat(rendered.pictureHtml()).contains("4 nodes side by side");
-    assertThat(draw(inputs.runDefault(), 5, 36).lanes()).contains("p1");
+    assertThat(draw(inputs.runDefault(), 5, 36).lanes()).contains("Proposer 1");
   }
 
   @Test

@@ -33,11 +33,10 @@ class StateTimelineTest {
     assertThat(at(timeline.cells(), step))
         .extracting(cell -> cell.node() + " " + cell.name() + " " + cell.text())
         .containsExactlyInAnyOrder("0 term 1", "1 term 1", "2 term 2", "3 term 2", "4 term 2");
-    assertThat(at(timeline.strips(), step))
-        .filteredOn(strip -> strip.node() == 2)
-        .flatExtracting(StateTimeline.Strip::pieces)
-        .extracting(piece -> piece.text() + " " + piece.tag())
-        .containsExactly("x=1 term 1", "x=3 term 2");
+    LocalizedWidget.Data logs = at(timeline.widgets(), step).getFirst().data();
+    assertThat(((LocalizedWidget.Table) logs).rows().get(2))
+        .extracting(item -> item.text() + " " + item.notes())
+        .containsExactly("Node 2 []", "x=1 [term 1]", "x=3 [term 2]");
     assertThat(roles(timeline, 0)).startsWith("follower", "candidate", "leader", "follower");
   }
 

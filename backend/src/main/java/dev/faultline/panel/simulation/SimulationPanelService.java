@@ -161,7 +161,7 @@ public final class SimulationPanelService {
   static SimulationPanelRun run(
       Engine engine, ShareLinkToken.Panel panel, SimulationPanelSetup setup) {
     List<Integer> allowed = allowed(engine, panel, setup);
-    RunOptions options = new RunOptions(STEP_BUDGET, true, setup.maxEvents());
+    RunOptions options = new RunOptions(STEP_BUDGET, true, setup.maxEvents(panel.actions()));
     RunResult result =
         engine.run(setup.runSpec(select(panel, allowed)), engine.plain(setup.role()), options);
     Trace trace = Objects.requireNonNull(result.trace());
@@ -193,7 +193,7 @@ public final class SimulationPanelService {
   private static SingleRunRequest request(ShareLinkToken.Panel panel, SimulationPanelSetup setup) {
     List<ManualAction> actions = select(panel, allowed(engine(panel.engine()), panel, setup));
     return new SingleRunRequest(
-        setup.replay().encode(), panel.with(actions).encode(), setup.maxEvents());
+        setup.replay().encode(), panel.with(actions).encode(), setup.maxEvents(panel.actions()));
   }
 
   /// Runs a learner's or an author's strategy in a separate process.

@@ -41,8 +41,8 @@ sealed interface SimulationPanelSetup {
   /// The kinds of action that a user can perform.
   Set<ManualActionKind> actionKinds();
 
-  /// The event limit of a run; more than a user would step through.
-  default int maxEvents() {
+  /// The event limit of a run with `actions`; more than a user would step through.
+  default int maxEvents(List<ManualAction> actions) {
     return FigureRunInputs.MAX_EVENTS;
   }
 
@@ -118,6 +118,13 @@ sealed interface SimulationPanelSetup {
     }
 
     @Override
+    public int maxEvents(List<ManualAction> actions) {
+      return actions.isEmpty()
+          ? Math.min(preset.scriptedEvents(), FigureRunInputs.MAX_EVENTS)
+          : FigureRunInputs.MAX_EVENTS;
+    }
+
+    @Override
     public boolean isPrologue() {
       return preset.isPrologue();
     }
@@ -139,7 +146,7 @@ sealed interface SimulationPanelSetup {
     private static final int MAX_EVENTS = 6_000;
 
     @Override
-    public int maxEvents() {
+    public int maxEvents(List<ManualAction> actions) {
       return Math.min(violationEvent + FigureRunInputs.MAX_EVENTS, MAX_EVENTS);
     }
 

@@ -73,9 +73,9 @@ final class StoryboardActorState {
         piece.text(), isTentative, text(piece.says()), strip.tagOf(piece, events.messages()));
   }
 
-  /// A value of the form `@key` is a message.
+  /// A role, or a value of the form `@key`, is a message.
   private String value(View.Cell cell) {
-    return events.messages().argument(cell.value());
+    return cell.isRole() ? text(cell.value()) : events.messages().argument(cell.value());
   }
 
   private String text(String key) {

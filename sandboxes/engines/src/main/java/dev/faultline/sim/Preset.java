@@ -15,6 +15,7 @@ import java.util.Set;
 /// @param crashes whether nodes may be crashed; false if correct strategies need not survive that
 /// @param isPrologue whether the plan completes before the visitor acts, so that a panel opens at
 ///   its end
+/// @param scriptedEvents a panel shows at most this many events until the visitor acts
 public record Preset(
     String name,
     String role,
@@ -22,7 +23,20 @@ public record Preset(
     List<Integer> asked,
     List<String> wishes,
     boolean crashes,
-    boolean isPrologue) {
+    boolean isPrologue,
+    int scriptedEvents) {
+
+  /// A preset whose run is shown up to the panel's own limit.
+  public Preset(
+      String name,
+      String role,
+      Plan plan,
+      List<Integer> requestNodes,
+      List<String> requests,
+      boolean crashes,
+      boolean isPrologue) {
+    this(name, role, plan, requestNodes, requests, crashes, isPrologue, Integer.MAX_VALUE);
+  }
 
   /// A preset that opens at its first event.
   public Preset(
@@ -42,7 +56,14 @@ public record Preset(
 
   /// The same as a prologue.
   public Preset asPrologue() {
-    return new Preset(name, role, plan, asked, wishes, crashes, /* isPrologue= */ true);
+    return new Preset(
+        name, role, plan, asked, wishes, crashes, /* isPrologue= */ true, scriptedEvents);
+  }
+
+  /// The same, shown only up to `events` until the visitor acts. This omits the idle end of a run
+  /// that never stops, such as a leader's heartbeats.
+  public Preset endingAfter(int events) {
+    return new Preset(name, role, plan, asked, wishes, crashes, isPrologue, events);
   }
 
   /// The kinds of manual action that a visitor may use.

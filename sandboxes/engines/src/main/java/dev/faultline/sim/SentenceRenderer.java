@@ -22,6 +22,10 @@ public final class SentenceRenderer {
   private static final Pattern NUMBERED_ID =
       Pattern.compile("(?<![\\w./=@\"-])[a-z]+[0-9]+(?![\\w/=@\"-]|\\.\\w)");
 
+  /// The word *node* in a pattern, before a name such as `Node 2`.
+  private static final Pattern REPEATED_NODE =
+      Pattern.compile("\\b[Nn]ode (?=Node \\d)|节点 (?=节点 \\d)");
+
   private static final Pattern ID = Pattern.compile("([a-z-]+)([0-9]*)");
 
   private final List<ResourceBundle> bundles;
@@ -90,7 +94,10 @@ public final class SentenceRenderer {
         arguments[i] = argument(sentence.arguments().get(i));
       }
     }
-    String text = new MessageFormat(pattern, locale).format(arguments);
+    String text =
+        REPEATED_NODE
+            .matcher(new MessageFormat(pattern, locale).format(arguments))
+            .replaceFirst("");
     String space = locale.getLanguage().equals(Locale.CHINESE.getLanguage()) ? "" : " ";
     return sentence.note().map(note -> text + space + render(note)).orElse(text);
   }

@@ -52,6 +52,8 @@ final class TraceViewBuilder {
     String node = trace.nodes().get(event.node());
     String peer = event.peer() < 0 ? "" : trace.nodes().get(event.peer());
     String brief = event.content().isEmpty() ? "" : formatter.brief(event, event.payload());
+    // A partition lists its nodes, whose names can contain spaces.
+    String subject = event.kind() == TraceEvent.Kind.CUT ? brief.replace(" ", ", ") : brief;
     rows.add(
         new View.Row(
             row,
@@ -62,7 +64,7 @@ final class TraceViewBuilder {
             event.cause(),
             brief.isEmpty() ? "" : formatter.label(event, brief),
             formatter.says(
-                event, Sentence.of(formatter.sentence(event, node), node, peer, brief))));
+                event, Sentence.of(formatter.sentence(event, node), node, peer, subject))));
     formatter.changes(event, brief, new RowChanges(row, event.node()));
   }
 

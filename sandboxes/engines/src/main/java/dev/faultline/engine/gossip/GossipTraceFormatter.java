@@ -2,17 +2,20 @@ package dev.faultline.engine.gossip;
 
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
+import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
 import dev.faultline.sim.TraceValue;
+import dev.faultline.sim.Widget;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /// Formats a trace of gossip: each node's values and clock offset. A version of the reference
-/// strategy is written `@2/n0`: its counter, and the node that made it.
+/// strategy is written `@2.0`: its counter, and the node that made it.
 final class GossipTraceFormatter implements TraceFormatter {
 
   private static final int MAX_KEYS = 3;
@@ -22,7 +25,7 @@ final class GossipTraceFormatter implements TraceFormatter {
   private static final Pattern LONG_FIELD_NAME = Pattern.compile("(?<=\\(|, )\\w{4,}=");
   private static final Abbreviations ABBREVIATIONS =
       Abbreviations.NONE
-          .with(VERSION, "@{counter}/n{node}")
+          .with(VERSION, "@{counter}.{node}")
           .with(it -> hasFields(it, "key", "value"), GossipTraceFormatter::entry)
           .with(it -> hasFields(it, "key", "value", "version"), it -> entry(it) + "{version}")
           .with(it -> hasFields(it, "key", "version"), _ -> "{key}{version}")
@@ -31,10 +34,16 @@ final class GossipTraceFormatter implements TraceFormatter {
           .withField("wanted", it -> it.toString().equals("[]"), "");
 
   private final Map<Integer, Map<String, String>> valuesByNode = new TreeMap<>();
+  private final Map<String, Integer> tints = new TreeMap<>();
 
   @Override
   public String role(String node) {
     return "role.node";
+  }
+
+  @Override
+  public Topology topology() {
+    return Topology.EMPTY.ring("n").kind(Topology.Kind.DATABASE, "n");
   }
 
   @Override
@@ -79,13 +88,29 @@ final class GossipTraceFormatter implements TraceFormatter {
   public void changes(TraceEvent event, String brief, Changes changes) {
     if (event.kind() == TraceEvent.Kind.EXECUTE) {
       changes.cell("cell.clock", event.content().replace(GossipCluster.CLOCK, ""));
+    } else if (event.kind() == TraceEvent.Kind.START) {
+      showValues(event.node(), changes);
     } else if (event.kind() == TraceEvent.Kind.DECIDE) {
       Map<String, String> state = valuesByNode.computeIfAbsent(event.node(), _ -> new TreeMap<>());
       state.put(event.content().split("=", 2)[0], event.content());
       String text =
           state.size() > MAX_KEYS ? event.content() + " …" : String.join(" ", state.values());
       changes.cell("cell.shows", text);
+      tints.putIfAbsent(event.content(), tints.size() + 1);
+      showValues(event.node(), changes);
     }
+  }
+
+  /// Equal values have the same colour, which shows how far an update has spread.
+  private void showValues(int node, Changes changes) {
+    List<Widget.Item> values =
+        valuesByNode.getOrDefault(node, Map.of()).values().stream()
+            .limit(Widget.MAX_ITEMS)
+            .map(it ->
+                Widget.Item.box(PADDING.matcher(it).replaceAll(Wish.LARGE))
+                    .withTint(tints.getOrDefault(it, 0)))
+            .toList();
+    changes.widget(node, Sentence.of("widget.replica"), new Widget.Slots(values, 1));
   }
 
   private static String entry(TraceValue entry) {

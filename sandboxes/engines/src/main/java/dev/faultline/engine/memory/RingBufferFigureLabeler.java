@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /// It assumes the presets' ring of one slot, laid out as in [PlainRing].
 final class RingBufferFigureLabeler implements FigureLabeler {
 
-  private static final List<String> WORDS = List.of("PUT", "TAKEN", "length", "data[0]", "data[1]");
+  static final List<String> WORDS = List.of("PUT", "TAKEN", "length", "data[0]", "data[1]");
 
   /// An access to one of [#WORDS], and the last value that its description mentions.
   private static final Pattern ACCESS =

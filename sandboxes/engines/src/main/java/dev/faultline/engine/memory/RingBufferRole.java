@@ -27,7 +27,7 @@ final class RingBufferRole implements RoleProvider {
             PlanChecks.between("the number of messages", 0, MAX_MESSAGES, RingBufferRole::puts))
         .presets(() -> RingBufferPresets.ALL)
         .controls(Offer.MEMORY)
-        .formatter(_ -> new RingBufferTraceFormatter())
+        .formatter(RingBufferTraceFormatter::new)
         .build();
   }
 

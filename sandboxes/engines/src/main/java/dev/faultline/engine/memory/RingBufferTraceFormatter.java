@@ -3,12 +3,16 @@ package dev.faultline.engine.memory;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
 import dev.faultline.sim.TraceFormatter;
 import dev.faultline.sim.TraceValue;
 import dev.faultline.sim.View;
+import dev.faultline.sim.Widget;
+import dev.faultline.sim.Widget.Item;
+import dev.faultline.sim.Widget.Style;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,19 +35,40 @@ final class RingBufferTraceFormatter implements TraceFormatter {
           .with(
               Call.class,
               it -> it.get("method").asText().equals("tryPut") ? "tryPut {message}" : "{method}");
+  private static final Item NO_CALL = Item.text("–");
   private static final VisibleStore ZERO = new VisibleStore(0, "0");
 
   private final VisibleStore[] newest = zeros();
   private final VisibleStore[][] visible = {zeros(), zeros()};
+  private final Item[] calls = {NO_CALL, NO_CALL};
   private final int[] done = new int[2];
 
   /// By side, the step that was announced last; empty once its process is killed.
   private final String[] announced = {"", ""};
 
+  /// The names of the first words. Only the presets have a known layout.
+  private final List<String> wordNames;
+
   private int shown = MIN_SHOWN;
 
   /// A store, by its index among those to its word.
   private record VisibleStore(int index, String value) {}
+
+  RingBufferTraceFormatter(Trace trace) {
+    boolean isPreset =
+        RingBufferPresets.ALL.stream().anyMatch(preset -> preset.name().equals(trace.family()));
+    wordNames = isPreset ? RingBufferFigureLabeler.WORDS : List.of();
+  }
+
+  @Override
+  public Topology topology() {
+    return Topology.EMPTY
+        .tier("p")
+        .tier("c")
+        .group(Topology.Boundary.HOST, Sentence.of("group.machine"), "p", "c")
+        .link("p", "c")
+        .section(Topology.Kind.CACHE, Sentence.of("section.shared"), "widget.ring");
+  }
 
   @Override
   public String role(String node) {
@@ -95,6 +120,7 @@ final class RingBufferTraceFormatter implements TraceFormatter {
     }
     TraceValue payload = event.payload();
     String noteKind = noteKind(event);
+    showCall(event, brief, changes);
     if ((kind == Kind.SEND || kind == Kind.DELIVER) && payload.is(Stored.class)) {
       VisibleStore store =
           new VisibleStore(payload.get("index").asInt(), payload.get("value").asText());
@@ -121,6 +147,44 @@ final class RingBufferTraceFormatter implements TraceFormatter {
     for (int each : RingBufferTopology.BOTH) {
       changes.strip(Sentence.of("strip.sees", RingBufferTopology.NAMES.get(each)), pieces(each));
     }
+    changes.widget(Sentence.of("widget.ring"), table());
+  }
+
+  /// Shows the latest call of a process, and its result once it has returned.
+  private void showCall(TraceEvent event, String brief, Changes changes) {
+    int side = event.node();
+    if (noteKind(event).equals("begins")) {
+      calls[side] = Item.of(brief, Style.HIGHLIGHTED);
+    } else if (event.kind() == Kind.COMPLETE) {
+      calls[side] = Item.box(calls[side].text()).withNotes(brief);
+    } else if (event.kind() == Kind.START || event.kind() == Kind.CRASH) {
+      calls[side] = NO_CALL;
+    } else {
+      return;
+    }
+    changes.widget(side, Sentence.of("widget.call"), new Widget.Slots(List.of(calls[side]), 0));
+  }
+
+  /// The words as each process sees them.
+  private Widget.Table table() {
+    List<Item> header = new ArrayList<>(List.of(Item.text("@strip.words")));
+    for (int word = 0; word < shown; word++) {
+      header.add(
+          word < wordNames.size()
+              ? Item.text(word).withNotes(wordNames.get(word))
+              : Item.text(word));
+    }
+    List<List<Item>> rows = new ArrayList<>();
+    for (int side : RingBufferTopology.BOTH) {
+      List<Item> row = new ArrayList<>();
+      row.add(Item.text(Sentence.of("strip.sees", RingBufferTopology.NAMES.get(side))));
+      for (View.Piece word : pieces(side)) {
+        boolean isStale = word.look() == View.Piece.Look.LOOSE;
+        row.add(Item.of(word.text(), isStale ? Style.TENTATIVE : Style.BOX));
+      }
+      rows.add(row);
+    }
+    return new Widget.Table(header, rows);
   }
 
   /// The first word of a note from [RingBufferTraceEvents]; otherwise empty.

@@ -1,5 +1,6 @@
 package dev.faultline.engine.consensus.keys;
 
+import dev.faultline.sim.Fault;
 import dev.faultline.sim.FaultPlan;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Operation;
@@ -9,7 +10,7 @@ import dev.faultline.sim.adversary.FuzzSpec;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The presets of the panel. They have no faults; the reader adds partitions manually.
+/// The presets of the panel. Only the first has a partition; the reader adds others manually.
 final class KvStorePresets {
 
   private static final long MILLI = 1_000;
@@ -18,6 +19,14 @@ final class KvStorePresets {
 
   static final List<Preset> ALL =
       List.of(
+          preset(
+                  "cap-partition",
+                  List.of(new Fault.Partition(List.of(0, 1), 0, FaultPlan.NEVER)),
+                  "1 n0 a:x=1",
+                  "3 n4 a:x=2",
+                  "5 n4 s:x=3",
+                  "10 n0 s:x?")
+              .endingAfter(83),
           preset(
               "cap-both",
               "1 n0 a:x=1",
@@ -35,14 +44,18 @@ final class KvStorePresets {
 
   private KvStorePresets() {}
 
-  /// @param requests such as `5 n0 s:x=1`: the time in milliseconds, the node and the operation
   private static Preset preset(String name, String... requests) {
+    return preset(name, List.of(), requests);
+  }
+
+  /// @param requests such as `5 n0 s:x=1`: the time in milliseconds, the node and the operation
+  private static Preset preset(String name, List<Fault> faults, String... requests) {
     List<Operation> operations =
         Stream.of(requests)
             .map(line -> line.split(" n?", -1))
             .map(it -> new Operation(Long.parseLong(it[0]) * MILLI, Integer.parseInt(it[1]), it[2]))
             .toList();
-    FaultPlan manual = FaultPlan.byHand(NetworkModel.calm(MILLI, MILLI));
+    FaultPlan manual = FaultPlan.byHand(NetworkModel.calm(MILLI, MILLI)).with(faults);
     Plan plan = new Plan(List.of(KvStoreRole.NODES), operations, manual);
     return new Preset(
         name, KvStoreRole.ID, plan, FuzzSpec.nodes(0, KvStoreRole.NODES), REQUESTS, true);

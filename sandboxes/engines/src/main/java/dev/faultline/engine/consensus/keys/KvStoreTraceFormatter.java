@@ -6,6 +6,7 @@ import dev.faultline.engine.consensus.api.Version;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
@@ -20,8 +21,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Formats a trace of the key-value store. Each key has a cell with the last response to the node's
-/// client: … while a request is pending, and ? if it was lost in a crash.
+/// Formats a trace of the key-value store. Each kind of key has a cell with the last response to
+/// the node's client: … while a request is pending, and ? if it was lost in a crash.
 final class KvStoreTraceFormatter implements TraceFormatter {
 
   /// The engine's note of a response, such as `#26 a:x=1` or `#21 s:x? 1`.
@@ -36,6 +37,7 @@ final class KvStoreTraceFormatter implements TraceFormatter {
 
   private final ClientHistory history = new ClientHistory();
   private final Map<String, Pending> open = new LinkedHashMap<>();
+  private final KvStoreWidgets widgets = new KvStoreWidgets();
   private int row = -1;
 
   private record Pending(int node, String key, int row) {}
@@ -43,6 +45,11 @@ final class KvStoreTraceFormatter implements TraceFormatter {
   @Override
   public String role(String node) {
     return "role.key-replica";
+  }
+
+  @Override
+  public Topology topology() {
+    return Topology.EMPTY.ring("n").kind(Topology.Kind.DATABASE, "n").link("n", "n");
   }
 
   /// A version is written with its timestamp: `s:x=7 @2.4`.
@@ -104,10 +111,12 @@ final class KvStoreTraceFormatter implements TraceFormatter {
     switch (event.kind()) {
       case CLIENT -> onRequest(node, event.payload().get("request"), changes);
       case COMPLETE -> onResponse(node, RESPONSE.matcher(event.content()), changes);
+      case START, WRITE, SYNC -> widgets.onStorage(event, changes);
       case CRASH -> {
         open.values().stream()
             .filter(pending -> pending.node() == node)
-            .forEach(pending -> changes.cell(pending.key(), "?"));
+            .forEach(pending -> show(pending.key(), "?", changes));
+        widgets.onCrash(node, changes);
         open.values().removeIf(pending -> pending.node() == node);
       }
       default -> {
@@ -120,7 +129,8 @@ final class KvStoreTraceFormatter implements TraceFormatter {
     if (request.exists()) {
       String key = request.get("key").asText();
       open.put(request.get("id").asText(), new Pending(node, key, row));
-      changes.cell(key, "…");
+      show(key, "…", changes);
+      widgets.onRequest(node, request, changes);
       if (request.is(Put.class)) {
         history.writes(KvStoreMonitor.client(node), key, request.get("value").asText(), row);
       }
@@ -134,7 +144,13 @@ final class KvStoreTraceFormatter implements TraceFormatter {
     String key = response.group(2);
     String value = response.group(4);
     Pending pending = open.remove(response.group(1));
-    changes.cell(key, value);
+    show(key, value, changes);
+    widgets.onResponse(
+        response.group(1),
+        isWrite(response)
+            ? Sentence.of("figure.keys.acknowledge")
+            : Sentence.of("figure.keys.value", value),
+        changes);
     if (isWrite(response)) {
       history.confirmed(key, value, row);
     } else {
@@ -142,6 +158,11 @@ final class KvStoreTraceFormatter implements TraceFormatter {
       history.read(
           KvStoreMonitor.client(node), key, seen, pending == null ? row : pending.row(), row);
     }
+  }
+
+  private static void show(String key, String response, Changes changes) {
+    changes.cell(
+        KvRequestParser.isStrict(key) ? "cell.strict" : "cell.available", key + " " + response);
   }
 
   private static boolean isWrite(Matcher response) {

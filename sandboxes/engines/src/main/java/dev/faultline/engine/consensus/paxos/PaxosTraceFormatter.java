@@ -4,7 +4,9 @@ import dev.faultline.engine.consensus.api.Ballot;
 import dev.faultline.engine.consensus.api.Promise;
 import dev.faultline.engine.consensus.api.Proposal;
 import dev.faultline.sim.Abbreviations;
+import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
@@ -17,7 +19,7 @@ import java.util.Map;
 /// uses the engine's own messages.
 public final class PaxosTraceFormatter implements TraceFormatter {
 
-  private static final Abbreviations ABBREVIATIONS =
+  static final Abbreviations ABBREVIATIONS =
       Abbreviations.NONE
           .with(Ballot.class, "{round}.{proposer}")
           .with(Proposal.class, "{ballot} {value}")
@@ -25,12 +27,14 @@ public final class PaxosTraceFormatter implements TraceFormatter {
 
   private final Trace trace;
   private final Map<String, Integer> acceptorsByBallot = new LinkedHashMap<>();
+  private final AcceptorStates acceptors;
   private final int majority;
   private boolean isChosen;
   private boolean isLearnt;
 
   public PaxosTraceFormatter(Trace trace) {
     this.trace = trace;
+    acceptors = new AcceptorStates(trace);
     majority = (int) trace.nodes().stream().filter(PaxosTraceFormatter::isAcceptor).count() / 2 + 1;
   }
 
@@ -42,7 +46,23 @@ public final class PaxosTraceFormatter implements TraceFormatter {
     return node.startsWith("a") ? "role.acceptor" : "role.node";
   }
 
-  private static boolean isAcceptor(String name) {
+  @Override
+  public Topology topology() {
+    return Topology.EMPTY
+        .tier("p")
+        .tier("a")
+        .ring("n")
+        .kind(Topology.Kind.DATABASE, "a", "n")
+        .link("p", "a")
+        .link("n", "n");
+  }
+
+  @Override
+  public FigureLabeler figureLabeler(Trace run) {
+    return new PaxosFigureLabeler(run);
+  }
+
+  static boolean isAcceptor(String name) {
     return !name.startsWith("p");
   }
 
@@ -79,6 +99,9 @@ public final class PaxosTraceFormatter implements TraceFormatter {
     String node = trace.nodes().get(event.node());
     if (!isAcceptor(node)) {
       return;
+    }
+    if (acceptors.update(event)) {
+      acceptors.show(event.node(), changes);
     }
     if (event.kind() == TraceEvent.Kind.SEND) {
       onSend(event.node(), event.payload(), changes);

@@ -3,6 +3,7 @@ package dev.faultline.engine.consensus.replica;
 import dev.faultline.engine.consensus.api.AppendEntries;
 import dev.faultline.engine.consensus.api.Appended;
 import dev.faultline.engine.consensus.api.Command;
+import dev.faultline.engine.consensus.api.RaftState;
 import dev.faultline.engine.consensus.api.RequestVote;
 import dev.faultline.engine.consensus.api.Vote;
 import dev.faultline.sim.FigureLabeler;
@@ -19,6 +20,9 @@ final class ReplicatedLogFigureLabeler implements FigureLabeler {
     TraceValue payload = event.payload();
     if (event.peer() >= 0) {
       message(payload, figure);
+    } else if (event.kind() == TraceEvent.Kind.WRITE && payload.value().is(RaftState.class)) {
+      int vote = payload.value().get("votedFor").asInt();
+      figure.state(event.node(), "cell.vote", vote < 0 ? "–" : "n" + vote);
     } else if (event.kind() == TraceEvent.Kind.CLIENT) {
       String request = payload.get("what").asText();
       if (request.equals(Wish.TIME_OUT)) {

@@ -20,9 +20,22 @@ final class ReplicatedLogPresets {
 
   static final List<Preset> ALL =
       List.of(
+          preset(
+                  "raft-replication",
+                  3,
+                  "0 n0 time-out, 5 n0 x=1, 10 n0 x=2, 15 n0 x=3, 20 n0 time-out",
+                  List.of())
+              .endingAfter(100),
           preset("raft-election", 5, "", List.of()),
           preset("raft-log", 3, "0 n0 time-out, 5 n0 x=1, 10 n0 x=2, 15 n0 x?", List.of()),
           preset("raft-two-candidates", 3, "0 n0 time-out, 0 n2 time-out", List.of()),
+          preset(
+                  "raft-repair",
+                  3,
+                  "0 n0 time-out, 5 n0 x=1, 10 n0 x=2, 12 n1 time-out, 17 n1 x=3, 20 n2 time-out,"
+                      + " 26 n2 x=4",
+                  List.of(partition(9, 25, 0)))
+              .endingAfter(140),
           preset(
               "raft-cut-leader",
               5,

@@ -2,12 +2,12 @@ package dev.faultline.engine.consensus.replica;
 
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
 import dev.faultline.sim.TraceValue;
 import dev.faultline.sim.View;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Formats a trace of Raft replicas: each node's role and term, and its log as a strip of commands
@@ -50,6 +51,7 @@ final class ReplicatedLogTraceFormatter implements TraceFormatter {
 
   private final List<String> names;
   private final NodeState[] nodes;
+  private final ReplicaLogTable logs;
   private final ReplicatedLogCallHistory calls = new ReplicatedLogCallHistory();
 
   /// A log entry; `term` is empty if it is unknown.
@@ -109,6 +111,25 @@ final class ReplicatedLogTraceFormatter implements TraceFormatter {
       }
     }
 
+    int length() {
+      return Math.max(applied, written.covered() + written.entries().size());
+    }
+
+    /// The entry at the zero-based `position`.
+    View.Piece piece(int position) {
+      int own = position - written.covered();
+      if (own < 0) {
+        return new View.Piece("·", View.Piece.Look.VOID, "piece.snapshot");
+      }
+      Entry entry =
+          own < written.entries().size()
+              ? written.entries().get(own)
+              : new Entry("", commands.getOrDefault(position, "·"));
+      return position < applied
+          ? new View.Piece(entry.command(), View.Piece.Look.PLAIN, "", entry.term())
+          : new View.Piece(entry.command(), View.Piece.Look.LOOSE, "piece.unapplied", entry.term());
+    }
+
     private void enter(String newTerm) {
       if (!newTerm.equals(term)) {
         term = newTerm;
@@ -120,6 +141,12 @@ final class ReplicatedLogTraceFormatter implements TraceFormatter {
   ReplicatedLogTraceFormatter(Trace trace) {
     names = trace.nodes();
     nodes = names.stream().map(_ -> new NodeState()).toArray(NodeState[]::new);
+    logs = new ReplicaLogTable(names);
+  }
+
+  @Override
+  public Topology topology() {
+    return Topology.EMPTY.ring("n").kind(Topology.Kind.DATABASE, "n").link("n", "n");
   }
 
   @Override
@@ -217,10 +244,20 @@ final class ReplicatedLogTraceFormatter implements TraceFormatter {
     } else if (role.equals(LEADER) && !node.role.equals(LEADER)) {
       changes.cell("cell.leads", "–");
     }
-    List<View.Piece> pieces = pieces(node);
+    if (event.peer() < 0) {
+      showLog(event.node(), changes);
+    }
+  }
+
+  private void showLog(int index, Changes changes) {
+    NodeState node = nodes[index];
+    logs.update(index, node.length(), node::piece);
+    changes.widget(Sentence.of("widget.logs"), logs.table());
+    List<View.Piece> pieces =
+        IntStream.range(0, Math.min(node.length(), MAX_PIECES)).mapToObj(node::piece).toList();
     if (!pieces.equals(node.shown)) {
       node.shown = pieces;
-      changes.strip(Sentence.of("strip.log", names.get(event.node())), pieces);
+      changes.strip(Sentence.of("strip.log", names.get(index)), pieces);
     }
   }
 
@@ -254,28 +291,5 @@ final class ReplicatedLogTraceFormatter implements TraceFormatter {
     }
     List<Entry> entries = ENTRY.matcher(content).results().map(Entry::of).toList();
     return Optional.of(new Stored(state.group(1), Integer.parseInt(state.group(2)), entries));
-  }
-
-  private static List<View.Piece> pieces(NodeState node) {
-    Stored stored = node.written;
-    int length = Math.max(node.applied, stored.covered() + stored.entries().size());
-    List<View.Piece> pieces = new ArrayList<>();
-    for (int i = 0; i < Math.min(length, MAX_PIECES); i++) {
-      int own = i - stored.covered();
-      Entry entry =
-          own >= 0 && own < stored.entries().size()
-              ? stored.entries().get(own)
-              : new Entry("", node.commands.getOrDefault(i, "·"));
-      if (own < 0) {
-        pieces.add(new View.Piece("·", View.Piece.Look.VOID, "piece.snapshot"));
-      } else if (i < node.applied) {
-        pieces.add(new View.Piece(entry.command(), View.Piece.Look.PLAIN, "", entry.term()));
-      } else {
-        pieces.add(
-            new View.Piece(
-                entry.command(), View.Piece.Look.LOOSE, "piece.unapplied", entry.term()));
-      }
-    }
-    return pieces;
   }
 }
