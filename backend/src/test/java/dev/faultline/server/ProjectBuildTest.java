@@ -64,9 +64,11 @@ class ProjectBuildTest {
     assertThat(build.exit()).isNotZero();
     assertThat(build.output())
         .contains("Tests run: 20, Failures: 20")
-        .containsPattern("No faults 1: Broken promise: a\\d promised ballot [\\d.]+ after it had ")
+        .containsPattern(
+            "No faults 1: Broken promise: Acceptor \\d promised ballot [\\d.]+ after it had ")
         .contains("After promising or accepting a ballot, an acceptor never")
-        .containsPattern("\\d ms {2}a\\d {2}a\\d → p\\d: Promise .* {2}<--\n")
+        .containsPattern(
+            "\\d ms {2}Acceptor \\d {2}Acceptor \\d → Proposer \\d: Promise .* {2}<--\n")
         .contains(
             "No faults 2: ", "The run, step by step: " + Path.of("target", "runs", "calm-2.txt"));
     assertThat(Files.readString(project.resolve("target/runs/calm-2.txt"))).contains("  <--");

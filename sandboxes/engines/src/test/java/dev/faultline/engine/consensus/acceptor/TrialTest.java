@@ -43,9 +43,10 @@ class TrialTest {
 
     assertThat(failure.says())
         .containsPattern(
-            "^Broken promise: a\\d promised ballot .* higher ballot .*\\.\nAfter promising ");
+            "^Broken promise: Acceptor \\d promised ballot .* higher ballot .*\\.\nAfter promising ");
     assertThat(failure.steps()).hasSizeGreaterThan(5);
-    assertThat(failure.steps().getLast()).containsPattern("a\\d → p\\d: Promise .* {2}<--$");
+    assertThat(failure.steps().getLast())
+        .containsPattern("Acceptor \\d → Proposer \\d: Promise .* {2}<--$");
     assertThat(failure.steps().subList(0, failure.steps().size() - 1))
         .noneMatch(step -> step.endsWith("<--"));
   }
