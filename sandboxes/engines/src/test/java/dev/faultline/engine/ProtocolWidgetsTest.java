@@ -29,7 +29,7 @@ class ProtocolWidgetsTest {
           """
           commit   | refusal          | 2pc           | Phase 1: prepare, vote yes, vote yes, vote no; Phase 2: decide, aborted, aborted, aborted
           commit   | coordinator-down | 2pc-log       | Committed 1 on disk, Forgotten 1 not synced
-          commit   | three-takeover   | 3pc           | 2. PreCommit, sent, pre-commit, sent; 3. DoCommit, , ,
+          commit   | three-takeover   | 3pc           | PreCommit, sent, pre-commit, sent; DoCommit, , ,
           commit   | proxy-full-pool  | proxy-pool    | c0: XID 1 pinned, c1: XID 2 blocked, XID 3 queued
           commit   | proxy-shop       | proxy-rows    | buyer, 100, XID 1; stock, 3, XID 1; merchant, 0, XID 1
           commit   | outbox-shop      | outbox        | ship, Stock, acknowledged, deleted; #1, credit, Merchant, awaiting Ack
