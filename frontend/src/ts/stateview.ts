@@ -1,3 +1,4 @@
+import { showNetworkPicture } from "./networktab";
 import { required } from "./stateview/dom";
 import { StateView } from "./stateview/view";
 import { showTasks } from "./tasks";
@@ -11,6 +12,7 @@ interface Replacement {
 /** Gives `panel` its tabs and its state view. A single node without actors or widgets has neither. */
 function start(panel: HTMLElement, replaced?: Replacement): void {
   showTasks(panel, replaced?.previous);
+  showNetworkPicture(panel);
   const view = panel.querySelector<HTMLElement>(".state-view");
   if (!view) {
     return;

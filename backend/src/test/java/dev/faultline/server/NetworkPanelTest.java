@@ -7,12 +7,20 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.springframework.web.util.HtmlUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The network tab of the web lessons, used without script.
 class NetworkPanelTest extends WithServer {
 
   private static final String SLIDE_TO = "act=slide.1+customer:+cost&customer:+cost=";
+  private static final String HEADER = "{\"alg\":\"RS256\",\"kid\":\"k1\"}";
+  private static final String PAYLOAD =
+      "{\"iss\":\"https://id.example\",\"sub\":\"mallory\",\"aud\":\"shop\",\"exp\":1800000600}";
+  private static final String SIGNED = "&jwt-signed=on";
 
   @Test
   void editedRequestIsSentAndExplained() {
@@ -96,6 +104,73 @@ class NetworkPanelTest extends WithServer {
     }
 
     assertThat(body(panel)).contains("hash;dur=1088").doesNotContain("Timing leak");
+  }
+
+  @Test
+  void pictureShowsOnlyTheNodesInUseAndBothMessagesOfAnExchange() {
+    String page = body(redirect("/en/explore/web/jwt-own-token"));
+    JsonNode picture = JsonMapper.shared().readTree(attribute(page, "data-timeline=\"([^\"]*)"));
+    int step = Integer.parseInt(attribute(page, "data-step=\"(\\d+)\"(?![\\s\\S]*data-step)"));
+
+    assertThat(picture.get("nodes").findValuesAsString("name"))
+        .containsExactly("Mallory", "Shop", "Issuer");
+    assertThat(picture.get("messages").values())
+        .filteredOn(it -> it.get("start").asInt() == step)
+        .map(it -> it.get("value").get("label").asString())
+        .containsExactly("GET /account sub=mallory", "200 OK");
+  }
+
+  @Test
+  void tokenIsValidOnlyWithItsOriginalText() {
+    assertThat(latest(sendToken("shop", HEADER, PAYLOAD, SIGNED))).contains("Account of mallory");
+    String edited = PAYLOAD.replace("mallory", "alice");
+    assertThat(latest(sendToken("shop", HEADER, edited, SIGNED)))
+        .contains("signature does not match");
+    assertThat(latest(sendToken("forum", HEADER, edited, SIGNED))).contains("Account of alice");
+  }
+
+  @Test
+  void tokenCanBeSentWithoutItsSignature() {
+    assertThat(latest(sendToken("shop", HEADER.replace("RS256", "none"), PAYLOAD, "")))
+        .contains("this alg is not allowed", "name=\"jwt-signature\" value=\"\"");
+  }
+
+  @Test
+  void invalidJsonIsKeptWithItsCause() {
+    assertThat(body(sendToken("shop", HEADER, "{sub: </textarea>}", SIGNED)))
+        .contains("payload is not a JSON object", ">{sub: &lt;/textarea&gt;}</textarea>");
+    for (String header : List.of("", "[]", "{} {}", "{\"alg\":")) {
+      assertThat(body(sendToken("shop", header, PAYLOAD, "")))
+          .contains("header is not a JSON object");
+    }
+  }
+
+  @Test
+  void claimIsOnlyText() {
+    assertThat(latest(sendToken("forum", HEADER, "{\"sub\":\"<base64>中</base64><img>\"}", "")))
+        .contains("Account of &lt;base64&gt;中&lt;/base64&gt;&lt;img&gt;")
+        .doesNotContain("<img>");
+  }
+
+  /// Submits the token editor of request 2.
+  private static String sendToken(String host, String header, String payload, String checkbox) {
+    String panel = redirect("/en/explore/web/jwt-own-token");
+    return (panel + "/do?act=send&method=GET&url=https://" + host + ".example/account")
+        + ("&jwt-header=" + URLEncoder.encode(header, StandardCharsets.UTF_8))
+        + ("&jwt-payload=" + URLEncoder.encode(payload, StandardCharsets.UTF_8))
+        + ("&jwt-signature=" + attribute(body(panel), "name=\"jwt-signature\" value=\"([^\"]*)"))
+        + checkbox;
+  }
+
+  /// The page that `action` leads to, from its latest request on.
+  private static String latest(String action) {
+    String page = body(redirect(action));
+    return page.substring(page.indexOf("id=\"network-latest\""));
+  }
+
+  private static String attribute(String page, String regex) {
+    return HtmlUtils.htmlUnescape(
+        Pattern.compile(regex).matcher(page).results().findFirst().orElseThrow().group(1));
   }
 
   private static String slide(String value) {

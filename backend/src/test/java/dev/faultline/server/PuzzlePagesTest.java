@@ -75,6 +75,13 @@ class PuzzlePagesTest {
   }
 
   @Test
+  void networkTabHasNoPictureThatCouldRevealSecrets() {
+    assertThat(play("jwt/blocklist"))
+        .contains("network-log", "name=\"jwt-payload\"")
+        .doesNotContain("data-timeline");
+  }
+
+  @Test
   void duplicateIsListedInFlight() {
     assertThat(play(ID, "7 duplicate.7")).contains("2 copies");
   }

@@ -7,10 +7,12 @@ import org.jspecify.annotations.Nullable;
 /// The network tab of a web role's panel, at the end of the run.
 ///
 /// @param visitor the name of the browser that sends the visitor's requests
+/// @param pictureJson the `StateTimeline` of the picture; empty in a puzzle
 /// @param blank the initial content of the form for a new request
 /// @param servers the indices of the nodes that can be crashed
 public record BrowserNetworkTabView(
     String visitor,
+    String pictureJson,
     List<NetworkRow> rows,
     List<CommandButton> buttons,
     List<CommandSlider> sliders,
@@ -21,16 +23,18 @@ public record BrowserNetworkTabView(
   /// A request with its response, or else a note.
   ///
   /// @param text the explanation of the response, or the note
+  /// @param step the step of the picture that shows it
   /// @param isLatest whether it is the row to look at: the one that violated a property, or the
   ///   last
   public record NetworkRow(
-      String node, String text, boolean isLatest, @Nullable ExchangeDetails exchange) {}
+      String node, String text, int step, boolean isLatest, @Nullable ExchangeDetails exchange) {}
 
   /// A request with its response.
   ///
   /// @param status such as `200 OK`; empty if there was no response
   /// @param isLost whether the server responded, but the browser did not receive that response
   /// @param request null if the visitor may not read it
+  /// @param token the form that edits its JWT; null if there is none to read
   /// @param canResend whether the visitor's browser could have captured it
   public record ExchangeDetails(
       int number,
@@ -39,6 +43,7 @@ public record BrowserNetworkTabView(
       String status,
       boolean isLost,
       @Nullable HttpRequestForm request,
+      @Nullable HttpRequestForm token,
       boolean canResend,
       List<MessagePane> panes) {
 

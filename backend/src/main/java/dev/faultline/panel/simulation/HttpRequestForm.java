@@ -1,28 +1,53 @@
 package dev.faultline.panel.simulation;
 
+import dev.faultline.engine.web.api.HttpHeader;
 import dev.faultline.engine.web.api.HttpRequest;
 import dev.faultline.engine.web.http.HttpMessageCodec;
 import dev.faultline.engine.web.world.WebCluster;
 import dev.faultline.engine.web.world.WebCommand;
 import dev.faultline.sim.ManualAction;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.MultiValueMap;
 
 /// The fields of the network panel's request form.
 ///
+/// @param token takes the place of an `Authorization` header; null in the form for any request
 /// @param error why the request could not be sent; empty if it has not been submitted
 public record HttpRequestForm(
-    String method, String url, String headers, String body, String error) {
+    String method, String url, String headers, String body, @Nullable JwtForm token, String error) {
 
   /// More than a request may have, so that a visitor can shorten one that was too long.
   private static final int MAX_FIELD_CHARACTERS = 4_000;
 
+  private static final String AUTHORIZATION = "Authorization";
+
   static HttpRequestForm of(HttpRequest request) {
+    return of(request, request.headers(), null);
+  }
+
+  /// The form that edits the JWT of `request`; empty if it has none.
+  static Optional<HttpRequestForm> ofToken(HttpRequest request) {
+    List<HttpHeader> others =
+        request.headers().stream()
+            .filter(it -> !it.name().equalsIgnoreCase(AUTHORIZATION))
+            .toList();
+    return request
+        .header(AUTHORIZATION)
+        .flatMap(JwtForm::decode)
+        .map(it -> of(request, others, it));
+  }
+
+  private static HttpRequestForm of(
+      HttpRequest request, List<HttpHeader> headers, @Nullable JwtForm token) {
     return new HttpRequestForm(
         request.method(),
         request.url().toString(),
-        HttpMessageCodec.format(request.headers()),
+        HttpMessageCodec.format(headers),
         request.body(),
+        token,
         "");
   }
 
@@ -32,6 +57,13 @@ public record HttpRequestForm(
         field(form, "url"),
         field(form, "headers"),
         field(form, "body"),
+        form.containsKey("jwt-header")
+            ? new JwtForm(
+                field(form, "jwt-header"),
+                field(form, "jwt-payload"),
+                field(form, "jwt-signature"),
+                form.containsKey("jwt-signed"))
+            : null,
         error);
   }
 
@@ -39,8 +71,9 @@ public record HttpRequestForm(
   ///
   /// @throws dev.faultline.engine.web.http.HttpSyntaxException when a field is invalid
   ManualAction send(int at) {
-    return new ManualAction.Ask(
-        at, WebCluster.VISITOR, WebCommand.typed(method, url, headers, body));
+    String all =
+        token == null ? headers : (AUTHORIZATION + ": " + token.encode() + "\n" + headers).strip();
+    return new ManualAction.Ask(at, WebCluster.VISITOR, WebCommand.typed(method, url, all, body));
   }
 
   private static String field(MultiValueMap<String, String> form, String name) {

@@ -1,5 +1,6 @@
 package dev.faultline.panel.simulation;
 
+import dev.faultline.diagram.StateTimeline;
 import dev.faultline.engine.web.api.HttpHeader;
 import dev.faultline.engine.web.api.HttpRequest;
 import dev.faultline.engine.web.api.HttpResponse;
@@ -22,9 +23,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import tools.jackson.databind.json.JsonMapper;
 
 /// Builds the [BrowserNetworkTabView] of a run. In a puzzle it hides what the attacker could not
-/// see: the `https` traffic and the cookies of other browsers.
+/// see: the `https` traffic and the cookies of other browsers, and the picture, which would reveal
+/// them.
 final class NetworkTabViewFactory {
 
   private static final Pattern NUMBERED = Pattern.compile("(.+) (\\d{1,6})");
@@ -33,12 +36,14 @@ final class NetworkTabViewFactory {
   private final SimulationPanelRun run;
   private final SentenceRenderer messages;
   private final HttpTrafficLog log;
+  private final NetworkTabPicture picture;
   private final boolean isPuzzle;
 
-  NetworkTabViewFactory(SimulationPanelRun run, SentenceRenderer messages) {
+  NetworkTabViewFactory(SimulationPanelRun run, SentenceRenderer messages, StateTimeline timeline) {
     this.run = run;
     this.messages = messages;
     log = new HttpTrafficLog(run.trace());
+    picture = new NetworkTabPicture(timeline, run.eventGroups());
     isPuzzle = run.setup().puzzle().isPresent();
   }
 
@@ -62,7 +67,8 @@ final class NetworkTabViewFactory {
             : exchanges.getFirst().request().url().origin();
     Map<String, List<Integer>> ranges = commandRanges();
     return new BrowserNetworkTabView(
-        name(WebCluster.VISITOR),
+        id(WebCluster.VISITOR),
+        isPuzzle ? "" : JsonMapper.shared().writeValueAsString(picture.timeline(exchanges)),
         entries.stream().map(entry -> row(entry, latest.equals(Optional.of(entry)))).toList(),
         run.setup().requests().stream()
             .filter(command -> !ranges.containsKey(withoutNumber(command)))
@@ -71,14 +77,14 @@ final class NetworkTabViewFactory {
         ranges.entrySet().stream().map(it -> slider(it.getKey(), it.getValue())).toList(),
         cookies(),
         crashableServers(),
-        new HttpRequestForm("GET", origin + "/", "", "", ""));
+        new HttpRequestForm("GET", origin + "/", "", "", null, ""));
   }
 
   /// The first server and its replicas, such as `shop1` and `shop2`. Other sites cannot be crashed.
   private List<Integer> crashableServers() {
     int first = run.setup().plan().size(0);
     return IntStream.range(first, run.trace().nodes().size())
-        .filter(node -> withoutDigits(name(node)).equals(withoutDigits(name(first))))
+        .filter(node -> withoutDigits(id(node)).equals(withoutDigits(id(first))))
         .boxed()
         .toList();
   }
@@ -90,11 +96,13 @@ final class NetworkTabViewFactory {
   private BrowserNetworkTabView.NetworkRow row(HttpTrafficLog.Entry entry, boolean isLatest) {
     return switch (entry) {
       case HttpTrafficLog.NoteEntry(_, int node, Sentence text) ->
-          new BrowserNetworkTabView.NetworkRow(name(node), messages.render(text), isLatest, null);
+          new BrowserNetworkTabView.NetworkRow(
+              name(node), messages.render(text), picture.step(entry), isLatest, null);
       case HttpTrafficLog.ExchangeEntry exchange ->
           new BrowserNetworkTabView.NetworkRow(
               name(exchange.client()),
               exchange.response().map(this::explanation).orElse(""),
+              picture.step(entry),
               isLatest,
               details(exchange));
     };
@@ -132,6 +140,7 @@ final class NetworkTabViewFactory {
             && !exchange.isReceived()
             && exchange.event() != run.terminalEvent(),
         isShown ? HttpRequestForm.of(request) : null,
+        isShown ? HttpRequestForm.ofToken(request).orElse(null) : null,
         exchange.isReadableByVisitor(),
         panes);
   }
@@ -239,6 +248,10 @@ final class NetworkTabViewFactory {
   }
 
   private String name(int node) {
+    return messages.nodeName(id(node));
+  }
+
+  private String id(int node) {
     return run.trace().nodes().get(node);
   }
 }

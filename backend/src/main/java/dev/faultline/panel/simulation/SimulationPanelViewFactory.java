@@ -101,7 +101,10 @@ final class SimulationPanelViewFactory {
         run.hasStateView() && !run.isHttp()
             ? JsonMapper.shared().writeValueAsString(diagram.stateTimeline(at))
             : "",
-        run.isHttp() ? new NetworkTabViewFactory(run, messages).view(violationEvent()) : null);
+        run.isHttp()
+            ? new NetworkTabViewFactory(run, messages, diagram.stateTimeline(at))
+                .view(violationEvent())
+            : null);
   }
 
   /// A bundle can label one request (key `wish.ROLE.REQUEST`), or all of a role (`wish.ROLE`). The

@@ -30,7 +30,7 @@ final class AccessPolicyRole implements RoleProvider {
         .fuzzing(AccessScenarios::fuzzing)
         .validIf(PlanChecks.nodeCount(5, 5), PlanChecks.noCrashes(), PlanChecks.exactClocks())
         .presets(AccessScenarios::presets)
-        .formatter(_ -> new WebTraceFormatter(_ -> ""))
+        .formatter(trace -> new WebTraceFormatter(_ -> "", new AccessStateModel(trace)))
         .build();
   }
 

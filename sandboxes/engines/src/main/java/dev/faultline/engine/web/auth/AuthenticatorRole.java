@@ -36,7 +36,8 @@ final class AuthenticatorRole implements RoleProvider {
         .fuzzing(AuthScenarios::fuzzing, AuthScenarios::limits)
         .validIf(PlanChecks.nodeCount(4, 4), PlanChecks.noCrashes(), PlanChecks.exactClocks())
         .presets(AuthScenarios::presets)
-        .formatter(_ -> new WebTraceFormatter(AuthenticatorRole::credentialsLabel))
+        .formatter(trace ->
+            new WebTraceFormatter(AuthenticatorRole::credentialsLabel, new AuthStateModel(trace)))
         .build();
   }
 

@@ -12,6 +12,7 @@ import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Strategy;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.kit.RoleDefinition;
 import dev.faultline.sim.kit.RoleProvider;
 import java.util.stream.Collectors;
@@ -34,7 +35,7 @@ final class DeviceClientRole implements RoleProvider {
         .fuzzing(GrantScenarios::fuzzing, GrantScenarios::limits)
         .validIf(PlanChecks.nodeCount(7, 7), PlanChecks.noCrashes(), PlanChecks.exactClocks())
         .presets(GrantScenarios::presets)
-        .formatter(_ -> new WebTraceFormatter(DeviceClientRole::label))
+        .formatter(_ -> new WebTraceFormatter(DeviceClientRole::label, DeviceClientRole::topology))
         .build();
   }
 
@@ -72,6 +73,16 @@ final class DeviceClientRole implements RoleProvider {
     return request.url().path().startsWith("/private/")
         ? GrantServer.unauthorized("no-token-captured")
         : HttpResponse.of(200).because("no-token-captured");
+  }
+
+  private static Topology topology() {
+    return Topology.EMPTY
+        .tier("tv", "alice", "mallory")
+        .tier("login", "photos", "cdn", "trap")
+        .kind(Topology.Kind.CLIENT, "tv")
+        .kind(Topology.Kind.PHONE, "alice")
+        .kind(Topology.Kind.CONTROLLER, "login")
+        .kind(Topology.Kind.ATTACKER, "mallory", "trap");
   }
 
   private static String label(HttpRequest request) {

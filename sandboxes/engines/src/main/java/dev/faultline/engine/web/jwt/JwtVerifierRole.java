@@ -36,7 +36,8 @@ final class JwtVerifierRole implements RoleProvider {
         .fuzzing(JwtScenarios::fuzzing, JwtScenarios::limits)
         .validIf(PlanChecks.nodeCount(3, 3), PlanChecks.noCrashes(), PlanChecks.exactClocks())
         .presets(JwtScenarios::presets)
-        .formatter(_ -> new WebTraceFormatter(JwtVerifierRole::subjectLabel))
+        .formatter(
+            trace -> new WebTraceFormatter(JwtVerifierRole::subjectLabel, new JwtStateModel(trace)))
         .build();
   }
 

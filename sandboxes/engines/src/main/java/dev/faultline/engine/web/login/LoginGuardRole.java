@@ -40,7 +40,8 @@ final class LoginGuardRole implements RoleProvider {
   }
 
   private static TraceFormatter formatter(Trace trace) {
-    TraceFormatter http = new WebTraceFormatter(it -> UrlEncodedForm.field(it.body(), "user"));
+    TraceFormatter http =
+        new WebTraceFormatter(it -> UrlEncodedForm.field(it.body(), "user"), new LoginStateModel());
     return trace.family().startsWith(LoginPresets.ANIMATED)
         ? new LoginAttackTraceFormatter(trace, http)
         : http;

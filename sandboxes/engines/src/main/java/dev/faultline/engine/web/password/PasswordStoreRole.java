@@ -34,7 +34,8 @@ final class PasswordStoreRole implements RoleProvider {
             PlanChecks.crashesOnly(
                 "only the shop crashes", (_, node) -> node == PasswordScenarios.SHOP))
         .presets(PasswordScenarios::presets)
-        .formatter(_ -> new WebTraceFormatter(PasswordStoreRole::userLabel))
+        .formatter(
+            _ -> new WebTraceFormatter(PasswordStoreRole::userLabel, new PasswordStateModel()))
         .build();
   }
 

@@ -33,7 +33,7 @@ final class OrderResourceRole implements RoleProvider {
         .fuzzing(RestScenarios::fuzzing, RestScenarios::limits)
         .validIf(PlanChecks.nodeCount(4, 5), PlanChecks.exactClocks())
         .presets(RestScenarios::presets)
-        .formatter(_ -> new WebTraceFormatter(OrderResourceRole::label))
+        .formatter(_ -> new WebTraceFormatter(OrderResourceRole::label, new RestStateModel()))
         .build();
   }
 

@@ -46,7 +46,8 @@ final class SessionHandlerRole implements RoleProvider {
                 (_, node) -> SessionScenarios.SHOPS.contains(node)),
             PlanChecks.exactClocks())
         .presets(SessionScenarios::presets)
-        .formatter(_ -> new WebTraceFormatter(SessionHandlerRole::cookieLabel))
+        .formatter(trace ->
+            new WebTraceFormatter(SessionHandlerRole::cookieLabel, new SessionStateModel(trace)))
         .build();
   }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 record SessionReplicaContext(String server, List<ReplicatedWrite> writes, WebContext shared)
     implements WebContext, SharedStore {
 
-  private static final long LAG_MILLIS = 5_000;
+  static final long LAG_MILLIS = 5_000;
 
   /// @param value empty for a deletion
   record ReplicatedWrite(String server, long atMillis, String key, Optional<Payload> value) {}

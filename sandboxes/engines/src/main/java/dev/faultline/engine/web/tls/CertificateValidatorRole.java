@@ -27,7 +27,7 @@ final class CertificateValidatorRole implements RoleProvider {
         .fuzzing(TlsScenarios::fuzzing)
         .validIf(PlanChecks.nodeCount(4, 4), PlanChecks.noCrashes(), PlanChecks.exactClocks())
         .presets(TlsScenarios::presets)
-        .formatter(_ -> new TlsTraceFormatter())
+        .formatter(TlsTraceFormatter::new)
         .build();
   }
 

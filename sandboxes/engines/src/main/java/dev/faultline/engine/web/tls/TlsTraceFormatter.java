@@ -2,6 +2,7 @@ package dev.faultline.engine.web.tls;
 
 import dev.faultline.engine.web.world.WebTraceFormatter;
 import dev.faultline.sim.FigureLabeler;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
@@ -10,7 +11,11 @@ import dev.faultline.sim.TraceValue;
 /// Labels each flight with its TLS messages, instead of the HTTP notation that carries them.
 final class TlsTraceFormatter implements TraceFormatter {
 
-  private final TraceFormatter http = new WebTraceFormatter(_ -> "");
+  private final TraceFormatter http;
+
+  TlsTraceFormatter(Trace trace) {
+    http = new WebTraceFormatter(_ -> "", new TlsStateModel(trace));
+  }
 
   @Override
   public String role(String node) {
@@ -28,6 +33,16 @@ final class TlsTraceFormatter implements TraceFormatter {
     return label.startsWith("200") && event.content().contains(TlsHandshake.CERTIFICATE_VERIFY)
         ? "ServerHello … Finished"
         : label;
+  }
+
+  @Override
+  public void changes(TraceEvent event, String brief, Changes changes) {
+    http.changes(event, brief, changes);
+  }
+
+  @Override
+  public Topology topology() {
+    return http.topology();
   }
 
   @Override

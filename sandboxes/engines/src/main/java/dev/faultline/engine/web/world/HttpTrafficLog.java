@@ -23,7 +23,11 @@ public final class HttpTrafficLog {
   private long endSeconds = WebCluster.START_SECONDS;
 
   /// One line of the log.
-  public sealed interface Entry {}
+  public sealed interface Entry {
+
+    /// The index of its last trace event, other than a delivery.
+    int event();
+  }
 
   /// A [WebCluster#note], a crash or a restart.
   ///
@@ -33,10 +37,12 @@ public final class HttpTrafficLog {
   /// A request and its response. If the network duplicated the request, each response has an entry.
   ///
   /// @param event the trace event that sent the response, or the request if there is no response
+  /// @param requestEvent the trace event that sent the request
   /// @param isReceived whether the browser received the response
   /// @param rejectedCookies why the browser did not store a `Set-Cookie` of the response
   public record ExchangeEntry(
       int event,
+      int requestEvent,
       int number,
       int client,
       int server,
@@ -54,7 +60,15 @@ public final class HttpTrafficLog {
     private ExchangeEntry with(
         int sent, HttpResponse reply, boolean received, List<Sentence> rejections) {
       return new ExchangeEntry(
-          sent, number, client, server, request, Optional.of(reply), received, rejections);
+          sent,
+          requestEvent,
+          number,
+          client,
+          server,
+          request,
+          Optional.of(reply),
+          received,
+          rejections);
     }
   }
 
@@ -100,6 +114,7 @@ public final class HttpTrafficLog {
     positionByNumber.put(message.exchange(), entries.size());
     entries.add(
         new ExchangeEntry(
+            index,
             index,
             message.exchange(),
             event.node(),

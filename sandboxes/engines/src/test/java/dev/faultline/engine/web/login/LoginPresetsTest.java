@@ -10,6 +10,7 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.View;
+import dev.faultline.sim.Widget;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class LoginPresetsTest {
     View view = run("stuffing");
 
     assertThat(indicators(view)).containsExactly(TAKEOVER + "user3");
-    assertThat(tallies(view)).isNotEmpty().allMatch(text -> text.contains(" 1/"));
+    assertThat(tallies(view)).isNotEmpty().allMatch(text -> text.contains(" · 1/"));
   }
 
   @Test
@@ -70,9 +71,16 @@ class LoginPresetsTest {
   }
 
   private static List<String> tallies(View view) {
-    return view.strips().stream()
-        .flatMap(it -> it.pieces().stream())
-        .map(View.Piece::text)
+    return view.drawings().stream()
+        .map(it -> (Widget.Bars) it.widget())
+        .flatMap(it ->
+            it.bars().stream()
+                .map(bar ->
+                    bar.label().text().arguments().getFirst()
+                        + " · "
+                        + bar.value()
+                        + "/"
+                        + it.max()))
         .toList();
   }
 }
