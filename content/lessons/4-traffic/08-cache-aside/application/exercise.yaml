@@ -5,11 +5,11 @@ difficulty: hard
 title: { zh: 不留旧值的旁路缓存, en: A consistent cache-aside application }
 task:
   zh: |
-    实现 `MyApplication implements CacheAside`。app1 和 app2 各运行一份，共用一个缓存和一个数据库。租约、`cas`、节点的磁盘和提交日志都可以使用。
+    实现 `MyApplication implements CacheAside`。应用 1 和应用 2 各运行一份，共用一个缓存和一个数据库。租约、`cas`、节点的磁盘和提交日志都可以使用。
 
     缓存条目 60 秒过期，租约 2 秒过期，两者都可能随时被淘汰。一次运行最多有 140 个键，它们可能被并发写入。
   en: |
-    Implement `MyApplication implements CacheAside`. It runs on app1 and app2, which share one cache and one database. You may use leases, `cas`, the node's disk and the commit log.
+    Implement `MyApplication implements CacheAside`. It runs on App 1 and App 2, which share one cache and one database. You may use leases, `cas`, the node's disk and the commit log.
 
     Cache entries expire after 60 s and leases after 2 s. Both can be evicted at any time. A run has up to 140 keys, which may all be written concurrently.
 steps: 100000000

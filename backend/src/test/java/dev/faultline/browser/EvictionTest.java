@@ -51,6 +51,7 @@ class EvictionTest {
   void requestsUpdateTheQueue(Visitor visitor) {
     Visitor phone = visitor.withPhone(ColorScheme.DARK);
     phone.open("/zh/explore/cache/lru");
+    phone.selectTab("diagram");
     Locator evicted = phone.page().locator(".spacetime .place.left:visible");
     assertThat(evicted).hasCount(0);
 
@@ -60,5 +61,7 @@ class EvictionTest {
 
     assertThat(evicted).hasCount(1);
     assertThat(phone.page().locator(".transcript .moment").last()).containsText("2 被淘汰");
+    phone.selectTab("state");
+    assertThat(phone.page().locator(".state-item.item-invalid")).hasText("键 2");
   }
 }

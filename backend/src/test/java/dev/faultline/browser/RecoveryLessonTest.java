@@ -42,14 +42,28 @@ class RecoveryLessonTest {
 
     page.locator("button[value='crash.0']").click();
     assertThat(page.locator(".transcript")).containsText("the power fails");
+    assertThat(page.locator(".state-section").first()).containsText("power is off");
     page.locator("button[value='restart.0']").click();
 
     assertThat(page.locator(".transcript")).containsText("redo in memory: p1: 30 (2)");
+    assertThat(page.locator(".state-section").first()).containsText("p1 = 30");
+  }
+
+  @Test
+  void powerCanBeCutInTheStateView(Visitor visitor) {
+    visitor.open("/en/explore/store/two-roots?at=2");
+    Page page = visitor.page();
+
+    page.locator("select[name=remains]").selectOption("torn");
+    page.locator("button[value='power-cut.0 15']").click();
+
+    assertThat(page.locator(".state-section").last()).containsText("unreadable");
   }
 
   @Test
   void tornRootDisappearsFromDiskView(Visitor visitor) {
     visitor.open("/en/explore/store/two-roots");
+    visitor.selectTab("diagram");
     Page page = visitor.page();
     assertThat(onDisk(page, "b0 =")).hasCount(1);
 
@@ -64,6 +78,7 @@ class RecoveryLessonTest {
   @Test
   void tornPageIsRestoredFromDoublewrite(Visitor visitor) {
     visitor.open("/en/explore/store/doublewrite");
+    visitor.selectTab("diagram");
     Page page = visitor.page();
 
     page.locator("select[name=remains]").selectOption("torn");
@@ -78,6 +93,7 @@ class RecoveryLessonTest {
   @Test
   void corruptRootDisappearsFromDiskView(Visitor visitor) {
     visitor.open("/en/explore/store/rotten-root");
+    visitor.selectTab("diagram");
     Page page = visitor.page();
 
     page.locator("button[value='ask.0 rot b1']").click();
@@ -90,6 +106,7 @@ class RecoveryLessonTest {
   @Test
   void truncatedRecordsDisappearFromDiskView(Visitor visitor) {
     visitor.open("/en/explore/store/checkpoint");
+    visitor.selectTab("diagram");
 
     assertThat(onDisk(visitor.page(), "T2")).hasCount(1);
     assertThat(onDisk(visitor.page(), "T1")).hasCount(0);

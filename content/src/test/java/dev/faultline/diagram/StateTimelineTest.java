@@ -48,13 +48,18 @@ class StateTimelineTest {
         .containsExactly(
             "T1 waiting [Holds an exclusive lock on key 0, Wants an exclusive lock on key 1, Waits for T2]",
             "T2 active [Holds an exclusive lock on key 1]");
-    assertThat(actors(timeline, 5)).containsExactly("T1 committed []", "T2 aborted []");
+    assertThat(actors(timeline, 5))
+        .containsExactly(
+            "T1 committed [Released its exclusive lock on key 0, Released its exclusive lock on key 1]",
+            "T2 aborted [Deadlock victim, Released its exclusive lock on key 1]");
   }
 
   @Test
   void upgradedLockReplacesTheSharedOne() {
     assertThat(actors(timeline("store", "lost-update"), 4))
-        .containsExactly("T1 active [Holds an exclusive lock on key 0]", "T2 aborted []");
+        .containsExactly(
+            "T1 active [Holds an exclusive lock on key 0]",
+            "T2 aborted [Deadlock victim, Released its shared lock on key 0]");
   }
 
   @Test

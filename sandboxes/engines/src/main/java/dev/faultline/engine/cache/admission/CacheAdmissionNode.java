@@ -23,7 +23,7 @@ final class CacheAdmissionNode implements StrategyProgram {
   static final String LIST_SEPARATOR = "|";
 
   /// The largest capacity for which the keys are shown.
-  private static final int MAX_SHOWN = 8;
+  static final int MAX_SHOWN = 8;
 
   /// The policy's memory is measured at its start, and then at this interval of requests.
   private static final int MEMORY_CHECK_INTERVAL = 2_000;

@@ -3,6 +3,7 @@ package dev.faultline.engine.cache.admission;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
@@ -24,8 +25,15 @@ final class CacheAdmissionTraceFormatter implements TraceFormatter {
   static final List<String> TINY_LFU_LISTS = List.of("window", "probation", "protected");
   private static final List<String> GENERIC_LISTS = List.of("here");
 
+  private final CacheAdmissionWidgets widgets = new CacheAdmissionWidgets();
+
   /// The last requested key; empty after a batch.
   private String requestedKey = "";
+
+  @Override
+  public Topology topology() {
+    return CacheAdmissionWidgets.TOPOLOGY;
+  }
 
   @Override
   public FigureLabeler figureLabeler(Trace trace) {
@@ -34,7 +42,7 @@ final class CacheAdmissionTraceFormatter implements TraceFormatter {
 
   @Override
   public String role(String node) {
-    return "role.admission.cache";
+    return "role.admission";
   }
 
   /// `Get(key=7, times=1)` as `get 7`, and `evict 7|…` as `7`.
@@ -58,6 +66,8 @@ final class CacheAdmissionTraceFormatter implements TraceFormatter {
     TraceValue payload = event.payload();
     if (event.kind() == TraceEvent.Kind.CLIENT) {
       requestedKey = payload.get("key").asText();
+    } else if (isNote(event)) {
+      widgets.show(payload, requestedKey, changes);
     }
     String[] parts = parts(payload);
     if (!isNote(event) || parts.length == 1) {

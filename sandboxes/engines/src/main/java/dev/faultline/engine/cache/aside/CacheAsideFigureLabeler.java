@@ -59,7 +59,7 @@ final class CacheAsideFigureLabeler implements FigureLabeler {
     } else if (message.is(Store.class)) {
       return "set";
     } else if (message.is(Delete.class)) {
-      return "delete";
+      return CacheAsideTraceFormatter.isFromLog(message) ? "delete-log" : "delete";
     } else if (message.is(Done.class)) {
       return message.get("isDone").isTrue() ? "done" : "refused";
     } else if (message.is(Write.class)) {

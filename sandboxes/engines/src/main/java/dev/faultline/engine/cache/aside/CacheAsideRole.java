@@ -33,7 +33,7 @@ public final class CacheAsideRole implements RoleProvider {
             PlanChecks.noTornWrites(),
             PlanChecks.atMostDistinct(MAX_KEYS, "keys", CacheAsideRole::key))
         .presets(() -> CacheAsidePresets.ALL)
-        .formatter(_ -> new CacheAsideTraceFormatter())
+        .formatter(CacheAsideTraceFormatter::new)
         .build();
   }
 

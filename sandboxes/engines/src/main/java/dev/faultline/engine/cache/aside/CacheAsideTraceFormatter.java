@@ -15,6 +15,7 @@ import dev.faultline.engine.cache.aside.CacheAsideMessage.Write;
 import dev.faultline.engine.cache.aside.CacheAsideMessage.Written;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
@@ -36,8 +37,7 @@ final class CacheAsideTraceFormatter implements TraceFormatter {
           .with(AsideWrite.class, "{key}={value}")
           .with(Look.class, it -> it.get("wantsLease").isTrue() ? "leaseGet {key}" : "get {key}")
           .with(Store.class, CacheAsideTraceFormatter::store)
-          .with(
-              Delete.class, it -> "delete {key}" + (it.get("id").asLong() % 2 == 1 ? " (log)" : ""))
+          .with(Delete.class, it -> "delete {key}" + (isFromLog(it) ? " (log)" : ""))
           .with(Read.class, it -> it.get("atReplica").isTrue() ? "readReplica {key}" : "read {key}")
           .with(Write.class, "write {write}")
           .with(Found.class, CacheAsideTraceFormatter::found)
@@ -56,8 +56,19 @@ final class CacheAsideTraceFormatter implements TraceFormatter {
           .with(CacheAsideDatabaseNode.CatchUp.class, "catch up")
           .with(CacheAsideAppNode.Wake.class, "after");
 
+  private final CacheAsideWidgets widgets;
+
+  CacheAsideTraceFormatter(Trace trace) {
+    widgets = new CacheAsideWidgets(trace.nodes());
+  }
+
   static String text(AsideRow row) {
     return row.key() + "=" + row.value() + " v" + row.version();
+  }
+
+  @Override
+  public Topology topology() {
+    return CacheAsideWidgets.TOPOLOGY;
   }
 
   @Override
@@ -106,6 +117,7 @@ final class CacheAsideTraceFormatter implements TraceFormatter {
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
     String action = action(event);
+    widgets.show(event, action, brief, changes);
     boolean isNew = event.kind() == Kind.START || event.kind() == Kind.CRASH;
     if (action.equals("keep") || action.equals("commit")) {
       changes.cell("cell.aside-row", brief);
@@ -116,6 +128,11 @@ final class CacheAsideTraceFormatter implements TraceFormatter {
     } else if (event.kind() == Kind.START && event.node() == CacheAsideTopology.DATABASE) {
       changes.cell("cell.aside-row", text(CacheAsideDatabase.initialRow(CacheAsideScenarios.KEY)));
     }
+  }
+
+  /// Whether the handler of the commit log made this call.
+  static boolean isFromLog(TraceValue call) {
+    return call.get("id").asLong() % 2 == 1;
   }
 
   private static String other(TraceEvent event) {

@@ -6,10 +6,11 @@ import dev.faultline.sim.TraceEvent;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Labels each successful response with its page: `page v1`, `page v1, Age 3`, `alice's page`.
+/// Labels each successful response with its page: `page v1 en`, `page v1, Age 3`, `alice's page`.
 final class EdgeFigureLabeler implements FigureLabeler {
 
-  private static final Pattern PAGE = Pattern.compile("200 (v\\d+)(?:.*? for (\\w+))?");
+  private static final Pattern PAGE =
+      Pattern.compile("200 (v\\d+(?: [a-z]{2}\\b)?)(?:.*? for (\\w+))?");
   private static final Pattern AGE = Pattern.compile("\\| Age: (\\d+)");
 
   private final EdgeTraceFormatter formatter;

@@ -3,6 +3,7 @@ package dev.faultline.engine.cache.edge;
 import dev.faultline.engine.cache.edge.http.HttpHeaderFields;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
@@ -26,7 +27,19 @@ final class EdgeTraceFormatter implements TraceFormatter {
   private static final Pattern DETAIL =
       Pattern.compile("\\| (Accept-Language|If-None-Match|Age): ([^|]*?)(?= \\||$)");
 
+  private static final Topology TOPOLOGY =
+      Topology.EMPTY
+          .tier("alice", "bob", "carol")
+          .tier("edge")
+          .tier("origin")
+          .kind(Topology.Kind.PERSON, "alice", "bob", "carol")
+          .kind(Topology.Kind.CACHE, "edge")
+          .link("alice", "edge")
+          .link("bob", "edge")
+          .link("edge", "origin");
+
   private final int edge;
+  private final EdgeCopiesWidget copies = new EdgeCopiesWidget();
   private final Set<String> requests = new LinkedHashSet<>();
   private final Set<String> ended = new LinkedHashSet<>();
   private int waiting;
@@ -35,6 +48,11 @@ final class EdgeTraceFormatter implements TraceFormatter {
   /// @param edge index of its node
   EdgeTraceFormatter(int edge) {
     this.edge = edge;
+  }
+
+  @Override
+  public Topology topology() {
+    return TOPOLOGY;
   }
 
   @Override
@@ -61,8 +79,7 @@ final class EdgeTraceFormatter implements TraceFormatter {
     String second = message.get(2).asText();
     boolean hasUrl = !second.equals("/") || first.matches("[A-Z]+|p.*|edit");
     String line = first + " " + (hasUrl ? second : "") + " " + message.get("word").asText();
-    int end = content.length() - (content.endsWith("\")") ? 2 : 0);
-    String all = content.substring(Math.min(start + HEADERS.length(), end), end);
+    String all = headers(content);
     String headers = all.contains("Expires") ? all : DATE.matcher(all).replaceFirst("");
     return line.strip() + (headers.isEmpty() ? "" : HttpHeaderFields.SEPARATOR + headers);
   }
@@ -114,6 +131,9 @@ final class EdgeTraceFormatter implements TraceFormatter {
 
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
+    if (event.node() == edge) {
+      copies.show(event, changes);
+    }
     boolean arrives = event.kind() == Kind.DELIVER;
     if (event.node() < edge && arrives) {
       changes.cell("cell.edge.got", label(brief).replaceFirst(", Age.*", ""));
@@ -138,9 +158,16 @@ final class EdgeTraceFormatter implements TraceFormatter {
     return withoutHeaders(event.content()).get(0).toString();
   }
 
+  /// The text of a message's headers; empty if it has none.
+  static String headers(String content) {
+    int start = content.indexOf(HEADERS);
+    int end = content.length() - (content.endsWith("\")") ? 2 : 0);
+    return start < 0 ? "" : content.substring(Math.min(start + HEADERS.length(), end), end);
+  }
+
   /// Headers are the last field, and are cut off before parsing: a header such as `no-cache="a",
   /// private="b"` cannot be told from the end of the string and another field.
-  private static TraceValue withoutHeaders(String content) {
+  static TraceValue withoutHeaders(String content) {
     int start = content.indexOf(HEADERS);
     return TraceValue.parse(start < 0 ? content : content.substring(0, start) + ")");
   }

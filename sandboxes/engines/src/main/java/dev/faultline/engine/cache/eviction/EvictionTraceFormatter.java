@@ -2,6 +2,7 @@ package dev.faultline.engine.cache.eviction;
 
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
@@ -23,10 +24,11 @@ final class EvictionTraceFormatter implements TraceFormatter {
   /// The number of queue slots shown; a longer queue shows its two ends.
   private static final int MAX_SLOTS = 8;
 
-  private static final String ELLIPSIS = "…";
+  static final String ELLIPSIS = "…";
 
   private final EvictionRule rule;
   private final EvictionOrder residents;
+  private final EvictionWidgets widgets;
   private long requests;
   private long capacity;
 
@@ -36,6 +38,12 @@ final class EvictionTraceFormatter implements TraceFormatter {
   EvictionTraceFormatter(EvictionRule rule) {
     this.rule = rule;
     residents = new EvictionOrder(rule);
+    widgets = new EvictionWidgets(rule);
+  }
+
+  @Override
+  public Topology topology() {
+    return widgets.topology();
   }
 
   @Override
@@ -74,6 +82,7 @@ final class EvictionTraceFormatter implements TraceFormatter {
     if (!verb(event).isEmpty()) {
       View.Line queue = queueAfter(event);
       changes.queue(queue);
+      widgets.show(event.payload(), queue, changes);
       changes.cell("cell.order", String.join(" ", queue.items()));
     }
   }

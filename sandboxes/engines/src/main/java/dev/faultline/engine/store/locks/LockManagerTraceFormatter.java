@@ -32,6 +32,7 @@ final class LockManagerTraceFormatter implements TraceFormatter {
 
   private final Map<Integer, Transaction> transactions = new TreeMap<>();
   private final LockTable table = new LockTable();
+  private final LockWidgets widgets = new LockWidgets(table);
 
   /// The transaction of the latest request.
   private String requester = "";
@@ -44,6 +45,10 @@ final class LockManagerTraceFormatter implements TraceFormatter {
 
     private final Set<Lock> locks = new LinkedHashSet<>();
     private @Nullable Lock awaited;
+
+    /// How it ended.
+    private final List<Sentence> outcome = new ArrayList<>();
+
     private String status = "status.active";
     private List<Sentence> shownFacts = List.of();
     private String shownStatus = "";
@@ -51,7 +56,7 @@ final class LockManagerTraceFormatter implements TraceFormatter {
 
   @Override
   public String role(String node) {
-    return "role.database";
+    return "role.locks";
   }
 
   /// `Ask(transaction=1, kind=WRITE, from=3, to=3)` as `T1 write 3`, and `waits T1` as `T1`.
@@ -102,13 +107,16 @@ final class LockManagerTraceFormatter implements TraceFormatter {
   public void changes(TraceEvent event, String brief, Changes changes) {
     statement(event).ifPresent(request -> apply(event, request));
     List<Integer> blocked = new ArrayList<>();
+    List<Lock> held = new ArrayList<>();
     // One transaction's event can change whom the others wait for.
     transactions.forEach((id, transaction) -> {
       show(id, transaction, changes);
+      held.addAll(strongestLocks(transaction));
       if (transaction.awaited != null) {
         blocked.add(id);
       }
     });
+    widgets.show(held, changes);
     String names = names(blocked, " ");
     if (!names.equals(waiting)) {
       waiting = names;
@@ -136,6 +144,7 @@ final class LockManagerTraceFormatter implements TraceFormatter {
     if (event.kind() == TraceEvent.Kind.CLIENT) {
       requester = "T" + request.transaction();
       transaction.pending.add(request);
+      widgets.requested();
     } else if (event.kind() == TraceEvent.Kind.EXECUTE) {
       transaction.pending.removeFirst();
       transaction.locks.add(request.lock());
@@ -145,23 +154,39 @@ final class LockManagerTraceFormatter implements TraceFormatter {
       transaction.awaited = request.lock();
       table.waits(request.lock());
     } else {
-      transaction.status =
-          event.content().startsWith("abort") ? "status.aborted" : "status.committed";
-      transaction.locks.clear();
-      transaction.awaited = null;
-      table.ended(request.transaction());
+      end(transaction, request, event.content().startsWith("abort"));
     }
   }
 
+  private void end(Transaction transaction, Ask request, boolean isAborted) {
+    if (isAborted && table.isDeadlocked(request.lock())) {
+      widgets.deadlocked(request.lock());
+      transaction.outcome.add(Sentence.of("fact.victim"));
+    }
+    List<Lock> locks = strongestLocks(transaction);
+    locks.forEach(
+        lock -> transaction.outcome.add(Sentence.of("fact.released." + mode(lock), range(lock))));
+    widgets.released(locks);
+    transaction.status = isAborted ? "status.aborted" : "status.committed";
+    transaction.locks.clear();
+    transaction.awaited = null;
+    table.ended(request.transaction());
+  }
+
+  /// Its locks, without the shared ones that were upgraded.
+  private static List<Lock> strongestLocks(Transaction transaction) {
+    return transaction.locks.stream()
+        .filter(lock ->
+            lock.isExclusive()
+                || !transaction.locks.contains(
+                    new Lock(lock.transaction(), lock.from(), lock.to(), true)))
+        .toList();
+  }
+
   private void show(int id, Transaction transaction, Changes changes) {
-    List<Sentence> facts = new ArrayList<>();
-    for (Lock lock : transaction.locks) {
-      boolean isUpgraded =
-          !lock.isExclusive()
-              && transaction.locks.contains(new Lock(id, lock.from(), lock.to(), true));
-      if (!isUpgraded) {
-        facts.add(Sentence.of("fact.holds." + mode(lock), range(lock)));
-      }
+    List<Sentence> facts = new ArrayList<>(transaction.outcome);
+    for (Lock lock : strongestLocks(transaction)) {
+      facts.add(Sentence.of("fact.holds." + mode(lock), range(lock)));
     }
     Lock awaited = transaction.awaited;
     if (awaited != null) {
@@ -181,7 +206,7 @@ final class LockManagerTraceFormatter implements TraceFormatter {
     return lock.isExclusive() ? "exclusive" : lock.from() == lock.to() ? "shared" : "range";
   }
 
-  private static String range(Lock lock) {
+  static String range(Lock lock) {
     return lock.from() == lock.to() ? String.valueOf(lock.from()) : lock.from() + "–" + lock.to();
   }
 

@@ -2,6 +2,7 @@ package dev.faultline.engine.store.locks;
 
 import dev.faultline.engine.store.api.Lock;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,11 @@ final class LockTable {
   void ended(int transaction) {
     held.remove(transaction);
     awaited.remove(transaction);
+  }
+
+  /// In FIFO order.
+  Collection<Lock> awaitedLocks() {
+    return List.copyOf(awaited.values());
   }
 
   /// Whether a held or earlier requested lock conflicts with `lock`.

@@ -2,6 +2,7 @@ package dev.faultline.engine.store.pager;
 
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
@@ -28,11 +29,12 @@ final class ShadowPagingTraceFormatter implements TraceFormatter {
   /// By block, the indices of the events that wrote it since it was last corrupted.
   private final Map<String, List<Integer>> writes = new TreeMap<>();
 
+  private final ShadowPagingWidgets widgets = new ShadowPagingWidgets();
   private int index;
 
   @Override
   public String role(String node) {
-    return "role.database";
+    return "role.pager";
   }
 
   /// `Pages(values={0: 5, 1: 7})` as `p0=5 p1=7`, and `Content(numbers=[5, 5, 5, 5])` as `Content
@@ -64,6 +66,11 @@ final class ShadowPagingTraceFormatter implements TraceFormatter {
   }
 
   @Override
+  public Topology topology() {
+    return ShadowPagingWidgets.TOPOLOGY;
+  }
+
+  @Override
   public FigureLabeler figureLabeler(Trace trace) {
     return new ShadowPagingFigureLabeler();
   }
@@ -78,6 +85,7 @@ final class ShadowPagingTraceFormatter implements TraceFormatter {
       writes.getOrDefault(brief, List.of()).forEach(changes::gone);
       writes.remove(brief);
     }
+    widgets.show(event, brief, changes);
     index++;
   }
 

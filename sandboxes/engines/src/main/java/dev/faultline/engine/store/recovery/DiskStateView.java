@@ -1,31 +1,31 @@
 package dev.faultline.engine.store.recovery;
 
+import dev.faultline.engine.store.api.Page;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// The contents of a database's disk at one point of a trace, and the part that a crash could still
 /// lose.
 final class DiskStateView {
 
   /// Stands for the copy of a {@link DoublewriteDisk}, which counts as a write but not as a page.
-  private static final int COPY = -1;
+  static final int COPY = -1;
 
-  private final Map<Integer, Long> durable = new TreeMap<>();
-  private final List<Map.Entry<Integer, Long>> unsynced = new ArrayList<>();
+  private final Map<Integer, Page> durable = new TreeMap<>();
+  private final List<Map.Entry<Integer, Page>> unsynced = new ArrayList<>();
+  private final Set<Integer> torn = new TreeSet<>();
   private long first = 1;
   private long synced;
   private final List<Long> appended = new ArrayList<>();
 
-  /// A page is written with that balance.
-  void wrote(int page, long balance) {
-    unsynced.add(Map.entry(page, balance));
-  }
-
-  void copied() {
-    wrote(COPY, 0);
+  void wrote(int number, Page page) {
+    unsynced.add(Map.entry(number, page));
   }
 
   void appended(long lsn) {
@@ -57,6 +57,7 @@ final class DiskStateView {
     }
     if (tears && !unsynced.isEmpty()) {
       durable.remove(unsynced.getLast().getKey());
+      torn.add(unsynced.getLast().getKey());
     }
     for (int i = 0; i < appended.size(); i++) {
       boolean isNext = appended.get(i) == synced + 1;
@@ -75,10 +76,35 @@ final class DiskStateView {
 
   /// The balances of the pages that were ever written.
   Map<Integer, Long> balances() {
-    Map<Integer, Long> balances = new TreeMap<>(durable);
-    unsynced.forEach(page -> balances.put(page.getKey(), page.getValue()));
+    Map<Integer, Long> balances = new TreeMap<>();
+    durable.forEach((number, page) -> balances.put(number, page.balance()));
+    unsynced.forEach(page -> balances.put(page.getKey(), page.getValue().balance()));
     balances.remove(COPY);
     return balances;
+  }
+
+  /// The last write of a page, synced or not; null if there is none or it is torn.
+  @Nullable Page page(int number) {
+    for (Map.Entry<Integer, Page> write : unsynced.reversed()) {
+      if (write.getKey() == number) {
+        return write.getValue();
+      }
+    }
+    return durable.get(number);
+  }
+
+  boolean isUnsynced(int number) {
+    return unsynced.stream().anyMatch(write -> write.getKey() == number);
+  }
+
+  /// Whether a power cut tore the page, and it has not been written since.
+  boolean isTorn(int number) {
+    return torn.contains(number) && page(number) == null;
+  }
+
+  /// The LSN of the last durable record.
+  long syncedLsn() {
+    return synced;
   }
 
   /// The numbers of durable and of unsynced log records, such as `4 + 2`.

@@ -22,7 +22,7 @@ public final class WalRecoveryRole implements RoleProvider {
         .fuzzing(WalRecoveryFuzzSpec::new, WalRecoveryLimits::scenarios)
         .validIf(PlanChecks.noTornWrites(), DatabasePlanChecks.DEFAULT_DISK)
         .presets(() -> WalRecoveryPresets.ALL)
-        .formatter(_ -> new WalRecoveryTraceFormatter())
+        .formatter(WalRecoveryTraceFormatter::new)
         .build();
   }
 }

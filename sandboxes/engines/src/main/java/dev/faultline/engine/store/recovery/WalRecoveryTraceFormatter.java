@@ -5,6 +5,7 @@ import dev.faultline.engine.store.api.Page;
 import dev.faultline.engine.store.recovery.WriteAheadLog.Logged;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
@@ -43,6 +44,8 @@ final class WalRecoveryTraceFormatter implements TraceFormatter {
   /// The log records, by LSN.
   private final NavigableMap<Long, LogEntry> records = new TreeMap<>();
 
+  private final WalRecoveryWidgets widgets;
+
   private int index;
   private boolean isRecovering;
   private boolean hasLogged;
@@ -51,11 +54,16 @@ final class WalRecoveryTraceFormatter implements TraceFormatter {
   private boolean hasJustRestarted;
 
   /// @param event the index of the trace event that wrote it
-  private record LogEntry(int event, TraceValue content) {}
+  /// @param text its abbreviated content
+  record LogEntry(int event, TraceValue content, String text) {}
+
+  WalRecoveryTraceFormatter(Trace trace) {
+    widgets = new WalRecoveryWidgets(trace, disk);
+  }
 
   @Override
   public String role(String node) {
-    return "role.database";
+    return "role.recovery";
   }
 
   /// `Change(transaction=1, page=0, amount=30)` as `T1 p0 +30`, `Page(balance=30, lsn=2)` as `30
@@ -99,6 +107,11 @@ final class WalRecoveryTraceFormatter implements TraceFormatter {
   }
 
   @Override
+  public Topology topology() {
+    return WalRecoveryWidgets.TOPOLOGY;
+  }
+
+  @Override
   public FigureLabeler figureLabeler(Trace trace) {
     return new WalRecoveryFigureLabeler();
   }
@@ -114,9 +127,11 @@ final class WalRecoveryTraceFormatter implements TraceFormatter {
       case CRASH -> {
         disk.crashed(event.content(), event.tears());
         balances.clear();
+        widgets.setDown(true);
       }
       case RESTART -> {
         isRecovering = true;
+        widgets.setDown(false);
         balances.putAll(disk.balances());
         RecoveryAnalysisPass.activeTransactions(
                 records.values().stream().map(LogEntry::content).toList())
@@ -134,6 +149,7 @@ final class WalRecoveryTraceFormatter implements TraceFormatter {
     show("cell.disk", pages(disk.balances()), changes);
     show("cell.log", disk.log(), changes);
     showDiscarded(changes);
+    widgets.show(records, balances, changes);
     index++;
   }
 
@@ -150,7 +166,9 @@ final class WalRecoveryTraceFormatter implements TraceFormatter {
   private void executed(TraceEvent event) {
     TraceValue note = event.payload();
     if (changesPage(event)) {
-      balances.put(page(note.word(0)).asInt(), note.token(1).asLong());
+      int number = page(note.word(0)).asInt();
+      balances.put(number, note.token(1).asLong());
+      widgets.changed(number, new Page(note.token(1).asLong(), note.token(2).asLong()));
     } else if (note.word(0).equals("forget")) {
       disk.truncated(note.token(1).asLong());
     }
@@ -161,15 +179,21 @@ final class WalRecoveryTraceFormatter implements TraceFormatter {
     if (value.is(Logged.class)) {
       long lsn = value.get("lsn").asLong();
       disk.appended(lsn);
-      records.put(lsn, new LogEntry(index, value.get("content")));
+      TraceValue content = value.get("content");
+      records.put(lsn, new LogEntry(index, content, ABBREVIATIONS.apply(content)));
     } else if (value.is(DoublewriteDisk.Copy.class)) {
-      disk.copied();
+      disk.wrote(DiskStateView.COPY, parsePage(value.get("page")));
     } else if (value.is(Page.class)) {
-      disk.wrote(page(write.key()).asInt(), value.get("balance").asLong());
+      disk.wrote(page(write.key()).asInt(), parsePage(value));
+      widgets.written(page(write.key()).asInt());
       if (hasJustRestarted) {
         balances.putAll(disk.balances());
       }
     }
+  }
+
+  private static Page parsePage(TraceValue page) {
+    return new Page(page.get("balance").asLong(), page.get("lsn").asLong());
   }
 
   private void show(String cell, String value, Changes changes) {

@@ -7,7 +7,7 @@ import java.util.List;
 /// The presets of the panel: a reader and concurrent writers.
 final class MvccPresets {
 
-  private static final int ROWS = 2;
+  static final int ROWS = 2;
 
   private static final PresetFactory FACTORY =
       new PresetFactory(

@@ -21,7 +21,7 @@ final class MvccRole implements RoleProvider {
         .fuzzing(MvccFuzzSpec::new, MvccLimits::scenarios)
         .validIf(PlanChecks.noCrashes(), MvccPlanChecks.UNMIXED_LEVELS)
         .presets(() -> MvccPresets.ALL)
-        .formatter(_ -> new MvccTraceFormatter())
+        .formatter(MvccTraceFormatter::new)
         .build();
   }
 }

@@ -4,6 +4,7 @@ import dev.faultline.engine.store.transactions.Ask;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
@@ -33,7 +34,9 @@ final class MvccTraceFormatter implements TraceFormatter {
   static final String NEW = ": new";
 
   /// The writer of the initial rows.
-  private static final String INITIAL_WRITER = "T0";
+  static final String INITIAL_WRITER = "T0";
+
+  private static final int MAX_DRAWN_ROWS = 8;
 
   /// The versions of each row, newest first.
   private final Map<String, Deque<RowVersion>> chains = new TreeMap<>();
@@ -41,7 +44,12 @@ final class MvccTraceFormatter implements TraceFormatter {
   private final Set<String> committed = new LinkedHashSet<>(List.of(INITIAL_WRITER));
   private final Set<String> aborted = new LinkedHashSet<>();
 
-  private record RowVersion(String writer, boolean isDeleted) {}
+  private final MvccWidgets widgets = new MvccWidgets();
+
+  /// The rows that the state view draws: the first ones that are used.
+  private final Set<String> drawnRows = new LinkedHashSet<>();
+
+  record RowVersion(String writer, boolean isDeleted) {}
 
   /// A note of the engine: `T1 read 0: T0`, `T1 commit`, or `tidy 0: 1`, which has no actor.
   private record Note(String actor, String verb, String key, String result) {
@@ -58,9 +66,18 @@ final class MvccTraceFormatter implements TraceFormatter {
 
   private static final RowVersion INITIAL = new RowVersion(INITIAL_WRITER, false);
 
+  /// A trace does not list the initial rows, so only those of a preset are known before their use.
+  MvccTraceFormatter(Trace trace) {
+    if (MvccPresets.ALL.stream().anyMatch(preset -> preset.name().equals(trace.family()))) {
+      for (int row = 0; row < MvccPresets.ROWS; row++) {
+        chain(String.valueOf(row), /* isNew= */ false);
+      }
+    }
+  }
+
   @Override
   public String role(String node) {
-    return "role.database";
+    return "role.versions";
   }
 
   /// `Begin(transaction=1, level=SNAPSHOT)` as `T1 begin snapshot`, and `Ask(…)` as its statement.
@@ -88,6 +105,11 @@ final class MvccTraceFormatter implements TraceFormatter {
       }
       default -> "event." + event.kind();
     };
+  }
+
+  @Override
+  public Topology topology() {
+    return MvccWidgets.TOPOLOGY;
   }
 
   @Override
@@ -123,10 +145,41 @@ final class MvccTraceFormatter implements TraceFormatter {
         // The others change no version.
       }
     }
+    showTransaction(event, note, changes);
+    for (String key : drawnRows) {
+      String readFrom = note.verb().equals("read") && note.key().equals(key) ? note.result() : "";
+      changes.widget(
+          Sentence.of("widget.row", key), widgets.chain(chain(key, false), readFrom, aborted));
+    }
+  }
+
+  private void showTransaction(TraceEvent event, Note note, Changes changes) {
+    TraceValue request = event.payload();
+    if (event.kind() == TraceEvent.Kind.CLIENT && request.is(MvccRequest.Begin.class)) {
+      widgets.begin(request.get("transaction").asInt(), request.get("level").asId(), changes);
+    }
+    switch (note.verb()) {
+      case "begin" ->
+          widgets.begin(TraceValue.parse(note.actor().substring(1)).asInt(), note.key(), changes);
+      case "read", "search", "write", "delete" -> {
+        boolean isQuery = note.verb().equals("read") || note.verb().equals("search");
+        boolean isEmpty = isQuery && !note.result().matches("T?\\d.*");
+        String key = "fact." + note.verb() + (isEmpty ? ".none" : "");
+        String result = note.result().replace(" ", ", ");
+        widgets.executed(note.actor(), Sentence.of(key, note.key(), result), changes);
+      }
+      case "commit", "abort" -> widgets.ended(note.actor(), note.verb().equals("commit"), changes);
+      default -> {
+        // A purge belongs to no transaction.
+      }
+    }
   }
 
   /// The versions of the row `key`. Unless it `isNew`, it starts with the initial version.
   private Deque<RowVersion> chain(String key, boolean isNew) {
+    if (drawnRows.size() < MAX_DRAWN_ROWS) {
+      drawnRows.add(key);
+    }
     return chains.computeIfAbsent(key, _ -> new ArrayDeque<>(isNew ? List.of() : List.of(INITIAL)));
   }
 
