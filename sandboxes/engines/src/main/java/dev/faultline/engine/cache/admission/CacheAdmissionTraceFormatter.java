@@ -32,7 +32,7 @@ final class CacheAdmissionTraceFormatter implements TraceFormatter {
 
   @Override
   public Topology topology() {
-    return CacheAdmissionWidgets.TOPOLOGY;
+    return widgets.topology();
   }
 
   @Override

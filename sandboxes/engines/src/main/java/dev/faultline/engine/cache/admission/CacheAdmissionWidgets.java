@@ -17,7 +17,12 @@ import java.util.List;
 /// cache that is too large for its keys to be in the trace gets no widgets.
 final class CacheAdmissionWidgets {
 
-  static final Topology TOPOLOGY =
+  private static final Topology OTHER_POLICY =
+      Topology.EMPTY
+          .section(Topology.Kind.CLIENT, Sentence.of("section.client"), RecentRequests.TITLE)
+          .section(Topology.Kind.CACHE, Sentence.of("section.cache"), "widget.cached");
+
+  private static final Topology TINY_LFU =
       Topology.EMPTY
           .section(Topology.Kind.CACHE, Sentence.of("section.window"), "widget.window")
           .section(
@@ -29,12 +34,12 @@ final class CacheAdmissionWidgets {
               Topology.Kind.CACHE,
               Sentence.of("section.main"),
               "widget.probation",
-              "widget.protected")
-          .section(Topology.Kind.CACHE, Sentence.of("section.cache"), "widget.cached");
+              "widget.protected");
 
   private final RecentRequests requests = new RecentRequests();
   private List<Item> comparison = List.of(Item.text("@item.no-comparison"));
   private int capacity;
+  private boolean isTinyLfu;
 
   /// A key and its estimated frequency, written `7×2`.
   private record Entry(String key, long frequency) {
@@ -55,6 +60,10 @@ final class CacheAdmissionWidgets {
               Sentence.of("item.frequency", frequency),
               stays ? "@item.kept" : "@item.evicted");
     }
+  }
+
+  Topology topology() {
+    return isTinyLfu ? TINY_LFU : OTHER_POLICY;
   }
 
   /// @param requestedKey empty after a batch of new keys
@@ -83,6 +92,7 @@ final class CacheAdmissionWidgets {
     }
     requests.show(changes);
     if (parts.length - 1 == CacheAdmissionTraceFormatter.TINY_LFU_LISTS.size()) {
+      isTinyLfu = true;
       showTinyLfu(parts, requestedKey, changes);
     } else if (parts.length > 1) {
       changes.widget(
