@@ -10,6 +10,7 @@ import dev.faultline.sim.Trace;
 import dev.faultline.sim.View;
 import dev.faultline.sim.Widget;
 import dev.faultline.sim.manual.ManualActionText;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,17 @@ public record PresetWidgets(View view, SentenceRenderer messages) {
             new RunOptions(Long.MAX_VALUE, true, 600));
     Trace trace = Objects.requireNonNull(run.trace());
     return new PresetWidgets(engine.view(trace), SentenceRenderer.of(trace, Locale.ENGLISH));
+  }
+
+  /// The same, with each of `actions`, such as `crash.0`, taken at the end of the run so far.
+  public static PresetWidgets continued(String engineName, String name, String... actions) {
+    List<String> taken = new ArrayList<>();
+    PresetWidgets run = of(engineName, name);
+    for (String action : actions) {
+      taken.add(run.view.rows().size() + " " + action);
+      run = of(engineName, name, taken.toArray(String[]::new));
+    }
+    return run;
   }
 
   /// The successive contents of the widget whose title starts with `title`.

@@ -17,6 +17,25 @@ class CacheWidgetsTest {
   }
 
   @Test
+  void hitSavesAKeyFromEviction() {
+    PresetWidgets run = PresetWidgets.continued("cache", "lru", "ask.0 get 1", "ask.0 get 4");
+
+    assertThat(run.last("Evicted")).isEqualTo("key 2 INVALID");
+  }
+
+  @Test
+  void promotionDemotesTheOldestProtectedKey() {
+    String six = "ask.0 get 6";
+    String seven = "ask.0 get 7";
+
+    PresetWidgets run =
+        PresetWidgets.continued("cache", "admission-door", six, seven, six, seven, six);
+
+    assertThat(run.last("Protected")).isEqualTo("key 6 HIGHLIGHTED; key 3; key 2");
+    assertThat(run.last("Probation")).isEqualTo("key 1");
+  }
+
+  @Test
   void rareCandidateLosesToTheVictim() {
     assertThat(PresetWidgets.of("cache", "admission-scan").versions("Latest comparison"))
         .contains(

@@ -28,6 +28,21 @@ class StoreWidgetsTest {
   }
 
   @Test
+  void recoveryUndoesTheUncommittedChanges() {
+    PresetWidgets run = PresetWidgets.continued("store", "stolen", "crash.0", "restart.0");
+
+    assertThat(run.last("Clients read")).isEqualTo("p0 = 50; p1 = 0");
+  }
+
+  @Test
+  void laterCommitsReuseFreeBlocksAndAlternateRoots() {
+    PresetWidgets run = PresetWidgets.continued("store", "two-roots", "ask.0 p0=8", "ask.0 p1=9");
+
+    assertThat(run.last("Roots")).startsWith("b0; root 4 (newest)").contains("b1; root 3 (older)");
+    assertThat(run.last("Data blocks")).startsWith("b2 = 8 (page p0); b3 = 9 (page p1)");
+  }
+
+  @Test
   void newestRootPointsToTheCopies() {
     PresetWidgets run = PresetWidgets.of("store", "two-roots");
 
@@ -55,6 +70,8 @@ class StoreWidgetsTest {
     assertThat(run.versions("Row 0"))
         .contains(
             "T3’s version (committed); T2’s version (committed); T0’s version (committed, visible to T1)")
-        .endsWith("T3’s version (committed)");
+        .endsWith(
+            "T3’s version (committed); T2’s version (committed); T0’s version (committed)",
+            "T3’s version (committed)");
   }
 }

@@ -49,7 +49,7 @@ public final class CacheAdmissionRole implements RoleProvider {
         .validIf(
             PlanChecks.noCrashes(),
             PlanChecks.between("the capacity", 1, MAX_CAPACITY, plan -> plan.bounds().getFirst()))
-        .formatter(_ -> new CacheAdmissionTraceFormatter())
+        .formatter(CacheAdmissionTraceFormatter::new)
         .presets(CacheAdmissionRole::presets)
         .build();
   }

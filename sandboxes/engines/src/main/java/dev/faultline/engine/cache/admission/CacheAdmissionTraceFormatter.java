@@ -25,10 +25,14 @@ final class CacheAdmissionTraceFormatter implements TraceFormatter {
   static final List<String> TINY_LFU_LISTS = List.of("window", "probation", "protected");
   private static final List<String> GENERIC_LISTS = List.of("here");
 
-  private final CacheAdmissionWidgets widgets = new CacheAdmissionWidgets();
+  private final CacheAdmissionWidgets widgets;
 
   /// The last requested key; empty after a batch.
   private String requestedKey = "";
+
+  CacheAdmissionTraceFormatter(Trace trace) {
+    widgets = new CacheAdmissionWidgets(trace);
+  }
 
   @Override
   public Topology topology() {

@@ -3,6 +3,7 @@ package dev.faultline.engine.cache.admission;
 import dev.faultline.engine.cache.eviction.RecentRequests;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Topology;
+import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceFormatter.Changes;
 import dev.faultline.sim.TraceValue;
 import dev.faultline.sim.Widget;
@@ -37,9 +38,9 @@ final class CacheAdmissionWidgets {
               "widget.protected");
 
   private final RecentRequests requests = new RecentRequests();
+  private final boolean isTinyLfu;
   private List<Item> comparison = List.of(Item.text("@item.no-comparison"));
   private int capacity;
-  private boolean isTinyLfu;
 
   /// A key and its estimated frequency, written `7×2`.
   private record Entry(String key, long frequency) {
@@ -60,6 +61,14 @@ final class CacheAdmissionWidgets {
               Sentence.of("item.frequency", frequency),
               stays ? "@item.kept" : "@item.evicted");
     }
+  }
+
+  CacheAdmissionWidgets(Trace trace) {
+    isTinyLfu =
+        trace.events().stream()
+            .filter(CacheAdmissionTraceFormatter::isNote)
+            .anyMatch(
+                event -> hasTinyLfuLists(CacheAdmissionTraceFormatter.parts(event.payload())));
   }
 
   Topology topology() {
@@ -91,13 +100,18 @@ final class CacheAdmissionWidgets {
       return;
     }
     requests.show(changes);
-    if (parts.length - 1 == CacheAdmissionTraceFormatter.TINY_LFU_LISTS.size()) {
-      isTinyLfu = true;
+    if (hasTinyLfuLists(parts)) {
       showTinyLfu(parts, requestedKey, changes);
     } else if (parts.length > 1) {
       changes.widget(
           Sentence.of("widget.cached"), slots(entries(parts[1]), requestedKey, capacity));
+    } else if (!isTinyLfu && note.word(0).equals("room")) {
+      changes.widget(Sentence.of("widget.cached"), new Widget.Slots(List.of(), capacity));
     }
+  }
+
+  private static boolean hasTinyLfuLists(String[] parts) {
+    return parts.length - 1 == CacheAdmissionTraceFormatter.TINY_LFU_LISTS.size();
   }
 
   private void showTinyLfu(String[] parts, String requestedKey, Changes changes) {
