@@ -40,7 +40,7 @@ public record PresetWidgets(View view, SentenceRenderer messages) {
     List<String> taken = new ArrayList<>();
     PresetWidgets run = of(engineName, name);
     for (String action : actions) {
-      taken.add(run.view.rows().size() + " " + action);
+      taken.add((run.view.rows().size() - 1) + " " + action);
       run = of(engineName, name, taken.toArray(String[]::new));
     }
     return run;
