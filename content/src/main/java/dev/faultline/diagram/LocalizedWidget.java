@@ -16,38 +16,38 @@ import java.util.stream.IntStream;
 /// @param section the index of its [BoardLayout.Section], or -1
 /// @param type of the widget, such as `table`
 /// @param data the record of that type in this class
-public record LocalizedWidget(int node, int section, String name, String type, Data data) {
+public record LocalizedWidget(int node, int section, String name, String type, Contents data) {
 
   private static final int MAX_CHARACTERS = 80;
   private static final int MAX_NOTES = 4;
   private static final int TINTS = 5;
 
   /// The contents of one type of widget.
-  public sealed interface Data {}
+  public sealed interface Contents {}
 
   /// See [Widget.Table].
-  public record Table(List<Item> header, List<List<Item>> rows) implements Data {}
+  public record Table(List<Item> header, List<List<Item>> rows) implements Contents {}
 
   /// See [Widget.Slots].
   ///
   /// @param skipped how many items precede `items`
   /// @param free the number of empty slots
-  public record Slots(int skipped, List<Item> items, int free) implements Data {}
+  public record Slots(int skipped, List<Item> items, int free) implements Contents {}
 
   /// See [Widget.Chain].
-  public record Chain(List<Item> items, String link) implements Data {}
+  public record Chain(List<Item> items, String link) implements Contents {}
 
   /// See [Widget.Bars].
-  public record Bars(List<Bar> bars, long max) implements Data {}
+  public record Bars(List<Bar> bars, long max) implements Contents {}
 
   /// See [Widget.Countdowns].
-  public record Countdowns(List<Countdown> countdowns) implements Data {}
+  public record Countdowns(List<Countdown> countdowns) implements Contents {}
 
   /// See [Widget.Graph].
-  public record Graph(List<Item> vertices, List<Edge> edges) implements Data {}
+  public record Graph(List<Item> vertices, List<Edge> edges) implements Contents {}
 
   /// See [Widget.Chart].
-  public record Chart(List<Long> values, Bar limit) implements Data {}
+  public record Chart(List<Long> values, Bar limit) implements Contents {}
 
   /// See [Widget.Bar].
   public record Bar(Item label, long value) {}
@@ -80,7 +80,7 @@ public record LocalizedWidget(int node, int section, String name, String type, D
 
   private record Localizer(SentenceRenderer messages) {
 
-    Data data(Widget widget) {
+    Contents data(Widget widget) {
       return switch (widget) {
         case Widget.Table it -> table(it);
         case Widget.Slots(List<Widget.Item> items, int capacity) ->

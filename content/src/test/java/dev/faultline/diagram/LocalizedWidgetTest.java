@@ -63,7 +63,7 @@ class LocalizedWidgetTest {
     assertThat(text).startsWith("{0}'x").hasSizeLessThanOrEqualTo(81);
   }
 
-  private static LocalizedWidget.Data localize(Widget widget) {
+  private static LocalizedWidget.Contents localize(Widget widget) {
     View.Drawing drawing = new View.Drawing(0, -1, Sentence.plain("Title"), widget);
     return LocalizedWidget.of(drawing, Topology.EMPTY, SentenceRenderer.of("fleet", Locale.ENGLISH))
         .data();

@@ -33,7 +33,7 @@ class StateTimelineTest {
     assertThat(at(timeline.cells(), step))
         .extracting(cell -> cell.node() + " " + cell.name() + " " + cell.text())
         .containsExactlyInAnyOrder("0 term 1", "1 term 1", "2 term 2", "3 term 2", "4 term 2");
-    LocalizedWidget.Data logs = at(timeline.widgets(), step).getFirst().data();
+    LocalizedWidget.Contents logs = at(timeline.widgets(), step).getFirst().data();
     assertThat(((LocalizedWidget.Table) logs).rows().get(2))
         .extracting(item -> item.text() + " " + item.notes())
         .containsExactly("Node 2 []", "x=1 [term 1]", "x=3 [term 2]");
