@@ -80,11 +80,18 @@ public class FleetTraceFormatter implements TraceFormatter {
         .link("p", "b");
   }
 
+  /// Three places in each tier. The control plane is above a single proxy, or between two.
   private Topology tiersWithControlPlane() {
-    return Topology.EMPTY
-        .tier("c1", "-", "c2")
-        .tier("p1", "app1", "cp", count("p") + count("app") > 1 ? "p2" : "-", "app2")
-        .tier("b1", "-", "b");
+    boolean hasOneProxy = count("p") + count("app") == 1;
+    Topology clients =
+        hasOneProxy && count("c") == 1
+            ? Topology.EMPTY.tier("-", "c", "-")
+            : Topology.EMPTY.tier("c1", "-", count("c") > 1 ? "c2" : "-");
+    Topology proxies =
+        hasOneProxy
+            ? clients.tier("cp", "p", "app", "-")
+            : clients.tier("p1", "app1", "cp", "p2", "app2");
+    return proxies.tier("b1", "-", "b");
   }
 
   /// Whether each client has its own proxy.
