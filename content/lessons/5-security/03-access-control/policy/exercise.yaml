@@ -35,7 +35,7 @@ stages:
         en: Loop over `model.rolesOf(user)`, and over each role's permissions. Compare actions with `equals`, and do not cache the result.
     solution: Stage1
     families:
-      - { id: access-roles, visible: 3, hidden: 47, points: 20 }
+      - { id: access-roles, visible: 3, hidden: 27, points: 20 }
   - title: { zh: 角色继承, en: Role hierarchy }
     task:
       zh: |
@@ -51,7 +51,7 @@ stages:
         en: Write a helper that collects all reachable roles with a graph search, and remembers which it has visited. You need it again in stage 4.
     solution: Stage2
     families:
-      - { id: access-hierarchy, visible: 3, hidden: 57, points: 20 }
+      - { id: access-hierarchy, visible: 3, hidden: 37, points: 20 }
   - title: { zh: 所有者与租户, en: Owners and tenants }
     task:
       zh: |

@@ -53,7 +53,7 @@ stages:
     solution: Stage2
     families:
       - { id: session-sign-out, visible: 2, hidden: 13, points: 10 }
-      - { id: session-sign-out-everywhere, visible: 2, hidden: 13, points: 10 }
+      - { id: session-sign-out-everywhere, visible: 2, hidden: 28, points: 10 }
   - title: { zh: 会话超时, en: Expire sessions }
     task:
       zh: |
