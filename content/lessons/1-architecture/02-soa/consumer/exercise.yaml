@@ -142,4 +142,9 @@ wrong:
       + if (!event.change().matches("[-+=][0-9]{1,4}")) {
       + return true;
       + }
+  StripsWhiteSpace:
+    breaks: stock-correct
+    edit: |
+      - disk.put(event.book(), new Row(event.sequence(), apply(row.stock(), event.change())));
+      + disk.put(event.book(), new Row(event.sequence(), apply(row.stock(), event.change().strip())));
 right: [InboxLog]

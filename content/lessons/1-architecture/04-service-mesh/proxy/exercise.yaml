@@ -130,4 +130,10 @@ wrong:
     edit: |
       - boolean neverExecuted = failure == AttemptFailure.CONNECTION_REFUSED;
       + boolean neverExecuted = false;
+  SkipsUnchangedWeights:
+    breaks: mesh-retry-policy
+    edit: |
+      - current = config;
+      + boolean isSame = config.weights().equals(current.weights());
+      + current = isSame ? new RouteConfig(config.version(), config.weights(), current.maxAttempts()) : config;
 right: [LogAndTable]

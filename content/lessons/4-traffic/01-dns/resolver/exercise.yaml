@@ -143,4 +143,9 @@ wrong:
     edit: |
       - if (!isWithin(record.name(), sent.zone())) {
       + if (record.name().isEmpty()) {
+  CachesForADayAtMost:
+    breaks: dns-cached
+    edit: |
+      - Entry entry = new Entry(record, context.nowSeconds() + record.ttlSeconds());
+      + Entry entry = new Entry(record, context.nowSeconds() + Math.min(record.ttlSeconds(), 86_400));
 right: [RefreshesAhead]

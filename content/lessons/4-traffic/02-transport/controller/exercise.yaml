@@ -142,4 +142,9 @@ wrong:
       recoveryStart = nowMicros;
       - threshold = Math.max(window / 2, 2);
       + threshold = Math.max(window * (window < threshold ? 0.5 : 0.95), 2);
+  KeepsTheTimeInAnInt:
+    breaks: cc-speed
+    edit: |
+      - recoveryStart = nowMicros;
+      + recoveryStart = (int) nowMicros;
 right: [Cubic]

@@ -93,7 +93,8 @@ stages:
         en: In `lookup`, count both groups first, and then choose 30 s or 120 s as the limit. Exactly half is not more than half.
     solution: Reference
     families:
-      - { id: registry-partition, visible: 3, hidden: 77, points: 15 }
+      - { id: registry-partition, visible: 3, hidden: 57, points: 10 }
+      - { id: registry-edges, visible: 2, hidden: 28, points: 5 }
       - { id: registry-late, visible: 1, hidden: 19, points: 5 }
       - { id: registry-mixed, visible: 2, hidden: 28, points: 5 }
       - { id: storm, adversary: 25000, points: 5 }
@@ -161,4 +162,10 @@ wrong:
       - List<String> registered = renewedWithin(RETENTION, nowMicros);
       + entries.values().removeIf(it -> !it.deregistered() && nowMicros - it.renewedAt() > RETENTION);
       + List<String> registered = renewedWithin(RETENTION, nowMicros);
+  ComparesBoxedIncarnations:
+    breaks: registry-deregistered
+    edit: |
+      - || (incarnation == known.incarnation() && !known.deregistered())) {
+      + || (incarnation == known.incarnation()
+      +     && !(known.deregistered() && (Integer) incarnation == (Integer) known.incarnation()))) {
 right: [SeparateMaps]

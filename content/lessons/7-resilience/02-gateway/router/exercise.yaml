@@ -20,9 +20,9 @@ stages:
   - title: { zh: 匹配路由, en: Match routes }
     task:
       zh: |
-        精确路由只匹配它自己的路径。前缀路由还匹配其下的路径：`/books` 匹配 `/books/7`，但不匹配 `/bookshelf`；`/` 匹配所有路径。路径区分大小写。两个请求之间，路由表可能变化。
+        精确路由只匹配它自己的路径。前缀路由还匹配其下的路径：`/books` 匹配 `/books/7`，但不匹配 `/bookshelf`；`/` 匹配所有路径。路径区分大小写。两个请求之间，路由可能被添加、替换或删除。
       en: |
-        An exact route matches only its own path. A prefix route also matches the paths below it: `/books` matches `/books/7` but not `/bookshelf`, and `/` matches everything. Paths are case-sensitive. The routes can change between requests.
+        An exact route matches only its own path. A prefix route also matches the paths below it: `/books` matches `/books/7` but not `/bookshelf`, and `/` matches everything. Paths are case-sensitive. Between requests, routes can be added, replaced or removed.
     rules:
       - property: gateway-route
         zh: 优先使用匹配的精确路由，其次是最长的前缀路由。选中的是内部路由则返回 403，没有路由则返回 404。
@@ -135,4 +135,24 @@ wrong:
     edit: |
       if (credit < config.refillMicros()) {
       + buckets.put(tenant, new Balance(0, nowMicros));
+  KeepsRemovedRoutes:
+    breaks: gateway-route
+    edit: |
+      private final Map<String, Balance> buckets = new TreeMap<>();
+      + private final Map<String, GatewayRoute> index = new TreeMap<>();
+
+      - String path = normalize(request.path());
+      + config.routes().forEach(it -> index.put(it.isExact() + it.path(), it));
+      + String path = normalize(request.path());
+
+      - config.routes().stream()
+      + index.values().stream()
+  ForgetsTenants:
+    breaks: gateway-limit
+    edit: |
+      - long capacity = config.burst() * config.refillMicros();
+      + if (buckets.size() > 256) {
+      +   buckets.clear();
+      + }
+      + long capacity = config.burst() * config.refillMicros();
 right: [WalksUpAndTicks]

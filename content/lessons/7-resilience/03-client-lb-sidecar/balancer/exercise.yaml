@@ -44,8 +44,8 @@ stages:
         Instances now recover. Several requests can be in flight, so responses can arrive while their endpoint is ejected. Ignore those responses, both successes and failures.
     rules:
       - property: lb-readmits
-        zh: 摘除恰好持续 10 秒。之后端点重新成为候选，失败次数从 0 算起。
-        en: An ejection lasts exactly 10 s. Then the endpoint is a candidate again, and its count starts at 0.
+        zh: 在时刻 t 的摘除恰好持续 10 秒。到 t + 10 秒时，端点重新成为候选，失败次数从 0 算起。
+        en: An ejection at time t lasts exactly 10 s. At t + 10 s the endpoint is a candidate again, and its count starts at 0.
     hints:
       - zh: 摘除时记下 `nowMicros + 10_000_000`，同时把计数清零。两个方法里都要与这个时间比较。
         en: When you eject, store `nowMicros + 10_000_000` and reset the count. Compare with that time in both methods.
@@ -134,4 +134,9 @@ wrong:
     edit: |
       - int first = client * endpoints.size() / clients;
       + int first = client * size;
+  EjectsOneMomentLonger:
+    breaks: lb-readmits
+    edit: |
+      - return isPanic ? subset : healthy;
+      + return isPanic ? subset : healthy.stream().filter(it -> nowMicros != ejectedUntil.getOrDefault(it, -1L)).toList();
 right: [FailureHistory]

@@ -133,4 +133,9 @@ wrong:
     edit: |
       - highestOrder = Math.max(highestOrder, lastOrder);
       + highestOrder = site.equals(primary) ? lastOrder : highestOrder;
+  CountsTheWaitInAnInt:
+    breaks: failover-rto
+    edit: |
+      - boolean isFree = primary.isEmpty() || nowMicros - grantedMicros >= waitMicros;
+      + boolean isFree = primary.isEmpty() || (int) (nowMicros - grantedMicros) >= waitMicros;
 right: [SiteStopsEarly]

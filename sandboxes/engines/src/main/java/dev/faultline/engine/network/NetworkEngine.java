@@ -5,7 +5,7 @@ import dev.faultline.sim.kit.AbstractEngine;
 /// The engine `network`: name resolution and transport.
 public final class NetworkEngine extends AbstractEngine {
 
-  private static final int VERSION = 1;
+  private static final int VERSION = 2;
 
   public NetworkEngine() {
     super(VERSION);

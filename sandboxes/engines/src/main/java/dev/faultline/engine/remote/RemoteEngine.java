@@ -5,7 +5,7 @@ import dev.faultline.sim.kit.AbstractEngine;
 /// The engine `remote`: remote calls.
 public final class RemoteEngine extends AbstractEngine {
 
-  private static final int VERSION = 2;
+  private static final int VERSION = 3;
 
   public RemoteEngine() {
     super(VERSION);

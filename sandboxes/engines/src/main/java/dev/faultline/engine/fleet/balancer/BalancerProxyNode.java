@@ -26,7 +26,7 @@ final class BalancerProxyNode extends ProxyNode {
   private List<String> subset = List.of();
   private List<String> skipped = List.of();
   private int turn;
-  private boolean hasRemovedEndpoint;
+  private List<String> available;
 
   BalancerProxyNode(FleetCluster cluster, BalancerMonitor monitor, Strategy strategy, int size) {
     super(cluster);
@@ -35,11 +35,12 @@ final class BalancerProxyNode extends ProxyNode {
     this.size = size;
     balancer = (ClientBalancer) strategy.create();
     endpoints = cluster.topology().instanceNames();
+    available = endpoints;
   }
 
   @Override
   public void start(Context context) {
-    chooseSubset(context.self().index(), endpoints);
+    chooseSubset(context.self().index());
   }
 
   @Override
@@ -68,7 +69,8 @@ final class BalancerProxyNode extends ProxyNode {
     String endpoint = endpoints.get(attempt.instance());
     monitor.onResponse(context.self().index(), endpoint, httpStatus(status));
     beforeCallback("onResponse");
-    balancer.onResponse(endpoint, httpStatus(status), context.nowMicros());
+    // A name from the network is a new object, so `==` must not work.
+    balancer.onResponse(new String(endpoint), httpStatus(status), context.nowMicros());
     respond(attempt.request(), status, context);
   }
 
@@ -91,16 +93,16 @@ final class BalancerProxyNode extends ProxyNode {
     }
   }
 
-  /// Only the first removal counts. A second could bring an endpoint back into the subset, and the
-  /// task leaves open whether a balancer remembers its failures.
+  /// Unless the subset has all endpoints, only the first removal counts. A second could bring an
+  /// endpoint back into it, and the task leaves open whether a balancer remembers its failures.
   private void removeEndpoint(int node, String endpoint) {
-    if (!hasRemovedEndpoint && endpoints.size() > 1) {
-      hasRemovedEndpoint = true;
-      chooseSubset(node, endpoints.stream().filter(it -> !it.equals(endpoint)).toList());
+    if (available.size() > 1 && (available.equals(endpoints) || size == endpoints.size())) {
+      available = available.stream().filter(it -> !it.equals(endpoint)).toList();
+      chooseSubset(node);
     }
   }
 
-  private void chooseSubset(int node, List<String> available) {
+  private void chooseSubset(int node) {
     FleetTopology fleet = cluster.topology();
     int count = Math.min(size, available.size());
     subset = subsetOf(balancer, fleet.position(node), fleet.proxies(), available, count);

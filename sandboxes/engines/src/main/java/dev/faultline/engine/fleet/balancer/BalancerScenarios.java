@@ -10,9 +10,12 @@ import dev.faultline.sim.Plan;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.kit.EdgeNumbers;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.ScenarioFamily;
+import dev.faultline.sim.kit.TimeLimit;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,17 +32,20 @@ final class BalancerScenarios {
           ScenarioFamily.of("lb-shrinking", BalancerScenarios::new, BalancerScenarios::shrinking),
           ScenarioFamily.of("lb-mixed", BalancerScenarios::new, BalancerScenarios::mixed));
 
-  private static final NetworkModel NETWORK = NetworkModel.calm(500, 2_000);
+  /// A fixed delay, so that a call can come exactly at the end of an ejection.
+  private static final NetworkModel NETWORK = NetworkModel.calm(MILLI, MILLI);
+
+  private static final TimeLimit EJECTION_MILLIS = new TimeLimit(10_000, 1);
   private static final String CALL = "call GET /books 5000";
-  private static final List<String> HEALTHY =
-      List.of("respond 200", "respond 204", "respond 304", "respond 404", "respond 429");
-  private static final List<String> FAST_FAILURES =
-      List.of("respond 500", "respond 502", "respond 503", "refuse");
+  private static final List<Integer> HEALTHY = List.of(200, 204, 304, 400, 404, 408, 429, 499);
+  private static final List<Integer> FAILURES = List.of(500, 501, 502, 503, 599);
 
   private final SeededRandom random;
   private final FleetTopology fleet;
   private final PlanBuilder plan;
   private final List<Integer> subsetSize;
+  private final long startMicros;
+  private final List<Long> callMicros = new ArrayList<>();
 
   private BalancerScenarios(SeededRandom random) {
     this.random = random;
@@ -47,6 +53,7 @@ final class BalancerScenarios {
     fleet = new FleetTopology(random.oneIn(4) ? 2 : 0, proxies, 0, 2 + random.index(5));
     plan = new PlanBuilder(fleet.sizes(), NETWORK);
     subsetSize = List.of(1 + random.index(fleet.instances()));
+    startMicros = random.oneIn(4) ? EdgeNumbers.pick(random, 1L << 31, 1L << 33) - 9 * SECOND : 0;
   }
 
   static FuzzSpec fuzzing(SeededRandom random) {
@@ -67,6 +74,12 @@ final class BalancerScenarios {
         .allMayCrash()
         .scriptedPlans(random.nextBoolean() ? scenarios::mixed : scenarios::shrinking)
         .build(2 * SECOND);
+  }
+
+  static LimitScenarios limits() {
+    return LimitScenarios.NONE
+        .sized(LimitScenarios.Unit.FAULTS, 100, (_, ejections) -> rounds(ejections, 7, 11 * SECOND))
+        .lasting(86_400, (_, micros) -> rounds(1, 4, micros));
   }
 
   static List<Preset> presets() {
@@ -100,6 +113,16 @@ final class BalancerScenarios {
     return plan.preset(name, "client-balancer", fleet.instanceNodes(), _ -> behaviors);
   }
 
+  /// Rounds of `calls` calls with `pauses` pauses between them, while b1 fails and b2 does not.
+  private static Plan rounds(int pauses, int calls, long pauseMicros) {
+    FleetTopology fleet = new FleetTopology(0, 1, 0, 2);
+    PlanBuilder plan = panel(fleet).request(0, fleet.instance(0), "respond 500");
+    for (int call = 0; call < (pauses + 1) * calls; call++) {
+      plan.request(call / calls * pauseMicros + (call % calls + 1) * 10L * MILLI, 0, CALL);
+    }
+    return plan.build(plan.lastEventMicros(), 2 * SECOND);
+  }
+
   private static Plan surveys(SeededRandom random, boolean leaves) {
     PlanBuilder plan = new PlanBuilder(new FleetTopology(0, 1, 0, 1).sizes(), NETWORK);
     for (int i = 1; i <= 2; i++) {
@@ -121,61 +144,80 @@ final class BalancerScenarios {
     misbehave(1 + random.index(fleet.instances() / 2), lengthMicros, /* hangs= */ false);
     int count = callCount();
     for (int call = 1; call <= count; call++) {
-      plan.request(call * lengthMicros / count, random.index(fleet.callers()), CALL);
+      call(call * lengthMicros / count);
     }
-    return plan.build(lengthMicros + SECOND, SECOND);
+    return build();
   }
 
   private Plan recovery() {
-    return traffic(1 + random.index(fleet.instances() / 2));
+    traffic(1 + random.index(fleet.instances() / 2));
+    return build();
   }
 
   private Plan outage() {
-    return traffic((int) random.between(fleet.instances() / 2 + 1, fleet.instances()));
+    traffic((int) random.between(fleet.instances() / 2 + 1, fleet.instances()));
+    return build();
   }
 
+  /// Endpoints leave while a call is in flight: one of them, or up to all but one.
   private Plan shrinking() {
-    plan.bounds(subsetSize);
-    String removal = "remove " + (1 + random.index(fleet.instances()));
-    for (int proxy : fleet.proxyNodes()) {
-      plan.request(random.between(5 * SECOND, 15 * SECOND), proxy, removal);
+    traffic((int) random.between(fleet.instances() / 2 + 1, fleet.instances()));
+    boolean usesAll = random.oneIn(3);
+    plan.bounds(usesAll ? List.of(fleet.instances()) : subsetSize);
+    for (int left = usesAll ? fleet.instances() : 1; left > 0; left--) {
+      String removal = "remove " + (1 + random.index(fleet.instances()));
+      long atMicros = startMicros + random.pick(callMicros) + 3 * MILLI / 2;
+      fleet.proxyNodes().forEach(proxy -> plan.request(atMicros, proxy, removal));
     }
-    return outage();
+    return build();
   }
 
   private Plan mixed() {
     plan.bounds(subsetSize);
     plan.lossyNetwork(random.nextDouble() / 5, 0.1, 0.1, 0.1, 2 * SECOND);
-    plan.crash(random.pick(fleet.proxyNodes()), random.between(0, 10 * SECOND), SECOND);
-    return traffic(1 + random.index(fleet.instances()));
+    plan.crash(
+        random.pick(fleet.proxyNodes()), startMicros + random.between(0, 10 * SECOND), SECOND);
+    traffic(1 + random.index(fleet.instances()));
+    return build();
   }
 
   /// Calls come in bursts, so that several are in flight when an endpoint is ejected. Many bursts
-  /// start about 10 s after an earlier call, when an ejection may be about to end.
-  private Plan traffic(int faulty) {
-    long lengthMicros = random.between(15 * SECOND, 45 * SECOND);
-    misbehave(faulty, lengthMicros, /* hangs= */ true);
-    long atMicros = 0;
-    List<Long> times = new ArrayList<>(List.of(atMicros));
+  /// start at or around 10 s after the response to an earlier call, when an ejection may end. Times
+  /// are whole milliseconds, so a strategy may count in those.
+  private void traffic(int faulty) {
+    long lengthMillis = random.scaled(15_000, random.oneIn(5) ? 3_600_000 : 45_000);
+    misbehave(faulty, lengthMillis * MILLI, /* hangs= */ true);
+    long atMillis = 0;
     for (int call = callCount(); call > 0; call--) {
-      if (!random.oneIn(5)) {
-        atMicros += random.scaled(1, 300 * MILLI);
+      if (callMicros.isEmpty() || !random.oneIn(5)) {
+        atMillis += random.scaled(1, 300) - 1;
       } else if (random.nextBoolean()) {
-        atMicros = (random.pick(times) + random.between(9 * SECOND, 11 * SECOND)) % lengthMicros;
+        long waitMillis =
+            random.nextBoolean() ? EJECTION_MILLIS.length() : EJECTION_MILLIS.around(random);
+        atMillis = (random.pick(callMicros) / MILLI + 2 + waitMillis) % lengthMillis;
       } else {
-        atMicros = random.between(0, lengthMicros);
+        atMillis = random.between(0, lengthMillis);
       }
-      times.add(atMicros);
-      plan.request(atMicros, random.index(fleet.callers()), CALL);
+      call(atMillis * MILLI);
     }
+  }
+
+  private void call(long atMicros) {
+    callMicros.add(atMicros);
+    plan.request(startMicros + atMicros, random.index(fleet.callers()), CALL);
+  }
+
+  private Plan build() {
     return plan.build(plan.lastEventMicros() + SECOND, 2 * SECOND);
   }
 
   private String behavior(boolean fails, boolean hangs) {
-    if (!fails) {
-      return random.pick(HEALTHY);
+    if (fails && hangs && random.oneIn(3)) {
+      return "hang";
     }
-    return hangs && random.oneIn(3) ? "hang" : random.pick(FAST_FAILURES);
+    return fails && random.oneIn(5)
+        ? "refuse"
+        : "respond " + random.pick(fails ? FAILURES : HEALTHY);
   }
 
   private int callCount() {
@@ -190,7 +232,8 @@ final class BalancerScenarios {
       int changes = i < faulty ? 1 + random.index(9) : 1;
       for (int change = 0; change < changes; change++) {
         String behavior = behavior(i < faulty && change % 2 == 0, hangs);
-        plan.request((change * lengthMicros + random.between(0, SECOND)) / changes, node, behavior);
+        long atMicros = (change * lengthMicros + random.between(0, SECOND)) / changes;
+        plan.request(startMicros + atMicros, node, behavior);
       }
     }
   }

@@ -25,7 +25,7 @@ final class ClientBalancerRole implements RoleProvider {
         .scenarios(BalancerScenarios.FAMILIES)
         .cluster(ClientBalancerRole::cluster)
         .reference(() -> PlainClientBalancer::new)
-        .fuzzing(BalancerScenarios::fuzzing)
+        .fuzzing(BalancerScenarios::fuzzing, BalancerScenarios::limits)
         .validIf(
             // With a tenth, the names would no longer be sorted.
             PlanChecks.between("the number of instances", 1, 9, plan -> plan.size(3)),

@@ -31,7 +31,7 @@ final class FailoverRole implements RoleProvider {
         .scenarios(FailoverScenarios.FAMILIES)
         .cluster(FailoverRole::cluster)
         .reference(() -> PlainFailoverPolicy::new)
-        .fuzzing(FailoverScenarios::fuzzing)
+        .fuzzing(FailoverScenarios::fuzzing, FailoverScenarios::limits)
         .validIf(
             PlanChecks.noFault("no clock jumps", (_, fault) -> fault instanceof Fault.Jump),
             PlanChecks.between(

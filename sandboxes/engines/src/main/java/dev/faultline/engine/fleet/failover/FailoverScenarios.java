@@ -9,6 +9,7 @@ import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.ScenarioFamily;
@@ -68,7 +69,12 @@ final class FailoverScenarios {
         .build(SECOND);
   }
 
-  /// The first primary fails, and perhaps another site after that.
+  static LimitScenarios limits() {
+    return LimitScenarios.NONE.lasting(
+        600, (it, down) -> new FailoverScenarios(it, true).lag(down));
+  }
+
+  /// One or two sites fail. Sometimes all then stay down for more microseconds than an int holds.
   private Plan outages() {
     long atMicros = leases(0.4, 1.5);
     int site = first;
@@ -82,6 +88,12 @@ final class FailoverScenarios {
       orders(site, 6, atMicros, lengthMicros + leases(0.5, 0.5));
       atMicros += lengthMicros + leases(0.1, 1);
       site = random.pick(sites);
+    }
+    if (random.oneIn(5)) {
+      long downMicros = random.between(1L << 31, 1L << 32);
+      for (int node : sites) {
+        plan.crash(node, atMicros, downMicros);
+      }
     }
     return build();
   }
@@ -103,25 +115,46 @@ final class FailoverScenarios {
   /// Usually the worst case: the witness's clock is fast, and the isolated primary's is slow.
   private Plan drift() {
     boolean isWorst = !random.oneIn(4);
+    // The primary's request of this round is its last one to arrive.
+    long lastMicros = (1 + random.index(3)) * settings.requestIntervalMicros() * 10 / 9;
     for (int node = 0; node <= sites.size(); node++) {
       long gainPpm = random.between(-MAX_DRIFT_PPM, MAX_DRIFT_PPM);
       if (isWorst && (node == FailoverMonitor.WITNESS || node == first)) {
         gainPpm = node == first ? -MAX_DRIFT_PPM : MAX_DRIFT_PPM;
       }
-      plan.fault(new Fault.Skew(node, random.scaled(MILLI, 1_000 * SECOND), gainPpm));
+      plan.fault(new Fault.Skew(node, random.scaled(MILLI, 1_000_000 * SECOND), gainPpm));
+      if (node != FailoverMonitor.WITNESS && node != first) {
+        // Just before the primary stops, if it writes for 75%, 80%, … or 100% of the lease.
+        long writesMicros = settings.leaseMicros() * random.between(15, 20) / 18;
+        race(node, gainPpm, lastMicros + writesMicros - 5 * MILLI);
+      }
     }
-    // The primary's request of this round is its last one to arrive.
-    long lastMicros = (1 + random.index(3)) * settings.requestIntervalMicros() * 10 / 9;
     plan.partition(List.of(first), lastMicros + leases(0.05, 0.3), leases(1.8, 2.2));
-    orders(first, 4, lastMicros + leases(0.7, 0.7), leases(0.3, 0.3));
-    orders(first, 7, lastMicros + leases(1, 1), leases(0.12, 0.12));
-    // The last moment of a whole lease on the slowest clock.
+    orders(first, 4, lastMicros + leases(0.7, 0.7), leases(0.42, 0.42));
+    // The last moments of 0.75 leases and of a whole lease on the slowest clock.
+    plan.request(lastMicros + settings.leaseMicros() * 5 / 6 - 2 * MILLI, first, "order");
     plan.request(lastMicros + settings.leaseMicros() * 10 / 9 - MILLI, first, "order");
     return build();
   }
 
-  /// Each standby misses a different number of orders, near the limit. Then the primary crashes.
+  /// Delays a request of `standby` until `atMicros`, and then sends the first primary an order.
+  private void race(int standby, long gainPpm, long atMicros) {
+    long bootMicros = settings.bootMillis().get(sites.indexOf(standby)) * MILLI;
+    long elapsedMicros = atMicros + atMicros * gainPpm / 1_000_000 - bootMicros;
+    int round = (int) (elapsedMicros / settings.requestIntervalMicros());
+    long delayMicros =
+        elapsedMicros % settings.requestIntervalMicros() * 1_000_000 / (1_000_000 + gainPpm);
+    plan.delay("SiteLeaseRequest", standby, FailoverMonitor.WITNESS, round, delayMicros + 1);
+    plan.request(atMicros + 3 * MILLI, first, "order");
+  }
+
+  /// A long outage shows whether the witness eventually accepts a site that is behind.
   private Plan lag() {
+    return lag(random.oneIn(4) ? leases(4, 24) : leases(2, 3));
+  }
+
+  /// Each standby misses a different number of orders, near the limit. Then the primary crashes.
+  private Plan lag(long downMicros) {
     long startMicros = leases(0.1, 1);
     long gapMicros = leases(0.01, 0.1);
     int count = settings.maxLag() + 3;
@@ -137,8 +170,7 @@ final class FailoverScenarios {
         plan.partitionOneWay(first, site, cutMicros, crashMicros - cutMicros + SECOND);
       }
     }
-    // A long outage shows whether the witness eventually accepts a site that is behind.
-    plan.crash(first, crashMicros, random.oneIn(4) ? leases(4, 24) : leases(2, 3));
+    plan.crash(first, crashMicros, downMicros);
     return build();
   }
 

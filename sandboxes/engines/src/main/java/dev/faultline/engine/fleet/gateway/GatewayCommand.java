@@ -11,6 +11,8 @@ sealed interface GatewayCommand extends Payload {
       OperationCodec.of(
           GatewayCommand.class,
           OperationCodec.of(GetPath.class, "get {path}[ {headers}]*"),
+          OperationCodec.of(TenantGet.class, "as {tenant} get {path}"),
+          OperationCodec.of(RemoveRoute.class, "remove-route {path}[ exact{isExact:flag}]"),
           OperationCodec.of(
               AddRoute.class,
               "route {path} {backend}[ exact{isExact:flag}][ internal{isInternal:flag}]"));
@@ -23,6 +25,12 @@ sealed interface GatewayCommand extends Payload {
       headers = List.copyOf(headers);
     }
   }
+
+  /// A request without headers, for another tenant than the one that the client is named after.
+  record TenantGet(String tenant, String path) implements GatewayCommand {}
+
+  /// An operator removes the route with this path and kind of match, if there is one.
+  record RemoveRoute(String path, boolean isExact) implements GatewayCommand {}
 
   /// An operator adds a route, or replaces the one with the same path and kind of match.
   record AddRoute(String path, String backend, boolean isExact, boolean isInternal)

@@ -50,15 +50,19 @@ final class GatewayNode extends StrategyAdapter {
         routes.removeIf(it -> it.path().equals(path) && it.isExact() == isExact);
         routes.add(new GatewayRoute(path, isExact, isInternal, backend));
       }
-      case GetPath get -> handle(from, get, context);
+      case GatewayCommand.RemoveRoute(String path, boolean isExact) ->
+          routes.removeIf(it -> it.path().equals(path) && it.isExact() == isExact);
+      case GetPath get -> handle(from, cluster.nodes().get(from.index()).name(), get, context);
+      case GatewayCommand.TenantGet(String tenant, String path) ->
+          handle(from, tenant, new GetPath(path, List.of()), context);
       case ServiceResponse response -> context.send(new NodeId((int) response.id()), response);
       default -> {}
     }
   }
 
-  private void handle(NodeId client, GetPath get, Context context) {
-    String tenant = cluster.nodes().get(client.index()).name();
-    GatewayRequest request = new GatewayRequest(tenant, get.path(), headers(get));
+  private void handle(NodeId client, String tenant, GetPath get, Context context) {
+    // A name from the network is a new object, so `==` must not work.
+    GatewayRequest request = new GatewayRequest(new String(tenant), get.path(), headers(get));
     GatewayConfig config =
         new GatewayConfig(List.copyOf(routes), plan.bounds().get(0), plan.bounds().get(1) * MILLI);
     beforeCallback("handle");
@@ -73,7 +77,8 @@ final class GatewayNode extends StrategyAdapter {
             ? cluster.show(node, "forward", GatewayMonitor.shorten(decision.backend()))
             : cluster.show(node, "reject", decision.status());
     TenantAllowance allowance = monitor.check(request, config, decision, event);
-    if (config.burst() < GatewayScenarios.UNLIMITED) {
+    boolean isClient = tenant.equals(cluster.nodes().get(client.index()).name());
+    if (isClient && config.burst() < GatewayScenarios.UNLIMITED) {
       cluster.show(node, "tokens", tenant + " " + allowance.tokens());
     }
     int backend = cluster.topology().instanceNames().indexOf(decision.backend());

@@ -31,7 +31,7 @@ final class GatewayRole implements RoleProvider {
         .scenarios(GatewayScenarios.FAMILIES)
         .cluster(GatewayRole::cluster)
         .reference(() -> PlainGateway::new)
-        .fuzzing(GatewayScenarios::fuzzing)
+        .fuzzing(GatewayScenarios::fuzzing, GatewayScenarios::limits)
         .validIf(PlanChecks.noCrashes(), PlanChecks.exactClocks())
         .presets(GatewayScenarios::presets)
         .formatter(GatewayTraceFormatter::new)
@@ -50,7 +50,7 @@ final class GatewayRole implements RoleProvider {
 
   private static PassiveNode client(FleetCluster cluster) {
     return (_, message, context) -> {
-      if (message instanceof GetPath) {
+      if (message instanceof GetPath || message instanceof GatewayCommand.TenantGet) {
         context.send(new NodeId(cluster.topology().proxy(0)), message);
       } else if (message instanceof ServiceResponse response) {
         cluster.recordCompletion(context.self().index(), response.status());

@@ -5,6 +5,8 @@ import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 
 import dev.faultline.engine.fleet.gateway.GatewayCommand.AddRoute;
 import dev.faultline.engine.fleet.gateway.GatewayCommand.GetPath;
+import dev.faultline.engine.fleet.gateway.GatewayCommand.RemoveRoute;
+import dev.faultline.engine.fleet.gateway.GatewayCommand.TenantGet;
 import dev.faultline.engine.fleet.world.FleetTopology;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Operation;
@@ -12,12 +14,17 @@ import dev.faultline.sim.Plan;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
+import dev.faultline.sim.adversary.ValueDictionary;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
+import dev.faultline.sim.kit.Lifecycle;
+import dev.faultline.sim.kit.NearMisses;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.ScenarioFamily;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The plans of the gateway role.
 final class GatewayScenarios {
@@ -32,25 +39,8 @@ final class GatewayScenarios {
           ScenarioFamily.of("gateway-headers", it -> new GatewayScenarios(it).unlimited(0.1, 0.7)),
           ScenarioFamily.of("gateway-bursts", GatewayScenarios::new, GatewayScenarios::bursts));
 
-  /// Several are prefixes of others, or only look like dot segments.
-  private static final List<String> SEGMENTS =
-      List.of(
-          "book", "books", "Books", "admin", "admins", "v1", "v1.2", "7", ".git", "a..b", "...");
-
-  private static final List<String> DETOURS = List.of("", ".", "..", "x/..", "x//..", "x/y/../..");
-  private static final List<String> AMBIGUITIES =
-      List.of(
-          "/..;/admin",
-          ";v=1",
-          "%2F..",
-          "/..%2fadmin",
-          "/%252e%252e/admin",
-          "/..%3B/admin",
-          "%3bv=1");
-  private static final List<String> HEADERS =
-      List.of("Accept=text/html", "accept-language=zh", "X-Author=Ada", "X-Proxy-X-Auth-Id=7");
-  private static final List<String> FORGED_NAMES =
-      List.of("X-Auth-Tenant", "x-auth-tenant", "X-AUTH-TENANT", "X-Auth-Role", "x-Auth-user-id");
+  private static final int HOUR_MILLIS = 3_600_000;
+  private static final List<String> REJECTED = List.of("/missing", "/admin", "/books;v=1");
 
   /// A fixed delay, so that the requests of a burst arrive at the same time.
   private static final NetworkModel NETWORK = NetworkModel.calm(MILLI, MILLI);
@@ -60,23 +50,35 @@ final class GatewayScenarios {
   private final PlanBuilder plan;
   private final int burst;
   private final int refillMillis;
-  private final List<String> paths = new ArrayList<>(List.of(""));
+  private final GatewayInputs inputs;
 
   private GatewayScenarios(SeededRandom random) {
+    this(random, ValueDictionary.BOUNDARIES_ONLY);
+  }
+
+  private GatewayScenarios(SeededRandom random, ValueDictionary dictionary) {
     this.random = random;
+    inputs = new GatewayInputs(random, dictionary);
     fleet = new FleetTopology(1 + random.index(4), 1, 0, 2 + random.index(4));
     plan = new PlanBuilder(fleet.sizes(), NETWORK);
     burst = (int) random.scaled(1, 12);
-    refillMillis = (int) random.scaled(10, 20_000);
+    refillMillis = (int) random.scaled(10, HOUR_MILLIS);
   }
 
   static FuzzSpec fuzzing(SeededRandom random) {
     GatewayScenarios scenarios = new GatewayScenarios(random);
     return new FuzzSpecBuilder(scenarios.fleet.sizes())
         .bounds(List.of(scenarios.burst, scenarios.refillMillis))
-        .requests(40, at -> random.oneIn(3) ? scenarios.route(at) : scenarios.get(at, 0.3, 0.3))
+        .requests(40, scenarios::anyOperation)
         .typicalRequests(20)
         .build(SECOND);
+  }
+
+  static LimitScenarios limits() {
+    return LimitScenarios.NONE
+        .sized(Unit.KEYS, 1_100, (_, tenants) -> crowd(2, tenants))
+        .sized(Unit.REQUESTS, 300, (_, burst) -> crowd(burst, 0))
+        .withValues((random, values) -> new GatewayScenarios(random, values).unlimited(0.2, 0.5));
   }
 
   static List<Preset> presets() {
@@ -119,89 +121,97 @@ final class GatewayScenarios {
         .request(0, clients, "route /books b1");
   }
 
-  /// @param awkward the share of paths that are not normalized
-  /// @param forged the share of requests with forged identity headers
+  /// c1 empties its bucket. Then `others` tenants send a request each, and c1 sends two more.
+  private static Plan crowd(int burst, int others) {
+    PlanBuilder plan = panel(1, 1, burst).bounds(List.of(burst, HOUR_MILLIS));
+    for (int i = 1; i <= burst + others + 2; i++) {
+      boolean isOther = i > burst && i <= burst + others;
+      plan.request(i * 10L * MILLI, 0, (isOther ? "as t" + i + " " : "") + "get /books");
+    }
+    return plan.build(plan.lastEventMicros(), SECOND);
+  }
+
+  /// Some routes stay, and a few others come and go. [GatewayInputs#get] explains the parameters.
   private Plan unlimited(double awkward, double forged) {
-    for (int routes = 2 + random.index(9); routes > 0; routes--) {
-      plan.request(route(0));
+    for (int routes = random.oneIn(6) ? 0 : 1 + random.index(8); routes > 0; routes--) {
+      next(route());
     }
-    for (int i = 1; i <= 16; i++) {
-      long atMicros = i * SECOND;
-      plan.request(i > 4 && random.oneIn(8) ? route(atMicros) : get(atMicros, awkward, forged));
-    }
+    Consumer<AddRoute> use =
+        it -> {
+          next(inputs.get(it.path(), awkward, forged));
+          next(inputs.get(inputs.path(), awkward, forged));
+        };
+    Consumer<AddRoute> add =
+        it -> {
+          if (random.nextBoolean()) {
+            next(route(it.path(), random.nextBoolean()));
+            use.accept(it);
+          }
+          next(it);
+        };
+    Consumer<AddRoute> remove =
+        it -> {
+          next(new RemoveRoute(it.path(), it.isExact()));
+          if (random.oneIn(4)) {
+            next(route()); // The number of routes stays the same.
+          }
+        };
+    List<AddRoute> routes = Stream.generate(this::route).limit(1 + random.index(2)).toList();
+    new Lifecycle<>(add, use, remove).run(random, routes);
     return build(UNLIMITED);
   }
 
   /// Each tenant alternates between pauses and phases of simultaneous, fast or steady requests.
+  /// Some requests are rejected or forge a tenant, and some tenants have similar names.
   private Plan bursts() {
     plan.request(0, fleet.proxy(0), "route /books b1");
     plan.request(0, fleet.proxy(0), "route /orders b2");
+    plan.request(0, fleet.proxy(0), "route /admin b1 internal");
     long refillMicros = refillMillis * MILLI;
     for (int client = 0; client < fleet.clients(); client++) {
+      String tenant = NearMisses.pick(random, "c1", it -> it.matches("\\w+"));
+      boolean isRenamed = client > 0 && random.nextBoolean();
       long atMicros = 0;
       for (int phases = Math.max(2, 5 - fleet.clients()); phases > 0; phases--) {
         atMicros += random.scaled(refillMicros / 4, 4L * burst * refillMicros);
         long gapMicros = random.oneIn(3) ? 0 : random.scaled(refillMicros / 8, 2 * refillMicros);
         for (int left = burst + random.index(10); left > 0; left--) {
           atMicros += random.between(gapMicros / 2, gapMicros);
-          String path = random.oneIn(8) ? "/missing" : random.pick(List.of("/books", "/orders/7"));
-          plan.request(atMicros, client, "get " + path);
+          String path = random.pick(random.oneIn(6) ? REJECTED : List.of("/books", "/orders/7"));
+          GatewayCommand get = isRenamed ? new TenantGet(tenant, path) : inputs.get(path, 0, 0.1);
+          plan.request(GatewayCommand.CODEC.at(atMicros, client, get));
         }
       }
     }
+    plan.request(operation(random.between(0, plan.lastRequestMicros()), route()));
     return build(burst);
   }
 
-  /// A route whose path often equals or extends that of an earlier one.
-  private Operation route(long atMicros) {
-    String path = random.pick(paths) + (random.oneIn(4) ? "" : "/" + random.pick(SEGMENTS));
-    paths.add(path);
-    AddRoute route =
-        new AddRoute(
-            path.isEmpty() ? "/" : path,
-            random.pick(fleet.instanceNames()),
-            random.oneIn(3),
-            random.oneIn(5));
-    return GatewayCommand.CODEC.at(atMicros, fleet.proxy(0), route);
+  private Operation anyOperation(long atMicros) {
+    return operation(
+        atMicros,
+        switch (random.index(9)) {
+          case 0, 1, 2 -> route();
+          case 3 -> new RemoveRoute(inputs.path(), random.oneIn(3));
+          default -> inputs.get(inputs.path(), 0.3, 0.3);
+        });
   }
 
-  private Operation get(long atMicros, double awkward, double forged) {
-    StringBuilder path = new StringBuilder(random.pick(paths));
-    if (!path.isEmpty() && random.oneIn(6)) {
-      path.append('s');
-    }
-    while (random.oneIn(3)) {
-      path.append('/').append(random.pick(SEGMENTS));
-    }
-    String plain = path.isEmpty() ? "/" : path.toString();
-    List<String> headers = new ArrayList<>(HEADERS.stream().filter(_ -> random.oneIn(5)).toList());
-    while (random.chance(forged) && headers.size() < 4) {
-      headers.add(random.pick(FORGED_NAMES) + "=c" + (1 + random.index(9)));
-    }
-    GetPath get = new GetPath(random.chance(awkward) ? disguise(plain) : plain, headers);
-    return GatewayCommand.CODEC.at(atMicros, random.index(fleet.clients()), get);
+  private AddRoute route() {
+    return route(inputs.routePath(), random.oneIn(3));
   }
 
-  /// Adds dot segments, empty segments and escapes to `path`, and sometimes an ambiguous ending.
-  private String disguise(String path) {
-    StringBuilder result = new StringBuilder();
-    for (String letter : path.split("", -1)) {
-      boolean detours = letter.equals("/") && random.oneIn(3);
-      String text = detours ? "/" + random.pick(DETOURS) + "/" : letter;
-      for (int i = 0; i < text.length(); i++) {
-        char next = text.charAt(i);
-        if (next != '/' && random.oneIn(next == '.' ? 3 : 12)) {
-          String escape = "%" + Integer.toHexString(next);
-          result.append(random.nextBoolean() ? escape : escape.toUpperCase(Locale.ROOT));
-        } else {
-          result.append(next);
-        }
-      }
-    }
-    if (random.oneIn(3)) {
-      result.append(random.nextBoolean() ? random.pick(AMBIGUITIES) : "/" + random.pick(DETOURS));
-    }
-    return result.toString();
+  private AddRoute route(String path, boolean isExact) {
+    return new AddRoute(path, random.pick(fleet.instanceNames()), isExact, random.oneIn(5));
+  }
+
+  private void next(GatewayCommand command) {
+    plan.request(operation(plan.lastRequestMicros() + 100 * MILLI, command));
+  }
+
+  private Operation operation(long atMicros, GatewayCommand command) {
+    int node = command instanceof GetPath ? random.index(fleet.clients()) : fleet.proxy(0);
+    return GatewayCommand.CODEC.at(atMicros, node, command);
   }
 
   private Plan build(int capacity) {

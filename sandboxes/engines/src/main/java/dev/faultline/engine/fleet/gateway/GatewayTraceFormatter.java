@@ -25,6 +25,10 @@ final class GatewayTraceFormatter extends FleetTraceFormatter {
   private static final Abbreviations GATEWAY_ABBREVIATIONS =
       BRIEFS
           .with(GetPath.class, it -> ("GET {path} " + String.join(" ", headers(it))).strip())
+          .with(GatewayCommand.TenantGet.class, "GET {path} ({tenant})")
+          .with(
+              GatewayCommand.RemoveRoute.class,
+              it -> "remove " + (it.get("isExact").isTrue() ? "exact" : "prefix") + " {path}")
           .with(BackendRequest.class, "GET {path}")
           .with(AddRoute.class, GatewayTraceFormatter::route);
 
@@ -69,12 +73,13 @@ final class GatewayTraceFormatter extends FleetTraceFormatter {
       served[node] += brief.equals("200") ? 1 : 0;
       changes.cell("cell.succeeded", served[node] + "/" + ++responses[node]);
       changes.cell("cell.status", brief);
-    } else if (event.kind() == Kind.CLIENT && payload.is(AddRoute.class)) {
-      addRoute(payload);
+    } else if (payload.is(AddRoute.class) || payload.is(GatewayCommand.RemoveRoute.class)) {
+      changeRoute(payload);
       changes.widget(ROUTES, GatewayWidgets.routes(routes, Optional.empty()));
     } else if (event.kind() == Kind.START && capacity > 0 && node < count("c")) {
       showBucket(trace.nodes().get(node), capacity + ".0", changes);
-    } else if (event.kind() == Kind.DELIVER && payload.is(GetPath.class)) {
+    } else if (event.kind() == Kind.DELIVER
+        && (payload.is(GetPath.class) || payload.is(GatewayCommand.TenantGet.class))) {
       showSteps(payload, changes);
     } else if (action.equals("tokens")) {
       changes.cell(trace.nodes().indexOf(payload.word(1)), "cell.tokens", payload.wordsFrom(2));
@@ -86,13 +91,14 @@ final class GatewayTraceFormatter extends FleetTraceFormatter {
     }
   }
 
-  private void addRoute(TraceValue command) {
+  private void changeRoute(TraceValue command) {
     String path = command.get("path").asText();
     boolean isExact = command.get("isExact").isTrue();
     routes.removeIf(it -> it.path().equals(path) && it.isExact() == isExact);
-    routes.add(
-        new GatewayRoute(
-            path, isExact, command.get("isInternal").isTrue(), command.get("backend").asText()));
+    if (command.is(AddRoute.class)) {
+      boolean isInternal = command.get("isInternal").isTrue();
+      routes.add(new GatewayRoute(path, isExact, isInternal, command.get("backend").asText()));
+    }
   }
 
   private void showBucket(String tenant, String tokens, Changes changes) {
@@ -115,7 +121,7 @@ final class GatewayTraceFormatter extends FleetTraceFormatter {
   }
 
   private static List<String> headers(TraceValue request) {
-    return request.get("headers").elements().stream().map(TraceValue::asText).toList();
+    return request.find("headers").elements().stream().map(TraceValue::asText).toList();
   }
 
   private static String route(TraceValue route) {

@@ -38,13 +38,16 @@ final class MeshProxyRole implements RoleProvider {
     MeshMonitor monitor = new MeshMonitor();
     FleetCluster cluster = new FleetCluster(plan, monitor, PublishRoutes.CODEC::parse);
     List<String> instances = cluster.topology().instanceNames();
+    int firstVersion = plan.bounds().isEmpty() ? 1 : plan.bounds().getFirst();
     return cluster
         .addClients()
         .addProxies(_ -> new MeshProxyNode(cluster, monitor, (MeshProxy) strategy.create()))
-        .addControlPlane((command, version) ->
-            command instanceof PublishRoutes publish
-                ? Optional.of(publish.config(version, instances))
-                : Optional.empty())
+        .addControlPlane(
+            firstVersion,
+            (command, version) ->
+                command instanceof PublishRoutes publish
+                    ? Optional.of(publish.config(version, instances))
+                    : Optional.empty())
         .addInstances();
   }
 }

@@ -10,6 +10,7 @@ import dev.faultline.sim.Plan;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.kit.EdgeNumbers;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.ScenarioFamily;
@@ -17,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The plans of the mesh role.
+/// The plans of the mesh role. A plan's only bound, if it has one, is the first version.
 final class MeshScenarios {
 
   static final List<ScenarioFamily> FAMILIES =
@@ -37,11 +38,15 @@ final class MeshScenarios {
   private final SeededRandom random;
   private final FleetTopology fleet;
   private final PlanBuilder plan;
+  private final List<List<Integer>> published = new ArrayList<>();
 
   private MeshScenarios(SeededRandom random) {
     this.random = random;
     fleet = new FleetTopology(random.index(3), 1 + random.index(2), 1, 2 + random.index(5));
     plan = new PlanBuilder(fleet.sizes(), NetworkModel.calm(500, 2_000));
+    // The versions of a run pass 10, or an edge of an integer type.
+    long edge = random.oneIn(4) ? 10 : EdgeNumbers.pick(random, 1, Integer.MAX_VALUE - 100_000);
+    plan.bounds(List.of(random.oneIn(3) ? 1 : (int) Math.max(1, edge - random.index(4))));
   }
 
   static FuzzSpec fuzzing(SeededRandom random) {
@@ -106,6 +111,11 @@ final class MeshScenarios {
 
   private Plan restart() {
     delayPushes(publications(0.2));
+    crashProxies();
+    return build(4);
+  }
+
+  private void crashProxies() {
     long lengthMicros = plan.lastEventMicros() + SECOND;
     for (int proxy : fleet.proxyNodes()) {
       long atMicros = 0;
@@ -116,11 +126,15 @@ final class MeshScenarios {
         atMicros += downMicros;
       }
     }
-    return build(4);
   }
 
+  /// The limit on attempts must also ignore late configurations, and survive restarts.
   private Plan failures() {
-    publications(0.2);
+    int count = publications(0.2);
+    if (random.nextBoolean()) {
+      delayPushes(count);
+      crashProxies();
+    }
     long lengthMicros = plan.lastEventMicros();
     for (int instance : fleet.instanceNodes()) {
       plan.request(0, instance, random.pick(BEHAVIORS));
@@ -156,9 +170,11 @@ final class MeshScenarios {
 
   private Plan build(int calls) {
     long lengthMicros = plan.lastEventMicros() + SECOND;
-    for (int i = 0; i < calls; i++) {
+    for (int i = 1; i < calls; i++) {
       plan.request(call(random.between(0, lengthMicros)));
     }
+    // The last call may come when the time in microseconds no longer fits into an int.
+    plan.request(call(lengthMicros + EdgeNumbers.pick(random, 0, 1L << 33)));
     return plan.build(lengthMicros, 6 * SECOND);
   }
 
@@ -172,12 +188,14 @@ final class MeshScenarios {
 
   private Operation call(long atMicros) {
     // Some deadlines are so near that they pass even during an attempt that fails immediately.
-    long timeoutMillis = random.oneIn(4) ? random.scaled(1, 8) : random.scaled(300, 6_000);
+    long usual = random.oneIn(4) ? random.scaled(1, 8) : random.scaled(300, 6_000);
+    long timeoutMillis = random.oneIn(8) ? EdgeNumbers.pick(random, 1, Integer.MAX_VALUE) : usual;
     String command = "call " + random.pick(METHODS) + " /orders " + timeoutMillis;
     return new Operation(atMicros, random.index(fleet.callers()), command);
   }
 
   /// Small weights and weights of 0 are frequent, since they reveal rounding and boundary errors.
+  /// So are the weights of an earlier configuration, as in a rollback.
   private Operation publication(long atMicros, double invalidRatio) {
     List<Integer> weights = new ArrayList<>();
     int left = 100;
@@ -190,8 +208,10 @@ final class MeshScenarios {
     if (random.chance(invalidRatio)) {
       invalidate(weights);
     }
+    published.add(!published.isEmpty() && random.oneIn(4) ? random.pick(published) : weights);
+    int maxAttempts = 1 + random.index(random.oneIn(8) ? 12 : 4);
     return PublishRoutes.CODEC.at(
-        atMicros, fleet.controller(0), new PublishRoutes(1 + random.index(4), weights));
+        atMicros, fleet.controller(0), new PublishRoutes(maxAttempts, published.getLast()));
   }
 
   private void invalidate(List<Integer> weights) {

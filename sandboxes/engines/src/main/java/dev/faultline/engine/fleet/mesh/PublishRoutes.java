@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 record PublishRoutes(int maxAttempts, List<Integer> weights) implements Payload {
 
   static final OperationCodec<PublishRoutes> CODEC =
-      OperationCodec.of(PublishRoutes.class, "publish {maxAttempts:1..9}[ {weights:-999..999}]*");
+      OperationCodec.of(PublishRoutes.class, "publish {maxAttempts:1..99}[ {weights:-999..999}]*");
 
   PublishRoutes {
     weights = List.copyOf(weights);

@@ -25,9 +25,10 @@ final class RegisteredInstanceNode implements NodeProgram {
   private int incarnation;
   private boolean isRunning;
 
-  RegisteredInstanceNode(FleetCluster cluster, int node) {
+  RegisteredInstanceNode(FleetCluster cluster, int node, int firstIncarnation) {
     FleetTopology fleet = cluster.topology();
     this.cluster = cluster;
+    incarnation = firstIncarnation - 1;
     position = fleet.position(node);
     name = fleet.instanceNames().get(position);
     replica = new NodeId(fleet.controller(fleet.zoneOf(node, fleet.controllers())));

@@ -3,8 +3,14 @@ package dev.faultline.engine.fleet.registry;
 import dev.faultline.api.Payload;
 import dev.faultline.sim.kit.OperationCodec;
 
-/// The operations of the registry role.
-sealed interface RegistryCommand extends Payload {
+/// The operations of the registry role, and the messages of [ScriptedInstances].
+sealed interface RegistryCommand extends Payload
+    permits RegistryCommand.Lookup,
+        RegistryCommand.QuorumLookup,
+        RegistryCommand.ShutDown,
+        RegistryCommand.StartUp,
+        RegistryMessages.InstanceHeartbeat,
+        RegistryMessages.Deregistration {
 
   OperationCodec<RegistryCommand> CODEC = OperationCodec.of(RegistryCommand.class);
 

@@ -7,9 +7,9 @@ final class RegistryMessages {
 
   private RegistryMessages() {}
 
-  record InstanceHeartbeat(String instance, int incarnation) implements Payload {}
+  record InstanceHeartbeat(String instance, int incarnation) implements RegistryCommand {}
 
-  record Deregistration(String instance, int incarnation) implements Payload {}
+  record Deregistration(String instance, int incarnation) implements RegistryCommand {}
 
   record HeartbeatDue(int incarnation) implements Payload {}
 

@@ -38,12 +38,13 @@ final class RegistryReplicaNode extends StrategyAdapter {
     switch (message) {
       case InstanceHeartbeat(String instance, int incarnation) -> {
         beforeCallback("onHeartbeat");
-        registry.onHeartbeat(instance, incarnation, context.nowMicros());
+        // A name from the network is a new object, so `==` must not work.
+        registry.onHeartbeat(new String(instance), incarnation, context.nowMicros());
         replicate(from, message, context);
       }
       case Deregistration(String instance, int incarnation) -> {
         beforeCallback("onDeregister");
-        registry.onDeregister(instance, incarnation, context.nowMicros());
+        registry.onDeregister(new String(instance), incarnation, context.nowMicros());
         replicate(from, message, context);
       }
       case RegistryCommand.Lookup() -> lookup("lookup", context);

@@ -29,7 +29,7 @@ final class RegistryRole implements RoleProvider {
         .scenarios(RegistryScenarios.FAMILIES)
         .cluster(RegistryRole::cluster)
         .reference(() -> PlainRegistry::new)
-        .fuzzing(RegistryScenarios::fuzzing)
+        .fuzzing(RegistryScenarios::fuzzing, ScriptedInstances::limits)
         .validIf(
             PlanChecks.between("the number of replicas", 1, 3, plan -> plan.size(2)),
             PlanChecks.exactClocks())
@@ -42,6 +42,7 @@ final class RegistryRole implements RoleProvider {
     RegistryMonitor monitor = new RegistryMonitor();
     FleetCluster cluster = new FleetCluster(plan, monitor, RegistryCommand.CODEC::parse);
     FleetTopology fleet = cluster.topology();
+    int first = plan.bounds().isEmpty() ? 1 : plan.bounds().getFirst();
     Map<Integer, NodeProgram> instances = new TreeMap<>();
     return cluster
         .addTier(
@@ -54,6 +55,7 @@ final class RegistryRole implements RoleProvider {
             fleet.instances(),
             false,
             node ->
-                instances.computeIfAbsent(node, _ -> new RegisteredInstanceNode(cluster, node)));
+                instances.computeIfAbsent(
+                    node, _ -> new RegisteredInstanceNode(cluster, node, first)));
   }
 }

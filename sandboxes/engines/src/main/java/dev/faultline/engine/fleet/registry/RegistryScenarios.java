@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// The plans of the registry role.
+/// The plans of the registry role. A plan's only bound, if it has one, is the first incarnation.
 ///
 /// In the first three families at most half of the instances misbehave, so that a registry without
 /// self-preservation passes them.
@@ -32,7 +32,8 @@ final class RegistryScenarios {
           ScenarioFamily.of(
               "registry-partition", RegistryScenarios::new, RegistryScenarios::partition),
           ScenarioFamily.of("registry-late", RegistryScenarios::new, RegistryScenarios::late),
-          ScenarioFamily.of("registry-mixed", RegistryScenarios::new, RegistryScenarios::mixed));
+          ScenarioFamily.of("registry-mixed", RegistryScenarios::new, RegistryScenarios::mixed),
+          ScenarioFamily.of("registry-edges", ScriptedInstances::new, ScriptedInstances::edges));
 
   private static final NetworkModel NETWORK = NetworkModel.calm(500, 2_000);
 
@@ -47,7 +48,8 @@ final class RegistryScenarios {
   private RegistryScenarios(SeededRandom random) {
     this.random = random;
     fleet = new FleetTopology(0, 0, 1 + random.index(3), 3 + random.index(8));
-    plan = new PlanBuilder(fleet.sizes(), NETWORK);
+    int first = random.nextBoolean() ? 1 : ScriptedInstances.firstIncarnation(random);
+    plan = new PlanBuilder(fleet.sizes(), NETWORK).bounds(List.of(first));
   }
 
   static FuzzSpec fuzzing(SeededRandom random) {

@@ -104,7 +104,8 @@ final class RegistryTraceFormatter extends FleetTraceFormatter {
     long nowMicros = event.timeMicros();
     boolean isChanged = nowMicros / SECOND != shownSecond;
     boolean deregisters = payload.is(Deregistration.class);
-    if (event.kind() == Kind.DELIVER && (deregisters || payload.is(InstanceHeartbeat.class))) {
+    boolean arrives = event.kind() == Kind.DELIVER || event.kind() == Kind.CLIENT;
+    if (arrives && (deregisters || payload.is(InstanceHeartbeat.class))) {
       int incarnation = payload.get("incarnation").asInt();
       replicas
           .computeIfAbsent(event.node(), _ -> new ReceivedLeases())

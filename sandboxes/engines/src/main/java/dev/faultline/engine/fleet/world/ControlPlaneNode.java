@@ -34,7 +34,8 @@ public final class ControlPlaneNode implements NodeProgram {
     Optional<Payload> create(Payload command, int version);
   }
 
-  ControlPlaneNode(FleetCluster cluster, ConfigFactory configs) {
+  ControlPlaneNode(FleetCluster cluster, ConfigFactory configs, int firstVersion) {
+    version = firstVersion - 1;
     this.cluster = cluster;
     this.configs = configs;
   }

@@ -50,8 +50,8 @@ public final class FleetCluster extends AbstractCluster {
   }
 
   /// Adds the control plane. Its state survives a crash, as if it were in a database.
-  public FleetCluster addControlPlane(ControlPlaneNode.ConfigFactory configs) {
-    ControlPlaneNode durable = new ControlPlaneNode(this, configs);
+  public FleetCluster addControlPlane(int firstVersion, ControlPlaneNode.ConfigFactory configs) {
+    ControlPlaneNode durable = new ControlPlaneNode(this, configs, firstVersion);
     return addTier("cp", topology.controllers(), false, _ -> durable);
   }
 

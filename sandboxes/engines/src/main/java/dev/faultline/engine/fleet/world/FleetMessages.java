@@ -28,7 +28,7 @@ public final class FleetMessages {
 
   public record AttemptTimeout(long id, int attempt) implements Payload {}
 
-  /// A role's configuration, from the control plane to a proxy. Versions count from 1.
+  /// A role's configuration, from the control plane to a proxy. Versions are positive.
   public record ConfigPush(int version, Payload config) implements Payload {}
 
   public record ConfigAck(int version) implements Payload {}

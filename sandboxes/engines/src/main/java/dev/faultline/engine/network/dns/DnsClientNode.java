@@ -41,6 +41,9 @@ class DnsClientNode implements NodeProgram {
   public void onMessage(NodeId from, Payload message, Context context) {
     switch (message) {
       case DnsCommand.Dig dig -> query(dig.name(), context);
+      case DnsCommand.DigWithId(String name, int id) ->
+          context.send(new NodeId(DnsServer.RESOLVER_NODE), new DnsQuery(id, name));
+      case DnsCommand.ZeroTtls _ -> zones.zeroTtls();
       case DnsCommand.Open open -> open(open.name(), context);
       case DnsCommand.Prefetch prefetch when cached(prefetch.name(), context).isEmpty() ->
           query(prefetch.name(), context);

@@ -11,6 +11,9 @@ sealed interface DnsCommand extends Payload {
   /// Queries the resolver, bypassing the browser's cache.
   record Dig(String name) implements DnsCommand {}
 
+  /// The same with a given ID. Otherwise the IDs count from 1.
+  record DigWithId(String name, int id) implements DnsCommand {}
+
   /// The user opens a link, and waits for the address unless the browser has cached it.
   record Open(String name) implements DnsCommand {}
 
@@ -22,6 +25,9 @@ sealed interface DnsCommand extends Payload {
 
   /// The owner points `name` to 192.0.2.`host`, or deletes it if `host` is 0.
   record Update(String name, int host, int ttlSeconds) implements DnsCommand {}
+
+  /// From now on, delegations and `NXDOMAIN` records have the TTL 0.
+  record ZeroTtls() implements DnsCommand {}
 
   /// Mallory sends a forged response for `name`.
   record Spoof(Mismatch mismatch, String name) implements DnsCommand {}

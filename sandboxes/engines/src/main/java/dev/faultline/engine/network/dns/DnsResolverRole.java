@@ -42,7 +42,7 @@ final class DnsResolverRole implements RoleProvider {
         .scenarios(DnsScenarios.FAMILIES)
         .cluster(DnsResolverRole::cluster)
         .reference(() -> PlainDnsResolver::new)
-        .fuzzing(DnsScenarios::fuzzing)
+        .fuzzing(DnsScenarios::fuzzing, DnsScenarios::limits)
         .validIf(
             PlanChecks.noCrashes(),
             PlanChecks.exactClocks(),
@@ -75,7 +75,8 @@ final class DnsResolverRole implements RoleProvider {
   private static PassiveNode honestServer(DnsServer server, DnsZones zones) {
     return (from, message, context) -> {
       if (message instanceof DnsQuery(int id, String name)) {
-        context.send(from, new DnsResponse(id, name, zones.lookUp(server, name)));
+        // A name from the network is a new object, so `==` must not work.
+        context.send(from, new DnsResponse(id, new String(name), zones.lookUp(server, name)));
       }
     };
   }

@@ -8,11 +8,21 @@ import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
+import dev.faultline.sim.adversary.LimitScenarios.Unit;
+import dev.faultline.sim.kit.EdgeNumbers;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
+import dev.faultline.sim.kit.NearMisses;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.ScenarioFamily;
+import dev.faultline.sim.kit.TimeLimit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /// Generates the plans of the families and of the fuzzer.
 final class DnsScenarios {
@@ -33,14 +43,10 @@ final class DnsScenarios {
 
   private static final long GRACE_MICROS = 10 * SECOND;
   private static final int MAX_TTL_SECONDS = 86_400;
-  private static final List<String> SUFFIXES =
-      List.of(
-          ".shop.example",
-          ".shop.example",
-          ".eu.shop.example",
-          ".example",
-          "shop.example",
-          ".test");
+  private static final String SHOP = "shop.example";
+  private static final List<String> ZONES = List.of(SHOP, SHOP, "eu." + SHOP, "example");
+  private static final Predicate<String> IS_NAME =
+      Pattern.compile("[a-z0-9-]+(\\.[a-z0-9-]+)*").asMatchPredicate();
 
   private final SeededRandom random;
   private final long hopMicros;
@@ -48,13 +54,15 @@ final class DnsScenarios {
   private final int negativeTtl;
   private final List<String> names = new ArrayList<>();
   private final List<Integer> ttls = new ArrayList<>();
+  private final Set<String> queried = new TreeSet<>();
+  private final int sharedId;
   private long now;
-  private int nameCount;
 
   private DnsScenarios(SeededRandom random) {
     this.random = random;
     hopMicros = random.between(2 * MILLI, MAX_DELAY_MILLIS * MILLI);
     negativeTtl = ttl();
+    sharedId = random.oneIn(4) ? (int) EdgeNumbers.pick(random, 0, 65_535) : -1;
     plan = new PlanBuilder(SIZES, NetworkModel.calm(hopMicros * 2 / 3, hopMicros));
     // Delegations expire between lookups, so the first stages need not cache them.
     plan.bounds(List.of(1, 1, negativeTtl));
@@ -63,7 +71,7 @@ final class DnsScenarios {
   private Plan referrals() {
     for (int round = 1 + random.index(3); round > 0; round--) {
       for (int count = 1 + random.index(3); count > 0; count--) {
-        String name = newName(random.pick(SUFFIXES));
+        String name = newName();
         dig(name);
         if (random.oneIn(4)) {
           dig(name);
@@ -80,8 +88,7 @@ final class DnsScenarios {
 
   private Plan delegations() {
     cacheableDelegations();
-    names.add("shop.example");
-    update("shop.example");
+    addName(SHOP);
     return lookups(MILLI);
   }
 
@@ -91,7 +98,7 @@ final class DnsScenarios {
     plan.lossyNetwork(0.3 * random.nextDouble(), 0.2, 0.2, 0.1, random.scaled(MILLI, 5 * SECOND));
     plan.partition(List.of(server.node()), 0, random.scaled(5 * SECOND, 90 * SECOND));
     for (int count = 2 + random.index(12); count > 0; count--) {
-      dig(names.isEmpty() || random.oneIn(2) ? newName(".shop.example") : random.pick(names));
+      dig(names.isEmpty() || random.oneIn(2) ? newName(SHOP) : random.pick(names));
       now += random.scaled(MILLI, 20 * SECOND);
     }
     return build();
@@ -100,7 +107,7 @@ final class DnsScenarios {
   private Plan spoofing() {
     cacheableDelegations();
     for (int count = 3 + random.index(5); count > 0; count--) {
-      String name = newName(".shop.example");
+      String name = newName(SHOP);
       if (random.oneIn(8)) {
         spoof(DnsCommand.Mismatch.ID, name);
         now += SECOND;
@@ -126,16 +133,19 @@ final class DnsScenarios {
   private Plan planting() {
     cacheableDelegations();
     for (int round = 1 + random.index(3); round > 0; round--) {
-      String victim = newName(".shop.example");
+      String zone = random.pick(DnsServer.MALLORYS_ZONES);
+      String similar =
+          NearMisses.pick(random, zone, IS_NAME.and(it -> !DnsServer.MALLORY.isResponsibleFor(it)));
+      String victim = random.oneIn(3) ? addName(similar) : newName(SHOP);
       if (random.oneIn(2)) {
         dig(victim);
         now += SECOND;
       }
       plan.request(DnsCommand.CODEC.at(now, DnsServer.MALLORY.node(), plant(victim)));
-      dig(newName("." + random.pick(DnsServer.MALLORYS_ZONES)));
+      dig(newName(zone));
       now += random.between(3, 20) * SECOND;
       dig(victim);
-      dig(newName(random.pick(SUFFIXES)));
+      dig(newName());
       now += random.between(1, 100) * SECOND;
     }
     return build();
@@ -150,8 +160,40 @@ final class DnsScenarios {
         .build(GRACE_MICROS);
   }
 
+  static LimitScenarios limits() {
+    return LimitScenarios.NONE
+        .sized(Unit.KEYS, 1_100, (it, count) -> new DnsScenarios(it).manyNames(count))
+        .sized(Unit.REQUESTS, 300, (it, count) -> new DnsScenarios(it).outage(count, SECOND))
+        .lasting(600, (it, micros) -> new DnsScenarios(it).outage(1, micros));
+  }
+
+  /// After `count` names, the first and the last are still cached. Either all exist, or none does.
+  private Plan manyNames(int count) {
+    plan.bounds(Collections.nCopies(3, MAX_TTL_SECONDS));
+    boolean exist = !random.oneIn(4);
+    for (int i = 0; i <= count; i++, now += 200 * MILLI) {
+      if (exist) {
+        request(new DnsCommand.Update("n" + i + ".example", 1, MAX_TTL_SECONDS));
+      }
+      dig("n" + i + ".example");
+    }
+    dig("n0.example");
+    dig("n" + count + ".example");
+    return build();
+  }
+
+  /// `count` queries, for one name or for different ones, wait for the shop's server.
+  private Plan outage(int count, long micros) {
+    boolean isSameName = random.nextBoolean();
+    plan.partition(List.of(DnsServer.SHOP.node()), 0, micros);
+    for (int i = 0; i < count; i++) {
+      dig(isSameName ? DnsZones.WWW : "n" + i + "." + SHOP);
+    }
+    return build();
+  }
+
   private Operation anyOperation(long atMicros) {
-    String name = random.pick(List.of(DnsZones.WWW, DnsZones.IMAGES, "shop.example"));
+    String name = random.pick(List.of(DnsZones.WWW, DnsZones.IMAGES, SHOP));
     DnsCommand command =
         switch (random.index(8)) {
           case 0 -> new DnsCommand.Update(name, random.index(5), random.index(4));
@@ -165,20 +207,28 @@ final class DnsScenarios {
         atMicros, isAttack ? DnsServer.MALLORY.node() : DnsServer.BROWSER_NODE, command);
   }
 
-  /// Repeated lookups of a few names, at intervals that are a fraction or a multiple of some TTL.
+  /// Repeated lookups of a few names, at intervals that are a fraction of some TTL, or around it.
   private Plan lookups(long minGapMicros) {
     ttls.add(negativeTtl);
     for (int count = 1 + random.index(4); count > 0; count--) {
-      newName(random.pick(SUFFIXES));
+      newName();
     }
     for (int count = 4 + random.index(20); count > 0; count--) {
       String name = random.pick(names);
       if (random.oneIn(5)) {
         update(name);
       }
+      if (random.oneIn(50)) {
+        request(new DnsCommand.ZeroTtls());
+      }
       dig(name);
-      long ttlMicros = random.pick(ttls) * SECOND;
-      now += minGapMicros + random.between(0, random.oneIn(4) ? 2 * ttlMicros : ttlMicros / 3);
+      TimeLimit ttl = new TimeLimit(random.pick(ttls) * SECOND, 100 * MILLI);
+      long gapMicros = random.oneIn(4) ? ttl.around(random) : random.between(0, ttl.length() / 3);
+      now += Math.max(minGapMicros, gapMicros);
+    }
+    if (random.oneIn(4)) {
+      now += MAX_TTL_SECONDS * SECOND; // Only the records with the longest TTLs are still cached.
+      names.forEach(this::dig);
     }
     return build();
   }
@@ -193,29 +243,48 @@ final class DnsScenarios {
     return switch (placement) {
       case ADDRESS_FIRST, ADDRESS_LAST -> new DnsCommand.Plant(placement, victim);
       case DELEGATION_FIRST, DELEGATION_LAST, DELEGATION_ONLY ->
-          new DnsCommand.Plant(placement, random.pick(List.of("shop.example", "example")));
+          new DnsCommand.Plant(placement, random.pick(List.of(SHOP, "example", victim)));
     };
   }
 
-  private String newName(String suffix) {
-    String name = random.pick(List.of("www", "api", "img", "pay", "m")) + ++nameCount + suffix;
+  /// A new name in a zone or in a near miss of a zone, or that zone's own name.
+  private String newName() {
+    String zone = random.pick(ZONES);
+    zone = random.oneIn(3) ? NearMisses.pick(random, zone, IS_NAME) : zone;
+    return random.oneIn(5) && !names.contains(zone) ? addName(zone) : newName(zone);
+  }
+
+  private String newName(String zone) {
+    return addName(
+        random.pick(List.of("www", "api", "img", "pay", "m")) + names.size() + "." + zone);
+  }
+
+  private String addName(String name) {
     names.add(name);
-    if (!suffix.equals(".test")) {
-      update(name);
-    }
+    update(name);
     return name;
   }
 
+  /// The largest TTL is that of RFC 2181, section 8. No run waits for such a record to expire.
   private void update(String name) {
-    int ttl = random.oneIn(10) ? 0 : ttl();
-    int host = random.oneIn(4) ? 0 : 1 + random.index(199);
-    ttls.add(ttl);
-    plan.request(
-        DnsCommand.CODEC.at(now, DnsServer.BROWSER_NODE, new DnsCommand.Update(name, host, ttl)));
+    int ttl =
+        random.oneIn(4)
+            ? random.pick(List.of(0, 0, 30 * MAX_TTL_SECONDS, Integer.MAX_VALUE))
+            : ttl();
+    if (ttl > 0 && ttl <= MAX_TTL_SECONDS) {
+      ttls.add(ttl);
+    }
+    request(new DnsCommand.Update(name, random.oneIn(4) ? 0 : 1 + random.index(199), ttl));
   }
 
+  /// In some plans, the first queries for all names have the same ID.
   private void dig(String name) {
-    plan.request(DnsCommand.CODEC.at(now, DnsServer.BROWSER_NODE, new DnsCommand.Dig(name)));
+    boolean sharesId = sharedId >= 0 && queried.add(name);
+    request(sharesId ? new DnsCommand.DigWithId(name, sharedId) : new DnsCommand.Dig(name));
+  }
+
+  private void request(DnsCommand command) {
+    plan.request(DnsCommand.CODEC.at(now, DnsServer.BROWSER_NODE, command));
   }
 
   private void spoof(DnsCommand.Mismatch mismatch, String name) {

@@ -33,6 +33,8 @@ final class DnsTraceFormatter implements TraceFormatter {
           .with(DnsAttackerNode.Forged.class, it -> records(it.get("response")))
           .with(DnsResolverNode.Timeout.class, "timeout {number}")
           .with(DnsCommand.Dig.class, "dig {name}")
+          .with(DnsCommand.DigWithId.class, "dig {name}")
+          .with(DnsCommand.ZeroTtls.class, "NS, NXDOMAIN: TTL 0")
           .with(DnsCommand.Open.class, "open {name}")
           .with(DnsCommand.Prefetch.class, "prefetch {name}")
           .with(DnsCommand.Wait.class, "wait {seconds} s")

@@ -13,7 +13,7 @@ final class DnsZones {
   static final DnsRecord INITIAL_WWW = address(WWW, 1, 60);
 
   private final Map<String, DnsRecord> addresses = new TreeMap<>();
-  private final List<Integer> ttls;
+  private List<Integer> ttls;
 
   /// @param ttls in seconds: of the root's delegation, of the TLD's delegations, and of NXDOMAIN
   DnsZones(List<Integer> ttls) {
@@ -31,6 +31,10 @@ final class DnsZones {
     } else {
       addresses.put(update.name(), address(update.name(), update.host(), update.ttlSeconds()));
     }
+  }
+
+  void zeroTtls() {
+    ttls = List.of(0, 0, 0);
   }
 
   /// What an honest `server` returns for `name`: an answer, a referral or nothing.

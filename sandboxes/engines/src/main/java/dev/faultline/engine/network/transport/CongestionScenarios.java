@@ -5,6 +5,7 @@ import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.kit.EdgeNumbers;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.ScenarioFamily;
 import java.util.List;
@@ -27,6 +28,7 @@ final class CongestionScenarios {
   private static final long MAX_MICROS = 3_600 * SECOND;
 
   private final SeededRandom random;
+  private final long startMicros;
   private int rttMillis;
   private boolean hasLimits = true;
   private final PlanBuilder plan = emptyPlan();
@@ -34,6 +36,8 @@ final class CongestionScenarios {
   private CongestionScenarios(SeededRandom random) {
     this.random = random;
     rttMillis = (int) random.scaled(10, 300);
+    // Some downloads start shortly before the time in microseconds overflows an integer type.
+    startMicros = random.oneIn(4) ? EdgeNumbers.pick(random, 1L << 31, 1L << 33) - SECOND : 0;
   }
 
   static PlanBuilder emptyPlan() {
@@ -135,6 +139,6 @@ final class CongestionScenarios {
   }
 
   private void at(int round, TransportCommand command) {
-    plan.request(TransportCommand.CODEC.at(round * MILLI * rttMillis, 0, command));
+    plan.request(TransportCommand.CODEC.at(startMicros + round * MILLI * rttMillis, 0, command));
   }
 }

@@ -27,7 +27,7 @@ final class ReadModelRole implements RoleProvider {
         .scenarios(ReadModelScenarios.FAMILIES)
         .cluster(ReadModelRole::cluster)
         .reference(() -> PlainStockReadModel::new)
-        .fuzzing(ReadModelScenarios::fuzzing)
+        .fuzzing(ReadModelScenarios::fuzzing, ReadModelScenarios::limits)
         .validIf(
             PlanChecks.exactClocks(),
             PlanChecks.noTornWrites(),

@@ -1,5 +1,6 @@
 package dev.faultline.engine.remote.readmodel;
 
+import static dev.faultline.engine.remote.readmodel.StockCommand.ChangeStock.WELL_FORMED;
 import static dev.faultline.sim.kit.PlanBuilder.MILLI;
 import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 
@@ -11,11 +12,14 @@ import dev.faultline.sim.Plan;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.kit.FuzzSpecBuilder;
+import dev.faultline.sim.kit.NearMisses;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.ScenarioFamily;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// The plans of the read model role.
 final class ReadModelScenarios {
@@ -38,20 +42,31 @@ final class ReadModelScenarios {
   private static final int SHOP = IntegrationStyle.EVENTS.shop();
   private static final List<Integer> SIZES = IntegrationStyle.EVENTS.sizes();
   private static final List<String> BOOKS = List.of("dune", "emma", "ulysses", "walden");
-  private static final List<String> MALFORMED =
-      List.of("+five", "=1.5", "*3", "-", "null", "12", "+99999999999");
+  private static final List<String> OPERATORS = List.of("+", "+", "-", "-", "=");
 
-  /// Malformed too, although `Integer.parseInt` accepts what follows the operator.
-  private static final List<String> BAD_AMOUNTS = List.of("+12345", "=10000", "+-5", "=-1", "-+2");
+  /// `Integer.parseInt`, or a careless regular expression, accepts many combinations of these.
+  private static final List<String> BAD_OPERATORS =
+      List.of("", "*", ",", "|", "+-", "=-", "-+", "+ ");
+
+  private static final List<String> BAD_AMOUNTS =
+      List.of("", "five", "1.5", "10000", "00005", "99999999999", "5\n", "5+5", "0x1F");
 
   private final SeededRandom random;
   private final PlanBuilder plan = new PlanBuilder(SIZES, NetworkModel.calm(500, 2_000));
   private final List<String> books;
+  private String lastChange = "+9999";
   private final int count;
 
   private ReadModelScenarios(SeededRandom random) {
     this.random = random;
-    books = BOOKS.subList(0, 1 + random.index(BOOKS.size()));
+    // Only letters and digits, so that a consumer may build its keys with any separator. Without
+    // one, event 11 of dune has the same key as event 1 of dune1.
+    String similar =
+        random.oneIn(3) ? "dune1" : NearMisses.pick(random, "dune", it -> it.matches("\\w+"));
+    books =
+        random.oneIn(3)
+            ? List.of("dune", similar)
+            : BOOKS.subList(0, 1 + random.index(BOOKS.size()));
     count = (int) random.between(6, MAX_EVENTS);
   }
 
@@ -62,6 +77,19 @@ final class ReadModelScenarios {
         .typicalRequests(6)
         .allMayCrash()
         .build(GRACE_MICROS);
+  }
+
+  static LimitScenarios limits() {
+    return LimitScenarios.NONE.sized(LimitScenarios.Unit.FAULTS, 300, (_, n) -> missingFirst(n));
+  }
+
+  /// The first event is lost `count` times, and the second is delivered after each loss.
+  private static Plan missingFirst(int count) {
+    PlanBuilder plan = new PlanBuilder(SIZES, NetworkModel.calm(MILLI, MILLI));
+    plan.request(0, IntegrationStyle.WAREHOUSE, "change-stock emma =10");
+    plan.request(SECOND / 2, IntegrationStyle.WAREHOUSE, "change-stock emma -3");
+    plan.lose("StockEvent", BROKER, SHOP, IntStream.range(0, count).map(it -> 2 * it).toArray());
+    return plan.build((count + 1) * SECOND, GRACE_MICROS);
   }
 
   /// The same stocktaking, sale and two pages in each style.
@@ -100,9 +128,15 @@ final class ReadModelScenarios {
     return build();
   }
 
+  /// Sometimes the first delivery comes after all others, as an old duplicate or to fill a gap.
   private Plan late() {
     publish(0);
-    reorder();
+    if (random.oneIn(3)) {
+      plan.delay("StockEvent", BROKER, SHOP, 0, plan.lastRequestMicros() + SECOND);
+      plan.extendTo(2 * plan.lastRequestMicros() + SECOND);
+    } else {
+      reorder();
+    }
     return build();
   }
 
@@ -134,14 +168,18 @@ final class ReadModelScenarios {
   private Plan poison() {
     publish(0.25);
     plan.lossyNetwork(0.1, 0.1, 0, 0, 0);
+    if (random.nextBoolean()) {
+      plan.crash(SHOP, random.between(1, plan.lastRequestMicros()), random.scaled(MILLI, SECOND));
+    }
     return build();
   }
 
   /// Events are further apart than the network's delays differ, so only faults reorder them.
   private void publish(double malformedRatio) {
     long atMicros = 0;
+    long maxGapMicros = random.oneIn(4) ? 30 * MILLI : SECOND;
     for (int i = 0; i < count; i++) {
-      atMicros += random.scaled(10 * MILLI, SECOND);
+      atMicros += random.scaled(10 * MILLI, maxGapMicros);
       plan.request(change(atMicros, malformedRatio));
     }
   }
@@ -158,12 +196,23 @@ final class ReadModelScenarios {
     return plan.build(plan.lastEventMicros() + SECOND, GRACE_MICROS);
   }
 
+  /// A change often equals the previous one, although it is not a duplicate. Large ones add up.
   private Operation change(long atMicros, double malformedRatio) {
-    String change =
-        random.chance(malformedRatio)
-            ? random.pick(random.oneIn(3) ? BAD_AMOUNTS : MALFORMED)
-            : random.pick(List.of("+", "+", "-", "-", "=")) + (random.scaled(1, 10_000) - 1);
+    if (!random.chance(lastChange.endsWith("9999") ? 0.6 : 0.2)) {
+      long amount = random.oneIn(4) ? random.pick(List.of(0, 9_999)) : random.scaled(1, 9_999);
+      String zeros = random.oneIn(8) && amount < 100 ? "00" : "";
+      lastChange = random.pick(OPERATORS) + zeros + amount;
+    }
+    String change = random.chance(malformedRatio) ? malformed() : lastChange;
     StockCommand command = new StockCommand.ChangeStock(random.pick(books), change);
     return StockCommand.CODEC.at(atMicros, IntegrationStyle.WAREHOUSE, command);
+  }
+
+  private String malformed() {
+    return switch (random.index(3)) {
+      case 0 -> random.pick(BAD_OPERATORS) + lastChange.substring(1);
+      case 1 -> random.pick(OPERATORS) + random.pick(BAD_AMOUNTS);
+      default -> NearMisses.pick(random, lastChange, WELL_FORMED.asMatchPredicate().negate());
+    };
   }
 }

@@ -7,12 +7,15 @@ import java.util.regex.Pattern;
 /// The operations of a plan.
 sealed interface StockCommand extends Payload {
 
-  OperationCodec<StockCommand> CODEC = OperationCodec.of(StockCommand.class);
+  OperationCodec<StockCommand> CODEC =
+      OperationCodec.of(
+          StockCommand.class,
+          OperationCodec.of(ChangeStock.class, "change-stock {book} {change:escaped}"));
 
   /// The warehouse changes a book's stock. [StockEvent] describes `change`.
   record ChangeStock(String book, String change) implements StockCommand {
 
-    private static final Pattern WELL_FORMED = Pattern.compile("[-+=][0-9]{1,4}");
+    static final Pattern WELL_FORMED = Pattern.compile("[-+=][0-9]{1,4}");
 
     int applyTo(int stock) {
       if (!WELL_FORMED.matcher(change).matches()) {

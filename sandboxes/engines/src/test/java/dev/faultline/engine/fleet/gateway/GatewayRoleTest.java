@@ -98,6 +98,18 @@ class GatewayRoleTest {
   }
 
   @Test
+  void removedRouteMatchesNoRequestOfAnyTenant() {
+    Operation removal = new Operation(4 * SECOND, 1, "remove-route /books");
+    Operation request = new Operation(5 * SECOND, 0, "as t1 get /books/7");
+
+    View view = view("gateway-shop", plan -> with(plan, removal, request));
+
+    assertThat(cells(view, "p1", "path")).endsWith("/books/7");
+    assertThat(cells(view, "p1", "route")).endsWith("–");
+    assertThat(cells(view, "p1", "decision")).endsWith("404");
+  }
+
+  @Test
   void busyTenantDoesNotAffectTheOther() {
     View view = view("gateway-tenants", plan -> plan);
 
