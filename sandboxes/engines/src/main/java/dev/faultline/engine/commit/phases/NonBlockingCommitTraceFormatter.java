@@ -125,8 +125,8 @@ final class NonBlockingCommitTraceFormatter extends ShopTraceFormatter {
     } else if (event.kind() == TraceEvent.Kind.DECIDE) {
       Item outcome =
           message.word(0).equals("commit")
-              ? Item.of("@figure.commit.status.Commit", Style.HIGHLIGHTED)
-              : Item.box("@figure.commit.status.Abort");
+              ? Item.of("@figure.commit.COMMIT", Style.HIGHLIGHTED)
+              : Item.box("@figure.commit.ABORT");
       long decided = TraceValue.parse(message.word(1).replace("#", "")).asLong();
       phases.set(decided, "do", event.node(), outcome, changes);
     } else if (event.kind() == TraceEvent.Kind.SEND && order > 0) {
