@@ -48,7 +48,7 @@ final class ShadowPagingWidgets {
   private record Block(int number, int order, String text, @Nullable Map<Integer, Integer> table) {
 
     Block unreadable() {
-      return new Block(number, order, "", table == null ? null : Map.of());
+      return new Block(number, order, "", table == null ? null : new TreeMap<>());
     }
   }
 

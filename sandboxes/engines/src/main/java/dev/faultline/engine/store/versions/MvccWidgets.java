@@ -32,8 +32,7 @@ final class MvccWidgets {
   private final Map<String, Transaction> active = new LinkedHashMap<>();
 
   /// For each committed transaction, its position in the commit order.
-  private final Map<String, Integer> commits =
-      new TreeMap<>(Map.of(MvccTraceFormatter.INITIAL_WRITER, 0));
+  private final Map<String, Integer> commits = new TreeMap<>();
 
   private String lastCommit = MvccTraceFormatter.INITIAL_WRITER;
   private int newestId;
@@ -42,6 +41,10 @@ final class MvccWidgets {
   /// @param snapshot the transaction that had committed last when it began
   /// @param statements the latest ones
   private record Transaction(String level, String snapshot, List<Sentence> statements) {}
+
+  MvccWidgets() {
+    commits.put(MvccTraceFormatter.INITIAL_WRITER, 0);
+  }
 
   /// Ignores a request that the database rejects because its id is not the highest.
   void begin(int id, String level, Changes changes) {
