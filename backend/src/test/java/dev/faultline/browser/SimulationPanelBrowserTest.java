@@ -127,8 +127,8 @@ class SimulationPanelBrowserTest {
     step(visitor);
     visitor.page().locator(".more-actions > summary").click();
     visitor.page().locator(".apart-row").scrollIntoViewIfNeeded();
-    BoundingBox first = visitor.page().locator(".apart").nth(2).boundingBox();
-    BoundingBox last = visitor.page().locator(".apart").nth(4).boundingBox();
+    BoundingBox first = visitor.page().locator(".apart").nth(0).boundingBox();
+    BoundingBox last = visitor.page().locator(".apart").nth(2).boundingBox();
 
     visitor.page().mouse().move(first.x + 4, first.y + first.height / 2);
     visitor.page().mouse().down();
@@ -139,11 +139,11 @@ class SimulationPanelBrowserTest {
     visitor.page().mouse().up();
 
     assertThat(visitor.page().locator("input[name=group]:checked")).hasCount(3);
-    visitor.page().locator("input[name=group][value='3']").click();
+    visitor.page().locator("input[name=group][value='1']").click();
     assertThat(visitor.page().locator("input[name=group]:checked")).hasCount(2);
     visitor.page().locator("button[value=cut]").click();
     assertThat(visitor.page().locator(".moment.now"))
-        .containsText("You partition Acceptor 2, Acceptor 4 from the others");
+        .containsText("You partition Proposer 0, Acceptor 2 from the others");
   }
 
   @Test
