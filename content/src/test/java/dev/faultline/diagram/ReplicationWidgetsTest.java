@@ -62,6 +62,11 @@ class ReplicationWidgetsTest {
   }
 
   @Test
+  void processShowsItsLatestCall() {
+    assertThat(history("memory", "one-message", 0)).endsWith("Latest call: tryPut [11, 12]");
+  }
+
+  @Test
   void verdictDoesNotRepeatTheWordNode() {
     SentenceRenderer messages = SentenceRenderer.of("consensus", Locale.ENGLISH).forRole("replica");
 

@@ -153,7 +153,7 @@ final class RingBufferTraceFormatter implements TraceFormatter {
   /// Shows the latest call of a process, and its result once it has returned.
   private void showCall(TraceEvent event, String brief, Changes changes) {
     int side = event.node();
-    if (noteKind(event).equals("begins")) {
+    if (event.kind() == Kind.CLIENT || noteKind(event).equals("begins")) {
       calls[side] = Item.of(brief, Style.HIGHLIGHTED);
     } else if (event.kind() == Kind.COMPLETE) {
       calls[side] = Item.box(calls[side].text()).withNotes(brief);
