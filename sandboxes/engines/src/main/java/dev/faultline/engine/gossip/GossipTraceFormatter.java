@@ -104,7 +104,7 @@ final class GossipTraceFormatter implements TraceFormatter {
   /// Equal values have the same colour, which shows how far an update has spread.
   private void showValues(int node, Changes changes) {
     List<Widget.Item> values =
-        valuesByNode.getOrDefault(node, Map.of()).values().stream()
+        valuesByNode.getOrDefault(node, new TreeMap<>()).values().stream()
             .limit(Widget.MAX_ITEMS)
             .map(it ->
                 Widget.Item.box(PADDING.matcher(it).replaceAll(Wish.LARGE))

@@ -90,7 +90,7 @@ final class KvStoreWidgets {
   }
 
   void onCrash(int node, Changes changes) {
-    written.put(node, new TreeMap<>(synced.getOrDefault(node, Map.of())));
+    written.put(node, new TreeMap<>(synced.getOrDefault(node, new TreeMap<>())));
     Item lost = Item.of("@widget.requests.lost", Style.FAILED);
     requests.replaceAll(
         (_, it) -> it.node() == node && it.response().equals(WAITING) ? it.with(lost) : it);
