@@ -1,4 +1,5 @@
 import { mend } from "./mend";
+import { showTasks } from "./tasks";
 
 const ROUND_MILLIS = 280;
 const PATIENCE_MILLIS = 30_000;
@@ -138,4 +139,7 @@ class EpidemicPanel {
   }
 }
 
-document.querySelectorAll<HTMLFormElement>(".epidemic").forEach((form) => new EpidemicPanel(form));
+document.querySelectorAll<HTMLFormElement>(".epidemic").forEach((form) => {
+  showTasks(form);
+  new EpidemicPanel(form);
+});

@@ -127,12 +127,11 @@ const UNITS: readonly [string, number][] = [
   ["d", 86_400e6],
   ["h", 3_600e6],
   ["min", 60e6],
-  ["s", 1e6],
 ];
 
-/** A length of time, in the largest unit of which it has two. */
+/** A length of time, in a unit that keeps the number short. */
 export function duration(micros: number): string {
-  const [unit, length] = UNITS.find(([, it]) => micros >= 2 * it) ?? ["ms", 1e3];
+  const [unit, length] = UNITS.find(([, it]) => micros >= 2 * it) ?? (micros < 1e6 ? ["ms", 1e3] : ["s", 1e6]);
   const value = micros / length;
   return `${Number(value.toFixed(value < 10 ? 1 : 0))} ${unit}`;
 }
