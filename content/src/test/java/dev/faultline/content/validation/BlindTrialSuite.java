@@ -20,13 +20,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Grades the strategies of the latest blind trial, and prints the figures of `docs/trust.md`.
-/// Every correct strategy must pass, and every wrong one must get a verdict.
+/// Grades the strategies of the latest blind trial and of an earlier one, and prints the figures of
+/// `docs/trust.md`. Every correct strategy must pass, and every wrong one must get a verdict.
 @Tag("full")
 class BlindTrialSuite {
-
-  private static final Path ARCHIVES =
-      Path.of(System.getProperty("trial", "src/test/resources/trial"));
 
   private enum Result {
     FAILS_FIRST_VERDICT,
@@ -39,16 +36,28 @@ class BlindTrialSuite {
   private final List<String> unexpected = new ArrayList<>();
 
   @Test
-  void correctStrategiesPassAndWrongOnesGetAVerdict() throws IOException {
+  void latestTrial() throws IOException {
+    assertCorrectOnesPassAndWrongOnesGetAVerdict(
+        Path.of(System.getProperty("trial", "src/test/resources/trial")));
+  }
+
+  @Test
+  void strategiesWithLimits() throws IOException {
+    assertCorrectOnesPassAndWrongOnesGetAVerdict(Path.of("src/test/resources/tried/limits"));
+  }
+
+  private void assertCorrectOnesPassAndWrongOnesGetAVerdict(Path folder) throws IOException {
     List<Exercise> exercises = ShippedContent.catalogue().exercises();
     assertThat(
-            exercises.stream().flatMap(it -> Stream.of(archive(it, "right"), archive(it, "wrong"))))
+            exercises.stream()
+                .flatMap(
+                    it -> Stream.of(archive(folder, it, "right"), archive(folder, it, "wrong"))))
         .anyMatch(Files::exists);
 
     try (Judge judge = Judges.withProductionLimits()) {
       for (Exercise exercise : exercises) {
-        gradeArchive(judge, exercise, "right");
-        gradeArchive(judge, exercise, "wrong");
+        gradeArchive(judge, folder, exercise, "right");
+        gradeArchive(judge, folder, exercise, "wrong");
       }
     }
 
@@ -56,12 +65,13 @@ class BlindTrialSuite {
     assertThat(unexpected).isEmpty();
   }
 
-  private static Path archive(Exercise exercise, String kind) {
-    return ARCHIVES.resolve(exercise.id().replace('/', '-') + "-" + kind + ".zip");
+  private static Path archive(Path folder, Exercise exercise, String kind) {
+    return folder.resolve(exercise.id().replace('/', '-') + "-" + kind + ".zip");
   }
 
-  private void gradeArchive(Judge judge, Exercise exercise, String kind) throws IOException {
-    Path archive = archive(exercise, kind);
+  private void gradeArchive(Judge judge, Path folder, Exercise exercise, String kind)
+      throws IOException {
+    Path archive = archive(folder, exercise, kind);
     if (!ShippedContent.isSelected(exercise.spec()) || !Files.exists(archive)) {
       return;
     }
