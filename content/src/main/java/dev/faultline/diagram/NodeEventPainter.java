@@ -239,7 +239,7 @@ final class NodeEventPainter {
   }
 
   private void cell(View.Cell cell, XmlWriter.Anchor anchor, double x, double y, double room) {
-    String name = run.name(cell, messages);
+    String name = TextTruncation.fit(run.name(cell, messages), room - 2 * SIZE, SIZE);
     String value =
         TextTruncation.fit(cell.value(), room - TextTruncation.width(name + " ", SIZE), SIZE);
     String css = anchor == XmlWriter.Anchor.END ? "cell end" : "cell";

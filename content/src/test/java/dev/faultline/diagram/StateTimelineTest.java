@@ -104,13 +104,21 @@ class StateTimelineTest {
 
   @Test
   void lostReplyIsFollowedByTheClientsTimer() {
-    StateTimeline timeline = timeline("remote", "reply-lost");
+    StateTimeline timeline = timeline("commit", "tcc-lost-reply");
 
     Interval<StateTimeline.Message> lost =
         timeline.messages().stream().filter(it -> it.value().lost()).findFirst().orElseThrow();
 
-    assertThat(lost.value().from()).isZero();
-    assertThat(at(timeline.timers(), lost.end())).extracting(StateTimeline.Timer::node).contains(1);
+    assertThat(lost.value().to()).isZero();
+    assertThat(at(timeline.timers(), lost.end())).extracting(StateTimeline.Timer::node).contains(0);
+  }
+
+  @Test
+  void timerThatAWidgetShowsIsHidden() {
+    StateTimeline timeline = timeline("remote", "reply-lost");
+
+    assertThat(timeline.timers()).isEmpty();
+    assertThat(timeline.widgets()).anyMatch(it -> it.value().type().equals("countdowns"));
   }
 
   @ParameterizedTest

@@ -149,8 +149,8 @@ class RingBufferModelCheckerTest {
     List<String> lines = RunNarration.of(trace, trace.events().size() - 1, Locale.ENGLISH).lines();
 
     assertThat(lines).hasSizeLessThan(25);
-    assertThat(lines).anyMatch(line -> line.contains("c1 loads a stale value: get(2) → 0"));
-    assertThat(lines.getLast()).contains("c1 has taken a message: return []");
+    assertThat(lines).anyMatch(line -> line.contains("Consumer loads a stale value: get(2) → 0"));
+    assertThat(lines.getLast()).contains("Consumer has taken a message: return []");
   }
 
   @Test
