@@ -85,7 +85,7 @@ public final class ProtocolComparisonViewFactory {
     int at = run.trace().events().size() - 1;
     String violation = "";
     if (run.outcome() instanceof RunOutcome.Broken broken) {
-      violation = SentenceRenderer.of(ENGINE, language.locale()).render(broken.says());
+      violation = SentenceRenderer.of(run.trace(), language.locale()).render(broken.says());
       at = broken.brokenAt();
     } else if (!run.actions().isEmpty()) {
       at = run.actions().getFirst().atEvent() + 1;

@@ -93,7 +93,7 @@ final class BankDiskWidgets {
     Style style = isSynced ? Style.BOX : Style.TENTATIVE;
     TraceValue table = write.value();
     Item key = Item.text(write.key());
-    if (!table.is(PlainRpc.Table.class)) {
+    if (!table.fields().equals(List.of("life", "floor", "results"))) {
       return List.of(key, Item.of(abbreviations.apply(table), style));
     }
     List<Item> row = new ArrayList<>();

@@ -31,12 +31,15 @@ final class BankTransferTraceFormatter implements TraceFormatter {
           .withField("receipt", it -> it.is(Receipt.class), "{}");
   private static final Abbreviations SUBJECTS = ABBREVIATIONS.with(Transfer.class, "{payee}");
 
-  /// Also shortens the reference's messages, for sentences.
+  /// Also shortens the reference's messages, for sentences. A downloaded project lacks their
+  /// classes.
   private static final Abbreviations BRIEFS =
       ABBREVIATIONS
-          .with(PlainRpc.Call.class, "Call {life}.{number} {transfer}, floor {floor}")
-          .with(PlainRpc.Answer.class, "Answer {life}.{number} {receipt}")
-          .with(PlainRpc.Timeout.class, "Timeout {number}");
+          .with(
+              "Call(life, number, floor, transfer)",
+              "Call {life}.{number} {transfer}, floor {floor}")
+          .with("Answer(life, number, receipt)", "Answer {life}.{number} {receipt}")
+          .with("Timeout(number, deadlineMicros)", "Timeout {number}");
 
   private final BankDiskWidgets disk = new BankDiskWidgets(ABBREVIATIONS);
   private final List<Integer> unsyncedWrites = new ArrayList<>();
