@@ -90,7 +90,7 @@ class NimbusJwtComparisonTest {
       }
     }
 
-    System.out.println(
+    assertThat(all).hasSizeGreaterThan(600).extracting(Decision::isAccepted).contains(true, false);
   }
 
   private static List<Decision> compare(Scenario scenario) throws GeneralSecurityException {

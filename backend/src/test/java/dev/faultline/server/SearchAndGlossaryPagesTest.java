@@ -22,7 +22,8 @@ class SearchAndGlossaryPagesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "explore/consensus/duel, paxos#page-panel-consensus-duel",
+    "explore/consensus/calm, paxos#page-panel-consensus-calm",
+    "explore/consensus/duel, paxos#figure-preempt",
     "exercises/paxos/acceptor, paxos#exercise-paxos-acceptor",
     "epidemic?news=removal, gossip#page-epidemic-expiry",
     "protocols, at-mode#page-protocols",

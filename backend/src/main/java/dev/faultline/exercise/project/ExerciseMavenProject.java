@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -151,12 +152,20 @@ final class ExerciseMavenProject {
   /// The code with which the test creates `engine` from the spec.
   private String registration(CustomEngine engine) {
     SentenceRenderer renderer = SentenceRenderer.of(engine.name(), language.locale());
+    Map<String, String> plain = new TreeMap<>();
+    engine.description().properties().stream()
+        .flatMap(it -> Stream.of("property." + it.id(), "property." + it.id() + ".about"))
+        .forEach(key -> plain.put(key, renderer.render(Sentence.of(key))));
+    for (String node : engine.description().nodes()) {
+      String kind = node.replaceFirst("[0-9]+$", "");
+      renderer
+          .find("node." + CustomEngine.ROLE + "." + kind)
+          .ifPresent(name -> plain.put("node." + kind, name));
+    }
     String texts =
-        engine.description().properties().stream()
-            .flatMap(it -> Stream.of("property." + it.id(), "property." + it.id() + ".about"))
-            .map(key ->
-                "    texts.put(%s, %s);"
-                    .formatted(literal(key), literal(renderer.render(Sentence.of(key)))))
+        plain.entrySet().stream()
+            .map(it ->
+                "    texts.put(%s, %s);".formatted(literal(it.getKey()), literal(it.getValue())))
             .collect(Collectors.joining("\n"));
     return renderTemplate("register-spec.txt", Map.of("engine", engine.name(), "texts", texts));
   }
