@@ -226,11 +226,12 @@ wrong:
     edit: |
       - life = ((Life) context.disk().get("life").orElse(new Life(0))).count() + 1;
       + life = 1;
+  # It accepts only an old receipt. An old refusal would break gets-done instead.
   TakesAnswersOfFormerLives:
     breaks: done-means-paid
     edit: |
       - if (answer.life() != life || !open.containsKey(answer.number())) {
-      + if (!open.containsKey(answer.number())) {
+      + if ((answer.life() != life && answer.receipt().isEmpty()) || !open.containsKey(answer.number())) {
   KeepsEverything:
     breaks: small-table
     edit: |

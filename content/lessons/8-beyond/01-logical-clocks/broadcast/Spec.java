@@ -27,7 +27,14 @@ public class Spec implements Specification {
     exercise.scenario("duplicates").sequential().duplication();
     exercise.scenario("reordering").operations(10).delays().duplication();
     exercise.scenario("loss").loss();
-    exercise.scenario("partitions").partitions().loss().delays().duplication();
+    ScenarioBuilder partitions = exercise.scenario("partitions").partitions();
+    partitions.loss().delays().duplication();
+    // Random partitions rarely outlast a limit on retries.
+    partitions.script((script, random) -> {
+      if (random.nextBoolean()) {
+        script.partition(0, random.nextInt(2_000, 8_000), sites.get(random.nextInt(3)));
+      }
+    });
 
     exercise.invariant("local-first", Post.class, (post, _) -> remember(post));
     exercise.invariant("local-first", Timestamp.class, this::checkImmediate);
