@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.content.model.ContentProblem;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.LessonBlock;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -113,6 +115,24 @@ class GlossaryTest {
         .anySatisfy(it -> assertThat(it).contains(":12: 'explained-in' names 'elsewhere'"))
         .anySatisfy(it -> assertThat(it).contains(":10: 'lessons' names 'nowhere'"))
         .anySatisfy(it -> assertThat(it).contains(":11: the link 'http://example.org'"));
+  }
+
+  @Test
+  void unchangedGlossaryIsParsedOnce() throws ContentException {
+    assertThat(CourseCatalogue.load(root).glossary().terms().getFirst())
+        .isSameAs(CourseCatalogue.load(root).glossary().terms().getFirst());
+  }
+
+  @Test
+  void unchangedGlossaryIsCheckedAgainstAChangedOutline() throws IOException {
+    assertThat(folder.problems()).isEmpty();
+    String outline = Files.readString(root.resolve("outline.yaml"));
+    folder.write("outline.yaml", outline.replace("second", "renamed"));
+
+    for (int load = 0; load < 2; load++) {
+      assertThat(folder.problems().stream().map(ContentProblem::toString))
+          .anyMatch(it -> it.contains("'lessons' names 'second'"));
+    }
   }
 
   @Test

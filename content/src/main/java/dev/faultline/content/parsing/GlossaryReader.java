@@ -1,5 +1,7 @@
 package dev.faultline.content.parsing;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.faultline.content.markdown.LinkDestination;
 import dev.faultline.content.markdown.MarkdownParser;
 import dev.faultline.content.markdown.StrictMarkdownContext;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -34,6 +37,14 @@ public final class GlossaryReader {
 
   /// A tooltip must be readable at a glance.
   private static final int MAX_CHARACTERS = 400;
+
+  /// The glossaries without problems. A reload then skips an unchanged file, and [LessonCache]
+  /// compares its terms by identity.
+  private static final Cache<Input, Glossary> VALID =
+      Caffeine.newBuilder().maximumSize(16).executor(Runnable::run).build();
+
+  /// Everything that a glossary depends on.
+  private record Input(String text, Set<String> lessons, boolean strict) {}
 
   private final Set<String> lessons;
   private final boolean strict;
@@ -57,11 +68,24 @@ public final class GlossaryReader {
     if (!Files.exists(root.resolve(FILE))) {
       return Glossary.EMPTY;
     }
-    FileProblemCollector problems = new FileProblemCollector(FILE, all);
-    return ContentFileText.read(root.resolve(FILE), problems)
-        .flatMap(source -> YamlFileReader.read(source.text(), 1, problems))
-        .map(file -> new GlossaryReader(outline.byId().keySet(), strict, problems).glossary(file))
+    return ContentFileText.read(root.resolve(FILE), new FileProblemCollector(FILE, all))
+        .map(source -> new Input(source.text(), Set.copyOf(outline.byId().keySet()), strict))
+        .map(input ->
+            Objects.requireNonNullElseGet(VALID.getIfPresent(input), () -> parse(input, all)))
         .orElse(Glossary.EMPTY);
+  }
+
+  private static Glossary parse(Input input, List<ContentProblem> all) {
+    int earlierProblems = all.size();
+    FileProblemCollector problems = new FileProblemCollector(FILE, all);
+    Glossary glossary =
+        YamlFileReader.read(input.text(), 1, problems)
+            .map(new GlossaryReader(input.lessons(), input.strict(), problems)::glossary)
+            .orElse(Glossary.EMPTY);
+    if (all.size() == earlierProblems) {
+      VALID.put(input, glossary);
+    }
+    return glossary;
   }
 
   private Glossary glossary(YamlMapping file) {
