@@ -69,12 +69,14 @@ sealed interface QueryTerm {
     @Override
     public double score(SiteSearchField field) {
       double best = 0;
-      for (Map.Entry<String, Double> alternative : alternatives.entrySet()) {
-        int frequency = field.words().getOrDefault(alternative.getKey(), 0);
-        if (frequency > 0) {
-          best =
-              Math.max(
-                  best, alternative.getValue() * (1 + 0.1 * Math.min(frequency, MAX_FREQUENCY)));
+      // A short prefix has hundreds of alternatives, and a title only a few words.
+      Map<String, ?> smaller =
+          alternatives.size() < field.words().size() ? alternatives : field.words();
+      for (String word : smaller.keySet()) {
+        Double weight = alternatives.get(word);
+        Integer frequency = field.words().get(word);
+        if (weight != null && frequency != null) {
+          best = Math.max(best, weight * (1 + 0.1 * Math.min(frequency, MAX_FREQUENCY)));
         }
       }
       return best;

@@ -1,6 +1,7 @@
 package dev.faultline.lesson.search;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -89,14 +90,16 @@ final class SiteSearchIndex {
     if (terms.isEmpty()) {
       return List.of();
     }
-    double[] rarity = terms.stream().mapToDouble(this::rarity).toArray();
+    List<double[]> scores = terms.stream().map(this::scores).toList();
+    double[] rarity = scores.stream().mapToDouble(SiteSearchIndex::rarity).toArray();
     List<Hit> hits = new ArrayList<>();
     int maxMatched = (terms.size() + 1) / 2;
-    for (Indexed entry : entries) {
+    for (int position = 0; position < entries.size(); position++) {
+      Indexed entry = entries.get(position);
       int matched = 0;
       double score = 0;
       for (int i = 0; i < rarity.length; i++) {
-        double weight = termScore(terms.get(i), entry);
+        double weight = scores.get(i)[position];
         matched += weight > 0 ? 1 : 0;
         score += weight * rarity[i];
       }
@@ -117,6 +120,11 @@ final class SiteSearchIndex {
         .anyMatch(entry -> entry.fields().stream().anyMatch(it -> it.folded().contains(han)));
   }
 
+  /// The score of `term` in each entry.
+  private double[] scores(QueryTerm term) {
+    return entries.stream().mapToDouble(entry -> termScore(term, entry)).toArray();
+  }
+
   private static double termScore(QueryTerm term, Indexed entry) {
     double best = 0;
     for (int i = 0; i < WEIGHTS.length; i++) {
@@ -126,9 +134,9 @@ final class SiteSearchIndex {
   }
 
   /// The inverse document frequency.
-  private double rarity(QueryTerm term) {
-    long matches = entries.stream().filter(entry -> termScore(term, entry) > 0).count();
-    return Math.log(1 + entries.size() / (1.0 + matches));
+  private static double rarity(double[] scores) {
+    long matches = Arrays.stream(scores).filter(score -> score > 0).count();
+    return Math.log(1 + scores.length / (1.0 + matches));
   }
 
   /// Boosts an entry whose name equals, starts with or contains the whole query.
