@@ -14,30 +14,38 @@ import dev.faultline.tidy.sample.left.Left;
 import dev.faultline.tidy.sample.right.Right;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.springframework.context.ApplicationContext;
 import reactor.core.publisher.Flux;
 
 /// Dependencies point one way, tests included.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ArchitectureTest {
 
-  private static final JavaClasses CLASSES = BuildModule.classes();
   private static final Map<Class<?>, JavaClass> IMPORTED = new HashMap<>();
+
+  /// Not static, so that later test classes get its memory back.
+  private final JavaClasses classes = BuildModule.readClasses();
 
   @Test
   void classesUseOnlyAllowedDependencies() {
-    assertThat(
-            CLASSES.stream()
-                .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
-                .filter(ArchitectureTest::isForbidden)
-                .map(Dependency::getDescription))
+    assertThat(classes.stream().flatMap(type -> forbiddenDependencies(type, BuildModule.of(type))))
         .isEmpty();
+  }
+
+  @Test
+  void forbiddenLibraryIsCaught() {
+    assertThat(forbiddenDependencies(classes.get(ArchitectureTest.class), BuildModule.CONTENT))
+        .anyMatch(dependency -> dependency.contains(Flux.class.getName()));
   }
 
   @Test
   void everyPackageBelongsToOneModule() {
     assertThat(
-            CLASSES.stream()
+            classes.stream()
                 .filter(type -> !BuildModule.isTest(type))
                 .filter(type -> !BuildModule.of(type).owns(type.getPackageName()))
                 .map(JavaClass::getName))
@@ -46,7 +54,7 @@ class ArchitectureTest {
 
   @Test
   void packagesHaveNoCycles() {
-    noCycles("dev.faultline.(**)").check(CLASSES.that(notASample()));
+    noCycles("dev.faultline.(**)").check(classes.that(notASample()));
   }
 
   /// A feature is a top-level package with its subpackages. Tests may use any feature.
@@ -54,7 +62,7 @@ class ArchitectureTest {
   void featuresHaveNoCycles() {
     noCycles("dev.faultline.(*)..")
         .check(
-            CLASSES.that(
+            classes.that(
                 DescribedPredicate.describe("are not tests", it -> !BuildModule.isTest(it))));
   }
 
@@ -94,9 +102,15 @@ class ArchitectureTest {
     assertThat(BuildModule.BACKEND.mayUse(backendType, false)).isTrue();
   }
 
-  private static boolean isForbidden(Dependency dependency) {
-    JavaClass origin = dependency.getOriginClass();
-    return !BuildModule.of(origin).mayUse(dependency.getTargetClass(), BuildModule.isTest(origin));
+  private static Stream<String> forbiddenDependencies(JavaClass type, BuildModule module) {
+    boolean isTest = BuildModule.isTest(type);
+    return type.getDirectDependenciesFromSelf().stream()
+        .collect(Collectors.groupingBy(Dependency::getTargetClass))
+        .entrySet()
+        .stream()
+        .filter(byTarget -> !module.mayUse(byTarget.getKey(), isTest))
+        .flatMap(byTarget -> byTarget.getValue().stream())
+        .map(Dependency::getDescription);
   }
 
   private static SliceRule noCycles(String packages) {

@@ -1,5 +1,6 @@
 package dev.faultline.tidy;
 
+import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -108,10 +109,6 @@ record BuildModule(
   static final List<BuildModule> ALL =
       List.of(ENGINES, OAUTH2, SQL, RUNNER, JUDGE, LAYOUT, CONTENT, FRONTEND, BACKEND);
 
-  private static final class Classes {
-    private static final JavaClasses READ = read();
-  }
-
   /// The allowed part of the JDK.
   enum Jdk {
     /// The module `java.base`.
@@ -119,20 +116,22 @@ record BuildModule(
     ALL
   }
 
-  /// The compiled classes of all modules and of their tests, read once.
-  static JavaClasses classes() {
-    return Classes.READ;
+  /// Reads the compiled classes of all modules and of their tests. Library classes are known only
+  /// by name, because reading them too takes much longer.
+  static JavaClasses readClasses() {
+    List<Path> folders =
+        ALL.stream()
+            .flatMap(module -> Stream.of("classes", "test-classes").map(module.target()::resolve))
+            .filter(Files::isDirectory)
+            .toList();
+    return ArchConfiguration.withThreadLocalScope(configuration -> {
+      configuration.setResolveMissingDependenciesFromClassPath(false);
+      return new ClassFileImporter().importPaths(folders);
+    });
   }
 
-  private static JavaClasses read() {
-    Path root = Tree.root();
-    return new ClassFileImporter()
-        .importPaths(
-            ALL.stream()
-                .map(module -> root.resolve(module.folder).resolve("target"))
-                .flatMap(target -> Stream.of("classes", "test-classes").map(target::resolve))
-                .filter(Files::isDirectory)
-                .toList());
+  Path target() {
+    return Tree.root().resolve(folder).resolve("target");
   }
 
   /// The module whose folder `type` was read from.

@@ -4,25 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Same seed and same code give the same trace, on every machine.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DeterminismTest {
 
   /// The packages that verdicts depend on.
-  private static final List<String> PACKAGES =
-      List.of(
-          "dev.faultline.sim",
-          "dev.faultline.check",
-          "dev.faultline.custom",
-          "dev.faultline.engine");
-
-  private static final JavaClasses CLASSES = BuildModule.classes();
+  private static final List<String> PACKAGES = List.of("sim", "check", "custom", "engine");
 
   private static final Map<String, List<Class<?>>> SAMPLES =
       Map.of(
@@ -37,6 +33,16 @@ class DeterminismTest {
           "inexact mathematics", List.of(Samples.Sine.class),
           "machine setting", List.of(Samples.Setting.class));
 
+  private final JavaClasses simulation =
+      new ClassFileImporter()
+          .importPaths(
+              PACKAGES.stream()
+                  .map(BuildModule.ENGINES.target().resolve("classes/dev/faultline")::resolve)
+                  .toList());
+
+  private final JavaClasses samples =
+      new ClassFileImporter().importClasses(Samples.class.getNestMembers());
+
   static Stream<NondeterminismBan> bans() {
     return NondeterminismBan.ALL.stream();
   }
@@ -44,7 +50,7 @@ class DeterminismTest {
   @ParameterizedTest
   @MethodSource("bans")
   void simulationHasNoViolations(NondeterminismBan ban) {
-    assertThat(simulation().flatMap(type -> ban.violations(type).stream())).isEmpty();
+    assertThat(simulation.stream().flatMap(type -> ban.violations(type).stream())).isEmpty();
   }
 
   @ParameterizedTest
@@ -67,21 +73,11 @@ class DeterminismTest {
 
   @Test
   void simulationClassesAreImported() {
-    assertThat(simulation().map(JavaClass::getName)).contains("dev.faultline.sim.Trace");
+    assertThat(simulation.stream().map(JavaClass::getName)).contains("dev.faultline.sim.Trace");
+    assertThat(PACKAGES).allMatch(name -> simulation.containPackage("dev.faultline." + name));
   }
 
-  private static Stream<JavaClass> simulation() {
-    return CLASSES.stream()
-        .filter(
-            type -> BuildModule.of(type).equals(BuildModule.ENGINES) && !BuildModule.isTest(type))
-        .filter(type ->
-            PACKAGES.stream()
-                .anyMatch(name ->
-                    type.getPackageName().equals(name)
-                        || type.getPackageName().startsWith(name + ".")));
-  }
-
-  private static JavaClass imported(Class<?> type) {
-    return CLASSES.get(type);
+  private JavaClass imported(Class<?> type) {
+    return samples.get(type);
   }
 }
