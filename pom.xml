@@ -319,7 +319,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.5</version>
         <configuration>
-          <argLine>-Xms768m -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${faultline.tier}
+          <!-- With the default code cache of C1 and the default metaspace threshold, growing code
+               triggers a full collection every few seconds. -->
+          <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=${faultline.tier}
+            -XX:ReservedCodeCacheSize=512m -XX:MetaspaceSize=256m
             -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off
             --enable-native-access=ALL-UNNAMED -Dfaultline.lowPriority=false
             --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED
