@@ -58,7 +58,11 @@ class DatabaseMigratorTest {
     for (Path folder : killed) {
       assertThat(EmbeddedDatabase.file(folder.resolve("migrating"))).exists();
       assertThat(version(folder)).isEqualTo("5");
-      OldDatabase.assertOpensIntact(folder);
+    }
+    // Each start repeats the whole migration, so only `--full` makes one after every kill.
+    int step = Boolean.getBoolean("faultline.full") ? 1 : 10;
+    for (int i = killed.size() - 1; i >= 0; i -= step) {
+      OldDatabase.assertOpensIntact(killed.get(i));
     }
   }
 

@@ -77,9 +77,27 @@ final class Runs {
 
   /// Runs whose pinned moments all stay visible, wherever the violation is.
   static Stream<Named<Trace>> withRoomForAFailure() {
-    return real().stream()
-        .filter(
-            run -> pinnedCount(run.getPayload()) + MAX_CONTEXT <= DiagramRowFolding.MAX_VISIBLE);
+    return real().stream().filter(run -> hasRoomForAFailure(run.getPayload()));
+  }
+
+  static boolean hasRoomForAFailure(Trace run) {
+    return pinnedCount(run) + MAX_CONTEXT <= DiagramRowFolding.MAX_VISIBLE;
+  }
+
+  /// For each role, the first run that is shown whole. The search starts at its last family,
+  /// because the first usually has no faults.
+  static List<Named<Trace>> oneOfEachRole() {
+    List<Named<Trace>> runs = new ArrayList<>();
+    for (String name : engineNames()) {
+      for (Role role : Engines.named(name).roles()) {
+        role.families().reversed().stream()
+            .map(family -> Named.of(role.id() + "/" + family, of(name, role.id(), family, 0)))
+            .filter(run -> isShownWhole(run.getPayload()))
+            .findFirst()
+            .ifPresent(runs::add);
+      }
+    }
+    return runs;
   }
 
   /// Whether it is below the bounds past which a picture leaves things out.

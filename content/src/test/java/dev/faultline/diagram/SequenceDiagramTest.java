@@ -16,7 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 
-/// Invariants of every diagram, checked on runs of all scenario families.
+/// Invariants of every diagram. The default tier checks them on one run of each role, and the
+/// integration tier on runs of all scenario families.
 @Tag("slow")
 class SequenceDiagramTest {
 
@@ -25,7 +26,19 @@ class SequenceDiagramTest {
   }
 
   @ParameterizedTest
+  @MethodSource("dev.faultline.diagram.Runs#oneOfEachRole")
+  void invariantsHoldForEachRole(Trace run) {
+    outputIsWellFormedWithUniqueIds(run);
+    eachCopyOfAMessageIsDrawnOnce(run);
+    transcriptListsEachEventOnceInOrder(run);
+    if (Runs.hasRoomForAFailure(run)) {
+      foldingKeepsCrashesDecisionsAndViolation(run);
+    }
+  }
+
+  @ParameterizedTest
   @MethodSource("runs")
+  @Tag("integration")
   void outputIsWellFormedWithUniqueIds(Trace run) {
     SequenceDiagram.Rendered rendered = draw(run, run.events().size() / 2, false, Locale.CHINESE);
 
@@ -72,6 +85,7 @@ class SequenceDiagramTest {
 
   @ParameterizedTest
   @MethodSource("runs")
+  @Tag("integration")
   void eachCopyOfAMessageIsDrawnOnce(Trace run) {
     Drawing picture =
         Drawing.read(draw(run, SequenceDiagram.NONE, true, Locale.ENGLISH).pictureHtml());
@@ -86,6 +100,7 @@ class SequenceDiagramTest {
 
   @ParameterizedTest
   @MethodSource("runs")
+  @Tag("integration")
   void transcriptListsEachEventOnceInOrder(Trace run) {
     Drawing transcript =
         Drawing.read(draw(run, SequenceDiagram.NONE, false, Locale.ENGLISH).transcriptHtml());
@@ -102,6 +117,7 @@ class SequenceDiagramTest {
 
   @ParameterizedTest
   @MethodSource("dev.faultline.diagram.Runs#withRoomForAFailure")
+  @Tag("integration")
   void foldingKeepsCrashesDecisionsAndViolation(Trace run) {
     int violationAt = run.events().size() - 1;
     Drawing picture =

@@ -29,6 +29,7 @@ class PuzzleValidatorTest {
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource(ShippedContent.PUZZLES)
+  @Tag("integration")
   void recordedSolutionSolvesThePuzzle(Puzzle puzzle) throws InterruptedException {
     assertThat(PuzzleValidator.validate(puzzle, Judges.shared(), /* findShorter= */ false))
         .as(puzzle.id())
