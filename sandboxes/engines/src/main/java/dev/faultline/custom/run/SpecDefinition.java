@@ -34,6 +34,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -202,6 +203,22 @@ final class SpecDefinition implements ExerciseBuilder {
         new EventCheck(
             property(id, Property.Kind.SAFETY),
             new OnlineLinearizabilityCheck<>(type, initial, next, result)::onEvent));
+  }
+
+  @Override
+  public <T extends Payload> void agreement(
+      String id, Nodes group, Class<T> type, Function<T, ?> key) {
+    addSafety(id, OutputChecks.agreement(group, type, key));
+  }
+
+  @Override
+  public <T extends Payload> void increasing(
+      String id, Nodes group, Class<T> type, ToLongFunction<T> position) {
+    addSafety(id, OutputChecks.increasing(group, type, position));
+  }
+
+  private void addSafety(String id, BiConsumer<HistoryEvent<?>, RunHistory> check) {
+    eventChecks.add(new EventCheck(property(id, Property.Kind.SAFETY), check));
   }
 
   @Override

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /// Collects the declarations of a [Specification]. Nodes are indexed in the order of their
 /// declaration; there are at most 16, including clients.
@@ -62,6 +64,16 @@ public interface ExerciseBuilder {
       S initial,
       BiFunction<S, O, S> next,
       BiFunction<S, O, Payload> result);
+
+  /// Requires that all outputs of `nodes` that are a `type` and have the same `key` are equal,
+  /// across nodes and restarts: one command for each log index, or one leader for each term. It
+  /// lets the nodes emit `type`.
+  <T extends Payload> void agreement(String id, Nodes nodes, Class<T> type, Function<T, ?> key);
+
+  /// Requires that each output of `type` has a greater `position` than the node's previous one
+  /// since its last start. Gaps are allowed. It lets the nodes emit `type`.
+  <T extends Payload> void increasing(
+      String id, Nodes nodes, Class<T> type, ToLongFunction<T> position);
 
   /// Requires a reply by the deadline to every operation that has a reply type, except for local
   /// calls whose node has crashed since.
