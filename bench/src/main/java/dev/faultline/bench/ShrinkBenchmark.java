@@ -32,7 +32,7 @@ final class ShrinkBenchmark {
   private static final int WARM_UP_ROUNDS = 10;
   private static final int ROUNDS = 21;
   private static final int PROPOSERS = 3;
-  private static final int ACCEPTORS = Plan.MAX_NODES - PROPOSERS;
+  private static final int ACCEPTORS = 16 - PROPOSERS;
   private static final long MILLI = 1_000;
   private static final RunOptions UNRECORDED = new RunOptions(Long.MAX_VALUE, false);
   private static final RunOptions RECORDED = new RunOptions(Long.MAX_VALUE, true);

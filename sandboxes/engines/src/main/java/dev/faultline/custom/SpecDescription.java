@@ -124,7 +124,7 @@ public record SpecDescription(
             .map(line -> List.of(line.substring(type.length() + 1).split("\t", -1)))
             .toList();
     if (lines.isEmpty()
-        || lines.size() > MAX_ITEMS
+        || lines.size() > (type.equals("node") ? Plan.MAX_NODES : MAX_ITEMS)
         || !lines.stream()
             .allMatch(it -> it.size() >= minFields && ID.matcher(it.getFirst()).matches())) {
       throw new IllegalArgumentException(

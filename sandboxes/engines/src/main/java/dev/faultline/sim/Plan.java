@@ -14,8 +14,8 @@ import java.util.List;
 public record Plan(
     List<Integer> sizes, List<Integer> bounds, List<Operation> operations, FaultPlan faults) {
 
-  /// The maximum number of nodes.
-  public static final int MAX_NODES = 16;
+  /// The maximum number of nodes. A set of nodes fits in the bits of a `long`.
+  public static final int MAX_NODES = 64;
 
   /// The maximum number of operations.
   public static final int MAX_OPERATIONS = 20_000;

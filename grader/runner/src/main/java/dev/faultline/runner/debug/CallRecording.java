@@ -1,5 +1,6 @@
 package dev.faultline.runner.debug;
 
+import dev.faultline.sim.Plan;
 import java.util.List;
 import java.util.Map;
 
@@ -21,5 +22,5 @@ public record CallRecording(
   public static final int MAX_CALLS = 1_500;
 
   /// The fields of further nodes or instances are not recorded.
-  public static final int MAX_NODES = 32;
+  public static final int MAX_NODES = Plan.MAX_NODES;
 }

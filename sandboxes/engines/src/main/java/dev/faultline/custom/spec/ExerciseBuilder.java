@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /// Collects the declarations of a [Specification]. Nodes are indexed in the order of their
-/// declaration; there are at most 16, including clients.
+/// declaration; there are at most 64, including clients.
 public interface ExerciseBuilder {
   /// Adds nodes that run the learner's class, named `replica1`, `replica2` and so on. A single node
   /// is named after its kind.

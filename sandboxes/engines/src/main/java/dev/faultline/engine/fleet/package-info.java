@@ -27,7 +27,7 @@
 /// ## Not modelled
 ///
 /// All links have the same delay, including the one to a sidecar. Instances have no queues and no
-/// capacity limit: the engine `traffic` models load. A run has at most 16 nodes.
+/// capacity limit: the engine `traffic` models load. A run has at most 64 nodes.
 @NullMarked
 package dev.faultline.engine.fleet;
 

@@ -23,7 +23,10 @@ final class GossipFuzzSpec implements FuzzSpec {
   GossipFuzzSpec(SeededRandom random) {
     this.random = random;
     int size = random.index(20);
-    nodes = size == 0 ? Plan.MAX_NODES : 2 + random.index(size == 1 ? Plan.MAX_NODES - 2 : 4);
+    nodes =
+        size == 0
+            ? GossipRole.MAX_NODES
+            : 2 + random.index(size == 1 ? GossipRole.MAX_NODES - 2 : 4);
     keys = 1 + random.index(3);
   }
 
@@ -80,7 +83,7 @@ final class GossipFuzzSpec implements FuzzSpec {
 
   @Override
   public Optional<Plan> play() {
-    if (nodes == Plan.MAX_NODES && random.index(3) != 0) {
+    if (nodes == GossipRole.MAX_NODES && random.index(3) != 0) {
       return Optional.of(GossipScenarios.ties(random, nodes));
     }
     if (nodes == 2 && random.index(3) == 0) {

@@ -2,7 +2,6 @@ package dev.faultline.engine.gossip;
 
 import dev.faultline.engine.gossip.api.Gossip;
 import dev.faultline.sim.Offer;
-import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.kit.RoleDefinition;
 import dev.faultline.sim.kit.RoleProvider;
@@ -10,6 +9,8 @@ import java.util.Optional;
 
 /// The role `peer`: a peer that spreads updates by gossip.
 final class GossipRole implements RoleProvider {
+  /// The largest cluster that the task promises.
+  static final int MAX_NODES = 16;
 
   static final String ID = "peer";
 
@@ -26,7 +27,7 @@ final class GossipRole implements RoleProvider {
         .validIf(
             PlanChecks.noTornWrites(),
             PlanChecks.maxDelayMillis(10),
-            PlanChecks.nodeCount(2, Plan.MAX_NODES),
+            PlanChecks.nodeCount(2, MAX_NODES),
             PlanChecks.atMostDistinct(
                 MAX_KEYS, "keys", it -> Optional.of(Wish.of(it.what()).key())))
         .presets(() -> GossipPresets.ALL)

@@ -122,7 +122,7 @@ enum GossipScenarioFamily implements ScenarioFamily {
   LARGE_VALUES {
     @Override
     public Plan plan(SeededRandom random) {
-      GossipPlanBuilder builder = new GossipPlanBuilder(random, Plan.MAX_NODES);
+      GossipPlanBuilder builder = new GossipPlanBuilder(random, GossipRole.MAX_NODES);
       double gap = 0.6 + 1.4 * random.nextDouble();
       for (int i = 0; i < 13; i++) {
         int key = i < 8 ? i : random.index(8);

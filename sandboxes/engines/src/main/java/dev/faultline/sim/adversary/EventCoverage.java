@@ -14,6 +14,7 @@ final class EventCoverage {
 
   /// Adds the sequences in `events`, and returns whether any was new.
   boolean addNew(EventSummaryLog events) {
+    // The last three signatures of each node.
     long[] last = new long[Plan.MAX_NODES];
     boolean isNew = false;
     for (int i = 0; i < events.count(); i++) {

@@ -14,6 +14,10 @@ import java.util.List;
 /// 2012).
 final class FaultMix {
 
+  /// Up to this many nodes, a plan may have a fault for each link. In a larger cluster they would
+  /// be too many to simulate, shrink and store.
+  static final int MAX_NODES_FOR_ALL_LINKS = 16;
+
   private static final long MILLI = 1_000;
 
   /// The maximum delay of the lowest-priority link relative to the highest.
@@ -192,14 +196,24 @@ final class FaultMix {
     long start = requests.getFirst().atMicros();
     double share = random.nextDouble();
     for (int phase = 0; phase < PHASES && start < span; phase++) {
-      for (int from = 0; from < nodes; from++) {
-        for (int to = 0; to < nodes; to++) {
-          if (from != to && random.chance(share)) {
-            faults.add(new Fault.Cut(from, to, start, Math.min(length, span - start)));
-          }
+      failLinks(share, start, Math.min(length, span - start), faults);
+      start += length;
+    }
+  }
+
+  private void failLinks(double share, long start, long length, List<Fault> faults) {
+    if (nodes > MAX_NODES_FOR_ALL_LINKS) {
+      int size = 1 + (int) (share * nodes / 2);
+      faults.add(
+          new Fault.Partition(shuffled(FuzzSpec.nodes(0, nodes)).subList(0, size), start, length));
+      return;
+    }
+    for (int from = 0; from < nodes; from++) {
+      for (int to = 0; to < nodes; to++) {
+        if (from != to && random.chance(share)) {
+          faults.add(new Fault.Cut(from, to, start, length));
         }
       }
-      start += length;
     }
   }
 
@@ -232,7 +246,8 @@ final class FaultMix {
     for (int node : crashable) {
       faults.add(new Fault.Partition(List.of(node), 0, span));
     }
-    for (int node : order.subList(0, 1 + random.index(spec.spare()))) {
+    int count = nodes > MAX_NODES_FOR_ALL_LINKS ? 1 : 1 + random.index(spec.spare());
+    for (int node : order.subList(0, count)) {
       for (int other = 0; other < nodes; other++) {
         if (other != node && other != neighbour) {
           faults.add(new Fault.Cut(node, other, 0, Long.MAX_VALUE));

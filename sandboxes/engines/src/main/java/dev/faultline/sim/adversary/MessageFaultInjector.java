@@ -51,7 +51,7 @@ final class MessageFaultInjector {
   /// The position of the running node's next message; null until it starts a round.
   private @Nullable Position current;
 
-  private int decided;
+  private long decided;
   private int count;
   private long lastMicros;
 
@@ -68,13 +68,13 @@ final class MessageFaultInjector {
   /// @param last the recipients of hop `length`
   /// @param allowsReplies whether their replies still reach the origin
   private record Round(
-      int origin, int excluded, int excludedLater, int length, int last, boolean allowsReplies) {
+      int origin, long excluded, long excludedLater, int length, long last, boolean allowsReplies) {
 
-    Round(int origin, int excluded, int excludedLater, int length) {
+    Round(int origin, long excluded, long excludedLater, int length) {
       this(origin, excluded, excludedLater, length, 0, false);
     }
 
-    int excluded(int hop) {
+    long excluded(int hop) {
       return hop <= 2 ? excluded : excludedLater;
     }
   }
@@ -107,7 +107,7 @@ final class MessageFaultInjector {
 
   /// Whether so many nodes have decided that the rest cannot form a quorum.
   boolean isOutcomeFixed() {
-    return Integer.bitCount(decided) > tolerated;
+    return Long.bitCount(decided) > tolerated;
   }
 
   /// Half of the held messages arrive at `micros`, and their responses are not held.
@@ -133,7 +133,7 @@ final class MessageFaultInjector {
 
   void onRestart(int node) {
     current = null;
-    decided &= ~(1 << node);
+    decided &= ~(1L << node);
     if (random.chance(releaseRate)) {
       releaseHeld(node, new Position(round(node), 1), hopMicros);
     }
@@ -154,7 +154,7 @@ final class MessageFaultInjector {
 
   /// Held messages may now undermine the decision, unless they are saved for later rounds.
   void onDecide(int node) {
-    decided |= isolatesDecided ? 1 << node : 0;
+    decided |= isolatesDecided ? 1L << node : 0;
     if (releaseRate == RELEASE_RATES[0] && random.nextBoolean()) {
       releaseAllHeld();
     }
@@ -191,30 +191,30 @@ final class MessageFaultInjector {
     return current;
   }
 
-  private int excluded(int origin) {
-    int excluded = decided;
+  private long excluded(int origin) {
+    long excluded = decided;
     if (tolerated == 0 && random.index(4) == 0) {
-      excluded = 1 << random.index(nodes);
+      excluded = 1L << random.index(nodes);
     }
-    for (int i = 0; i < 4 * tolerated && Integer.bitCount(excluded) < tolerated; i++) {
+    for (int i = 0; i < 4 * tolerated && Long.bitCount(excluded) < tolerated; i++) {
       int node = crashable.get(random.index(crashable.size()));
-      excluded |= node != origin || holdsOwn ? 1 << node : 0;
+      excluded |= node != origin || holdsOwn ? 1L << node : 0;
     }
     return excluded;
   }
 
   private Round round(int origin) {
-    int excluded = excluded(origin);
-    int excludedLater = random.index(3) == 0 ? excluded(origin) : excluded;
+    long excluded = excluded(origin);
+    long excludedLater = random.index(3) == 0 ? excluded(origin) : excluded;
     if (decided != 0 && random.index(4) != 0) {
       // A node has decided, so let this round complete with another outcome.
       return new Round(origin, excluded, excludedLater, FULL_LENGTH);
     }
-    int last =
+    long last =
         switch (random.index(3)) {
-          case 0 -> 1 << origin;
-          case 1 -> 1 << random.index(nodes);
-          default -> random.index(1 << nodes);
+          case 0 -> 1L << origin;
+          case 1 -> 1L << random.index(nodes);
+          default -> random.nextLong() & (-1L >>> (Long.SIZE - nodes));
         };
     int length = lengths[random.index(lengths.length)];
     // With quorums, a node with too few responses may wrongly count them in its next round.
@@ -277,7 +277,7 @@ final class MessageFaultInjector {
     positions[sent.event()] = position;
   }
 
-  private static boolean has(int set, int node) {
+  private static boolean has(long set, int node) {
     return (set >>> node & 1) != 0;
   }
 }

@@ -106,6 +106,10 @@ final class TraceGuidedMutator {
     long partitionMicros = random.scaled(MIN_MICROS, left);
     int nodes = candidate.plan().nodeCount();
     for (int from = 0; from < nodes; from++) {
+      if (nodes > FaultMix.MAX_NODES_FOR_ALL_LINKS && from != node) {
+        // In a large cluster, only the node's own messages are lost.
+        continue;
+      }
       for (int to = 0; to < nodes; to++) {
         if (from != to && to != node) {
           faults.add(new Fault.Cut(from, to, before, partitionMicros));

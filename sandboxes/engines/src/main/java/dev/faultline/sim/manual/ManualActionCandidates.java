@@ -14,9 +14,12 @@ import dev.faultline.sim.trace.TraceEventGroups;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Lists the manual actions that could affect a run next.
 final class ManualActionCandidates {
+  private static final int MAX_NODES_FOR_ALL_PARTITIONS = 16;
 
   /// The choice of request matters little when messages can be manipulated.
   private static final int MAX_REQUESTS = 2;
@@ -158,9 +161,7 @@ final class ManualActionCandidates {
   private void addPartitionsAndRequests(TraceEventGroups.Moment moment) {
     int at = moment.last();
     if (allowed.contains(ManualActionKind.CUT)) {
-      for (int group = 1; group < 1 << (trace.nodes().size() - 1); group++) {
-        choices.add(new ManualAction.Cut(at, members(group)));
-      }
+      groups().forEach(group -> choices.add(new ManualAction.Cut(at, group)));
       choices.add(new ManualAction.Heal(at));
     }
     for (int node : preset.asked()) {
@@ -168,6 +169,14 @@ final class ManualActionCandidates {
           .limit(allowsRequestsAtEnd() ? Long.MAX_VALUE : MAX_REQUESTS)
           .forEach(request -> choices.add(new ManualAction.Ask(at, node, request)));
     }
+  }
+
+  /// One side of every partition; in a large cluster, only single nodes.
+  private Stream<List<Integer>> groups() {
+    int nodes = trace.nodes().size();
+    return nodes > MAX_NODES_FOR_ALL_PARTITIONS
+        ? IntStream.range(0, nodes).mapToObj(List::of)
+        : IntStream.range(1, 1 << (nodes - 1)).mapToObj(ManualActionCandidates::members);
   }
 
   private static List<Integer> members(int group) {

@@ -20,6 +20,8 @@ final class ReplayReader {
   private static final int MAX_BOUNDS = 16;
   private static final int MAX_FAULTS = 1_000;
   private static final int MAX_DRAWS = 2 * ReplayableRun.MAX_DRAWS;
+
+  /// One for each ordered pair of nodes.
   private static final int MAX_LINKS = Plan.MAX_NODES * Plan.MAX_NODES;
 
   private final ShareLinkFieldReader in;

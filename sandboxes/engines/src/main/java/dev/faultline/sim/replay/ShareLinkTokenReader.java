@@ -109,6 +109,7 @@ final class ShareLinkTokenReader {
     };
   }
 
+  /// The nodes on one side of a partition.
   private List<Integer> group() {
     List<Integer> group = new ArrayList<>();
     for (int left = in.integer(Plan.MAX_NODES, "nodes"); left > 0; left--) {

@@ -51,7 +51,7 @@ class GossipEngineTest {
   @ParameterizedTest
   @EnumSource
   void topologyIsConnectedAndSymmetric(GossipTopology.Shape shape) {
-    for (int nodes = 2; nodes <= Plan.MAX_NODES; nodes++) {
+    for (int nodes = 2; nodes <= GossipRole.MAX_NODES; nodes++) {
       Plan plan =
           new Plan(
               List.of(nodes),

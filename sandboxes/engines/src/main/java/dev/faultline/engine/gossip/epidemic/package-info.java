@@ -1,5 +1,5 @@
 /// A round-based model of one update spreading among a thousand nodes, with the equation that
-/// predicts it. It does not use the simulator, whose runs have at most 16 nodes. A lesson embeds
+/// predicts it. It does not use the simulator, whose runs have at most 64 nodes. A lesson embeds
 /// its panel with `:::epidemic`.
 ///
 /// In each round all nodes call concurrently, and act on what they knew when the round began. Any
