@@ -15,10 +15,16 @@ final class PayloadRenderer extends PayloadFieldVisitor {
   /// Longer renderings are truncated.
   static final int MAX_CHARACTERS = 400;
 
+  private final boolean namesNodes;
   private final StringBuilder out = new StringBuilder();
   private List<String> names = List.of();
   private int next;
   private int depth;
+
+  /// @param namesNodes whether a node is written as its name, which cannot be parsed back
+  PayloadRenderer(boolean namesNodes) {
+    this.namesNodes = namesNodes;
+  }
 
   String of(@Nullable Object value) {
     value(value);
@@ -49,6 +55,7 @@ final class PayloadRenderer extends PayloadFieldVisitor {
     }
     switch (value) {
       case null -> out.append("null");
+      case NodeId node when namesNodes -> out.append(node);
       case NodeId node -> out.append('n').append(node.index());
       case Optional<?> optional ->
           optional.ifPresentOrElse(this::unnamed, () -> out.append("none"));
@@ -124,7 +131,10 @@ final class PayloadRenderer extends PayloadFieldVisitor {
     List<String> entries = new ArrayList<>();
     @Nullable Object[] flat = MapEntries.of(map);
     for (int i = 0; i < flat.length; i += 2) {
-      entries.add(new PayloadRenderer().of(flat[i]) + ": " + new PayloadRenderer().of(flat[i + 1]));
+      entries.add(
+          new PayloadRenderer(namesNodes).of(flat[i])
+              + ": "
+              + new PayloadRenderer(namesNodes).of(flat[i + 1]));
     }
     entries.sort(null);
     out.append('{').append(String.join(", ", entries)).append('}');

@@ -43,7 +43,12 @@ public final class PayloadValues {
     // The keys of maps are rendered for every copy.
     return value instanceof Integer || value instanceof Long
         ? value.toString()
-        : new PayloadRenderer().of(value);
+        : new PayloadRenderer(/* namesNodes= */ false).of(value);
+  }
+
+  /// As [#render], but for a message to a reader: the nodes of a custom exercise have their names.
+  public static String describe(@Nullable Object value) {
+    return new PayloadRenderer(/* namesNodes= */ true).of(value);
   }
 
   /// Checks a key under which a value is to be stored.

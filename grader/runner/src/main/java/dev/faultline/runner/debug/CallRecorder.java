@@ -1,5 +1,7 @@
 package dev.faultline.runner.debug;
 
+import dev.faultline.custom.api.Node;
+import dev.faultline.custom.api.RoleFactory;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.flow.Flow;
@@ -120,6 +122,13 @@ public final class CallRecorder implements FlowListener {
     }
   }
 
+  /// Whether the object runs a node in place of the strategy, which only creates it.
+  private boolean isRole(Object object) {
+    return object instanceof Node
+        && strategyType != null
+        && RoleFactory.class.isAssignableFrom(strategyType);
+  }
+
   void guard() {
     renderer.refuseStrategyCode();
   }
@@ -128,7 +137,8 @@ public final class CallRecorder implements FlowListener {
     if (depth++ > 0) {
       return;
     }
-    boolean isStrategy = receiver != null && receiver.getClass() == strategyType;
+    boolean isStrategy =
+        receiver != null && (receiver.getClass() == strategyType || isRole(receiver));
     if (receiver != null && isStrategy) {
       select(receiver);
     }
@@ -167,6 +177,9 @@ public final class CallRecorder implements FlowListener {
   }
 
   void exit(RecordedCall.Ending ending, @Nullable Object result) {
+    if (depth == 1 && result != null && isRole(result)) {
+      select(result);
+    }
     OpenCall call = open;
     if (--depth > 0 || call == null) {
       return;

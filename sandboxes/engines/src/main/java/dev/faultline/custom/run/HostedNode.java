@@ -7,6 +7,8 @@ import dev.faultline.custom.ClientProtocol;
 import dev.faultline.custom.api.Call;
 import dev.faultline.custom.api.Node;
 import dev.faultline.custom.api.NodeContext;
+import dev.faultline.custom.api.RoleFactory;
+import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.kit.StrategyAdapter;
@@ -30,8 +32,16 @@ final class HostedNode extends StrategyAdapter {
     Supplier<Node> program = group.program;
     node =
         program == null
-            ? (Node) learner.create()
+            ? roleOf((Node) learner.create(), group.kind)
             : spec.caller.get(() -> Objects.requireNonNull(program.get()));
+  }
+
+  private static Node roleOf(Node solution, String kind) {
+    Node role = solution instanceof RoleFactory factory ? factory.forKind(kind) : solution;
+    if (role == null) {
+      throw new ApiMisuseException("no-role", "forKind: null for the kind " + kind, kind);
+    }
+    return role;
   }
 
   @Override
@@ -46,6 +56,9 @@ final class HostedNode extends StrategyAdapter {
       call(
           "onRequest",
           it -> node.onRequest(new Call(from, request.number()), request.operation(), it));
+    } else if (message instanceof ClientProtocol.LocalCall local && group.isLearnerClient) {
+      Objects.requireNonNull(hosted).operations.add(local.operation());
+      startWaitingOperations(hosted);
     } else if (message instanceof ClientProtocol.LocalCall local) {
       monitor
           .request(from.index(), local.operation())
@@ -69,11 +82,21 @@ final class HostedNode extends StrategyAdapter {
     call("onTimer", it -> node.onTimer(tag, it));
   }
 
+  /// Runs after a callback has returned, so that `reply` never re-enters the learner's code.
+  private void startWaitingOperations(HostedNodeContext context) {
+    LearnerClientQueue queue = context.operations;
+    for (Payload next = queue.startNext(); next != null; next = queue.startNext()) {
+      beforeCallback("onRequest");
+      node.onRequest(queue.handle, PayloadValues.copy(next), context);
+    }
+  }
+
   private void call(String name, Consumer<NodeContext> callback) {
-    NodeContext context = Objects.requireNonNull(hosted);
+    HostedNodeContext context = Objects.requireNonNull(hosted);
     beforeCallback(name);
     if (group.isLearner()) {
       callback.accept(context);
+      startWaitingOperations(context);
     } else {
       spec.caller.run(() -> callback.accept(context));
     }

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The context of a [HostedNode]. It lets only shared values cross between the learner's code and
 /// the spec.
@@ -30,6 +31,9 @@ final class HostedNodeContext extends ForwardingContext implements NodeContext {
 
   private static final int MAX_SPEC_TIMERS = 1_000;
 
+  /// Stays empty unless this node is a learner's client.
+  final LearnerClientQueue operations;
+
   private final SpecDefinition spec;
   private final SpecMonitor monitor;
   private final NodeGroup group;
@@ -40,6 +44,7 @@ final class HostedNodeContext extends ForwardingContext implements NodeContext {
     super(context);
     this.spec = spec;
     this.monitor = monitor;
+    operations = new LearnerClientQueue(spec, monitor, context.self());
     group = spec.nodes.get(context.self().index());
   }
 
@@ -93,7 +98,11 @@ final class HostedNodeContext extends ForwardingContext implements NodeContext {
   public void reply(Call call, Payload result) {
     Meter.tick(CALL_STEPS);
     Payload shared = SharedValues.copy(result);
-    monitor.checkReply(ApiMisuseException.requireNonNull("reply", call), shared);
+    if (isLearnerClient(ApiMisuseException.requireNonNull("reply", call).client())) {
+      operations.reply(call, shared);
+      return;
+    }
+    monitor.checkReply(call, shared);
     if (call.client().equals(self())) {
       monitor.reply(call, shared);
     } else {
@@ -128,6 +137,12 @@ final class HostedNodeContext extends ForwardingContext implements NodeContext {
     if (!text.equals(shown.put(name, text))) {
       monitor.show(self().index(), name + ": " + text);
     }
+  }
+
+  private boolean isLearnerClient(@Nullable NodeId node) {
+    return node != null
+        && node.index() < nodeCount()
+        && spec.nodes.get(node.index()).isLearnerClient;
   }
 
   private void chargeSpec() {

@@ -21,8 +21,11 @@ final class NodeGroup implements Nodes {
   /// The author's program; null for the learner's nodes and for clients.
   final @Nullable Supplier<Node> program;
 
-  /// The nodes that these clients call; null if they are not clients.
+  /// The nodes that these clients call; null unless they are the engine's clients.
   final @Nullable NodeGroup servers;
+
+  /// Whether these are the learner's clients, whose local calls pass a [LearnerClientQueue].
+  boolean isLearnerClient;
 
   NodeGroup(
       String kind,

@@ -14,6 +14,8 @@ public final class SpecCaller {
   private static final long STEPS_PER_MESSAGE = 10_000;
   private static final long BYTES_PER_MESSAGE = 1_024;
 
+  final NodeNameScope nodeNames = new NodeNameScope();
+
   private final Meter.Account account = new Meter.Account(STEP_BUDGET);
   private boolean ranOutGradually;
 
@@ -22,7 +24,7 @@ public final class SpecCaller {
     boolean wasHalfSpent = account.isHalfSpent();
     account.enter();
     try {
-      return code.get();
+      return nodeNames.call(code);
     } catch (StrategyAbortError signal) {
       if (signal.reason() == null) {
         throw signal;

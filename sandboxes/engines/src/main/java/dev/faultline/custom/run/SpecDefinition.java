@@ -134,6 +134,13 @@ final class SpecDefinition implements ExerciseBuilder {
   }
 
   @Override
+  public Workload learnerClients(String kind, int count) {
+    NodeGroup group = addGroup(kind, count, null, null);
+    group.isLearnerClient = true;
+    return localCalls(group);
+  }
+
+  @Override
   public Workload localCalls(Nodes targets) {
     return new Callers((NodeGroup) Objects.requireNonNull(targets));
   }
@@ -148,6 +155,7 @@ final class SpecDefinition implements ExerciseBuilder {
     SpecException.checkRange("nodes", (long) nodes.size() + count, 1, Plan.MAX_NODES);
     NodeGroup group = new NodeGroup(kind, FuzzSpec.nodes(nodes.size(), count), program, servers);
     groups.add(group);
+    caller.nodeNames.add(group);
     nodes.addAll(Collections.nCopies(count, group));
     return group;
   }
@@ -297,6 +305,11 @@ final class SpecDefinition implements ExerciseBuilder {
       codecs.add(operation.type());
       operations.add(operation);
       return this;
+    }
+
+    @Override
+    public Nodes nodes() {
+      return group;
     }
 
     @Override

@@ -107,7 +107,8 @@ public final class SpecEngine extends CustomEngine {
             spec.deadlineMicros);
     RunSpec adjusted = new RunSpec(run.role(), run.family(), plan, run.chance(), run.actions());
     try {
-      return DiscreteEventSimulator.run(this, adjusted, cluster(spec, plan, strategy), options);
+      return spec.caller.nodeNames.call(
+          () -> DiscreteEventSimulator.run(this, adjusted, cluster(spec, plan, strategy), options));
     } catch (SpecException e) {
       if (!isFuzzed || !spec.caller.ranOutGradually()) {
         throw e;

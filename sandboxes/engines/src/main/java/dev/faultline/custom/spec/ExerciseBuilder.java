@@ -25,6 +25,11 @@ public interface ExerciseBuilder {
   /// request at the next server.
   Workload clients(String kind, int count, Nodes servers);
 
+  /// Adds clients that run the learner's code, which must number, retry and deduplicate requests
+  /// itself. Each gets one operation at a time, always with the same `Call`, and only it can reply.
+  /// Later operations wait; a crash discards them, and a client that is down gets none.
+  Workload learnerClients(String kind, int count);
+
   /// Adds operations that an application passes directly to one of `nodes`, without a network. They
   /// may overlap, and are never repeated. A node that is down gets none.
   Workload localCalls(Nodes nodes);

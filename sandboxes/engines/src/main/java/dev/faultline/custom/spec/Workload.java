@@ -18,6 +18,9 @@ public interface Workload {
   /// Adds a local operation without a reply.
   <T extends Record & Payload> Workload send(Class<T> type, Function<RandomGenerator, T> generator);
 
+  /// The clients, or the locally called nodes.
+  Nodes nodes();
+
   /// The client, or the locally called node, at `position`, from 0.
   NodeId get(int position);
 }
