@@ -8,6 +8,7 @@ import dev.faultline.sim.Plan;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.kit.AbstractMonitor;
+import dev.faultline.check.linear.UniqueWriteRegister;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +29,7 @@ final class KvStoreMonitor extends AbstractMonitor {
 
   private final Map<Integer, Pending> pending = new LinkedHashMap<>();
   private final Set<List<String>> written = new LinkedHashSet<>();
-  private final LinearizableKeyHistories registers = new LinearizableKeyHistories();
+  private final Map<String, UniqueWriteRegister> registers = new LinkedHashMap<>();
   private final CausalHistory causality = new CausalHistory();
   private final KvProgressDeadline deadline;
   private final ConvergenceCheck convergence;
@@ -115,7 +116,7 @@ final class KvStoreMonitor extends AbstractMonitor {
     costs.onRequest();
     written.add(List.of(put.key(), put.value()));
     if (put.isStrict()) {
-      registers.onWriteStart(put.key(), put.value(), step);
+      register(put.key()).onWriteStart(put.value(), step);
     } else {
       causality.onWrite(client(node), put.key(), put.value());
       convergence.onWrite(put.key());
@@ -138,7 +139,7 @@ final class KvStoreMonitor extends AbstractMonitor {
     }
     mark(TraceEvent.Kind.COMPLETE, node, "#" + id + " " + put.text());
     if (KvRequestParser.isStrict(put.key())) {
-      registers.onWriteConfirmed(put.key(), put.value(), put.step(), ++step);
+      register(put.key()).onWriteEnd(put.value(), ++step);
     } else {
       causality.observe(client(node), put.key(), put.value());
     }
@@ -157,10 +158,14 @@ final class KvStoreMonitor extends AbstractMonitor {
       reportViolation(KvStoreProperty.ONLY_WRITTEN, node, event, message);
     } else if (!KvRequestParser.isStrict(key)) {
       checkCausalRead(node, key, value, event);
-    } else if (registers.isRefutedBy(key, value, get.step(), ++step)) {
+    } else if (!register(key).onRead(value, get.step(), ++step)) {
       Sentence message = Sentence.of("broken.strict-read", name(node), key, result);
       reportViolation(KvStoreProperty.LINEARIZABLE, node, event, message);
     }
+  }
+
+  private UniqueWriteRegister register(String key) {
+    return registers.computeIfAbsent(key, _ -> new UniqueWriteRegister());
   }
 
   private @Nullable Pending close(int node, int id, boolean isWrite) {

@@ -7,6 +7,9 @@ import dev.faultline.check.linear.RegisterAccess;
 import dev.faultline.check.linear.TimedHistoryOperation;
 import dev.faultline.engine.consensus.api.Command;
 import dev.faultline.engine.consensus.api.Read;
+import java.util.Set;
+import java.util.LinkedHashSet;
+import dev.faultline.check.linear.UniqueWriteRegister;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,25 +20,21 @@ import java.util.Optional;
 /// Tracks the clients' requests and responses. A logical clock orders them.
 final class ClientRequestTracker {
 
-  /// These limits far exceed what the histories need. Exceeding them is not a violation.
-  private static final LinearizabilityChecker CHECKER =
-      new LinearizabilityChecker(200_000, 4 << 20);
 
-  private final Map<Command, Long> commands = new LinkedHashMap<>();
+  private final Set<Command> commands = new LinkedHashSet<>();
   private final List<ReadStart> reads = new ArrayList<>();
   private final Map<Payload, Long> open = new LinkedHashMap<>();
-  private final List<TimedHistoryOperation> history = new ArrayList<>();
+  private final UniqueWriteRegister register = new UniqueWriteRegister();
   private long step;
 
-  /// Whether a read returned a value older than the log's at the start of that read.
-  private boolean isSuspect;
 
   /// @param logLength how many entries had been applied by then, anywhere
   private record ReadStart(long step, long micros, int logLength) {}
 
   /// A client submits or retries `command`.
   void submit(Command command, long nowMicros) {
-    if (commands.putIfAbsent(command, ++step) == null) {
+    if (commands.add(command)) {
+register.onWriteStart(Wish.of(command), ++step);
       open.put(command, nowMicros);
     }
   }
@@ -53,7 +52,7 @@ final class ClientRequestTracker {
   }
 
   boolean wasRequested(Command command) {
-    return commands.containsKey(command);
+    return commands.contains(command);
   }
 
   boolean wasRequested(Read read) {
@@ -84,23 +83,16 @@ final class ClientRequestTracker {
   /// The pending `command` was applied.
   void onApplied(Command command) {
     open.remove(command);
-    long from = Objects.requireNonNull(commands.get(command));
-    history.add(
-        new TimedHistoryOperation("x", new RegisterAccess.Write(command.value()), from, ++step));
+    register.onWriteEnd(Wish.of(command), ++step);
   }
 
-  /// The pending `read` returned `value`.
+  /// The pending `read` returned the value of `source`, or the initial value if that is empty.
   ///
-  /// @param isStale whether the value predates the newest entry at the start of the read
   /// @return whether the history is still linearizable
-  boolean onReadResult(Read read, String value, boolean isStale) {
+  boolean onReadResult(Read read, Optional<Command> source) {
     open.remove(read);
     ReadStart start = reads.get(read.id() - 1);
-    history.add(
-        new TimedHistoryOperation("x", new RegisterAccess.Read(value), start.step(), ++step));
-    isSuspect |= isStale;
-    // Without a stale read, the log order is itself a linearization.
-    return !isSuspect || !(CHECKER.of(history) instanceof LinearizabilityResult.NotLinearizable);
+    return register.onRead(source.map(Wish::of).orElse(""), start.step(), ++step);
   }
 
   /// How long the log was when `read` began.

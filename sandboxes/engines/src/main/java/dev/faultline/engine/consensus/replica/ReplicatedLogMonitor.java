@@ -52,8 +52,8 @@ final class ReplicatedLogMonitor extends AbstractMonitor {
   private int messages;
 
   /// @param by the node that was the first to apply it
-  /// @param value what the register holds after it
-  private record Applied(Optional<Command> command, int by, String value) {}
+  /// @param source the command whose value the register holds after it
+  private record Applied(Optional<Command> command, int by, Optional<Command> source) {}
 
   ReplicatedLogMonitor(Plan plan) {
     applied = new int[plan.nodeCount()];
@@ -172,7 +172,7 @@ final class ReplicatedLogMonitor extends AbstractMonitor {
 
   private void extend(int node, Optional<Command> command) {
     Optional<Command> fresh = command.filter(clients::isOpen);
-    log.add(new Applied(command, node, fresh.map(Command::value).orElse(valueAt(log.size()))));
+    log.add(new Applied(command, node, fresh.or(() -> sourceAt(log.size()))));
     applied[node] = log.size();
     if (fresh.isPresent()) {
       clients.onApplied(fresh.get());
@@ -211,7 +211,7 @@ final class ReplicatedLogMonitor extends AbstractMonitor {
     }
     int length = clients.logLengthAt(read);
     boolean isStale = applied[node] < length && !value.equals(valueAt(length));
-    if (!clients.onReadResult(read, value, isStale)) {
+    if (!clients.onReadResult(read, sourceAt(applied[node]))) {
       String key = isStale ? "broken.stale-read" : "broken.linearizable";
       Sentence message = Sentence.of(key, name(node), display(value), display(valueAt(length)));
       reportViolation(ReplicatedLogProperty.LINEARIZABLE, node, event, message);
@@ -233,7 +233,7 @@ final class ReplicatedLogMonitor extends AbstractMonitor {
   public boolean isOver() {
     return broken() != null
         || costs.hasViolation()
-        || messages > MAX_MESSAGES
+        || (messages > MAX_MESSAGES && requiredNodes() != 0)
         || (nowMicros() > quietFromMicros + GRACE_MICROS && isSettled());
   }
 
@@ -300,7 +300,11 @@ final class ReplicatedLogMonitor extends AbstractMonitor {
   }
 
   private String valueAt(int index) {
-    return index == 0 ? "" : log.get(index - 1).value();
+    return sourceAt(index).map(Command::value).orElse("");
+  }
+
+  private Optional<Command> sourceAt(int index) {
+    return index == 0 ? Optional.empty() : log.get(index - 1).source();
   }
 
   private static String display(Optional<Command> command) {

@@ -19,8 +19,8 @@
 ///   `LeaderChangeScenarios` generates random sequences of leaders, and
 ///   `ScriptedReplicationScenarios` sets up four known kinds of bug. The fuzzer spends most of its
 ///   budget on these two.
-/// - **Reads go to the linearizability checker** (`check.linear`) as soon as one read is older than
-///   the log. Until then, the log itself is a valid linearization.
+/// - **Reads go to the linearizability checker** (`check.linear`) at every response. Commands are
+///   unique, so it needs no search.
 /// - **Liveness** is required of a majority when the other nodes are down or completely
 ///   partitioned. It is not required while individual links stay cut, because Raft without pre-vote
 ///   cannot guarantee progress then.

@@ -60,6 +60,18 @@ class KvStoreMonitorTest {
   }
 
   @Test
+  void staleReadIsRejectedAfterManyConcurrentWrites() {
+    List<Integer> puts = IntStream.range(0, 16).mapToObj(i -> begin(0, "s:x", "v" + i)).toList();
+    puts.forEach(id -> monitor.onConfirm(0, id));
+    read(1, "s:x", "v0");
+    assertThat(monitor.broken()).isNull();
+
+    read(2, "s:x", "");
+
+    assertViolation(monitor.broken(), "linearizable", 2);
+  }
+
+  @Test
   void interruptedWriteMayApplyLateButNotRevert() {
     begin(0, "s:x", "1");
     monitor.crashed(0, false);

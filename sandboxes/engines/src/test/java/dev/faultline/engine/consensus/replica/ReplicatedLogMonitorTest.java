@@ -11,6 +11,8 @@ import dev.faultline.sim.FaultPlan;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.Marks;
+import dev.faultline.sim.TraceEvent;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -104,6 +106,55 @@ class ReplicatedLogMonitorTest {
     monitor.onAnswer(1, monitor.startRead());
 
     assertViolation(monitor.broken(), "linearizable", 1);
+  }
+
+  @Test
+  void staleReadIsRejectedAfterManyConcurrentWrites() {
+    List<Command> commands = IntStream.range(0, 16).mapToObj(i -> new Command("v" + i)).toList();
+    commands.forEach(it -> monitor.onCommand(0, it));
+    commands.forEach(it -> monitor.onApply(0, monitor.applied(0) + 1, Optional.of(it)));
+
+    monitor.onAnswer(1, monitor.startRead());
+
+    assertViolation(monitor.broken(), "linearizable", 1);
+  }
+
+  @Test
+  void emptyValueMayBeWritten() {
+    monitor.onAnswer(0, monitor.startRead());
+    write(0, 1, ONE);
+    write(0, 2, Optional.of(new Command("")));
+
+    monitor.onAnswer(0, monitor.startRead());
+
+    assertThat(monitor.broken()).isNull();
+  }
+
+  @Test
+  void floodEndsTheRunOnlyWithAViolation() {
+    ReplicatedLogMonitor exempt = withPermanent(new Fault.Cut(0, 1, 0, Long.MAX_VALUE));
+    Marks afterFaults =
+        new Marks() {
+          @Override
+          public int mark(TraceEvent.Kind kind, int node, String text) {
+            return 0;
+          }
+
+          @Override
+          public long nowMicros() {
+            return HEAL_MICROS;
+          }
+        };
+
+    for (ReplicatedLogMonitor flooded : List.of(monitor, exempt)) {
+      flooded.begin(afterFaults);
+      flooded.onLead(0, 1);
+      IntStream.rangeClosed(0, 20_000).forEach(i -> flooded.sent(i, 0, 0, 1, new Read(1)));
+    }
+
+    assertThat(monitor.isOver()).isTrue();
+    assertViolation(monitor.atEnd(), "steady", 0);
+    assertThat(exempt.isOver()).isFalse();
   }
 
   @Test
