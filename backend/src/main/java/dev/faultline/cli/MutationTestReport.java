@@ -59,7 +59,7 @@ final class MutationTestReport {
                 result.equivalent()));
     if (!result.survivors().isEmpty()) {
       text.append(
-          "\n  these pass. Make the exercise catch them, or list them under `same:` with the reason:");
+          "\n  these are not caught. Make the exercise catch them, or list them under `same:` with the reason:");
     }
     for (MutationTester.Survivor survivor : result.survivors()) {
       text.append(
@@ -70,7 +70,9 @@ final class MutationTestReport {
                   survivor.mutant().change(),
                   survivor.passes() == secrets
                       ? ""
-                      : "   (under %d of %d secrets)".formatted(survivor.passes(), secrets)));
+                      : survivor.passes() == 0
+                          ? "   (inconclusive)"
+                          : "   (under %d of %d secrets)".formatted(survivor.passes(), secrets)));
     }
     result.unusedExemptions().stream()
         .sorted()

@@ -31,6 +31,14 @@ class MutationTestReportTest {
   }
 
   @Test
+  void marksInconclusiveMutants() {
+    MutationTester.Result result =
+        new MutationTester.Result(1, List.of(new MutationTester.Survivor(MUTANT, 0)), 0, Set.of());
+
+    assertThat(MutationTestReport.text("paxos/node", result, 3)).endsWith("(inconclusive)");
+  }
+
+  @Test
   void scoreIsFullIfAllMutantsAreEquivalent() {
     MutationTester.Result result = new MutationTester.Result(2, List.of(), 2, Set.of());
 

@@ -31,21 +31,22 @@ public final class MutationTester {
     this.secrets = List.copyOf(secrets);
   }
 
-  /// A mutant that passed.
+  /// A mutant that was not caught.
   ///
-  /// @param passes under how many secrets
+  /// @param passes under how many secrets; 0 if it never passed, but a verdict was inconclusive
   public record Survivor(Mutant mutant, int passes) {}
 
   /// The result for one mutant.
   ///
   /// @param passes under how many secrets
-  record Outcome(boolean compiles, int passes) {}
+  /// @param isInconclusive whether any verdict was inconclusive
+  record Outcome(boolean compiles, int passes, boolean isInconclusive) {}
 
   /// The overall result.
   ///
   /// @param graded how many mutants compile
-  /// @param survivors those that passed and are not declared equivalent
-  /// @param equivalent how many passed and are declared equivalent
+  /// @param survivors those that were not caught and are not declared equivalent
+  /// @param equivalent how many were not caught and are declared equivalent
   /// @param unusedExemptions declarations that match no passing mutant
   public record Result(
       int graded, List<Survivor> survivors, int equivalent, Set<String> unusedExemptions) {
@@ -89,7 +90,7 @@ public final class MutationTester {
     boolean isExempt = exercise.equivalentMutants().containsKey(mutant.change());
     // One pass is enough for an equivalent mutant.
     if (isExempt && isPassed(judge.gradeUnder(secrets.subList(0, 1), submission).getFirst())) {
-      return new Outcome(true, 1);
+      return new Outcome(true, 1, false);
     }
     List<Verdict> verdicts = judge.gradeUnder(secrets, submission);
     boolean compiles =
@@ -101,7 +102,9 @@ public final class MutationTester {
         passes++;
       }
     }
-    return new Outcome(compiles, passes);
+    boolean isInconclusive =
+        verdicts.stream().anyMatch(it -> it.verdict() == Verdict.Kind.INCONCLUSIVE);
+    return new Outcome(compiles, passes, isInconclusive);
   }
 
   private boolean passesExtendedCheck(Submission submission, GradingSecret secret, Verdict first) {
@@ -123,10 +126,11 @@ public final class MutationTester {
       Mutant mutant = mutants.get(i);
       Outcome outcome = outcomes.get(i);
       graded += outcome.compiles() ? 1 : 0;
-      if (outcome.passes() > 0 && exemptions.containsKey(mutant.change())) {
+      boolean survives = outcome.passes() > 0 || outcome.isInconclusive();
+      if (survives && exemptions.containsKey(mutant.change())) {
         equivalent++;
         unusedExemptions.remove(mutant.change());
-      } else if (outcome.passes() > 0) {
+      } else if (survives) {
         survivors.add(new Survivor(mutant, outcome.passes()));
       }
     }

@@ -11,6 +11,7 @@ import dev.faultline.grader.Verdict;
 import dev.faultline.sim.Property;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Warns of what an exercise's checks may miss. In each method, `folder` is the exercise's path
 /// below its content folder.
@@ -42,24 +43,27 @@ public final class ExerciseStrictness {
         .toList();
   }
 
-  /// A warning for each of [#mutants] that passes. It stops early if the thread is interrupted.
+  /// A warning for each of [#mutants] that passes or is inconclusive. It stops early if the thread
+  /// is interrupted.
   public static List<ContentProblem> survivingMutants(
       Exercise exercise, String folder, Function<Submission, Verdict> grader) {
     return mutants(exercise).stream()
         .takeWhile(_ -> !Thread.currentThread().isInterrupted())
-        .filter(it ->
-            grader
-                    .apply(
-                        new Submission(
-                            exercise.spec(), List.of(it.source()), Submission.Mode.SUBMIT))
-                    .verdict()
-                == Verdict.Kind.PASSED)
-        .map(it ->
-            new ContentProblem(
-                    folder + "/" + it.source().name(),
-                    it.line(),
-                    AuthoringError.of("strictness.mutant", it.change()))
-                .asWarning())
+        .flatMap(it -> {
+          Submission submission =
+              new Submission(exercise.spec(), List.of(it.source()), Submission.Mode.SUBMIT);
+          return switch (grader.apply(submission).verdict()) {
+            case PASSED -> Stream.of(warning("strictness.mutant", it, folder));
+            case INCONCLUSIVE -> Stream.of(warning("strictness.inconclusive", it, folder));
+            case FAILED, REJECTED -> Stream.<ContentProblem>empty();
+          };
+        })
         .toList();
+  }
+
+  private static ContentProblem warning(String key, Mutant mutant, String folder) {
+    String file = folder + "/" + mutant.source().name();
+    return new ContentProblem(file, mutant.line(), AuthoringError.of(key, mutant.change()))
+        .asWarning();
   }
 }

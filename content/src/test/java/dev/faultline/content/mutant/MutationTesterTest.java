@@ -17,15 +17,24 @@ class MutationTesterTest {
   private static final Mutant UNCOMPILABLE = new Mutant(SOURCE, 4, "d + e", "d - e");
 
   @Test
+  void inconclusiveMutantIsNotCaught() {
+    MutationTester.Result result =
+        MutationTester.result(List.of(MISSED), List.of(new Outcome(true, 0, true)), Map.of());
+
+    assertThat(result.survivors()).containsExactly(new MutationTester.Survivor(MISSED, 0));
+    assertThat(result.caughtPercent()).isZero();
+  }
+
+  @Test
   void passingMutantSurvivesUnlessDeclaredEquivalent() {
     MutationTester.Result result =
         MutationTester.result(
             List.of(CAUGHT, MISSED, EQUIVALENT, UNCOMPILABLE),
             List.of(
-                new Outcome(true, 0),
-                new Outcome(true, 1),
-                new Outcome(true, 3),
-                new Outcome(false, 0)),
+                new Outcome(true, 0, false),
+                new Outcome(true, 1, false),
+                new Outcome(true, 3, false),
+                new Outcome(false, 0, false)),
             Map.of("c(); → nothing", "not observable", "a(); → nothing", "wrongly declared"));
 
     assertThat(result.graded()).isEqualTo(3);

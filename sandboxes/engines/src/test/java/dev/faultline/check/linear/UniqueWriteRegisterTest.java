@@ -70,7 +70,8 @@ class UniqueWriteRegisterTest {
       } else if (random.nextBoolean()) {
         values.add("v" + now);
         register.onWriteStart("v" + now, now);
-        open.add(new TimedHistoryOperation("x", new RegisterAccess.Write("v" + now), now, UNANSWERED));
+        open.add(
+            new TimedHistoryOperation("x", new RegisterAccess.Write("v" + now), now, UNANSWERED));
         history.add(open.getLast());
       } else {
         open.add(new TimedHistoryOperation("x", new RegisterAccess.Read(""), now, UNANSWERED));

@@ -1,6 +1,7 @@
 package dev.faultline.engine.consensus.keys;
 
 import dev.faultline.api.Payload;
+import dev.faultline.check.linear.UniqueWriteRegister;
 import dev.faultline.engine.consensus.api.Get;
 import dev.faultline.engine.consensus.api.Put;
 import dev.faultline.sim.Broken;
@@ -8,7 +9,6 @@ import dev.faultline.sim.Plan;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.kit.AbstractMonitor;
-import dev.faultline.check.linear.UniqueWriteRegister;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,25 +1,19 @@
 package dev.faultline.engine.consensus.replica;
 
 import dev.faultline.api.Payload;
-import dev.faultline.check.linear.LinearizabilityChecker;
-import dev.faultline.check.linear.LinearizabilityResult;
-import dev.faultline.check.linear.RegisterAccess;
-import dev.faultline.check.linear.TimedHistoryOperation;
+import dev.faultline.check.linear.UniqueWriteRegister;
 import dev.faultline.engine.consensus.api.Command;
 import dev.faultline.engine.consensus.api.Read;
-import java.util.Set;
-import java.util.LinkedHashSet;
-import dev.faultline.check.linear.UniqueWriteRegister;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /// Tracks the clients' requests and responses. A logical clock orders them.
 final class ClientRequestTracker {
-
 
   private final Set<Command> commands = new LinkedHashSet<>();
   private final List<ReadStart> reads = new ArrayList<>();
@@ -27,14 +21,13 @@ final class ClientRequestTracker {
   private final UniqueWriteRegister register = new UniqueWriteRegister();
   private long step;
 
-
   /// @param logLength how many entries had been applied by then, anywhere
   private record ReadStart(long step, long micros, int logLength) {}
 
   /// A client submits or retries `command`.
   void submit(Command command, long nowMicros) {
     if (commands.add(command)) {
-register.onWriteStart(Wish.of(command), ++step);
+      register.onWriteStart(Wish.of(command), ++step);
       open.put(command, nowMicros);
     }
   }
