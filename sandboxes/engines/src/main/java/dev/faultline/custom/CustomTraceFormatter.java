@@ -80,7 +80,19 @@ final class CustomTraceFormatter implements TraceFormatter {
   }
 
   @Override
+  public String sentence(TraceEvent event, String node) {
+    boolean isProcessFault =
+        event.kind() == TraceEvent.Kind.EXECUTE
+            && List.of(TraceEvent.PAUSED, TraceEvent.RESUMED, TraceEvent.FAILED)
+                .contains(event.content());
+    return "event." + (isProcessFault ? event.content() : event.kind());
+  }
+
+  @Override
   public String label(TraceEvent event, String brief) {
+    if (event.kind() == TraceEvent.Kind.CUT) {
+      return brief; // Diagrams read the nodes of the partition from it.
+    }
     String label = compact.apply(event.payload().value());
     return label.codePointCount(0, label.length()) <= MAX_LABEL_CHARACTERS
         ? label

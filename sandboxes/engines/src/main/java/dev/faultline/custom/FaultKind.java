@@ -7,6 +7,19 @@ public enum FaultKind {
   DELAYS,
   PARTITIONS,
   CRASHES,
+  ONE_WAY_CUTS,
+  PARTIAL_PARTITIONS,
+  PAUSES,
+  PERMANENT_FAILURES,
   CLOCK_SKEW,
-  SCRIPTED
+  SCRIPTED;
+
+  /// Whether it takes nodes or links out of service for a period.
+  public boolean isOutage() {
+    return switch (this) {
+      case PARTITIONS, CRASHES, ONE_WAY_CUTS, PARTIAL_PARTITIONS, PAUSES, PERMANENT_FAILURES ->
+          true;
+      case LOSS, DUPLICATION, DELAYS, CLOCK_SKEW, SCRIPTED -> false;
+    };
+  }
 }

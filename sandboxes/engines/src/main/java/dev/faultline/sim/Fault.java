@@ -1,6 +1,7 @@
 package dev.faultline.sim;
 
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 
 /// One fault of a plan. It is *armed* when its trigger is reached, and must then happen: an armed
 /// fault that did not happen makes a run inconclusive.
@@ -20,6 +21,58 @@ public sealed interface Fault {
 
   /// `node` crashes at `atMicros` and stays down until the faults stop.
   record Kill(int node, long atMicros) implements Fault {}
+
+  /// `node` crashes at `atMicros`, unless it is down already, and never starts again.
+  record FailStop(int node, long atMicros) implements Fault {}
+
+  /// The process of `node` is suspended from `atMicros` on for `lengthMicros`, or until it crashes
+  /// or the faults stop. Its clock keeps running. Its messages and timers wait, and are then
+  /// handled in order.
+  record Pause(int node, long atMicros, long lengthMicros) implements Fault {}
+
+  /// A crash, permanent failure, pause, cut or partition whose nodes are chosen when it begins. In
+  /// `fault`, an index from [#FIRST_PLACEHOLDER] on stands for a node such as the current leader.
+  record Targeted(Fault fault) implements Fault {
+    /// Greater than the index of any node.
+    public static final int FIRST_PLACEHOLDER = 1_000;
+
+    public Targeted {
+      long _ = startMicros(fault);
+    }
+
+    public long atMicros() {
+      return startMicros(fault);
+    }
+
+    /// The fault with each index replaced by its image under `nodes`.
+    public Fault resolve(IntUnaryOperator nodes) {
+      return switch (fault) {
+        case Crash it -> new Crash(nodes.applyAsInt(it.node), it.atMicros, it.downMicros);
+        case FailStop it -> new FailStop(nodes.applyAsInt(it.node), it.atMicros);
+        case Pause it -> new Pause(nodes.applyAsInt(it.node), it.atMicros, it.lengthMicros);
+        case Cut it ->
+            new Cut(
+                nodes.applyAsInt(it.from), nodes.applyAsInt(it.to), it.atMicros, it.lengthMicros);
+        case Partition it ->
+            new Partition(
+                it.group.stream().map(nodes::applyAsInt).distinct().toList(),
+                it.atMicros,
+                it.lengthMicros);
+        default -> throw Check.failed(fault + " cannot be targeted");
+      };
+    }
+
+    private static long startMicros(Fault fault) {
+      return switch (fault) {
+        case Crash it -> it.atMicros;
+        case FailStop it -> it.atMicros;
+        case Pause it -> it.atMicros;
+        case Cut it -> it.atMicros;
+        case Partition it -> it.atMicros;
+        default -> throw new IllegalArgumentException(fault + " cannot be targeted");
+      };
+    }
+  }
 
   /// The `nth` message (from 0) of record class `type` from `from` to `to` takes `extraMicros`
   /// more.

@@ -6,8 +6,8 @@ import java.util.List;
 ///
 /// @param network its behavior until the faults stop
 /// @param faults directed at single nodes and messages
-/// @param healMicros from here on nothing is lost or duplicated, and every node is up; {@link
-///   #NEVER} if a visitor injects and heals faults manually
+/// @param healMicros from here on nothing is lost or duplicated, and every node is up unless it has
+///   failed permanently; {@link #NEVER} if a visitor injects and heals faults manually
 /// @param endMicros the run is over
 public record FaultPlan(NetworkModel network, List<Fault> faults, long healMicros, long endMicros) {
 

@@ -127,8 +127,11 @@ public final class PlanChecks {
     return switch (fault) {
       case Fault.Crash crash -> Optional.of(crash.node());
       case Fault.CrashAtIo crash -> Optional.of(crash.node());
+      case Fault.FailStop failure -> Optional.of(failure.node());
       case Fault.Kill kill -> Optional.of(kill.node());
       case Fault.Hold _,
+          Fault.Pause _,
+          Fault.Targeted _,
           Fault.Lose _,
           Fault.Cut _,
           Fault.Partition _,

@@ -20,6 +20,15 @@ public record TraceEvent(
   /// Begins the content of a [Kind#EXECUTE] event that stands for a disk read.
   public static final String READ_PREFIX = "from disk ";
 
+  /// The content of the [Kind#EXECUTE] event at which a process is suspended.
+  public static final String PAUSED = "paused";
+
+  /// The same for the end of a pause.
+  public static final String RESUMED = "resumed";
+
+  /// The same for a permanent failure.
+  public static final String FAILED = "failed";
+
   /// The content as a tree, parsed from its first 600 characters on each call. A strategy's log
   /// line is always [TraceValue.Kind#TEXT], even if it looks like a record.
   public TraceValue payload() {

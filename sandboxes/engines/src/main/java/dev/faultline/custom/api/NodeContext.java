@@ -19,6 +19,12 @@ public interface NodeContext extends Context {
   /// The other nodes of the same kind as this one.
   List<NodeId> peers();
 
+  /// The peers that this node may send messages to: all of them, unless the task restricts the
+  /// links.
+  default List<NodeId> neighbours() {
+    return peers();
+  }
+
   /// Sends `result` to the client of `call`. It may be lost like any message. The client accepts
   /// the first reply that arrives.
   void reply(Call call, Payload result);

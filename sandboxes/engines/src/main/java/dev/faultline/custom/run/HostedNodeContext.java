@@ -10,6 +10,7 @@ import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.ForwardingContext;
 import dev.faultline.sim.Meter;
 import dev.faultline.sim.PayloadValues;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,6 +71,15 @@ final class HostedNodeContext extends ForwardingContext implements NodeContext {
   public List<NodeId> peers() {
     Meter.tick(CALL_STEPS);
     return group.without(self().index());
+  }
+
+  @Override
+  public List<NodeId> neighbours() {
+    return PayloadValues.meteredList(
+        new ArrayList<>(
+            peers().stream()
+                .filter(it -> spec.links.permits(self().index(), it.index()))
+                .toList()));
   }
 
   @Override

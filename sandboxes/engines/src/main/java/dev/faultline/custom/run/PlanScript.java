@@ -3,6 +3,7 @@ package dev.faultline.custom.run;
 import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
 import dev.faultline.custom.spec.Script;
+import dev.faultline.sim.Fault;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.kit.PlanBuilder;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 /// Validates the steps of a script when the spec adds them, so that a mistake has a line, and later
 /// adds them to a plan.
 final class PlanScript implements Script {
-  private static final int MAX_STEPS = 200;
+  private static final int MAX_STEPS = 2_000;
   private static final long MAX_MILLIS = 3_600_000;
 
   private final SpecDefinition spec;
@@ -54,19 +55,32 @@ final class PlanScript implements Script {
 
   @Override
   public Script crash(NodeId node, long atMillis, long downMillis) {
-    int index = index(node);
-    long at = micros(atMillis);
-    long down = micros(downMillis);
-    return add(plan -> plan.crash(index, at, down));
+    return add(
+        new Fault.Crash(node.index(), micros(atMillis), micros(downMillis)), atMillis + downMillis);
+  }
+
+  @Override
+  public Script failPermanently(NodeId node, long atMillis) {
+    return add(new Fault.FailStop(node.index(), micros(atMillis)), atMillis);
+  }
+
+  @Override
+  public Script pause(NodeId node, long atMillis, long millis) {
+    return add(new Fault.Pause(node.index(), micros(atMillis), micros(millis)), atMillis + millis);
+  }
+
+  @Override
+  public Script cut(NodeId from, NodeId to, long atMillis, long millis) {
+    return add(
+        new Fault.Cut(from.index(), to.index(), micros(atMillis), micros(millis)),
+        atMillis + millis);
   }
 
   @Override
   public Script partition(long atMillis, long millis, NodeId... group) {
     SpecException.checkRange("group.length", group.length, 1, Plan.MAX_NODES);
-    List<Integer> indices = Stream.of(group).map(this::index).toList();
-    long at = micros(atMillis);
-    long length = micros(millis);
-    return add(plan -> plan.partition(indices, at, length));
+    List<Integer> indices = Stream.of(group).map(NodeId::index).toList();
+    return add(new Fault.Partition(indices, micros(atMillis), micros(millis)), atMillis + millis);
   }
 
   private void checkMessage(String type, NodeId from, NodeId to, int index) {
@@ -76,6 +90,11 @@ final class PlanScript implements Script {
     index(to);
   }
 
+  private Script add(Fault fault, long endMillis) {
+    Fault aimed = spec.faults.aimed(fault);
+    return add(plan -> plan.fault(aimed).extendTo(endMillis * PlanBuilder.MILLI));
+  }
+
   private Script add(Consumer<PlanBuilder> step) {
     SpecException.checkRange("steps", steps.size() + 1L, 1, MAX_STEPS);
     steps.add(step);
@@ -83,7 +102,10 @@ final class PlanScript implements Script {
   }
 
   private int index(NodeId node) {
-    return (int) SpecException.checkRange("node", node.index(), 0, spec.nodes.size() - 1L);
+    if (spec.faults.representative(node.index()) != node.index()) {
+      throw SpecException.here("placeholder");
+    }
+    return node.index();
   }
 
   private static long micros(long millis) {

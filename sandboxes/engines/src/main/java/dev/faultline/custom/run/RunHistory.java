@@ -109,8 +109,10 @@ final class RunHistory implements History {
   void checkConvergence(NodeGroup group, Class<? extends Payload> type) {
     Map<Integer, Payload> latest = new TreeMap<>();
     events(type).forEach(it -> latest.put(it.node().index(), it.value()));
-    int first = group.indices.getFirst();
-    for (int node : group.indices) {
+    List<Integer> survivors =
+        group.indices.stream().filter(it -> !spec.faults.live().hasFailed(it)).toList();
+    for (int node : survivors) {
+      int first = survivors.getFirst();
       if (!Objects.equals(latest.get(first), latest.get(node))) {
         report(
             "diverged",

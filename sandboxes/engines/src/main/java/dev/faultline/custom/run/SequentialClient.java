@@ -6,6 +6,7 @@ import dev.faultline.api.NodeProgram;
 import dev.faultline.api.Payload;
 import dev.faultline.custom.ClientProtocol;
 import dev.faultline.custom.api.Call;
+import dev.faultline.sim.NetworkModel;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -14,10 +15,12 @@ import org.jspecify.annotations.Nullable;
 /// A client that makes one request at a time, and repeats it at the next server until it has a
 /// reply.
 final class SequentialClient implements NodeProgram {
-  private static final long RETRY_MICROS = 50_000;
+  private static final long MIN_RETRY_MICROS = 50_000;
+  private static final int RETRY_HOPS = 10;
 
   private final SpecMonitor monitor;
   private final List<Integer> servers;
+  private final long retryMicros;
   private final Deque<Payload> waiting = new ArrayDeque<>();
   private ClientProtocol.@Nullable Request current;
   private int server;
@@ -25,10 +28,11 @@ final class SequentialClient implements NodeProgram {
   private record Retry(int number) implements Payload {}
 
   /// @param position among the clients of its kind; it selects the first server
-  SequentialClient(SpecMonitor monitor, List<Integer> servers, int position) {
+  SequentialClient(SpecMonitor monitor, List<Integer> servers, int position, NetworkModel network) {
     this.monitor = monitor;
     this.servers = servers;
     server = position;
+    retryMicros = Math.max(MIN_RETRY_MICROS, RETRY_HOPS * network.maxDelayMicros());
   }
 
   @Override
@@ -61,6 +65,6 @@ final class SequentialClient implements NodeProgram {
   private void send(ClientProtocol.Request request, Context context) {
     current = request;
     context.send(new NodeId(servers.get(server % servers.size())), request);
-    context.setTimer(RETRY_MICROS, new Retry(request.number()));
+    context.setTimer(retryMicros, new Retry(request.number()));
   }
 }

@@ -4,6 +4,7 @@ import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
 import dev.faultline.custom.SpecDescription;
 import dev.faultline.custom.api.Node;
+import dev.faultline.custom.spec.ClusterState;
 import dev.faultline.custom.spec.Event;
 import dev.faultline.custom.spec.ExerciseBuilder;
 import dev.faultline.custom.spec.History;
@@ -31,8 +32,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
@@ -57,6 +60,9 @@ final class SpecDefinition implements ExerciseBuilder {
   final Map<String, Property> properties = new LinkedHashMap<>();
   final List<EventCheck> eventChecks = new ArrayList<>();
   final List<FinalCheck> finalChecks = new ArrayList<>();
+  final List<AvailabilityCheck> availability = new ArrayList<>();
+  final SpecFaultPolicy faults = new SpecFaultPolicy(this);
+  final PermittedLinks links = new PermittedLinks(this);
   long deadlineMicros = PlanBuilder.SECOND;
   private int declarations;
   private boolean isComplete;
@@ -75,6 +81,19 @@ final class SpecDefinition implements ExerciseBuilder {
     require(!operations.isEmpty(), "clients(…).send(…) / localCalls(…).send(…)");
     require(!scenarios.isEmpty(), "scenario(…)");
     require(!properties.isEmpty(), "invariant(…) / linearizable(…) / completes(…)");
+    caller.run(links::evaluate);
+    availability.forEach(it -> requireDeadline("available(…)", it.withinMicros));
+    scenarios.forEach(it -> requireDeadline("latency(…)", 4 * it.network.maxDelayMicros()));
+  }
+
+  private void requireDeadline(String call, long minMicros) {
+    if (deadlineMicros < minMicros) {
+      throw SpecException.here(
+          "short-deadline",
+          call,
+          minMicros / PlanBuilder.MILLI,
+          deadlineMicros / PlanBuilder.MILLI);
+    }
   }
 
   private static void require(boolean isDeclared, String call) {
@@ -179,6 +198,28 @@ final class SpecDefinition implements ExerciseBuilder {
   }
 
   @Override
+  public void atMostDown(Nodes group, int max) {
+    countDeclaration();
+    faults.limitDown((NodeGroup) group, max);
+  }
+
+  @Override
+  public <T extends Payload> NodeId lastEmitter(Nodes group, Class<T> type, Predicate<T> matches) {
+    countDeclaration();
+    return faults.addTarget((NodeGroup) group.emits(type), type, matches);
+  }
+
+  @Override
+  public ClusterState cluster() {
+    return faults;
+  }
+
+  @Override
+  public void links(String id, BiPredicate<NodeId, NodeId> mayTalk) {
+    links.add(property(id, Property.Kind.SAFETY), mayTalk);
+  }
+
+  @Override
   public void deadline(Duration duration) {
     countDeclaration();
     deadlineMicros =
@@ -233,6 +274,18 @@ final class SpecDefinition implements ExerciseBuilder {
   public void completes(String id) {
     finalChecks.add(
         new FinalCheck(property(id, Property.Kind.LIVENESS), RunHistory::checkCompletion));
+  }
+
+  @Override
+  public void available(String id, Nodes servers, int count, Duration within) {
+    availability.add(
+        new AvailabilityCheck(
+            this, property(id, Property.Kind.LIVENESS), (NodeGroup) servers, count, within));
+  }
+
+  @Override
+  public void availableWithMajority(String id, Nodes servers, Duration within) {
+    available(id, servers, ((NodeGroup) servers).indices.size() / 2 + 1, within);
   }
 
   @Override

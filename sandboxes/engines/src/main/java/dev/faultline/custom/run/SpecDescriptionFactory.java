@@ -38,7 +38,9 @@ final class SpecDescriptionFactory {
     spec.groups.forEach(group ->
         requests.addAll(
             Collections.nCopies(group.indices.size(), sampleRequests(spec, group, random))));
-    boolean crashes = spec.scenarios.stream().anyMatch(it -> !it.crashable.isEmpty());
+    boolean crashes =
+        spec.scenarios.stream()
+            .anyMatch(it -> !it.faults.crashable.isEmpty() || !it.faults.permanent.isEmpty());
     List<Preset> presets = new ArrayList<>();
     plans.forEach((id, plan) ->
         presets.add(
@@ -50,7 +52,7 @@ final class SpecDescriptionFactory {
     return new SpecDescription(
         IntStream.range(0, spec.nodes.size()).mapToObj(spec::name).toList(),
         spec.scenarios.stream()
-            .map(it -> new SpecDescription.Family(it.id(), List.copyOf(it.faults)))
+            .map(it -> new SpecDescription.Family(it.id(), List.copyOf(it.faults.kinds)))
             .toList(),
         List.copyOf(spec.properties.values()),
         presets,

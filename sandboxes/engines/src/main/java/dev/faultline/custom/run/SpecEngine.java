@@ -10,6 +10,7 @@ import dev.faultline.sim.Cluster;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.FaultPlan;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.Property;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
@@ -101,14 +102,12 @@ public final class SpecEngine extends CustomEngine {
       throw SpecException.here("changed");
     }
     boolean isFuzzed = run.family().equals(Fuzzer.FAMILY);
-    Plan plan =
-        withDeadline(
-            isFuzzed ? run.plan().with(fuzzing.restrict(run.plan().faults())) : run.plan(),
-            spec.deadlineMicros);
+    Plan plan = withDeadline(prepare(spec, run), spec.deadlineMicros);
     RunSpec adjusted = new RunSpec(run.role(), run.family(), plan, run.chance(), run.actions());
     try {
-      return spec.caller.nodeNames.call(
-          () -> DiscreteEventSimulator.run(this, adjusted, cluster(spec, plan, strategy), options));
+      return spec.caller.nodeNames.call(() ->
+          DiscreteEventSimulator.run(
+              this, adjusted, cluster(spec, plan, strategy), options, spec.faults));
     } catch (SpecException e) {
       if (!isFuzzed || !spec.caller.ranOutGradually()) {
         throw e;
@@ -117,6 +116,29 @@ public final class SpecEngine extends CustomEngine {
       return new RunResult(
           new RunOutcome.Inconclusive(e.reason()), 0, RunLimits.MAX_FUZZED_EVENTS, 0, 0, 0, null);
     }
+  }
+
+  /// Removes from `spec` the checks that do not apply to `run`, and returns its plan without the
+  /// faults that are not permitted.
+  private Plan prepare(SpecDefinition spec, RunSpec run) {
+    Plan plan = run.plan();
+    boolean isSafetyOnly =
+        spec.scenarios.stream()
+            .anyMatch(it -> it.faults.isSafetyOnly && it.id().equals(run.family()));
+    if (run.family().equals(Fuzzer.FAMILY)) {
+      PermittedFaults permitted = fuzzing.closestTo(plan.faults());
+      plan = plan.with(permitted.restrict(plan.faults()));
+      isSafetyOnly = permitted.isSafetyOnly;
+    }
+    if (isSafetyOnly) {
+      spec.finalChecks.removeIf(it -> it.property().kind() == Property.Kind.LIVENESS);
+    }
+    // A reader can hold a message for any time.
+    if (isSafetyOnly || !run.actions().isEmpty()) {
+      spec.availability.clear();
+    }
+    spec.faults.setScenario(run.family());
+    return plan;
   }
 
   /// Ends `plan` two deadlines after its last delayed message can arrive.
@@ -155,7 +177,10 @@ public final class SpecEngine extends CustomEngine {
                 servers == null
                     ? new HostedNode(spec, monitor, group, strategy)
                     : new SequentialClient(
-                        monitor, servers.indices, node - group.indices.getFirst());
+                        monitor,
+                        servers.indices,
+                        node - group.indices.getFirst(),
+                        plan.faults().network());
         if (group.isLearner()) {
           cluster.testing(group.name(node), program);
         } else {

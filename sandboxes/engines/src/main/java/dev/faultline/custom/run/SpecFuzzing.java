@@ -1,11 +1,9 @@
 package dev.faultline.custom.run;
 
-import dev.faultline.custom.FaultKind;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.FaultPlan;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Operation;
-import dev.faultline.sim.PctSchedule;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
@@ -14,11 +12,11 @@ import dev.faultline.sim.adversary.ValueDictionary;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.WorkloadLimits;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Derives the fuzzer's workloads and faults from a spec.
@@ -28,16 +26,34 @@ final class SpecFuzzing implements FuzzSpecFactory {
 
   private final Supplier<SpecDefinition> definitions;
   private final SpecDefinition declared;
-  private final Set<FaultKind> permitted = EnumSet.noneOf(FaultKind.class);
   private final List<Integer> crashable;
+  private final NetworkModel network;
+
+  /// The temporary faults of all scenarios that check liveness.
+  private final PermittedFaults combined;
+
+  /// The faults of the scenarios that must not be combined with others. Those that check liveness
+  /// come first.
+  private final List<PermittedFaults> separate;
 
   /// @param definitions creates new instances of the spec
   SpecFuzzing(Supplier<SpecDefinition> definitions) {
     this.definitions = definitions;
     declared = definitions.get();
-    declared.scenarios.forEach(it -> permitted.addAll(it.faults));
-    crashable =
-        declared.scenarios.stream().flatMap(it -> it.crashable.stream()).distinct().toList();
+    List<PermittedFaults> all = declared.scenarios.stream().map(it -> it.faults).toList();
+    combined = new PermittedFaults(declared);
+    all.stream().filter(it -> !it.isSafetyOnly).forEach(combined::addTemporary);
+    separate =
+        all.stream()
+            .filter(it -> it.isSafetyOnly || !it.permanent.isEmpty())
+            .sorted(Comparator.comparing(it -> it.isSafetyOnly))
+            .toList();
+    crashable = all.stream().flatMap(it -> it.crashable.stream()).distinct().toList();
+    network =
+        declared.scenarios.stream()
+            .map(it -> it.network)
+            .min(Comparator.comparingLong(NetworkModel::maxDelayMicros))
+            .orElseThrow();
   }
 
   @Override
@@ -68,7 +84,7 @@ final class SpecFuzzing implements FuzzSpecFactory {
   /// ranges.
   Plan edgeValues(SeededRandom random, ValueDictionary dictionary) {
     SpecDefinition spec = definitions.get();
-    PlanBuilder plan = new PlanBuilder(spec.sizes(), FuzzSpec.DEFAULT_NETWORK);
+    PlanBuilder plan = new PlanBuilder(spec.sizes(), network);
     RandomGenerator values = new EdgeValues(random, dictionary);
     for (int i = 1; i <= TYPICAL_REQUESTS; i++) {
       plan.request(spec.generate(spec.operations, 10 * PlanBuilder.MILLI * i, random, values));
@@ -76,40 +92,25 @@ final class SpecFuzzing implements FuzzSpecFactory {
     return plan.build(plan.lastRequestMicros() + 1, spec.deadlineMicros);
   }
 
-  /// `plan` without the faults that no scenario permits. The fuzzer's tactics assume that all
-  /// network faults are permitted.
-  FaultPlan restrict(FaultPlan plan) {
-    NetworkModel old = plan.network();
-    boolean delays = permitted.contains(FaultKind.DELAYS);
-    NetworkModel network =
-        new NetworkModel(
-            old.minDelayMicros(),
-            old.maxDelayMicros(),
-            permitted.contains(FaultKind.LOSS) ? old.lossRatio() : 0,
-            permitted.contains(FaultKind.DUPLICATION) ? old.duplicateRatio() : 0,
-            delays ? old.overtakeRatio() : 0,
-            delays ? old.lateRatio() : 0,
-            delays ? old.lateMicros() : 0,
-            delays ? old.priorities() : PctSchedule.NONE);
-    return new FaultPlan(
-        network,
-        plan.faults().stream().filter(this::permits).toList(),
-        plan.healMicros(),
-        plan.endMicros());
+  /// The permitted faults that keep the most of a fuzzed plan, above all its permanent failures.
+  /// The fuzzer's tactics assume that all network faults are permitted.
+  PermittedFaults closestTo(FaultPlan plan) {
+    PermittedFaults closest = combined;
+    for (PermittedFaults other : separate) {
+      closest = weight(other.restrict(plan)) > weight(closest.restrict(plan)) ? other : closest;
+    }
+    return closest;
   }
 
-  private boolean permits(Fault fault) {
-    return switch (fault) {
-      case Fault.Lose _ -> permitted.contains(FaultKind.LOSS);
-      case Fault.Cut _, Fault.Partition _ ->
-          permitted.contains(FaultKind.LOSS) || permitted.contains(FaultKind.PARTITIONS);
-      case Fault.Hold _, Fault.Gray _ -> permitted.contains(FaultKind.DELAYS);
-      case Fault.Crash crash -> crashable.contains(crash.node());
-      case Fault.CrashAtIo crash -> crashable.contains(crash.node());
-      case Fault.Kill kill -> crashable.contains(kill.node());
-      case Fault.Skew _, Fault.LoseWrites _ -> true;
-      case Fault.Jump _, Fault.TearPut _ -> false;
-    };
+  private static long weight(FaultPlan plan) {
+    NetworkModel model = plan.network();
+    return Stream.of(model.lossRatio(), model.duplicateRatio(), model.lateRatio())
+            .filter(it -> it > 0)
+            .count()
+        + plan.faults().stream()
+            .map(it -> it instanceof Fault.Targeted targeted ? targeted.fault() : it)
+            .mapToLong(it -> it instanceof Fault.FailStop ? Integer.MAX_VALUE : 1)
+            .sum();
   }
 
   private final class RandomWorkload implements FuzzSpec {
@@ -136,6 +137,16 @@ final class SpecFuzzing implements FuzzSpecFactory {
     }
 
     @Override
+    public NetworkModel network() {
+      return network;
+    }
+
+    @Override
+    public int slowness() {
+      return (int) Math.ceilDiv(network.maxDelayMicros(), 20 * PlanBuilder.MILLI);
+    }
+
+    @Override
     public int mostAsked() {
       return MAX_REQUESTS;
     }
@@ -157,10 +168,10 @@ final class SpecFuzzing implements FuzzSpecFactory {
 
     @Override
     public List<Fault> clocks(SeededRandom source) {
-      return ScenarioDefinition.clocks(
+      return ScenarioPlanGenerator.clocks(
           source,
           declared.nodes.size(),
-          declared.scenarios.stream().mapToLong(it -> it.skewMicros).max().orElse(0));
+          declared.scenarios.stream().mapToLong(it -> it.faults.skewMicros).max().orElse(0));
     }
 
     @Override

@@ -136,12 +136,15 @@ final class SpecMonitor extends AbstractMonitor {
 
   @Override
   public void sent(int event, int from, int incarnation, int to, Payload message) {
+    spec.faults.onSend(from);
+    violation = violation == null ? spec.links.check(event, from, to) : violation;
     history.learnerMessages += spec.nodes.get(from).isLearner() ? 1 : 0;
   }
 
   @Override
   public void crashed(int node, boolean keptUnsynced) {
     checkEvents();
+    spec.faults.onCrash(node);
     history.crashCounts[node]++;
     history.pendingCalls.keySet().removeIf(call -> call.client().index() == node);
   }
@@ -163,6 +166,7 @@ final class SpecMonitor extends AbstractMonitor {
         }
       }
       history.events.add(event);
+      spec.faults.onEvent(event);
     }
   }
 
@@ -174,6 +178,9 @@ final class SpecMonitor extends AbstractMonitor {
 
   @Override
   public boolean isOver() {
+    for (int i = 0; i < spec.availability.size() && broken() == null; i++) {
+      violation = spec.availability.get(i).check(history.pendingCalls.values());
+    }
     if (broken() != null || nowMicros() > deadlineMicros) {
       return true;
     }

@@ -1,12 +1,15 @@
 package dev.faultline.custom.spec;
 
+import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
 import dev.faultline.custom.api.Node;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -21,8 +24,8 @@ public interface ExerciseBuilder {
   Nodes nodes(String kind, int count, Supplier<Node> program);
 
   /// Adds clients of `servers`. Each makes one request at a time. The first client starts at the
-  /// first server, the second at the second, and so on. After 50 ms without a reply it repeats the
-  /// request at the next server.
+  /// first server, the second at the second, and so on. After 50 ms without a reply, or ten times
+  /// the greatest latency if that is longer, it repeats the request at the next server.
   Workload clients(String kind, int count, Nodes servers);
 
   /// Adds clients that run the learner's code, which must number, retry and deduplicate requests
@@ -44,6 +47,23 @@ public interface ExerciseBuilder {
   /// Adds a starting point for panels, figures and puzzles, in which every message takes 1 ms.
   /// Without any, there is the preset `calm`, with three random operations.
   Script preset(String id);
+
+  /// Promises that at most `max` of `nodes` are down at the same time, in every scenario and in the
+  /// fuzzer. A crash that would exceed this is skipped.
+  void atMostDown(Nodes nodes, int max);
+
+  /// A placeholder for the target of a fault, such as the leader. When the fault begins, it stands
+  /// for the node that has most recently emitted a `type`, among those whose latest one since their
+  /// start `matches`. If there is none, it stands for the busiest node that is up. It lets the
+  /// nodes emit `type`.
+  <T extends Payload> NodeId lastEmitter(Nodes nodes, Class<T> type, Predicate<T> matches);
+
+  /// Tells checks and your own nodes what is up and connected. Its methods work only during a run.
+  ClusterState cluster();
+
+  /// Adds the safety property that the learner's nodes send messages only where `mayTalk` is true
+  /// of the sender and the receiver. Replies to remote clients are always allowed.
+  void links(String id, BiPredicate<NodeId, NodeId> mayTalk);
 
   /// Sets the time within which liveness properties must hold, counted from the last fault or
   /// request. It is 1 s by default, and from 200 ms to 60 s.
@@ -84,7 +104,19 @@ public interface ExerciseBuilder {
   /// calls whose node has crashed since.
   void completes(String id);
 
-  /// Requires that the latest `output` of each of `nodes` is eventually the same.
+  /// Requires a reply `within` this time, also during faults, while the caller is connected to a
+  /// stable group of at least `count` of `servers`. The other servers must be down, paused or
+  /// completely separated from the group. The time restarts when the group changes, and when a
+  /// message is lost or late.
+  ///
+  /// @param within at most the deadline
+  void available(String id, Nodes servers, int count, Duration within);
+
+  /// [#available] with more than half of `servers`.
+  void availableWithMajority(String id, Nodes servers, Duration within);
+
+  /// Requires that the latest `output` is eventually the same on all `nodes` that have not failed
+  /// permanently.
   void converges(String id, Nodes nodes, Class<? extends Payload> output);
 
   /// Limits the messages of the learner's nodes, including replies, to `perOperation` for each

@@ -1,5 +1,6 @@
 package dev.faultline.custom.spec;
 
+import dev.faultline.api.NodeId;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
@@ -22,10 +23,43 @@ public interface ScenarioBuilder {
   /// Any number of `nodes` may crash, also at a disk write, and restart.
   ScenarioBuilder crashes(Nodes nodes);
 
+  /// The network may drop all messages in one direction between some nodes.
+  ScenarioBuilder oneWayCuts();
+
+  /// Two groups of nodes may be separated from each other, while both still reach the remaining
+  /// nodes.
+  ScenarioBuilder partialPartitions();
+
+  /// The processes of `nodes` may be suspended, as in a long garbage collection. Their clocks keep
+  /// running, and their messages and timers wait.
+  ScenarioBuilder pauses(Nodes nodes);
+
+  /// Between one and `max` of `nodes` crash and never restart. The fuzzer combines permanent
+  /// failures only with the other faults of this scenario.
+  ScenarioBuilder permanentFailures(Nodes nodes, int max);
+
+  /// The same, with at least `apart` for recovery before the first failure and between failures.
+  ScenarioBuilder permanentFailures(Nodes nodes, int max, Duration apart);
+
+  /// Aims the crashes, permanent failures, pauses, partitions and cuts of this scenario at `node`,
+  /// which may be an [ExerciseBuilder#lastEmitter].
+  ScenarioBuilder aimAt(NodeId node);
+
+  /// Sets the time that a message takes without faults. `max` is at most a quarter of the deadline.
+  ScenarioBuilder latency(Duration min, Duration max);
+
+  /// Spreads the random operations and faults over `duration`, at most 10 minutes. One fault lasts
+  /// up to three quarters of it. Use it if solutions need a timeout to notice a fault.
+  ScenarioBuilder duration(Duration duration);
+
+  /// Checks no liveness property, for faults under which a correct solution may block. The fuzzer
+  /// does not combine these faults with those of other scenarios.
+  ScenarioBuilder safetyOnly();
+
   /// Each clock may be ahead by up to `max`. Clocks still run at the same rate.
   ScenarioBuilder clockSkew(Duration max);
 
-  /// Sets the number of random operations in a run, from 0 to 200; 8 by default.
+  /// Sets the number of random operations in a run, from 0 to 2,000; 8 by default.
   ScenarioBuilder operations(int count);
 
   /// Restricts the random operations to one type, which may be an interface of several records.

@@ -19,4 +19,13 @@ public interface Script {
 
   /// Separates `group` from all other nodes.
   Script partition(long atMillis, long millis, NodeId... group);
+
+  /// Drops the messages from `from` to `to`. The other direction still works.
+  Script cut(NodeId from, NodeId to, long atMillis, long millis);
+
+  /// Suspends the process of `node`.
+  Script pause(NodeId node, long atMillis, long millis);
+
+  /// Crashes `node`, which never restarts.
+  Script failPermanently(NodeId node, long atMillis);
 }

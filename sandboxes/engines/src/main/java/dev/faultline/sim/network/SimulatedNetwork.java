@@ -27,7 +27,7 @@ public final class SimulatedNetwork {
   private final @Nullable List<MessageFault>[] messageFaults;
 
   /// Sorted by start time. Time is monotonic, so expired faults are removed.
-  private final LinkFault[] linkFaults;
+  private LinkFault[] linkFaults;
 
   /// The number of unexpired link faults.
   private int linkFaultCount;
@@ -36,6 +36,7 @@ public final class SimulatedNetwork {
   private long nextExpiryMicros = Long.MIN_VALUE;
 
   private final List<BitSet> partitions = new ArrayList<>();
+  private long lastMessageFaultMicros;
   private boolean losesNext;
   private boolean healed;
 
@@ -70,6 +71,20 @@ public final class SimulatedNetwork {
 
   /// When a message that is sent now arrives, or {@link #LOST}.
   public long arrival(long nowMicros, int from, int to, String type) {
+    long arrival = drawArrival(nowMicros, from, to, type);
+    if (arrival == LOST || arrival - nowMicros > model.maxDelayMicros()) {
+      lastMessageFaultMicros = Math.max(lastMessageFaultMicros, Math.max(nowMicros, arrival));
+    }
+    return arrival;
+  }
+
+  /// The latest time at which a message was lost other than by a cut, or at which a delayed one
+  /// arrives.
+  public long lastMessageFaultMicros() {
+    return lastMessageFaultMicros;
+  }
+
+  private long drawArrival(long nowMicros, int from, int to, String type) {
     int link = from * nodeCount + to;
     sampler.draw(link, nowMicros, healed);
     if (losesNext) {
@@ -132,6 +147,31 @@ public final class SimulatedNetwork {
     return cut;
   }
 
+  /// The nodes to which the links of `from` are not cut now, as a bit mask. It arms no fault.
+  public long reachableFrom(long nowMicros, int from) {
+    long reachable = NodeSets.first(nodeCount);
+    if (healed) {
+      return reachable;
+    }
+    for (BitSet partition : partitions) {
+      long group = partition.toLongArray()[0];
+      reachable &= partition.get(from) ? group : ~group;
+    }
+    expireIfDue(nowMicros);
+    for (int i = 0; i < linkFaultCount && linkFaults[i].startMicros <= nowMicros; i++) {
+      reachable &= linkFaults[i].isCut() ? ~linkFaults[i].links.receiversOf(from) : -1L;
+    }
+    return reachable;
+  }
+
+  /// Adds a fault during the run.
+  public void add(LinkFault fault) {
+    linkFaults = Arrays.copyOf(linkFaults, linkFaultCount + 1);
+    linkFaults[linkFaultCount++] = fault;
+    Arrays.sort(linkFaults, BY_START);
+    nextExpiryMicros = Math.min(nextExpiryMicros, fault.endMicros);
+  }
+
   /// Manually partitions `group` from all other nodes, until {@link #healPartitions}.
   public void partition(BitSet group) {
     partitions.add(group);
@@ -177,6 +217,10 @@ public final class SimulatedNetwork {
     linkFaultCount = kept;
   }
 
+  public boolean isHealed() {
+    return healed;
+  }
+
   public void heal() {
     healed = true;
   }
@@ -202,6 +246,11 @@ public final class SimulatedNetwork {
     /// @param isMutual whether the reverse direction is affected too
     private record Links(long senders, long receivers, boolean isMutual) {
 
+      long receiversOf(int from) {
+        return ((senders >>> from & 1) * receivers)
+            | (isMutual ? (receivers >>> from & 1) * senders : 0);
+      }
+
       boolean include(int from, int to) {
         long back = isMutual ? senders >>> to & receivers >>> from : 0;
         return (((senders >>> from & receivers >>> to) | back) & 1) != 0;
@@ -225,6 +274,14 @@ public final class SimulatedNetwork {
     public static LinkFault of(Fault.Gray gray) {
       Links ofNode = new Links(bit(gray.node()), ~0L, /* isMutual= */ true);
       return new LinkFault(ofNode, gray.atMicros(), gray.lengthMicros(), gray.extraMicros());
+    }
+
+    public long startMicros() {
+      return startMicros;
+    }
+
+    public long endMicros() {
+      return endMicros;
     }
 
     private static long bit(int node) {

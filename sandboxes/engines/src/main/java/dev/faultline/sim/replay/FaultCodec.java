@@ -19,6 +19,13 @@ final class FaultCodec {
   private static final int JUMP = 10;
   private static final int LOSE_WRITES = 11;
   private static final int TEAR_PUT = 12;
+  private static final int FAIL_STOP = 13;
+  private static final int PAUSE = 14;
+  private static final int TARGETED = 15;
+
+  /// The bound on the indices in a targeted fault, which the run resolves.
+  private static final int ANY_INDEX = 2 * Fault.Targeted.FIRST_PLACEHOLDER;
+
   private static final int BEFORE = 0;
   private static final int AFTER = 1;
   private static final int MAX_NAME = 200;
@@ -34,6 +41,10 @@ final class FaultCodec {
         out.octet(f.moment() == Fault.Moment.BEFORE ? BEFORE : AFTER).number(f.downMicros());
       }
       case Fault.Kill f -> out.octet(KILL).number(f.node()).number(f.atMicros());
+      case Fault.FailStop f -> out.octet(FAIL_STOP).number(f.node()).number(f.atMicros());
+      case Fault.Pause f ->
+          out.octet(PAUSE).number(f.node()).number(f.atMicros()).number(f.lengthMicros());
+      case Fault.Targeted f -> write(f.fault(), out.octet(TARGETED));
       case Fault.Hold f -> {
         out.octet(HOLD).text(f.type()).number(f.from()).number(f.to()).number(f.nth());
         out.number(f.extraMicros());
@@ -67,11 +78,19 @@ final class FaultCodec {
   /// @throws IllegalArgumentException if the input is not a valid fault
   static Fault read(ShareLinkFieldReader in, int nodes) {
     int code = in.octet();
+    return code == TARGETED
+        ? new Fault.Targeted(read(in.octet(), in, ANY_INDEX))
+        : read(code, in, nodes);
+  }
+
+  private static Fault read(int code, ShareLinkFieldReader in, int nodes) {
     return switch (code) {
       case CRASH -> new Fault.Crash(node(in, nodes), in.number(), in.number());
       case CRASH_AT_IO ->
           new Fault.CrashAtIo(node(in, nodes), in.integer(), moment(in), in.number());
       case KILL -> new Fault.Kill(node(in, nodes), in.number());
+      case FAIL_STOP -> new Fault.FailStop(node(in, nodes), in.number());
+      case PAUSE -> new Fault.Pause(node(in, nodes), in.number(), in.number());
       case HOLD ->
           new Fault.Hold(
               in.text(MAX_NAME), node(in, nodes), node(in, nodes), in.integer(), in.number());

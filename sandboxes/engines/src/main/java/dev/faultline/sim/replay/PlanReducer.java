@@ -78,7 +78,15 @@ final class PlanReducer {
           newIndex(at(node, Kind.CRASH), crash).map(now -> new Fault.TearPut(node, now));
       case Fault.Crash(int node, long at, long _) ->
           isRootAt(Kind.CRASH, node, at) ? Optional.empty() : Optional.of(fault);
-      case Fault.Kill _, Fault.Cut _, Fault.Partition _, Fault.Gray _, Fault.Skew _, Fault.Jump _ ->
+      case Fault.Kill _,
+          Fault.FailStop _,
+          Fault.Pause _,
+          Fault.Targeted _,
+          Fault.Cut _,
+          Fault.Partition _,
+          Fault.Gray _,
+          Fault.Skew _,
+          Fault.Jump _ ->
           Optional.of(fault);
     };
   }

@@ -43,10 +43,12 @@ final class ClusterRunner {
             new EventRecorder(options.recorded(), options.listener()));
   }
 
-  RunResult run() {
+  RunResult run(FaultPolicy policy) {
     Meter.begin(options.stepBudget());
     Meter.pause();
     cluster.begin(simulation);
+    simulation.policy = policy;
+    policy.begin(simulation.live);
     for (Operation operation : spec.plan().operations()) {
       simulation.client(operation.atMicros(), operation.node(), cluster.request(operation));
     }
@@ -54,7 +56,7 @@ final class ClusterRunner {
       simulation.setManualActions(spec.actions(), cluster::request);
     }
     if (options.listener() instanceof FaultInjectingRunListener listener) {
-      listener.begin(simulation.controls());
+      listener.begin(new FaultControls(simulation));
     }
     if (options.renewsBudget()) {
       simulation.resources.setRenewal(
@@ -69,7 +71,7 @@ final class ClusterRunner {
         simulation.eventCount(),
         Meter.used(),
         spec.plan().faults().faults().size(),
-        simulation.faultsArmed(),
+        simulation.faults.armed(),
         options.recorded() ? trace() : null,
         simulation.skippedActions(),
         simulation.isTruncated());

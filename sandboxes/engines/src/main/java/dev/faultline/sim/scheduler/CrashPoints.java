@@ -6,6 +6,7 @@ import dev.faultline.sim.PowerCutMode;
 import dev.faultline.sim.StrategyAbortError;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The I/O steps at which one node is planned to crash.
@@ -13,11 +14,16 @@ final class CrashPoints {
 
   private final List<Fault.CrashAtIo> pending = new ArrayList<>();
   private final List<ManualAction.PowerCut> powerCuts = new ArrayList<>();
+  private final BooleanSupplier mayCrash;
   private @Nullable PowerCutMode powerCutMode;
   private Fault.@Nullable Moment atSync;
   private int step;
   private int triggered;
   private long downMicros;
+
+  CrashPoints(BooleanSupplier mayCrash) {
+    this.mayCrash = mayCrash;
+  }
 
   void add(Fault.CrashAtIo point) {
     pending.add(point);
@@ -118,7 +124,7 @@ final class CrashPoints {
   private void crashIfDue(Fault.Moment moment) {
     for (int i = 0; i < pending.size(); i++) {
       Fault.CrashAtIo point = pending.get(i);
-      if (point.ioStep() == step && point.moment() == moment) {
+      if (point.ioStep() == step && point.moment() == moment && mayCrash.getAsBoolean()) {
         pending.remove(i);
         triggered(point.downMicros());
       }

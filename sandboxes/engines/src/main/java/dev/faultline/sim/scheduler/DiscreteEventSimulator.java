@@ -18,6 +18,12 @@ public final class DiscreteEventSimulator implements Simulator {
 
   /// Runs a cluster that the engine has already created.
   public static RunResult run(Engine engine, RunSpec spec, Cluster cluster, RunOptions options) {
-    return new ClusterRunner(engine, spec, cluster, options).run();
+    return run(engine, spec, cluster, options, FaultPolicy.NONE);
+  }
+
+  /// The same with a policy for its faults.
+  public static RunResult run(
+      Engine engine, RunSpec spec, Cluster cluster, RunOptions options, FaultPolicy policy) {
+    return new ClusterRunner(engine, spec, cluster, options).run(policy);
   }
 }

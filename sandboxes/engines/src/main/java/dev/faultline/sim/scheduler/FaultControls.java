@@ -52,10 +52,10 @@ public final class FaultControls {
 
   private record Channel(String type, int from, int to) {}
 
-  FaultControls(Simulation simulation, SimulatedNetwork network, FaultScheduler scheduler) {
+  FaultControls(Simulation simulation) {
     this.simulation = simulation;
-    this.network = network;
-    this.scheduler = scheduler;
+    network = simulation.network;
+    scheduler = simulation.faults;
   }
 
   /// The true time.

@@ -12,14 +12,18 @@ import java.util.List;
 final class FaultScheduler {
 
   private final SimulatedNode[] nodes;
+  private final Simulation simulation;
   private final ScheduledEvents queue;
   private final List<SimulatedNetwork.MessageFault> messageFaults = new ArrayList<>();
   private final List<SimulatedNetwork.LinkFault> linkFaults = new ArrayList<>();
   private int crashesArmed;
+  private int pausesArmed;
+  private int targetedPartitions;
 
-  FaultScheduler(FaultPlan plan, SimulatedNode[] nodes, ScheduledEvents queue) {
+  FaultScheduler(FaultPlan plan, SimulatedNode[] nodes, Simulation simulation) {
     this.nodes = nodes;
-    this.queue = queue;
+    this.simulation = simulation;
+    queue = simulation.queue;
     if (plan.heals()) {
       queue.add(plan.healMicros(), TraceEvent.Kind.HEAL);
     }
@@ -52,7 +56,7 @@ final class FaultScheduler {
 
   /// How many faults had their trigger reached.
   int armed() {
-    int armed = crashesDue();
+    int armed = crashesDue() + pausesArmed;
     for (SimulatedNode node : nodes) {
       armed += node.clock().armed() + node.diskFaults().armed();
     }
@@ -70,6 +74,10 @@ final class FaultScheduler {
     switch (fault) {
       case Fault.Crash at -> scheduleCrash(at.node(), at.atMicros(), at.downMicros());
       case Fault.Kill at -> scheduleCrash(at.node(), at.atMicros(), Outage.UNTIL_HEALED);
+      case Fault.FailStop it ->
+          simulation.live.at(it.atMicros(), () -> simulation.processes.fail(it.node()));
+      case Fault.Pause it -> simulation.live.at(it.atMicros(), () -> pause(it));
+      case Fault.Targeted it -> simulation.live.at(it.atMicros(), () -> begin(it));
       case Fault.Hold hold ->
           messageFaults.add(
               new SimulatedNetwork.MessageFault(
@@ -87,6 +95,42 @@ final class FaultScheduler {
       case Fault.TearPut tear -> nodes[tear.node()].diskFaults().add(tear);
       case Fault.CrashAtIo at -> nodes[at.node()].crashPoints().add(at);
     }
+  }
+
+  private void pause(Fault.Pause pause) {
+    pausesArmed++;
+    simulation.processes.pause(pause.node(), pause.lengthMicros());
+  }
+
+  private void begin(Fault.Targeted targeted) {
+    Fault fault = targeted.resolve(it -> it < nodes.length ? it : simulation.policy.resolve(it));
+    if (fault instanceof Fault.Cut cut) {
+      if (cut.from() != cut.to()) {
+        addWhileRunning(SimulatedNetwork.LinkFault.of(cut));
+      }
+    } else if (fault instanceof Fault.Partition partition) {
+      addWhileRunning(SimulatedNetwork.LinkFault.of(partition));
+      // Diagrams take other partitions from the plan, which does not name the nodes of this one.
+      List<String> names = partition.group().stream().map(it -> nodes[it].spec().name()).toList();
+      simulation.mark(TraceEvent.Kind.CUT, 0, String.join(" ", names));
+      targetedPartitions++;
+      simulation.live.at(
+          linkFaults.getLast().endMicros(),
+          () -> {
+            if (--targetedPartitions == 0) {
+              simulation.mark(TraceEvent.Kind.MEND, 0, "");
+            }
+          });
+    } else {
+      schedule(fault);
+    }
+  }
+
+  void addWhileRunning(SimulatedNetwork.LinkFault fault) {
+    linkFaults.add(fault);
+    simulation.network.add(fault);
+    simulation.live.changesAt(fault.startMicros());
+    simulation.live.changesAt(fault.endMicros());
   }
 
   private void scheduleCrash(int node, long atMicros, long downMicros) {

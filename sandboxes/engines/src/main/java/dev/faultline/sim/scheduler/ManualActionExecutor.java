@@ -146,7 +146,8 @@ final class ManualActionExecutor {
         simulation.scheduleDelivery(later, message, info.from(), info.to(), info.message());
       }
     }
-    simulation.deliver(info.from(), info.to(), message, info.message());
+    simulation.deliver(
+        simulation.node(info.to()), info.from(), message, info.message(), /* isManual= */ true);
     return true;
   }
 
@@ -187,7 +188,11 @@ final class ManualActionExecutor {
   }
 
   private boolean restart(int node) {
-    return isNode(node) && simulation.restartManually(node);
+    if (!isNode(node) || simulation.live.isUp(node) || simulation.live.hasFailed(node)) {
+      return false;
+    }
+    simulation.restart(simulation.node(node), simulation.node(node).incarnation(), -1);
+    return true;
   }
 
   private boolean partition(List<Integer> group) {
@@ -212,9 +217,13 @@ final class ManualActionExecutor {
   }
 
   private boolean request(int node, String text) {
-    return isNode(node)
-        && simulation.requestManually(
-            node, requests.apply(new Operation(simulation.nowMicros(), node, text)));
+    if (!isNode(node)) {
+      return false;
+    }
+    boolean isUp = simulation.live.isUp(node);
+    simulation.request(
+        simulation.node(node), requests.apply(new Operation(simulation.nowMicros(), node, text)));
+    return isUp;
   }
 
   private void record(TraceEvent.Kind kind, int node, int peer, int message, Sent info) {

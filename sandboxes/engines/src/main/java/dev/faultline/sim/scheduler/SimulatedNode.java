@@ -30,7 +30,7 @@ final class SimulatedNode implements Context, DiskOwningNode {
   private final NodeId id;
   private final RandomGenerator random;
   private final SimulatedDisk disk;
-  private final CrashPoints crashPoints = new CrashPoints();
+  private final CrashPoints crashPoints;
   private final NodeClock clock = new NodeClock();
   private final boolean underTest;
   private @Nullable NodeProgram program;
@@ -41,6 +41,7 @@ final class SimulatedNode implements Context, DiskOwningNode {
     this.spec = spec;
     underTest = spec.underTest();
     id = new NodeId(index);
+    crashPoints = new CrashPoints(() -> simulation.policy.mayCrash(index));
     random = NodeRandom.of(source, index);
     disk = new SimulatedDisk(this, new UnsyncedWriteSurvival(source, index));
   }

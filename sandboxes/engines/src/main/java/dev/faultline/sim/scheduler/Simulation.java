@@ -20,6 +20,7 @@ import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.network.MessageFateSampler;
 import dev.faultline.sim.network.SimulatedNetwork;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -32,12 +33,15 @@ public final class Simulation implements Marks {
   private final FaultPlan plan;
   private final Monitor monitor;
   private final EventRecorder recorder;
-  private final ScheduledEvents queue = new ScheduledEvents();
+  final ScheduledEvents queue = new ScheduledEvents();
   final RunResourceCounter resources = new RunResourceCounter();
-  private final SimulatedNetwork network;
-  private final FaultScheduler faults;
+  final LiveCluster live = new LiveCluster(this);
+  final ProcessFaults processes = new ProcessFaults(this);
+  final SimulatedNetwork network;
+  final FaultScheduler faults;
   private final SimulatedNode[] nodes;
   private final ValueSnapshotter snapshotter = new ValueSnapshotter();
+  FaultPolicy policy = FaultPolicy.NONE;
   private long nowMicros;
   private int crashes;
   private int manualCrashes;
@@ -71,7 +75,7 @@ public final class Simulation implements Marks {
     for (int i = 0; i < nodes.length; i++) {
       nodes[i] = new SimulatedNode(this, specs.get(i), i, source);
     }
-    faults = new FaultScheduler(plan, nodes, queue);
+    faults = new FaultScheduler(plan, nodes, this);
     MessageFateSampler sampler =
         new MessageFateSampler(plan.network(), nodes.length * nodes.length, source);
     network =
@@ -85,10 +89,6 @@ public final class Simulation implements Marks {
   void setManualActions(List<ManualAction> actions, Function<Operation, Payload> requests) {
     var kernel = new ManualActionExecutor.Kernel(recorder, queue, resources, network);
     manualActions = new ManualActionExecutor(this, kernel, actions, requests);
-  }
-
-  FaultControls controls() {
-    return new FaultControls(this, network, faults);
   }
 
   /// Limits the run to `events` events.
@@ -164,11 +164,6 @@ public final class Simulation implements Marks {
   /// signal. Such a run is inconclusive.
   public int crashesMissed() {
     return faults.crashesDue() + manualCrashes - crashes;
-  }
-
-  /// How many faults of the plan had their trigger reached.
-  int faultsArmed() {
-    return faults.armed();
   }
 
   /// Whether it ended because of {@link #endAfter}.
@@ -263,28 +258,9 @@ public final class Simulation implements Marks {
     deliverAt(arrival, nodes[from], nodes[to].self(), message, snapshotter.copy(content));
   }
 
-  /// Delivers a message manually, ignoring partitions.
-  void deliver(int from, int to, int message, Payload content) {
-    deliver(nodes[to], from, message, content, /* isManual= */ true);
-  }
-
   void crashManually(int node) {
     manualCrashes++;
     crash(nodes[node], FaultScheduler.Outage.UNTIL_HEALED);
-  }
-
-  /// Whether the node was down.
-  boolean restartManually(int node) {
-    boolean isDown = nodes[node].program() == null;
-    restart(nodes[node], nodes[node].incarnation(), -1);
-    return isDown;
-  }
-
-  /// Whether the node was up.
-  boolean requestManually(int node, Payload request) {
-    boolean isUp = nodes[node].program() != null;
-    request(nodes[node], request);
-    return isUp;
   }
 
   private void deliverAt(long micros, SimulatedNode from, NodeId to, int event, Payload message) {
@@ -292,7 +268,10 @@ public final class Simulation implements Marks {
     scheduleDelivery(micros, event, from.index(), to.index(), message);
   }
 
-  private void dispatch(ScheduledEvents.Entry entry) {
+  void dispatch(ScheduledEvents.Entry entry) {
+    if (processes.defer(entry)) {
+      return;
+    }
     SimulatedNode node = nodes[entry.node];
     Payload payload = entry.payload;
     int cause = entry.cause;
@@ -303,11 +282,13 @@ public final class Simulation implements Marks {
       case CRASH -> crashAsPlanned(node, payload);
       case RESTART -> restart(node, entry.incarnation, cause);
       case HEAL -> heal();
+      case AIM -> ((LiveCluster.Task) Objects.requireNonNull(payload)).action().run();
       default -> throw Check.failed(entry.kind + " cannot be planned");
     }
   }
 
-  private void deliver(
+  /// @param isManual whether partitions are ignored
+  void deliver(
       SimulatedNode node, int from, int cause, @Nullable Payload message, boolean isManual) {
     resources.messageDone();
     boolean isCut = !isManual && network.isCut(nowMicros, from, node.index());
@@ -327,7 +308,7 @@ public final class Simulation implements Marks {
     }
   }
 
-  private void request(SimulatedNode node, @Nullable Payload request) {
+  void request(SimulatedNode node, @Nullable Payload request) {
     if (node.program() != null) {
       Payload snapshot = snapshotter.snapshot(node, request);
       record(TraceEvent.Kind.CLIENT, node, -1, snapshot, snapshotter.digest());
@@ -340,8 +321,10 @@ public final class Simulation implements Marks {
     call(node, kind, node.self(), null);
   }
 
-  private void crashAsPlanned(SimulatedNode node, @Nullable Payload outage) {
-    if (node.program() != null && outage instanceof FaultScheduler.Outage(long downMicros)) {
+  void crashAsPlanned(SimulatedNode node, @Nullable Payload outage) {
+    if (node.program() != null
+        && outage instanceof FaultScheduler.Outage(long downMicros)
+        && policy.mayCrash(node.index())) {
       faults.crashArmed();
       crash(node, downMicros);
     }
@@ -352,6 +335,8 @@ public final class Simulation implements Marks {
     String survivors = node.crash();
     int event = record(TraceEvent.Kind.CRASH, node, -1, survivors, 0);
     monitor.crashed(node.index(), !survivors.isEmpty() && !survivors.equals(TraceEvent.TORN));
+    processes.resume(node.index());
+    live.changesAt(nowMicros);
     if (downMicros < FaultScheduler.Outage.UNTIL_HEALED) {
       long at = nowMicros + downMicros;
       int incarnation = node.incarnation();
@@ -359,8 +344,12 @@ public final class Simulation implements Marks {
     }
   }
 
-  private void restart(SimulatedNode node, int incarnation, int cause) {
-    if (failure == null && node.program() == null && incarnation == node.incarnation()) {
+  void restart(SimulatedNode node, int incarnation, int cause) {
+    if (failure == null
+        && node.program() == null
+        && incarnation == node.incarnation()
+        && !processes.hasFailed(node.index())) {
+      live.changesAt(nowMicros);
       start(node, TraceEvent.Kind.RESTART, cause);
     }
   }
@@ -368,8 +357,10 @@ public final class Simulation implements Marks {
   private void heal() {
     recorder.add(nowMicros, TraceEvent.Kind.HEAL, 0, -1, -1, null, 0);
     network.heal();
+    live.changesAt(nowMicros);
     for (SimulatedNode node : nodes) {
       node.crashPoints().heal();
+      processes.resume(node.index());
       restart(node, node.incarnation(), -1);
     }
   }

@@ -37,6 +37,9 @@ record FaultWindow(long fromMicros, long untilMicros) {
     return switch (fault) {
       case Fault.Crash it -> it.atMicros();
       case Fault.Kill it -> it.atMicros();
+      case Fault.FailStop it -> it.atMicros();
+      case Fault.Pause it -> it.atMicros();
+      case Fault.Targeted it -> it.atMicros();
       case Fault.Cut it -> it.atMicros();
       case Fault.Partition it -> it.atMicros();
       case Fault.Gray it -> it.atMicros();

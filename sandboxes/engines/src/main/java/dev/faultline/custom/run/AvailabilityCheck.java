@@ -1,0 +1,147 @@
+package dev.faultline.custom.run;
+
+import dev.faultline.sim.Broken;
+import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.Property;
+import dev.faultline.sim.Sentence;
+import dev.faultline.sim.kit.PlanBuilder;
+import dev.faultline.sim.network.NodeSets;
+import dev.faultline.sim.scheduler.LiveCluster;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Requires a timely reply to each request whose caller is connected to a stable group of servers.
+/// A set of nodes is a bit mask.
+///
+/// Nothing is required under a one-way or partial partition of the group: a node that reaches only
+/// a part of it can depose its leader again and again, even in correct Raft.
+final class AvailabilityCheck {
+  final long withinMicros;
+
+  private final SpecDefinition spec;
+  private final Property property;
+  private final NodeGroup servers;
+  private final int count;
+
+  /// The group of each caller; 0 if it has none.
+  private final long[] groups = new long[Long.SIZE];
+
+  private final long[] stableSinceMicros = new long[Long.SIZE];
+  private boolean hasGroups;
+
+  /// No request is overdue before this time.
+  private long nextCheckMicros;
+
+  AvailabilityCheck(
+      SpecDefinition spec, Property property, NodeGroup servers, int count, Duration within) {
+    this.spec = spec;
+    this.property = property;
+    this.servers = servers;
+    this.count = (int) SpecException.checkRange("count", count, 1, servers.indices.size());
+    withinMicros =
+        SpecException.checkRange("within (ms)", within.toMillis(), 1, 60_000) * PlanBuilder.MILLI;
+  }
+
+  void onClusterChange() {
+    LiveCluster live = spec.faults.live();
+    long[] reachable = new long[spec.nodes.size()];
+    long running = 0;
+    for (int node = 0; node < reachable.length; node++) {
+      reachable[node] = live.reachableFrom(node) | 1L << node;
+      running |= live.isUp(node) && !live.isPaused(node) ? 1L << node : 0;
+    }
+    long callers =
+        spec.operations.stream()
+            .mapToLong(it -> NodeSets.of(it.callers().indices))
+            .reduce(0, (a, b) -> a | b);
+    long candidates = NodeSets.of(servers.indices);
+    // A solution may depend on any node of another kind, such as a view server.
+    long others = NodeSets.first(reachable.length) & ~callers & ~candidates;
+    for (int caller : NodeSets.list(callers)) {
+      long group = groupOf(others | 1L << caller, candidates & running, reachable);
+      group = (group & ~running) == 0 ? group : 0;
+      stableSinceMicros[caller] =
+          group == groups[caller] ? stableSinceMicros[caller] : live.nowMicros();
+      groups[caller] = group;
+    }
+    hasGroups = true;
+  }
+
+  /// The first large enough component of the `running` servers that has no cut within it or to the
+  /// `needed` nodes, together with those; 0 if there is none.
+  private long groupOf(long needed, long running, long[] reachable) {
+    long remaining = running;
+    while (remaining != 0) {
+      long component = Long.lowestOneBit(remaining);
+      for (long visited = 0; visited != component; ) {
+        int node = Long.numberOfTrailingZeros(component & ~visited);
+        visited |= 1L << node;
+        for (int other : NodeSets.list(remaining & ~component)) {
+          component |=
+              reaches(node, other, reachable) || reaches(other, node, reachable) ? 1L << other : 0;
+        }
+      }
+      long group = component | needed;
+      if (Long.bitCount(component) >= count
+          && (needed & running & ~component) == 0
+          && NodeSets.list(group).stream().allMatch(it -> (group & ~reachable[it]) == 0)) {
+        return group;
+      }
+      remaining &= ~component;
+    }
+    return 0;
+  }
+
+  private boolean reaches(int from, int to, long[] reachable) {
+    return NodeSets.has(reachable[from], to) && spec.links.permits(from, to);
+  }
+
+  /// The violation by the oldest overdue request, or null. It is called after every event.
+  @Nullable Broken check(Collection<HistoryEvent<?>> pending) {
+    LiveCluster live = spec.faults.live();
+    if (pending.isEmpty() || live.nowMicros() < nextCheckMicros) {
+      return null;
+    }
+    if (!hasGroups) {
+      onClusterChange();
+    }
+    nextCheckMicros = live.nowMicros() + withinMicros;
+    for (HistoryEvent<?> request : pending) {
+      int caller = request.node().index();
+      long since =
+          Math.max(
+              request.timeMicros(),
+              Math.max(stableSinceMicros[caller], live.lastMessageFaultMicros()));
+      if (groups[caller] != 0 && since + withinMicros <= live.nowMicros()) {
+        return overdue(request, since);
+      }
+      nextCheckMicros =
+          groups[caller] == 0 ? nextCheckMicros : Math.min(nextCheckMicros, since + withinMicros);
+    }
+    // A solution without timers causes no event at that time.
+    live.at(nextCheckMicros, () -> {});
+    return null;
+  }
+
+  private Broken overdue(HistoryEvent<?> request, long sinceMicros) {
+    int caller = request.node().index();
+    String names =
+        servers.indices.stream()
+            .filter(it -> NodeSets.has(groups[caller], it))
+            .map(spec::name)
+            .collect(Collectors.joining(", "));
+    return new Broken(
+        property,
+        caller,
+        Broken.NOW,
+        Sentence.of(
+            "custom.unavailable",
+            spec.name(caller),
+            spec.caller.get(() -> PayloadValues.describe(request.value())),
+            withinMicros / PlanBuilder.MILLI,
+            names,
+            sinceMicros / PlanBuilder.MILLI));
+  }
+}

@@ -1,0 +1,252 @@
+package dev.faultline.custom.run;
+
+import dev.faultline.custom.FaultKind;
+import dev.faultline.sim.Fault;
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.kit.PlanBuilder;
+import dev.faultline.sim.network.NodeSets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Generates one plan of a scenario.
+///
+/// A scenario without a duration has short faults, within a dense workload. One with a duration has
+/// faults that outlast timeouts. Its requests come in bursts, and its faults begin while a burst is
+/// in flight.
+final class ScenarioPlanGenerator {
+  private static final long MILLI = PlanBuilder.MILLI;
+
+  /// Faults continue for this long after the last request, so that retries meet them too.
+  private static final long FAULT_TAIL_MICROS = 200 * MILLI;
+
+  /// A request is in flight for about this many message delays.
+  private static final int REQUEST_HOPS = 5;
+
+  private final SpecDefinition spec;
+  private final ScenarioDefinition scenario;
+  private final PermittedFaults faults;
+  private final SeededRandom random;
+  private final PlanBuilder plan;
+  private final long hop;
+  private final long duration;
+  private final List<Long> requestTimes = new ArrayList<>();
+  private long span;
+
+  ScenarioPlanGenerator(SpecDefinition spec, ScenarioDefinition scenario, SeededRandom random) {
+    this.spec = spec;
+    this.scenario = scenario;
+    this.random = random;
+    faults = scenario.faults;
+    plan = new PlanBuilder(spec.sizes(), scenario.network);
+    hop = scenario.network.maxDelayMicros();
+    duration = duration(spec, scenario);
+  }
+
+  /// By default, outages last long enough to test availability. There is always room for all
+  /// permanent failures.
+  private static long duration(SpecDefinition spec, ScenarioDefinition scenario) {
+    long micros = scenario.durationMicros;
+    if (micros == 0 && scenario.faults.kinds.stream().anyMatch(FaultKind::isOutage)) {
+      micros = 2 * spec.availability.stream().mapToLong(it -> it.withinMicros).max().orElse(0);
+    }
+    return scenario.faults.permanent.values().stream()
+        .mapToLong(it -> (it.max() + 1) * (it.apartMicros() + FAULT_TAIL_MICROS))
+        .reduce(micros, Math::max);
+  }
+
+  /// A random offset of up to `maxMicros` for each clock; none if that is 0.
+  static List<Fault> clocks(SeededRandom random, int nodes, long maxMicros) {
+    return IntStream.range(0, maxMicros == 0 ? 0 : nodes)
+        .<Fault>mapToObj(node -> new Fault.Skew(node, random.between(0, maxMicros), 0))
+        .toList();
+  }
+
+  Plan generate() {
+    faults.permanent.forEach(this::addPermanentFailures);
+    addRequests();
+    PlanScript steps = new PlanScript(spec);
+    spec.caller.run(() -> scenario.script.accept(steps, random));
+    steps.addTo(plan);
+    span = Math.max(duration, plan.lastRequestMicros() + 5 * MILLI);
+    addMessageFaults();
+    repeat(FaultKind.PARTITIONS, this::addPartition);
+    addCrashes();
+    repeat(FaultKind.ONE_WAY_CUTS, () -> addCuts(/* isOneWay= */ true));
+    repeat(FaultKind.PARTIAL_PARTITIONS, () -> addCuts(/* isOneWay= */ false));
+    repeat(FaultKind.PAUSES, this::addPause);
+    clocks(random, spec.nodes.size(), faults.skewMicros).forEach(plan::fault);
+    return plan.build(
+        plan.lastEventMicros() + (faults.kinds.isEmpty() ? MILLI : FAULT_TAIL_MICROS),
+        2 * spec.deadlineMicros);
+  }
+
+  /// Also places some of the requests just before each failure.
+  private void addPermanentFailures(NodeGroup group, PermittedFaults.PermanentFailures limit) {
+    List<Integer> survivors = new ArrayList<>(group.indices);
+    int count = random.nextBoolean() ? limit.max() : 1 + random.index(limit.max());
+    long slack = duration / (count + 1) - limit.apartMicros();
+    long at = 0;
+    for (int i = 0; i < count; i++) {
+      at +=
+          limit.apartMicros()
+              + (i > 0 && random.nextBoolean()
+                  ? random.scaled(1, slack)
+                  : random.between(1, slack));
+      int node = victim(survivors);
+      survivors.removeIf(it -> it == node);
+      add(new Fault.FailStop(node, at), at);
+      for (int left = 1 + random.index(4);
+          left > 0 && requestTimes.size() < scenario.operations / 2;
+          left--) {
+        requestTimes.add(Math.max(MILLI, at - random.between(0, REQUEST_HOPS * hop)));
+      }
+    }
+  }
+
+  private void addRequests() {
+    if (duration == 0) {
+      long maxGap = random.scaled(hop / 2, Math.max(80 * MILLI, 2 * hop));
+      long time = MILLI;
+      for (int i = 0; i < scenario.operations; i++) {
+        plan.request(spec.generate(scenario.types, time, random, random));
+        time +=
+            scenario.isSequential
+                ? Math.max(100 * MILLI, 2 * REQUEST_HOPS * hop)
+                : random.between(0, maxGap);
+      }
+      return;
+    }
+    // The first burst is the last in time, and observes the effects of all faults.
+    for (long burst = duration;
+        requestTimes.size() < scenario.operations;
+        burst = random.oneIn(3) ? random.between(MILLI, duration) : burst) {
+      requestTimes.add(burst + random.between(0, 2 * hop));
+    }
+    Collections.sort(requestTimes);
+    for (int i = 0; i < scenario.operations; i++) {
+      if (scenario.isSequential) {
+        requestTimes.set(i, (i + 1) * duration / scenario.operations);
+      }
+      plan.request(spec.generate(scenario.types, requestTimes.get(i), random, random));
+    }
+  }
+
+  private void addMessageFaults() {
+    boolean delays = faults.kinds.contains(FaultKind.DELAYS);
+    plan.lossyNetwork(
+        ratio(FaultKind.LOSS),
+        ratio(FaultKind.DUPLICATION),
+        2 * ratio(FaultKind.DELAYS),
+        ratio(FaultKind.DELAYS),
+        delays ? random.scaled(5 * hop / 2, Math.max(400 * MILLI, 10 * hop)) : 0);
+    if (delays && random.nextBoolean()) {
+      plan.slowNode(random.index(spec.nodes.size()), start(), length(), shortLength());
+    }
+  }
+
+  private void repeat(FaultKind kind, Runnable addFault) {
+    boolean applies =
+        faults.kinds.contains(kind) && (kind == FaultKind.PAUSES || spec.nodes.size() > 1);
+    for (int left = applies ? 1 + random.index(2) : 0; left > 0; left--) {
+      addFault.run();
+    }
+  }
+
+  private void addPartition() {
+    long members =
+        1 + Long.remainderUnsigned(random.nextLong(), NodeSets.first(spec.nodes.size()) - 1);
+    List<Integer> group = NodeSets.list(members);
+    scenario.target.ifPresent(target -> {
+      // The target loses all its peers, but may keep some clients.
+      group.removeAll(spec.nodes.get(spec.faults.representative(target)).indices);
+      group.addFirst(target);
+    });
+    long at = start();
+    long length = length();
+    add(new Fault.Partition(group, at, length), at + length);
+  }
+
+  /// Cuts the links between one node and some others. Under a partial partition, at least one node
+  /// still reaches both sides.
+  private void addCuts(boolean isOneWay) {
+    List<Integer> all = FuzzSpec.nodes(0, spec.nodes.size());
+    int node = victim(all.stream().filter(it -> spec.nodes.get(it).servers == null).toList());
+    long others = NodeSets.of(all.stream().filter(it -> it != node).toList());
+    int count =
+        isOneWay && random.nextBoolean()
+            ? all.size()
+            : 1 + random.index(Math.max(1, all.size() - 2));
+    boolean isOutgoing = random.nextBoolean();
+    long at = start();
+    long length = length();
+    for (int other : NodeSets.list(NodeSets.sample(others, count, random))) {
+      if (!isOneWay || isOutgoing) {
+        add(new Fault.Cut(node, other, at, length), at + length);
+      }
+      if (!isOneWay || !isOutgoing) {
+        add(new Fault.Cut(other, node, at, length), at + length);
+      }
+    }
+  }
+
+  private void addCrashes() {
+    List<Integer> nodes = List.copyOf(faults.crashable);
+    for (int left = nodes.isEmpty() ? 0 : 1 + random.index(3); left > 0; left--) {
+      // The last one needs no disk access, so that every strategy is crashed.
+      if (left > 1 && scenario.target.isEmpty() && random.nextBoolean()) {
+        plan.crashAtIo(
+            random.pick(nodes), (int) random.scaled(1, 20) - 1, Fault.Moment.any(random), length());
+      } else {
+        Fault.Crash crash =
+            new Fault.Crash(
+                victim(nodes), start(), duration == 0 ? random.scaled(MILLI / 2, span) : length());
+        add(crash, crash.atMicros() + crash.downMicros());
+      }
+    }
+  }
+
+  private void addPause() {
+    Fault.Pause pause = new Fault.Pause(victim(List.copyOf(faults.pausable)), start(), length());
+    add(pause, pause.atMicros() + pause.lengthMicros());
+  }
+
+  private void add(Fault fault, long endMicros) {
+    plan.fault(spec.faults.aimed(fault)).extendTo(endMicros);
+  }
+
+  /// The scenario's target if it is one of `nodes`, or else a random one.
+  private int victim(List<Integer> nodes) {
+    return scenario.target.stream()
+        .filter(it -> nodes.contains(spec.faults.representative(it)))
+        .findFirst()
+        .orElseGet(() -> random.pick(nodes));
+  }
+
+  private long start() {
+    return requestTimes.isEmpty()
+        ? random.between(0, span)
+        : requestTimes.get(random.index(Math.ceilDiv(2 * requestTimes.size(), 3)))
+            + random.between(0, REQUEST_HOPS * hop);
+  }
+
+  private long length() {
+    if (duration == 0) {
+      return shortLength();
+    }
+    return random.nextBoolean()
+        ? random.between(duration / 2, 3 * duration / 4)
+        : random.scaled(MILLI, duration / 2);
+  }
+
+  private long shortLength() {
+    return random.scaled(5 * hop / 2, Math.max(300 * MILLI, 10 * hop));
+  }
+
+  private double ratio(FaultKind kind) {
+    return faults.kinds.contains(kind) ? 0.05 + 0.25 * random.nextDouble() : 0;
+  }
+}

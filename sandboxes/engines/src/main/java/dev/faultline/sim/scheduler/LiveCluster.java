@@ -1,0 +1,73 @@
+package dev.faultline.sim.scheduler;
+
+import dev.faultline.api.Payload;
+import dev.faultline.sim.FaultPlan;
+import dev.faultline.sim.TraceEvent;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/// The state of the nodes and links of a running simulation. A set of nodes is a bit mask.
+public final class LiveCluster {
+  private final Simulation simulation;
+  private @Nullable Runnable observer;
+
+  /// Work that is scheduled like an event, but leaves none in the trace.
+  record Task(Runnable action) implements Payload {}
+
+  LiveCluster(Simulation simulation) {
+    this.simulation = simulation;
+  }
+
+  /// The true time.
+  public long nowMicros() {
+    return simulation.nowMicros();
+  }
+
+  /// Whether `node` has not crashed, or has restarted since.
+  public boolean isUp(int node) {
+    return simulation.node(node).program() != null || simulation.node(node).incarnation() == 0;
+  }
+
+  public boolean isPaused(int node) {
+    return simulation.processes.isPaused(node);
+  }
+
+  /// Whether `node` has failed permanently.
+  public boolean hasFailed(int node) {
+    return simulation.processes.hasFailed(node);
+  }
+
+  /// The nodes to which no cut or partition blocks the messages of `node`.
+  public long reachableFrom(int node) {
+    return simulation.network.reachableFrom(nowMicros(), node);
+  }
+
+  /// The latest time at which a single message was lost, or at which a delayed one arrives.
+  public long lastMessageFaultMicros() {
+    return simulation.network.lastMessageFaultMicros();
+  }
+
+  /// Runs `action` between two callbacks at `micros`, which is not in the past.
+  public void at(long micros, Runnable action) {
+    if (micros < FaultPlan.NEVER) {
+      simulation.queue.add(micros, TraceEvent.Kind.AIM).at(0, -1, 0).with(new Task(action), -1);
+    }
+  }
+
+  /// Runs `action` whenever a node or a link may have failed or recovered. Call it before the run
+  /// starts.
+  public void observe(Runnable action) {
+    observer = action;
+    simulation.faults.linkFaults().stream()
+        .flatMapToLong(it -> LongStream.of(it.startMicros(), it.endMicros()))
+        .sorted()
+        .distinct()
+        .forEach(this::changesAt);
+  }
+
+  void changesAt(long micros) {
+    if (observer != null) {
+      at(micros, observer);
+    }
+  }
+}

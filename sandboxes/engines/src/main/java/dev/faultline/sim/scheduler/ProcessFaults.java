@@ -1,0 +1,98 @@
+package dev.faultline.sim.scheduler;
+
+import dev.faultline.sim.FaultPlan;
+import dev.faultline.sim.TraceEvent;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/// Executes process pauses and permanent failures.
+final class ProcessFaults {
+  private final Simulation simulation;
+  private final BitSet failed = new BitSet();
+
+  /// The events that wait for each paused node.
+  private final Map<Integer, List<ScheduledEvents.Entry>> waiting = new TreeMap<>();
+
+  private final Map<Integer, Long> resumeMicros = new TreeMap<>();
+
+  ProcessFaults(Simulation simulation) {
+    this.simulation = simulation;
+  }
+
+  boolean hasFailed(int node) {
+    return failed.get(node);
+  }
+
+  boolean isPaused(int node) {
+    return !waiting.isEmpty() && waiting.containsKey(node);
+  }
+
+  void fail(int node) {
+    if (failed.get(node) || (simulation.live.isUp(node) && !simulation.policy.mayCrash(node))) {
+      return;
+    }
+    failed.set(node);
+    simulation.mark(TraceEvent.Kind.EXECUTE, node, TraceEvent.FAILED);
+    simulation.crashAsPlanned(
+        simulation.node(node), new FaultScheduler.Outage(FaultScheduler.Outage.UNTIL_HEALED));
+  }
+
+  void pause(int node, long lengthMicros) {
+    if (!simulation.live.isUp(node) || simulation.network.isHealed()) {
+      return;
+    }
+    if (waiting.putIfAbsent(node, new ArrayList<>()) == null) {
+      simulation.mark(TraceEvent.Kind.EXECUTE, node, TraceEvent.PAUSED);
+    }
+    long end = simulation.nowMicros() + Math.min(lengthMicros, FaultPlan.NEVER);
+    resumeMicros.merge(node, end, Math::max);
+    simulation.live.changesAt(simulation.nowMicros());
+    simulation.live.at(
+        end,
+        () -> {
+          if (resumeMicros.remove(node, end)) {
+            resume(node);
+          }
+        });
+  }
+
+  /// Keeps `event` for later if it needs a paused process, and returns whether it does.
+  boolean defer(ScheduledEvents.Entry event) {
+    if (!isPaused(event.node)) {
+      return false;
+    }
+    boolean needsProcess =
+        switch (event.kind) {
+          case TIMER, CLIENT -> true;
+          case DELIVER -> !simulation.network.isCut(simulation.nowMicros(), event.peer, event.node);
+          default -> false;
+        };
+    if (needsProcess) {
+      ScheduledEvents.Entry copy = new ScheduledEvents.Entry();
+      copy.kind = event.kind;
+      copy.at(event.node, event.peer, event.incarnation).with(event.payload, event.cause);
+      Objects.requireNonNull(waiting.get(event.node)).add(copy);
+    }
+    return needsProcess;
+  }
+
+  /// Ends the pause of `node`, if any. If it has crashed, its waiting events are lost.
+  void resume(int node) {
+    List<ScheduledEvents.Entry> events = waiting.remove(node);
+    if (events == null) {
+      return;
+    }
+    resumeMicros.remove(node);
+    if (simulation.live.isUp(node)) {
+      simulation.mark(TraceEvent.Kind.EXECUTE, node, TraceEvent.RESUMED);
+    }
+    simulation.live.changesAt(simulation.nowMicros());
+    for (int i = 0; i < events.size() && simulation.stop() == null; i++) {
+      simulation.dispatch(events.get(i));
+    }
+  }
+}
