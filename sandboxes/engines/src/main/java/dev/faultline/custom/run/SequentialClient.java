@@ -6,7 +6,6 @@ import dev.faultline.api.NodeProgram;
 import dev.faultline.api.Payload;
 import dev.faultline.custom.ClientProtocol;
 import dev.faultline.custom.api.Call;
-import dev.faultline.sim.NetworkModel;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -28,11 +27,12 @@ final class SequentialClient implements NodeProgram {
   private record Retry(int number) implements Payload {}
 
   /// @param position among the clients of its kind; it selects the first server
-  SequentialClient(SpecMonitor monitor, List<Integer> servers, int position, NetworkModel network) {
+  SequentialClient(
+      SpecMonitor monitor, List<Integer> servers, int position, long maxLatencyMicros) {
     this.monitor = monitor;
     this.servers = servers;
     server = position;
-    retryMicros = Math.max(MIN_RETRY_MICROS, RETRY_HOPS * network.maxDelayMicros());
+    retryMicros = Math.max(MIN_RETRY_MICROS, RETRY_HOPS * maxLatencyMicros);
   }
 
   @Override

@@ -137,7 +137,7 @@ public final class SpecEngine extends CustomEngine {
     if (isSafetyOnly || !run.actions().isEmpty()) {
       spec.availability.clear();
     }
-    spec.faults.setScenario(run.family());
+    spec.faults.prepare(run);
     return plan;
   }
 
@@ -180,7 +180,7 @@ public final class SpecEngine extends CustomEngine {
                         monitor,
                         servers.indices,
                         node - group.indices.getFirst(),
-                        plan.faults().network());
+                        spec.faults.maxLatencyMicros());
         if (group.isLearner()) {
           cluster.testing(group.name(node), program);
         } else {

@@ -5,6 +5,8 @@ import dev.faultline.api.Payload;
 import dev.faultline.custom.spec.ClusterState;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.Meter;
+import dev.faultline.sim.RunSpec;
+import dev.faultline.sim.adversary.Fuzzer;
 import dev.faultline.sim.scheduler.FaultPolicy;
 import dev.faultline.sim.scheduler.LiveCluster;
 import java.util.ArrayList;
@@ -27,6 +29,7 @@ final class SpecFaultPolicy implements FaultPolicy, ClusterState {
   private final int[] sentCounts = new int[Long.SIZE];
   private @Nullable LiveCluster live;
   private String scenario = "";
+  private long maxLatencyMicros;
 
   /// @param candidates the nodes whose latest output matches, the most recent last
   private record Target(
@@ -86,15 +89,31 @@ final class SpecFaultPolicy implements FaultPolicy, ClusterState {
     targets.forEach(target -> target.candidates.removeIf(it -> it == node));
   }
 
-  void setScenario(String id) {
-    scenario = id;
+  /// An encoded run keeps only its least latency, so the greatest is taken from its scenario. A
+  /// fuzzed run gets that of the fastest scenario that fits.
+  void prepare(RunSpec run) {
+    scenario = run.family();
+    long least = run.plan().faults().network().minDelayMicros();
+    maxLatencyMicros =
+        spec.scenarios.stream()
+            .filter(it -> it.id().equals(scenario) || scenario.equals(Fuzzer.FAMILY))
+            .mapToLong(it -> it.network.maxDelayMicros())
+            .filter(it -> it >= least)
+            .min()
+            .orElse(least);
+  }
+
+  /// The greatest latency of a message without a fault.
+  long maxLatencyMicros() {
+    return maxLatencyMicros;
   }
 
   @Override
   public void begin(LiveCluster cluster) {
     live = cluster;
     if (!spec.availability.isEmpty()) {
-      cluster.observe(() -> spec.availability.forEach(AvailabilityCheck::onClusterChange));
+      cluster.observe(
+          maxLatencyMicros, () -> spec.availability.forEach(AvailabilityCheck::onClusterChange));
     }
   }
 

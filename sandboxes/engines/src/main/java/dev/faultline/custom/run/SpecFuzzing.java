@@ -14,6 +14,7 @@ import dev.faultline.sim.kit.WorkloadLimits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class SpecFuzzing implements FuzzSpecFactory {
   private static final int MAX_REQUESTS = 24;
   private static final int TYPICAL_REQUESTS = 8;
+  private static final int SCENARIO_WEIGHT = 16;
 
   private final Supplier<SpecDefinition> definitions;
   private final SpecDefinition declared;
@@ -144,6 +146,26 @@ final class SpecFuzzing implements FuzzSpecFactory {
     @Override
     public int slowness() {
       return (int) Math.ceilDiv(network.maxDelayMicros(), 20 * PlanBuilder.MILLI);
+    }
+
+    /// A plan of a scenario with faults that the fuzzer's own tactics do not generate.
+    @Override
+    public Optional<Plan> play() {
+      List<ScenarioDefinition> scenarios =
+          definitions.get().scenarios.stream()
+              .filter(it ->
+                  !it.faults.permanent.isEmpty()
+                      || !it.faults.pausable.isEmpty()
+                      || it.target.isPresent())
+              .toList();
+      return scenarios.isEmpty()
+          ? Optional.empty()
+          : Optional.of(random.pick(scenarios).plan(random));
+    }
+
+    @Override
+    public int scriptedWeight() {
+      return SCENARIO_WEIGHT;
     }
 
     @Override

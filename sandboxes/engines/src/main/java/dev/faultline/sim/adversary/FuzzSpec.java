@@ -113,9 +113,14 @@ public interface FuzzSpec {
   }
 
   /// A plan that the engine has scripted, if it can do better than random plans. Then every spec of
-  /// the role has one, and they get most of a fuzzing session.
+  /// the role has one.
   default Optional<Plan> play() {
     return Optional.empty();
+  }
+
+  /// The share of a session that the plans of [#play] get. The random tactics have 21 together.
+  default int scriptedWeight() {
+    return 100;
   }
 
   /// The liveness deadline, counted from the time at which the faults stop.

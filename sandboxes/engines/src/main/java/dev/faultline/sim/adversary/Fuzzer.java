@@ -168,7 +168,7 @@ public final class Fuzzer {
       tactics.add(new LongOutageFuzzTactic(specs, random));
     }
     if (sample.play().isPresent()) {
-      tactics.add(new ScriptedFuzzTactic(specs, random));
+      tactics.add(new ScriptedFuzzTactic(specs, random, sample.scriptedWeight()));
     }
     return tactics;
   }

@@ -17,10 +17,12 @@ final class ScriptedFuzzTactic implements FuzzTactic {
 
   private final FuzzSpecFactory specs;
   private final SeededRandom random;
+  private final int weight;
   private final TraceGuidedMutator mutator;
   private final EventSummaryLog events = new EventSummaryLog();
 
-  ScriptedFuzzTactic(FuzzSpecFactory specs, SeededRandom random) {
+  ScriptedFuzzTactic(FuzzSpecFactory specs, SeededRandom random, int weight) {
+    this.weight = weight;
     this.specs = specs;
     this.random = random;
     mutator = new TraceGuidedMutator(random);
@@ -28,7 +30,7 @@ final class ScriptedFuzzTactic implements FuzzTactic {
 
   @Override
   public int weight() {
-    return 100;
+    return weight;
   }
 
   @Override

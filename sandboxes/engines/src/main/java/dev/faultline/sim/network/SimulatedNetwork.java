@@ -36,6 +36,7 @@ public final class SimulatedNetwork {
   private long nextExpiryMicros = Long.MIN_VALUE;
 
   private final List<BitSet> partitions = new ArrayList<>();
+  private long maxLatencyMicros = Long.MAX_VALUE;
   private long lastMessageFaultMicros;
   private boolean losesNext;
   private boolean healed;
@@ -72,7 +73,7 @@ public final class SimulatedNetwork {
   /// When a message that is sent now arrives, or {@link #LOST}.
   public long arrival(long nowMicros, int from, int to, String type) {
     long arrival = drawArrival(nowMicros, from, to, type);
-    if (arrival == LOST || arrival - nowMicros > model.maxDelayMicros()) {
+    if (arrival == LOST || arrival - nowMicros > maxLatencyMicros) {
       lastMessageFaultMicros = Math.max(lastMessageFaultMicros, Math.max(nowMicros, arrival));
     }
     return arrival;
@@ -82,6 +83,11 @@ public final class SimulatedNetwork {
   /// arrives.
   public long lastMessageFaultMicros() {
     return lastMessageFaultMicros;
+  }
+
+  /// Sets the latency above which a message counts as delayed.
+  public void setMaxLatency(long micros) {
+    maxLatencyMicros = micros;
   }
 
   private long drawArrival(long nowMicros, int from, int to, String type) {

@@ -56,7 +56,10 @@ public final class LiveCluster {
 
   /// Runs `action` whenever a node or a link may have failed or recovered. Call it before the run
   /// starts.
-  public void observe(Runnable action) {
+  ///
+  /// @param maxLatencyMicros a slower message counts as delayed
+  public void observe(long maxLatencyMicros, Runnable action) {
+    simulation.network.setMaxLatency(maxLatencyMicros);
     observer = action;
     simulation.faults.linkFaults().stream()
         .flatMapToLong(it -> LongStream.of(it.startMicros(), it.endMicros()))

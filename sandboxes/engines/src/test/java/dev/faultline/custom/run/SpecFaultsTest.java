@@ -180,7 +180,8 @@ class SpecFaultsTest {
             "server4 fails permanently",
             "A partition separates server2, client from the other nodes",
             "The process of server2 pauses");
-    assertThat(ReplayableRun.decode(replay.encode()).plan()).isEqualTo(replay.plan());
+    assertThat(ReplayableRun.decode(replay.encode()).plan().faults().faults())
+        .isEqualTo(replay.plan().faults().faults());
     assertThat(events(run(engine, ALONE, 1), Kind.CRASH)).as("without outputs").hasSize(2);
   }
 
