@@ -108,6 +108,11 @@ public final class Meter {
       return steps < stepBudget / 2 || memory < MAX_BYTES / 2;
     }
 
+    /// While it is entered: the fraction that is left of its steps or memory, whichever is less.
+    public double fractionLeft() {
+      return Math.min((double) stepsLeft / stepBudget, (double) memoryLeft / MAX_BYTES);
+    }
+
     /// The stack at which a limit was first exceeded.
     public Optional<Throwable> exhaustedAt() {
       return Optional.ofNullable(exhaustedAt);

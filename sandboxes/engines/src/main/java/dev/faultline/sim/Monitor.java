@@ -38,6 +38,14 @@ public interface Monitor {
   /// The first violation, or null.
   @Nullable Broken broken();
 
+  /// Called after the last event, also of a truncated run, to complete any postponed safety checks.
+  default void finishSafetyChecks() {}
+
+  /// Why a check gave up, or null. Such a run is inconclusive unless it has a violation.
+  default @Nullable Sentence undecided() {
+    return null;
+  }
+
   /// Called once at the end of a run without a violation. Returns a liveness or quality violation,
   /// or null.
   default @Nullable Broken atEnd() {

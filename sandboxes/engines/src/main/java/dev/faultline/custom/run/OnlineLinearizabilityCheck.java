@@ -3,119 +3,104 @@ package dev.faultline.custom.run;
 import dev.faultline.api.Payload;
 import dev.faultline.sim.Meter;
 import dev.faultline.sim.PayloadValues;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Checks linearizability against any sequential model, as the replies arrive. It keeps every
-/// configuration that explains the history so far, and applies pending operations only when a reply
-/// needs them. The checker in `check.linear` is faster, but knows only registers.
-final class OnlineLinearizabilityCheck<O extends Payload, S> {
-  /// If one reply needs more configurations than this, the rest of the run is not checked.
-  private static final int MAX_CONFIGURATIONS = 2_000;
+/// Checks linearizability against any sequential model as the replies arrive, with a [WitnessOrder]
+/// for each key. The checker in `check.linear` is faster, but knows only registers.
+final class OnlineLinearizabilityCheck<O extends Payload, S> implements HistoryCheck {
+  private static final int CALL_STEPS = 50;
+  private static final int CALL_BYTES = 400;
 
-  private static final int MAX_RESULTS_SHOWN = 4;
-  private static final int STEPS_PER_TRANSITION = 50;
+  private final String id;
+  private final SequentialModel<O, S> model;
+  private final SpecCaller caller;
+  private final Map<Object, WitnessOrder<S>> witnesses = new LinkedHashMap<>();
 
-  private final Class<O> type;
-  private final BiFunction<S, O, S> next;
-  private final BiFunction<S, O, Payload> result;
+  /// The calls without a reply, by the index of their request.
+  private final Map<Integer, Pending<S>> pending = new TreeMap<>();
 
-  /// The operations without a reply, by the index of their request.
-  private final Map<Integer, O> pending = new TreeMap<>();
+  private int sentCount;
 
-  private Set<Configuration<S>> configurations = new LinkedHashSet<>();
+  /// The arguments of `ExerciseBuilder.linearizable`.
+  record SequentialModel<O, S>(
+      Class<O> type,
+      Function<O, ?> key,
+      S initial,
+      BiFunction<S, O, S> next,
+      BiFunction<S, O, Payload> result) {}
 
-  /// @param applied the results of the pending operations that `state` includes
-  private record Configuration<S>(S state, Map<Integer, Payload> applied) {}
+  private record Pending<S>(ModelCall<S> call, WitnessOrder<S> witness) {}
 
-  OnlineLinearizabilityCheck(
-      Class<O> type, S initial, BiFunction<S, O, S> next, BiFunction<S, O, Payload> result) {
-    this.type = type;
-    this.next = next;
-    this.result = result;
-    configurations.add(new Configuration<>(initial, new TreeMap<>()));
+  OnlineLinearizabilityCheck(String id, SequentialModel<O, S> model, SpecCaller caller) {
+    this.id = id;
+    this.model = model;
+    this.caller = caller;
   }
 
-  /// Returns the results that were possible if `event` is a reply that none of them matches;
-  /// otherwise nothing.
-  List<Payload> add(HistoryEvent<?> event) {
-    if (event.isRequest() && type.isInstance(event.value())) {
-      pending.put(event.index(), type.cast(event.value()));
-      return List.of();
+  @Override
+  public void onEvent(HistoryEvent<?> event, RunHistory history) {
+    Pending<S> answered = pending.get(event.request().index());
+    if (event.isRequest() && model.type().isInstance(event.value())) {
+      Meter.tick(CALL_STEPS, CALL_BYTES);
+      O operation = model.type().cast(event.value());
+      ModelCall<S> call =
+          new ModelCall<>(
+              event,
+              state -> model.next().apply(state, operation),
+              state -> model.result().apply(state, operation));
+      WitnessOrder<S> witness =
+          witnesses.computeIfAbsent(
+              model.key().apply(operation), _ -> new WitnessOrder<>(model.initial()));
+      witness.onRequest(call);
+      pending.put(event.index(), new Pending<>(call, witness));
+    } else if (answered != null) {
+      readHints(history.sentReplies.all);
+      pending.remove(event.request().index());
+      WitnessOrder<S> witness = answered.witness();
+      witness.onReply(answered.call(), event.value());
+      witness.advance(caller, /* isRunOver= */ false).ifPresent(it -> report(it, history));
     }
-    return pending.containsKey(event.request().index()) ? onReply(event) : List.of();
   }
 
-  void onEvent(HistoryEvent<?> event, RunHistory history) {
-    List<Payload> possible = add(event);
-    if (!possible.isEmpty()) {
-      String shown =
-          possible.stream()
-              .limit(MAX_RESULTS_SHOWN)
-              .map(PayloadValues::render)
-              .collect(
-                  Collectors.joining(", ", "", possible.size() > MAX_RESULTS_SHOWN ? ", …" : ""));
-      history.report(
-          "not-linearizable",
-          history.name(event.node()),
-          PayloadValues.render(event.request().value()),
-          PayloadValues.render(event.value()),
-          shown);
-    }
-  }
-
-  private List<Payload> onReply(HistoryEvent<?> reply) {
-    int request = reply.request().index();
-    List<Configuration<S>> candidates = applyUntil(request);
-    pending.remove(request);
-    configurations = new LinkedHashSet<>();
-    for (Configuration<S> candidate : candidates) {
-      Map<Integer, Payload> others = new TreeMap<>(candidate.applied());
-      if (reply.value().equals(others.remove(request))) {
-        configurations.add(new Configuration<>(candidate.state(), others));
+  @Override
+  public void onEnd(RunHistory history) {
+    for (WitnessOrder<S> witness : witnesses.values()) {
+      witness.advance(caller, /* isRunOver= */ true).ifPresent(it -> report(it, history));
+      if (!witness.isComplete()) {
+        history.leaveUndecided(
+            "undecided",
+            id,
+            witness.answered.stream().mapToInt(it -> it.overlapping.size()).max().orElse(0));
       }
     }
-    return configurations.isEmpty()
-        ? candidates.stream()
-            .map(it -> Objects.requireNonNull(it.applied().get(request)))
-            .distinct()
-            .toList()
-        : List.of();
   }
 
-  /// The configurations in which `request` has taken effect; empty if there are too many.
-  private List<Configuration<S>> applyUntil(int request) {
-    List<Configuration<S>> found = new ArrayList<>();
-    Set<Configuration<S>> seen = new LinkedHashSet<>(configurations);
-    Deque<Configuration<S>> queue = new ArrayDeque<>(configurations);
-    while (!queue.isEmpty() && seen.size() <= MAX_CONFIGURATIONS) {
-      Configuration<S> current = queue.remove();
-      if (current.applied().containsKey(request)) {
-        found.add(current);
-        continue;
+  private void readHints(List<SentReplies.Sent> sent) {
+    for (; sentCount < sent.size(); sentCount++) {
+      Payload value = sent.get(sentCount).value();
+      Pending<S> target = pending.get(sent.get(sentCount).request());
+      if (target != null && (target.call().reply == null || !value.equals(target.call().reply))) {
+        target.call().reply = value;
+        target.call().sentIndex = sentCount;
       }
-      pending.forEach((index, operation) -> {
-        if (!current.applied().containsKey(index)) {
-          Meter.tick(STEPS_PER_TRANSITION);
-          Map<Integer, Payload> applied = new TreeMap<>(current.applied());
-          applied.put(index, Objects.requireNonNull(result.apply(current.state(), operation)));
-          Configuration<S> successor =
-              new Configuration<>(next.apply(current.state(), operation), applied);
-          if (seen.add(successor)) {
-            queue.add(successor);
-          }
-        }
-      });
     }
-    return queue.isEmpty() ? found : List.of();
+  }
+
+  private static void report(WitnessOrder.Refutation refutation, RunHistory history) {
+    ModelCall<?> call = refutation.call();
+    history.report(
+        refutation.possible().isEmpty() ? "no-order" : "not-linearizable",
+        history.name(call.request.node()),
+        PayloadValues.render(call.request.value()),
+        PayloadValues.render(call.reply),
+        refutation.possible().stream()
+            .map(PayloadValues::render)
+            .collect(Collectors.joining(", ")));
   }
 }

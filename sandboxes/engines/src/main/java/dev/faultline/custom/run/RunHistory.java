@@ -28,6 +28,11 @@ final class RunHistory implements History {
 
   final List<HistoryEvent<?>> events = new ArrayList<>();
   final Map<Call, HistoryEvent<?>> pendingCalls = new LinkedHashMap<>();
+  final SentReplies sentReplies = new SentReplies();
+
+  /// Why a check could not decide this run; null if all could.
+  @Nullable Sentence undecided;
+
   final int[] crashCounts;
   int learnerMessages;
   private final SpecDefinition spec;
@@ -76,6 +81,15 @@ final class RunHistory implements History {
       failure =
           Sentence.of(
               "custom." + key, Stream.of(arguments).map(it -> plainText(it.toString())).toArray());
+    }
+  }
+
+  /// Keeps the run from passing, with the message `spec.KEY` for the author. Other checks go on.
+  void leaveUndecided(String key, Object... arguments) {
+    if (undecided == null) {
+      undecided =
+          Sentence.of(
+              "spec." + key, Stream.of(arguments).map(it -> plainText(it.toString())).toArray());
     }
   }
 

@@ -64,6 +64,11 @@ public final class SpecCaller {
     account.credit(STEPS_PER_MESSAGE, BYTES_PER_MESSAGE);
   }
 
+  /// Within a call: the fraction of the budget that is left.
+  double fractionLeft() {
+    return account.fractionLeft();
+  }
+
   /// Whether the budget was used up by a long run, rather than by one call.
   boolean ranOutGradually() {
     return ranOutGradually;

@@ -6,7 +6,6 @@ import dev.faultline.custom.SpecDescription;
 import dev.faultline.custom.api.Node;
 import dev.faultline.custom.spec.ClusterState;
 import dev.faultline.custom.spec.Event;
-import dev.faultline.custom.spec.ExerciseBuilder;
 import dev.faultline.custom.spec.History;
 import dev.faultline.custom.spec.Inputs;
 import dev.faultline.custom.spec.Nodes;
@@ -31,19 +30,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The declarations of one instance of a spec.
-final class SpecDefinition implements ExerciseBuilder {
+final class SpecDefinition extends ConsistencyDeclarations {
   private static final Pattern KIND = Pattern.compile("[a-z]([a-z-]{0,10}[a-z])?");
   private static final int MAX_DECLARATIONS = 200;
 
@@ -242,31 +239,16 @@ final class SpecDefinition implements ExerciseBuilder {
   }
 
   @Override
-  public <O extends Payload, S> void linearizable(
-      String id,
-      Class<O> type,
-      S initial,
-      BiFunction<S, O, S> next,
-      BiFunction<S, O, Payload> result) {
-    eventChecks.add(
-        new EventCheck(
-            property(id, Property.Kind.SAFETY),
-            new OnlineLinearizabilityCheck<>(type, initial, next, result)::onEvent));
+  SpecDefinition definition() {
+    return this;
   }
 
-  @Override
-  public <T extends Payload> void agreement(
-      String id, Nodes group, Class<T> type, Function<T, ?> key) {
-    addSafety(id, OutputChecks.agreement(group, type, key));
+  void addSafety(String id, HistoryCheck check) {
+    addSafety(id, check::onEvent);
+    finalChecks.add(new FinalCheck(eventChecks.getLast().property(), check::onEnd));
   }
 
-  @Override
-  public <T extends Payload> void increasing(
-      String id, Nodes group, Class<T> type, ToLongFunction<T> position) {
-    addSafety(id, OutputChecks.increasing(group, type, position));
-  }
-
-  private void addSafety(String id, BiConsumer<HistoryEvent<?>, RunHistory> check) {
+  void addSafety(String id, BiConsumer<HistoryEvent<?>, RunHistory> check) {
     eventChecks.add(new EventCheck(property(id, Property.Kind.SAFETY), check));
   }
 

@@ -76,7 +76,7 @@ final class SpecMonitor extends AbstractMonitor {
     return Optional.of(call);
   }
 
-  /// Throws unless `result` has the declared reply type of `call`.
+  /// Notes that a node sends `result`, or throws unless it has the reply type of `call`.
   void checkReply(Call call, Payload result) {
     Class<?> type = replyTypes.get(call);
     if (type == null) {
@@ -89,6 +89,7 @@ final class SpecMonitor extends AbstractMonitor {
           result.getClass().getSimpleName(),
           type.getSimpleName());
     }
+    history.sentReplies.add(history.pendingCalls.get(call), result);
   }
 
   /// Records the first reply to `call`, and returns whether this is it.
@@ -189,6 +190,18 @@ final class SpecMonitor extends AbstractMonitor {
     }
     nextCheckMicros = nowMicros() + spec.deadlineMicros / LIVENESS_CHECKS;
     return history.pendingCalls.isEmpty() && firstFailure(Property.Kind.LIVENESS) == null;
+  }
+
+  @Override
+  public void finishSafetyChecks() {
+    if (broken() == null) {
+      violation = firstFailure(Property.Kind.SAFETY);
+    }
+  }
+
+  @Override
+  public @Nullable Sentence undecided() {
+    return history.undecided;
   }
 
   @Override

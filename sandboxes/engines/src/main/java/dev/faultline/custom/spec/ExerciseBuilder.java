@@ -4,6 +4,7 @@ import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
 import dev.faultline.custom.api.Node;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -89,6 +90,42 @@ public interface ExerciseBuilder {
       S initial,
       BiFunction<S, O, S> next,
       BiFunction<S, O, Payload> result);
+
+  /// The same for independent objects, one for each `key`. Each starts in the state `initial`. This
+  /// is much cheaper than a model whose state is a map.
+  <O extends Payload, S> void linearizable(
+      String id,
+      Class<O> type,
+      Function<O, ?> key,
+      S initial,
+      BiFunction<S, O, S> next,
+      BiFunction<S, O, Payload> result);
+
+  /// Requires a linearizable register for each `key`, which holds `initial` until it is written.
+  <O extends Payload> Model register(String id, Class<O> type, Function<O, ?> key, Object initial);
+
+  /// Requires a linearizable append-only list, log or string for each `key`.
+  <O extends Payload> Model appendList(String id, Class<O> type, Function<O, ?> key);
+
+  /// Requires a linearizable grow-only set for each `key`.
+  <O extends Payload> Model set(String id, Class<O> type, Function<O, ?> key);
+
+  /// Requires a linearizable FIFO queue for each `key`. A read removes and returns the oldest
+  /// value, or returns `empty`.
+  <O extends Payload> Model queue(String id, Class<O> type, Function<O, ?> key, Object empty);
+
+  /// Requires that the operations of `type`, each a whole transaction, meet an isolation level.
+  ///
+  /// @param statements lists the appends and reads of a transaction
+  /// @param commit the reply of a committed transaction; any other reply is an abort
+  /// @param reads the list that each read returned, in order
+  <O extends Payload, R extends Payload> void isolation(
+      String id,
+      Isolation level,
+      Class<O> type,
+      BiConsumer<O, Transaction> statements,
+      Class<R> commit,
+      Function<R, List<? extends List<?>>> reads);
 
   /// Requires that all outputs of `nodes` that are a `type` and have the same `key` are equal,
   /// across nodes and restarts: one command for each log index, or one leader for each term. It

@@ -89,12 +89,17 @@ final class ClusterRunner {
               failure.reason(), failure.handler(), failure.event(), failure.message())
           : outcome(stalled);
     }
+    cluster.monitor().finishSafetyChecks();
     @Nullable Broken violation = cluster.monitor().broken();
     if (violation == null && spec.plan().faults().heals() && !simulation.isTruncated()) {
       violation = cluster.monitor().atEnd();
       if (violation != null && isVoidedByManualActions(violation.property())) {
         violation = null;
       }
+    }
+    Sentence reason = cluster.monitor().undecided();
+    if (violation == null && reason != null) {
+      return new RunOutcome.Inconclusive(reason);
     }
     return violation == null ? new RunOutcome.Passed() : outcome(violation);
   }

@@ -2,80 +2,61 @@ package dev.faultline.custom.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.api.NodeId;
-import dev.faultline.api.Payload;
-import dev.faultline.check.linear.LinearizabilityChecker;
-import dev.faultline.check.linear.RegisterAccess;
-import dev.faultline.check.linear.TimedHistoryOperation;
-import dev.faultline.sim.RandomStreamName;
-import dev.faultline.sim.SeededRandom;
+import dev.faultline.custom.run.RandomCallHistory.Answer;
+import dev.faultline.custom.run.RandomCallHistory.DataType;
+import dev.faultline.custom.run.RandomCallHistory.Op;
+import dev.faultline.custom.run.RandomCallHistory.Put;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/// Compares the online check with the register checker, which uses another algorithm.
 class OnlineLinearizabilityCheckTest {
-  private static final int HISTORIES = 1_000;
-  private static final List<String> VALUES = List.of("", "a", "b");
+  private static final int HISTORIES = Boolean.getBoolean("faultline.full") ? 10_000 : 200;
 
-  /// A write of `value`, or a read if it is empty; also the result of either.
-  private record Access(String value) implements Payload {}
-
-  @Test
-  void agreesWithTheRegisterChecker() {
+  @ParameterizedTest
+  @EnumSource
+  void failsAtTheSameReplyAsBruteForce(DataType type) {
     int violations = 0;
     for (int seed = 0; seed < HISTORIES; seed++) {
-      SeededRandom random = SeededRandom.stream(seed, RandomStreamName.of("test"));
-      var check =
-          new OnlineLinearizabilityCheck<Access, String>(
-              Access.class,
-              "",
-              (state, it) -> it.value().isEmpty() ? state : it.value(),
-              (state, it) -> it.value().isEmpty() ? new Access(state) : it);
-      Map<Integer, HistoryEvent<Access>> pending = new TreeMap<>();
-      List<TimedHistoryOperation> history = new ArrayList<>();
-      boolean isViolated = false;
-      for (int time = 0; time < 16; time++) {
-        int client = random.index(4);
-        HistoryEvent<Access> request = pending.remove(client);
-        boolean isWrite = request != null && !request.value().value().isEmpty();
-        String value =
-            isWrite ? Objects.requireNonNull(request).value().value() : random.pick(VALUES);
-        HistoryEvent<Access> event =
-            new HistoryEvent<>(
-                new Access(value), new NodeId(client), time, time, 0, request, request == null);
-        isViolated |= !check.add(event).isEmpty();
-        if (request == null) {
-          pending.put(client, event);
-        } else {
-          history.add(
-              new TimedHistoryOperation(
-                  "x",
-                  isWrite ? new RegisterAccess.Write(value) : new RegisterAccess.Read(value),
-                  request.index(),
-                  time));
-        }
-      }
-      pending.values().stream()
-          .filter(it -> !it.value().value().isEmpty())
-          .forEach(it ->
-              history.add(
-                  new TimedHistoryOperation(
-                      "x",
-                      new RegisterAccess.Write(it.value().value()),
-                      it.index(),
-                      TimedHistoryOperation.UNANSWERED)));
+      RandomCallHistory calls = new RandomCallHistory(type, seed, 2 + seed % 3, 18, 0.3, 0.5);
 
-      boolean isLinearizable =
-          LinearizabilityChecker.DEFAULT
-              .of(history)
-              .equals(LinearizabilityChecker.DEFAULT.of(List.of()));
-      assertThat(isViolated).as("%s", history).isNotEqualTo(isLinearizable);
-      violations += isViolated ? 1 : 0;
+      CheckHarness run = check(type).addAll(calls);
+
+      assertThat(run.failedAt).as("seed %d", seed).isEqualTo(calls.firstViolation());
+      assertThat(run.finish()).doesNotContain("undecided", "custom.", "{");
+      violations += run.failedAt < 0 ? 0 : 1;
     }
-    assertThat(violations).isBetween(HISTORIES / 5, HISTORIES * 4 / 5);
+    assertThat(violations).isBetween(HISTORIES / 20, HISTORIES * 9 / 10);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void thirtyClientsWithCallsThatStayPendingAreCheap(DataType type) {
+    CheckHarness run = check(type).addAll(new RandomCallHistory(type, 1, 30, 2_400, 0, 0));
+
+    assertThat(run.finish()).isEqualTo("passed");
+    assertThat(run.budgetUsed()).isLessThan(0.1);
+  }
+
+  @Test
+  void searchIsPostponedUntilOverlappingCallsHaveReplies() {
+    CheckHarness run = check(DataType.ECHOING_STRING);
+    List<HistoryEvent<?>> calls = new ArrayList<>();
+    IntStream.range(0, 20).forEach(it -> calls.add(run.add(new Put(it), null)));
+    List<Integer> order = IntStream.range(0, 20).map(it -> it * 7 % 20).boxed().toList();
+
+    for (int length = 20; length > 0; length--) {
+      run.add(new Answer(order.subList(0, length)), calls.get(order.get(length - 1)));
+    }
+
+    assertThat(run.finish()).isEqualTo("passed");
+  }
+
+  private static CheckHarness check(DataType type) {
+    return new CheckHarness(
+        it -> it.linearizable("p", Op.class, List.<Integer>of(), type::next, type::result));
   }
 }

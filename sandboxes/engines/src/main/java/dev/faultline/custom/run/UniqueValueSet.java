@@ -1,0 +1,58 @@
+package dev.faultline.custom.run;
+
+import dev.faultline.sim.Meter;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// A grow-only set. Its reads must form a chain of subsets that respects real time.
+final class UniqueValueSet extends UniqueValueObject {
+  /// The ranks of the writes that each read saw, by their number.
+  private final NavigableMap<Integer, BitSet> reads = new TreeMap<>();
+
+  @Override
+  void onRead(Read read) {
+    Meter.array(visible.size() / Byte.SIZE, 1);
+    BitSet seen = new BitSet();
+    Write newest = null;
+    for (Object value : elements(read)) {
+      Write write = observe(value, read);
+      if (seen.get(write.rank)) {
+        throw new ModelViolation("duplicate", value);
+      }
+      seen.set(write.rank);
+      newest = newest == null || write.requestedAt > newest.requestedAt ? write : newest;
+    }
+    if (seen.nextClearBit(0) < visible.size()) {
+      Write missing = visible.get(seen.nextClearBit(0));
+      if (missing.visibleAt < read.requestedAt()) {
+        throw new ModelViolation("stale", missing.value);
+      }
+      if (newest != null && missing.visibleAt < newest.requestedAt) {
+        throw new ModelViolation("skipped", missing.value, newest.value);
+      }
+    }
+    compare(seen, reads.floorEntry(seen.cardinality()));
+    compare(seen, reads.ceilingEntry(seen.cardinality()));
+    reads.put(seen.cardinality(), seen);
+  }
+
+  private void compare(BitSet seen, Map.@Nullable Entry<Integer, BitSet> other) {
+    if (other != null) {
+      int onlyHere = firstMissing(seen, other.getValue());
+      int onlyThere = firstMissing(other.getValue(), seen);
+      if (onlyHere >= 0 && onlyThere >= 0) {
+        throw new ModelViolation(
+            "forked", visible.get(onlyHere).value, visible.get(onlyThere).value);
+      }
+    }
+  }
+
+  private static int firstMissing(BitSet wanted, BitSet present) {
+    BitSet missing = (BitSet) wanted.clone();
+    missing.andNot(present);
+    return missing.nextSetBit(0);
+  }
+}
