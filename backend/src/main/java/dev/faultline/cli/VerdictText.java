@@ -30,6 +30,9 @@ final class VerdictText {
   /// Of a longer run, this many steps are printed from its start and as many up to the violation.
   private static final int EXCERPT_STEPS = 100;
 
+  /// Aligns a measurement with the text of its family.
+  private static final String MEASUREMENT_INDENT = " ".repeat(26);
+
   private VerdictText() {}
 
   static String of(Verdict verdict, VerdictLocalizedText texts, Language language) {
@@ -44,6 +47,11 @@ final class VerdictText {
         ScaledPoints.of(verdict.families().stream().map(FamilyResult::points).toList());
     for (int i = 0; i < points.size(); i++) {
       text.add(familyLine(verdict.families().get(i), points.get(i), texts));
+      verdict
+          .families()
+          .get(i)
+          .measurements()
+          .forEach(it -> text.add(MEASUREMENT_INDENT + texts.measurement(it)));
     }
     @Nullable Counterexample counterexample = verdict.counterexample();
     if (counterexample != null

@@ -7,6 +7,7 @@ import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.CompileMessage;
 import dev.faultline.grader.Verdict.Counterexample;
 import dev.faultline.grader.Verdict.FamilyResult;
+import dev.faultline.sim.Measurement;
 import dev.faultline.sim.trace.RunNarration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +43,10 @@ public final class VerdictJson {
     verdict.compile().forEach(message -> compile.add(message(message, texts)));
     ArrayNode families = json.putArray("families");
     verdict.families().forEach(family -> families.add(family(family, texts)));
-    // No exercise measures a quality yet.
-    json.putArray("quality");
+    ArrayNode quality = json.putArray("quality");
+    for (FamilyResult family : verdict.families()) {
+      family.measurements().forEach(it -> quality.add(measurement(family.id(), it, texts)));
+    }
     json.set("counterexample", counterexample(verdict.counterexample(), texts, language));
     Verdict.Output output = verdict.output();
     if (output != null) {
@@ -93,6 +96,21 @@ public final class VerdictJson {
       json.putObject("search").put("states", search.states()).put("whole", search.isWhole());
     }
     return json;
+  }
+
+  private static ObjectNode measurement(
+      String family, Measurement measured, VerdictLocalizedText texts) {
+    Measurement.Metric metric = measured.metric();
+    return JSON.objectNode()
+        .put("family", family)
+        .put("property", measured.property())
+        .put("metric", metric.id())
+        .put("nodeKind", measured.nodeKind())
+        .put("unit", metric.unit())
+        .put("value", metric.inUnit(measured.value()))
+        .put("limit", metric.inUnit(measured.limit()))
+        .put("passed", !measured.exceedsLimit())
+        .put("says", texts.measurement(measured));
   }
 
   private static @Nullable ObjectNode counterexample(

@@ -7,6 +7,7 @@ import dev.faultline.grader.Verdict.CompileMessage;
 import dev.faultline.grader.Verdict.FamilyResult;
 import dev.faultline.grader.VerdictMessageRenderer;
 import dev.faultline.grader.wording.GraderLocalizedText;
+import dev.faultline.sim.Measurement;
 import dev.faultline.sim.Sentence;
 import java.text.MessageFormat;
 import java.util.List;
@@ -120,6 +121,21 @@ public final class VerdictLocalizedText {
   /// The display name of a family.
   public String family(String id) {
     return engine == null ? id : render(Sentence.of("family." + id));
+  }
+
+  /// A measured value beside its limit, as one line.
+  public String measurement(Measurement measured) {
+    Measurement.Metric metric = measured.metric();
+    boolean isOfKind = metric == Measurement.Metric.DISK_BYTES && !measured.nodeKind().isEmpty();
+    String line =
+        MessageFormat.format(
+            web.getString("measured." + metric.id() + (isOfKind ? ".kind" : "")),
+            metric.format(measured.value()),
+            metric.format(measured.limit()),
+            measured.nodeKind());
+    return measured.exceedsLimit()
+        ? MessageFormat.format(web.getString("measured.exceeded"), line)
+        : line;
   }
 
   /// The text of a compiler or grader diagnostic.

@@ -145,7 +145,8 @@ final class SampleVerdicts {
                 40,
                 family.hidden(),
                 null,
-                familyState.equals("failed") ? "/scenario" : ""));
+                familyState.equals("failed") ? "/scenario" : "",
+                List.of()));
       }
       String state =
           next <= familiesDone

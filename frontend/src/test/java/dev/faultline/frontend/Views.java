@@ -192,7 +192,8 @@ final class Views {
       int total,
       boolean hidden,
       @Nullable String message,
-      String openUrl) {}
+      String openUrl,
+      List<String> measurements) {}
 
   record Verdict(
       String kind,

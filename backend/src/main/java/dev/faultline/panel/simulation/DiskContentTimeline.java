@@ -3,11 +3,13 @@ package dev.faultline.panel.simulation;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.View;
+import dev.faultline.sim.disk.DiskRemoval;
 import dev.faultline.sim.trace.EventSpan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 
 /// The contents of a node's disk over time.
@@ -21,6 +23,9 @@ public final class DiskContentTimeline {
   /// Maps a write's event to the event at which the engine reports its removal.
   private final Map<Integer, Integer> removals = new LinkedHashMap<>();
 
+  /// The keys of the log's readable entries, oldest first.
+  private final List<String> log = new ArrayList<>();
+
   private int appended;
 
   /// A value under a key.
@@ -30,7 +35,10 @@ public final class DiskContentTimeline {
 
   private record Open(Write write, int from) {}
 
-  private record Write(int event, String key, String value, boolean isPut) {}
+  /// @param keys those that it sets or removes
+  /// @param value of a removal, the call; it is shown until the sync
+  private record Write(
+      int event, List<String> keys, String value, boolean isPut, boolean isRemoval) {}
 
   private DiskContentTimeline() {}
 
@@ -48,7 +56,11 @@ public final class DiskContentTimeline {
         continue;
       }
       switch (event.kind()) {
-        case WRITE -> disk.write(i, brief.apply(i));
+        case WRITE -> {
+          Optional<DiskRemoval> removal = DiskRemoval.of(event);
+          disk.add(
+              removal.isPresent() ? disk.removal(i, removal.get()) : disk.write(i, brief.apply(i)));
+        }
         case SYNC -> disk.sync(i);
         case CRASH -> disk.crash(i, event.content(), event.tears());
         default -> {
@@ -61,22 +73,41 @@ public final class DiskContentTimeline {
     return disk.all;
   }
 
-  private void write(int index, String content) {
+  private Write write(int index, String content) {
     int equals = content.indexOf(" = ");
     boolean isPut = equals > 0;
     String key = isPut ? content.substring(0, equals) : "[" + appended++ + "]";
     String value = isPut ? content.substring(equals + 3) : content;
-    end(unsynced, key, index, false);
-    Write write = new Write(index, key, value, isPut);
-    unsynced.put(key, new Open(write, index));
+    if (!isPut) {
+      log.add(key);
+    }
+    return new Write(index, List.of(key), value, isPut, false);
+  }
+
+  private Write removal(int index, DiskRemoval removal) {
+    if (removal.method().equals(DiskRemoval.DELETE)) {
+      return new Write(index, List.of(removal.argument()), removal.text(), true, true);
+    }
+    int position = Math.min(Integer.parseInt(removal.argument()), log.size());
+    List<String> removed =
+        removal.method().equals(DiskRemoval.DROP_PREFIX)
+            ? log.subList(0, position)
+            : log.subList(position, log.size());
+    Write write = new Write(index, List.copyOf(removed), removal.text(), false, true);
+    removed.clear();
+    return write;
+  }
+
+  private void add(Write write) {
+    for (String key : write.keys()) {
+      end(unsynced, key, write.event(), false);
+      unsynced.put(key, new Open(write, write.event()));
+    }
     sinceSync.add(write);
   }
 
   private void sync(int index) {
-    unsynced.forEach((key, value) -> {
-      end(synced, key, index, true);
-      synced.put(key, new Open(value.write(), index));
-    });
+    unsynced.forEach((key, value) -> persist(key, value.write(), index));
     endAll(unsynced, index, false);
     sinceSync.clear();
   }
@@ -91,15 +122,26 @@ public final class DiskContentTimeline {
     for (int number = 0; number < numbered.size(); number++) {
       if (surviving.contains(String.valueOf(number))) {
         Write write = numbered.get(number);
-        end(synced, write.key(), index, true);
-        synced.put(write.key(), new Open(write, index));
+        write.keys().forEach(key -> persist(key, write, index));
       }
     }
     if (tears && !puts.isEmpty()) {
-      end(synced, puts.getLast().key(), index, true);
+      end(synced, puts.getLast().keys().getFirst(), index, true);
     }
     sinceSync.clear();
     endAll(unsynced, index, false);
+    log.clear();
+    synced.values().stream()
+        .map(Open::write)
+        .filter(write -> !write.isPut())
+        .forEach(write -> log.addAll(write.keys()));
+  }
+
+  private void persist(String key, Write write, int index) {
+    end(synced, key, index, true);
+    if (!write.isRemoval()) {
+      synced.put(key, new Open(write, index));
+    }
   }
 
   private void endAll(Map<String, Open> open, int index, boolean isSynced) {

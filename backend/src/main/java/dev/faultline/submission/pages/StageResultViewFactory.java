@@ -141,7 +141,13 @@ final class StageResultViewFactory {
         family.total(),
         family.hidden(),
         family.says() == null ? "" : texts.render(family.says()),
-        family.id().equals(shownFamily) ? "" : openUrl(family.id()));
+        family.id().equals(shownFamily) ? "" : openUrl(family.id()),
+        Stream.ofNullable(status.verdict())
+            .flatMap(verdict -> verdict.families().stream())
+            .filter(result -> result.id().equals(family.id()))
+            .flatMap(result -> result.measurements().stream())
+            .map(texts::measurement)
+            .toList());
   }
 
   /// Where the failure of `family` is displayed; empty if it cannot be.

@@ -103,10 +103,10 @@ final class SubmissionTextRenderer {
     for (StageResultView stage : view.stages()) {
       if (!stage.families().isEmpty()) {
         lines.add(text("stage.title", language, stage.number(), stage.title()));
-        stage
-            .families()
-            .forEach(
-                it -> lines.add("  " + it.title() + ": " + text("family." + it.state(), language)));
+        for (SubmissionView.FamilyProgress it : stage.families()) {
+          lines.add("  " + it.title() + ": " + text("family." + it.state(), language));
+          it.measurements().forEach(line -> lines.add("    " + line));
+        }
       }
     }
     return lines;

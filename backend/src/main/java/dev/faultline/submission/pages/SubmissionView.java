@@ -82,6 +82,7 @@ public record SubmissionView(
   /// @param message the violation, or how much was searched; may be empty
   /// @param openUrl where its failure is displayed; empty if it has none that can be opened, or is
   ///   displayed already
+  /// @param measurements a line for each limit of its budgets
   public record FamilyProgress(
       String id,
       String title,
@@ -90,10 +91,14 @@ public record SubmissionView(
       int total,
       boolean hidden,
       String message,
-      String openUrl) {
+      String openUrl,
+      List<String> measurements) {
+    public FamilyProgress {
+      measurements = List.copyOf(measurements);
+    }
 
     FamilyProgress withoutLink() {
-      return new FamilyProgress(id, title, state, done, total, hidden, message, "");
+      return new FamilyProgress(id, title, state, done, total, hidden, message, "", measurements);
     }
   }
 }

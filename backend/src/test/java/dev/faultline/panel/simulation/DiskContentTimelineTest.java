@@ -46,6 +46,21 @@ class DiskContentTimelineTest {
     assertThat(at(1)).isEmpty();
   }
 
+  @Test
+  void removedDataStaysDurableUntilTheSync() {
+    List.of("a = 1", "x", "y", "z").forEach(it -> add(Kind.WRITE, it));
+    add(Kind.SYNC, "");
+    List.of("delete(a)", "dropLogPrefix(1)", "truncateLog(1)").forEach(it -> add(Kind.WRITE, it));
+    add(Kind.CRASH, "0 1");
+    add(Kind.WRITE, "truncateLog(1)");
+    add(Kind.SYNC, "");
+
+    assertThat(at(7))
+        .contains("a=1", "a=delete(a)?", "[0]=dropLogPrefix(1)?", "[2]=truncateLog(1)?");
+    assertThat(at(8)).containsExactlyInAnyOrder("[2]=z", "[1]=y");
+    assertThat(at(10)).containsExactly("[1]=y");
+  }
+
   private void add(Kind kind, String content) {
     events.add(new TraceEvent(events.size(), kind, 0, -1, -1, "", content));
   }

@@ -157,7 +157,8 @@ final class RunnerReportCollector {
             report.armedRuns(),
             searched == null || runs.isFuzzed()
                 ? null
-                : new Verdict.Search(searched.states(), searched.isExhaustive()));
+                : new Verdict.Search(searched.states(), searched.isExhaustive()),
+            report.measurements());
     return switch (report.outcome()) {
       case RunOutcome.Passed() -> passed;
       case RunOutcome.Broken(String property, Property.Kind kind, _, Sentence message) ->
@@ -192,7 +193,9 @@ final class RunnerReportCollector {
         property,
         message,
         passed.runs(),
-        passed.armedRuns());
+        passed.armedRuns(),
+        null,
+        passed.measurements());
   }
 
   private static void check(boolean isValid, RunnerReport report) throws ChildProcessException {

@@ -1,5 +1,6 @@
 package dev.faultline.grader;
 
+import dev.faultline.sim.Measurement;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.Sentence;
 import java.util.List;
@@ -187,6 +188,8 @@ public record Verdict(
   /// @param runs the number of runs; not shown to learners
   /// @param armedRuns the runs in which every planned fault was armed; not shown to learners
   /// @param search the extent of a passed model check; otherwise null
+  /// @param measurements the values that budgets limit: of the failing run, or else the highest of
+  ///   all runs. Hidden runs count only if the exercise reveals them
   public record FamilyResult(
       String id,
       boolean hidden,
@@ -197,7 +200,27 @@ public record Verdict(
       @Nullable Sentence says,
       int runs,
       int armedRuns,
-      @Nullable Search search) {
+      @Nullable Search search,
+      List<Measurement> measurements) {
+    public FamilyResult {
+      // Older stored verdicts have none.
+      measurements = measurements == null ? List.of() : List.copyOf(measurements);
+    }
+
+    /// A result without measurements.
+    public FamilyResult(
+        String id,
+        boolean hidden,
+        boolean passed,
+        int points,
+        Property.@Nullable Kind kind,
+        @Nullable String property,
+        @Nullable Sentence says,
+        int runs,
+        int armedRuns,
+        @Nullable Search search) {
+      this(id, hidden, passed, points, kind, property, says, runs, armedRuns, search, List.of());
+    }
 
     /// The result of a simulated family.
     public FamilyResult(
@@ -216,7 +239,7 @@ public record Verdict(
     /// A copy with another message.
     FamilyResult withMessage(Sentence other) {
       return new FamilyResult(
-          id, hidden, passed, points, kind, property, other, runs, armedRuns, search);
+          id, hidden, passed, points, kind, property, other, runs, armedRuns, search, measurements);
     }
 
     /// A copy that also counts the earlier runs of `passed`.
@@ -231,7 +254,8 @@ public record Verdict(
           says,
           passed.runs + runs,
           passed.armedRuns + armedRuns,
-          search);
+          search,
+          measurements);
     }
   }
 

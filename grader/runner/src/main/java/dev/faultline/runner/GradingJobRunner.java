@@ -4,6 +4,7 @@ import dev.faultline.runner.OutputCapture.Captured;
 import dev.faultline.sim.CanarySeeds;
 import dev.faultline.sim.CodeProbes;
 import dev.faultline.sim.Engine;
+import dev.faultline.sim.Measurement;
 import dev.faultline.sim.Meter;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomSource;
@@ -160,6 +161,7 @@ final class GradingJobRunner {
     long reportedAt = System.nanoTime();
     RunOutcome outcome = new RunOutcome.Passed();
     String output = "";
+    List<Measurement> measured = List.of();
     for (int run = 0;
         run < runs && (isWarmup ? events < JitWarmup.EVENTS : outcome instanceof RunOutcome.Passed);
         run++) {
@@ -181,6 +183,7 @@ final class GradingJobRunner {
       events += result.events();
       armedRuns += result.faultsArmed() == result.faultsPlanned() ? 1 : 0;
       outcome = result.outcome();
+      measured = measurements(measured, result, spec.isHidden(run));
       boolean isLast = run == runs - 1 || !(outcome instanceof RunOutcome.Passed);
       if (isNew
           && !CanarySeeds.isCanary(spec.seed(run))
@@ -195,16 +198,22 @@ final class GradingJobRunner {
     }
     listener.onReport(
         new RunnerReport.FamilyEnded(family, digests, maxSteps, events, armedRuns, outcome)
-            .with(output, executedLines()));
+            .with(output, executedLines())
+            .withMeasurements(measured));
     int last = digests.size() - 1;
     if (last >= 0 && isShown(family, last, outcome)) {
       Plan plan = engine.plan(job.role(), spec.id(), spec.seed(last));
-      record(
-          family,
-          last,
-          new FailingRunRecorder.Failure(spec, plan, spec.seed(last), null),
-          strategy);
+      var failure = new FailingRunRecorder.Failure(spec, plan, spec.seed(last), null);
+      record(family, last, failure, strategy);
     }
+  }
+
+  /// A family's measurements after one more run. Those of a failing run replace the others.
+  private List<Measurement> measurements(
+      List<Measurement> earlier, RunResult run, boolean isHidden) {
+    return Measurement.highest(
+        run.outcome() instanceof RunOutcome.Passed ? earlier : List.of(),
+        isHidden && !job.hiddenMayBeShown() ? List.of() : run.measurements());
   }
 
   /// Runs fuzzing sessions until one fails.

@@ -1,6 +1,7 @@
 package dev.faultline.runner;
 
 import dev.faultline.custom.run.SpecException;
+import dev.faultline.sim.Measurement;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Sentence;
 import java.util.Arrays;
@@ -32,6 +33,8 @@ public sealed interface RunnerReport {
   /// @param output of the first visible run that printed anything; empty if none did
   /// @param executedLines the line probes that its runs reached, as [BitSet#toLongArray] gives
   ///   them; empty if they are not reported
+  /// @param measurements of the failing run, or else the highest of all runs; only from runs that
+  ///   may be shown
   record FamilyEnded(
       int family,
       List<Long> digests,
@@ -40,11 +43,13 @@ public sealed interface RunnerReport {
       int armedRuns,
       RunOutcome outcome,
       String output,
-      List<Long> executedLines)
+      List<Long> executedLines,
+      List<Measurement> measurements)
       implements RunnerReport {
     public FamilyEnded {
       digests = List.copyOf(digests);
       executedLines = List.copyOf(executedLines);
+      measurements = List.copyOf(measurements);
     }
 
     /// A report without output.
@@ -55,13 +60,20 @@ public sealed interface RunnerReport {
         long events,
         int armedRuns,
         RunOutcome outcome) {
-      this(family, digests, maxSteps, events, armedRuns, outcome, "", List.of());
+      this(family, digests, maxSteps, events, armedRuns, outcome, "", List.of(), List.of());
     }
 
     /// A copy with the printed output and the executed line probes.
     public FamilyEnded with(String printed, BitSet lines) {
       List<Long> words = Arrays.stream(lines.toLongArray()).boxed().toList();
-      return new FamilyEnded(family, digests, maxSteps, events, armedRuns, outcome, printed, words);
+      return new FamilyEnded(
+          family, digests, maxSteps, events, armedRuns, outcome, printed, words, measurements);
+    }
+
+    /// A copy with other measurements.
+    public FamilyEnded withMeasurements(List<Measurement> others) {
+      return new FamilyEnded(
+          family, digests, maxSteps, events, armedRuns, outcome, output, executedLines, others);
     }
 
     /// The line probes that its runs reached.
@@ -72,7 +84,15 @@ public sealed interface RunnerReport {
     /// A copy with the family index `other`.
     public FamilyEnded ofFamily(int other) {
       return new FamilyEnded(
-          other, digests, maxSteps, events, armedRuns, outcome, output, executedLines);
+          other,
+          digests,
+          maxSteps,
+          events,
+          armedRuns,
+          outcome,
+          output,
+          executedLines,
+          measurements);
     }
   }
 

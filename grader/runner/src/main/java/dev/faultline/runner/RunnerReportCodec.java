@@ -61,6 +61,7 @@ public final class RunnerReportCodec {
                 .integer(ended.armedRuns()),
             ended.outcome());
         out.string(ended.output()).longs(ended.executedLines());
+        MeasurementCodec.write(out, ended.measurements());
       }
       case RunnerReport.ModelChecked(
               int family,
@@ -127,7 +128,8 @@ public final class RunnerReportCodec {
                   index(in),
                   outcome(in),
                   in.string(OutputCapture.MAX_BYTES),
-                  in.longs(CodeProbes.MAX_LINES / Long.SIZE));
+                  in.longs(CodeProbes.MAX_LINES / Long.SIZE),
+                  MeasurementCodec.read(in));
           case RECORDED ->
               new RunnerReport.Recorded(
                   index(in),

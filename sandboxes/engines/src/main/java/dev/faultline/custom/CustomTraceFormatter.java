@@ -2,11 +2,14 @@ package dev.faultline.custom;
 
 import dev.faultline.custom.api.Call;
 import dev.faultline.sim.Abbreviations;
+import dev.faultline.sim.FigureLabeler;
+import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Topology;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
 import dev.faultline.sim.TraceValue;
+import dev.faultline.sim.disk.DiskRemoval;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +79,20 @@ final class CustomTraceFormatter implements TraceFormatter {
 
   @Override
   public String brief(TraceEvent event, TraceValue payload) {
-    return detailed.apply(payload);
+    return DiskRemoval.of(event).isPresent() ? payload.toString() : detailed.apply(payload);
+  }
+
+  @Override
+  public Sentence says(TraceEvent event, Sentence standard) {
+    return DiskRemoval.of(event)
+        .map(it -> Sentence.of("event." + it.method(), nodes.get(event.node()), it.argument()))
+        .orElse(standard);
+  }
+
+  @Override
+  public FigureLabeler figureLabeler(Trace trace) {
+    return (event, figure) ->
+        DiskRemoval.of(event).ifPresent(it -> figure.label("plain", label(event, it.text())));
   }
 
   @Override
@@ -93,7 +109,8 @@ final class CustomTraceFormatter implements TraceFormatter {
     if (event.kind() == TraceEvent.Kind.CUT) {
       return brief; // Diagrams read the nodes of the partition from it.
     }
-    String label = compact.apply(event.payload().value());
+    String label =
+        DiskRemoval.of(event).isPresent() ? brief : compact.apply(event.payload().value());
     return label.codePointCount(0, label.length()) <= MAX_LABEL_CHARACTERS
         ? label
         : label.substring(0, label.offsetByCodePoints(0, MAX_LABEL_CHARACTERS - 1)) + "…";

@@ -47,7 +47,7 @@ public abstract class ForwardingContext implements Context {
   }
 
   @Override
-  public final Disk disk() {
+  public Disk disk() {
     return context.disk();
   }
 

@@ -1,6 +1,7 @@
 package dev.faultline.sim;
 
 import dev.faultline.api.Payload;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Observes a run as it happens, and may end it. Checkers are monitors.
@@ -64,5 +65,10 @@ public interface Monitor {
     Sentence message =
         Sentence.of("stalled", "@property." + pending.property().id(), waitedMicros / 1_000);
     return new Broken(pending.property(), pending.node(), Broken.NOW, message);
+  }
+
+  /// The values that [#atEnd] has compared with budgets.
+  default List<Measurement> measurements() {
+    return List.of();
   }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param trace the events, if the run was recorded
 /// @param skippedActions positions of the manual actions that could not be applied
 /// @param isTruncated whether it ended only because it reached the event limit
+/// @param measurements the values that the run's budgets limit; empty if it failed otherwise
 public record RunResult(
     RunOutcome outcome,
     long digest,
@@ -23,10 +24,36 @@ public record RunResult(
     int faultsArmed,
     @Nullable Trace trace,
     List<Integer> skippedActions,
-    boolean isTruncated) {
+    boolean isTruncated,
+    List<Measurement> measurements) {
 
   public RunResult {
     skippedActions = List.copyOf(skippedActions);
+    measurements = List.copyOf(measurements);
+  }
+
+  /// A run without budgets.
+  public RunResult(
+      RunOutcome outcome,
+      long digest,
+      long events,
+      long steps,
+      int faultsPlanned,
+      int faultsArmed,
+      @Nullable Trace trace,
+      List<Integer> skippedActions,
+      boolean isTruncated) {
+    this(
+        outcome,
+        digest,
+        events,
+        steps,
+        faultsPlanned,
+        faultsArmed,
+        trace,
+        skippedActions,
+        isTruncated,
+        List.of());
   }
 
   /// A run without manual actions.

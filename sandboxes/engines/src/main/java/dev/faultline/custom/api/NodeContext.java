@@ -19,6 +19,10 @@ public interface NodeContext extends Context {
   /// The other nodes of the same kind as this one.
   List<NodeId> peers();
 
+  /// This node's disk, which also supports deletion and truncation.
+  @Override
+  NodeDisk disk();
+
   /// The peers that this node may send messages to: all of them, unless the task restricts the
   /// links.
   default List<NodeId> neighbours() {

@@ -6,10 +6,12 @@ import dev.faultline.api.Payload;
 import dev.faultline.custom.ClientProtocol;
 import dev.faultline.custom.api.Call;
 import dev.faultline.custom.api.NodeContext;
+import dev.faultline.custom.api.NodeDisk;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.ForwardingContext;
 import dev.faultline.sim.Meter;
 import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.disk.SimulatedDisk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,7 @@ final class HostedNodeContext extends ForwardingContext implements NodeContext {
   private final SpecDefinition spec;
   private final SpecMonitor monitor;
   private final NodeGroup group;
+  private final NodeDisk disk;
   private final Map<String, String> shown = new TreeMap<>();
   private int timers;
 
@@ -45,8 +48,16 @@ final class HostedNodeContext extends ForwardingContext implements NodeContext {
     super(context);
     this.spec = spec;
     this.monitor = monitor;
+    SimulatedDisk simulated = (SimulatedDisk) context.disk();
+    disk = new HostedNodeDisk(simulated);
+    spec.budgets.onStart(context.self().index(), simulated);
     operations = new LearnerClientQueue(spec, monitor, context.self());
     group = spec.nodes.get(context.self().index());
+  }
+
+  @Override
+  public NodeDisk disk() {
+    return disk;
   }
 
   @Override

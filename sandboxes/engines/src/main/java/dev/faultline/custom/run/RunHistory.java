@@ -5,11 +5,11 @@ import dev.faultline.api.Payload;
 import dev.faultline.custom.api.Call;
 import dev.faultline.custom.spec.Event;
 import dev.faultline.custom.spec.History;
+import dev.faultline.sim.Measurement;
 import dev.faultline.sim.Meter;
 import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.Sentence;
-import dev.faultline.sim.adversary.FuzzSpec;
 import dev.faultline.sim.kit.PlanBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -139,12 +139,21 @@ final class RunHistory implements History {
     }
   }
 
-  void checkMessageBudget(int perOperation) {
+  void checkMessageBudget(String id, int perOperation) {
     int operations = plan.operations().size();
-    if (operations > 0
-        && learnerMessages > (long) perOperation * operations
-        && plan.faults().isFaultFree(FuzzSpec.DEFAULT_NETWORK.maxDelayMicros())) {
-      report("messages", learnerMessages, operations, perOperation);
+    if (operations > 0 && plan.faults().isFaultFree(Long.MAX_VALUE)) {
+
+      Measurement measured =
+          new Measurement(
+              id,
+              Measurement.Metric.MESSAGES_PER_OPERATION,
+              "",
+              Math.ceilDiv(100L * learnerMessages, operations),
+              100L * perOperation);
+      spec.budgets.measurements.add(measured);
+      if (measured.exceedsLimit()) {
+        report("messages", learnerMessages, operations, perOperation);
+      }
     }
   }
 }

@@ -108,9 +108,10 @@ final class ScenarioPlanGenerator {
   }
 
   private void addRequests() {
+    long warmUp = spec.budgets.warmUpMicros(scenario.id());
     if (duration == 0) {
       long maxGap = random.scaled(hop / 2, Math.max(80 * MILLI, 2 * hop));
-      long time = MILLI;
+      long time = MILLI + warmUp;
       for (int i = 0; i < scenario.operations; i++) {
         plan.request(spec.generate(scenario.types, time, random, random));
         time +=
@@ -126,10 +127,11 @@ final class ScenarioPlanGenerator {
         burst = random.oneIn(3) ? random.between(MILLI, duration) : burst) {
       requestTimes.add(burst + random.between(0, 2 * hop));
     }
+    requestTimes.replaceAll(time -> time < warmUp ? time + warmUp : time);
     Collections.sort(requestTimes);
     for (int i = 0; i < scenario.operations; i++) {
       if (scenario.isSequential) {
-        requestTimes.set(i, (i + 1) * duration / scenario.operations);
+        requestTimes.set(i, warmUp + (i + 1) * duration / scenario.operations);
       }
       plan.request(spec.generate(scenario.types, requestTimes.get(i), random, random));
     }

@@ -4,6 +4,7 @@ import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
 import dev.faultline.custom.SpecDescription;
 import dev.faultline.custom.api.Node;
+import dev.faultline.custom.spec.BudgetBuilder;
 import dev.faultline.custom.spec.ClusterState;
 import dev.faultline.custom.spec.Event;
 import dev.faultline.custom.spec.History;
@@ -46,6 +47,7 @@ final class SpecDefinition extends ConsistencyDeclarations {
 
   final SpecCaller caller = new SpecCaller();
   final OperationCodecs codecs;
+  final SpecBudgets budgets = new SpecBudgets(this);
   final List<NodeGroup> groups = new ArrayList<>();
 
   /// The group of each node, by index.
@@ -284,7 +286,12 @@ final class SpecDefinition extends ConsistencyDeclarations {
     finalChecks.add(
         new FinalCheck(
             property(id, Property.Kind.QUALITY),
-            history -> history.checkMessageBudget(perOperation)));
+            history -> history.checkMessageBudget(id, perOperation)));
+  }
+
+  @Override
+  public BudgetBuilder budget(String id, ScenarioBuilder scenario) {
+    return budgets.add(property(id, Property.Kind.QUALITY), ((ScenarioDefinition) scenario).id());
   }
 
   private Property property(String id, Property.Kind kind) {

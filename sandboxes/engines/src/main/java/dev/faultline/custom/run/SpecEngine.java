@@ -102,7 +102,7 @@ public final class SpecEngine extends CustomEngine {
       throw SpecException.here("changed");
     }
     boolean isFuzzed = run.family().equals(Fuzzer.FAMILY);
-    Plan plan = withDeadline(prepare(spec, run), spec.deadlineMicros);
+    Plan plan = withDeadline(prepare(spec, run), spec);
     RunSpec adjusted = new RunSpec(run.role(), run.family(), plan, run.chance(), run.actions());
     try {
       return spec.caller.nodeNames.call(() ->
@@ -138,11 +138,12 @@ public final class SpecEngine extends CustomEngine {
       spec.availability.clear();
     }
     spec.faults.prepare(run);
+    spec.budgets.select(run, presets());
     return plan;
   }
 
   /// Ends `plan` two deadlines after its last delayed message can arrive.
-  private static Plan withDeadline(Plan plan, long deadlineMicros) {
+  private static Plan withDeadline(Plan plan, SpecDefinition spec) {
     FaultPlan faults = plan.faults();
     long delay = faults.network().lateMicros();
     long slowness = 0;
@@ -155,7 +156,11 @@ public final class SpecEngine extends CustomEngine {
             faults.network(),
             faults.faults(),
             faults.healMicros(),
-            plan.quietMicros() + delay + slowness + 2 * deadlineMicros));
+            plan.quietMicros()
+                + delay
+                + slowness
+                + 2 * spec.deadlineMicros
+                + spec.budgets.extensionMicros(plan)));
   }
 
   private static Cluster cluster(SpecDefinition spec, Plan plan, Strategy strategy) {
@@ -211,8 +216,12 @@ public final class SpecEngine extends CustomEngine {
     for (SpecDescription.Family family : description().scenarios()) {
       Scenario scenario = new Scenario(ROLE, family.id(), 1);
       RunOptions options = new RunOptions(stepBudget, false);
-      if (!run(scenario, reference, options).equals(twin.run(scenario, twin.reference, options))) {
+      RunResult result = run(scenario, reference, options);
+      if (!result.equals(twin.run(scenario, twin.reference, options))) {
         throw SpecException.here("nondeterministic", family.id());
+      }
+      if (!reference.equals(NO_REFERENCE) && result.outcome() instanceof RunOutcome.Passed) {
+        definitions.get().budgets.checkAllMeasured(family.id(), result.measurements());
       }
     }
   }

@@ -5,6 +5,7 @@ import dev.faultline.api.Payload;
 import dev.faultline.custom.api.Call;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.Broken;
+import dev.faultline.sim.Measurement;
 import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.Property;
@@ -14,6 +15,7 @@ import dev.faultline.sim.kit.AbstractMonitor;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -52,7 +54,7 @@ final class SpecMonitor extends AbstractMonitor {
     callCounts = new int[spec.nodes.size()];
     outputCounts = new int[spec.nodes.size()];
     lastStartMicros = plan.faults().endMicros() - spec.deadlineMicros;
-    deadlineMicros = lastStartMicros;
+    deadlineMicros = lastStartMicros - spec.budgets.extensionMicros(plan);
     nextCheckMicros = plan.quietMicros() + spec.deadlineMicros / LIVENESS_CHECKS;
   }
 
@@ -138,6 +140,7 @@ final class SpecMonitor extends AbstractMonitor {
   @Override
   public void sent(int event, int from, int incarnation, int to, Payload message) {
     spec.faults.onSend(from);
+    spec.budgets.onSend(from, nowMicros());
     violation = violation == null ? spec.links.check(event, from, to) : violation;
     history.learnerMessages += spec.nodes.get(from).isLearner() ? 1 : 0;
   }
@@ -189,7 +192,9 @@ final class SpecMonitor extends AbstractMonitor {
       return false;
     }
     nextCheckMicros = nowMicros() + spec.deadlineMicros / LIVENESS_CHECKS;
-    return history.pendingCalls.isEmpty() && firstFailure(Property.Kind.LIVENESS) == null;
+    return history.pendingCalls.isEmpty()
+        && spec.budgets.isFinished(history)
+        && firstFailure(Property.Kind.LIVENESS) == null;
   }
 
   @Override
@@ -207,7 +212,16 @@ final class SpecMonitor extends AbstractMonitor {
   @Override
   public @Nullable Broken atEnd() {
     Broken liveness = firstFailure(Property.Kind.LIVENESS);
-    return liveness != null ? liveness : firstFailure(Property.Kind.QUALITY);
+    if (liveness != null) {
+      return liveness;
+    }
+    Broken budget = spec.budgets.measure(history, traceIndices);
+    return budget != null ? budget : firstFailure(Property.Kind.QUALITY);
+  }
+
+  @Override
+  public List<Measurement> measurements() {
+    return spec.budgets.measurements;
   }
 
   private @Nullable Broken firstFailure(Property.Kind kind) {

@@ -157,6 +157,10 @@ public interface ExerciseBuilder {
   void converges(String id, Nodes nodes, Class<? extends Payload> output);
 
   /// Limits the messages of the learner's nodes, including replies, to `perOperation` for each
-  /// operation. It applies to runs without faults.
+  /// operation. It applies to the runs of scenarios without faults, and never to the fuzzer's.
   void messageBudget(String id, int perOperation);
+
+  /// Adds limits that apply only in the runs of `scenario`, and never in the fuzzer's. The verdict
+  /// reports the measured values. Several budgets may share an id.
+  BudgetBuilder budget(String id, ScenarioBuilder scenario);
 }

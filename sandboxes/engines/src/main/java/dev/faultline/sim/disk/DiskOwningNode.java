@@ -24,6 +24,12 @@ public interface DiskOwningNode {
   /// Called after `value` was written under `key`.
   void afterWrite(String key, Payload value);
 
+  /// Called before a deletion or truncation, which is an I/O step.
+  void beforeRemoval();
+
+  /// Called after a deletion or truncation.
+  void afterRemoval(DiskRemoval removal);
+
   /// Called after a read that is recorded as an event.
   void afterRead(String content);
 

@@ -1,6 +1,7 @@
 package dev.faultline.sim.disk;
 
 import dev.faultline.api.Payload;
+import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.PowerCutMode;
 import dev.faultline.sim.StoredValue;
@@ -22,14 +23,22 @@ public final class SimulatedDisk implements StoredValue.CopyingDisk {
 
   private static final int READ_COST = 8;
 
+  /// Removing a prefix moves the other entries, this many for one step.
+  private static final int MOVES_PER_STEP = 16;
+
   private final DiskOwningNode node;
   private final UnsyncedWriteSurvival survival;
   private final PlannedDiskFaults faults = new PlannedDiskFaults();
   private final Map<String, Slot> slots = new LinkedHashMap<>();
-  private final List<Payload> log = new ArrayList<>();
+  private final SimulatedDiskLog log = new SimulatedDiskLog();
   private final List<Slot> unsynced = new ArrayList<>();
-  private final List<Payload> unsyncedValues = new ArrayList<>();
-  private int durableLog;
+  private final List<@Nullable Payload> unsyncedValues = new ArrayList<>();
+
+  /// Sizes are tracked only from the first call of [#sizeBytes], since most runs need none.
+  private boolean isMeasured;
+
+  private long bytes;
+  private long peakBytes;
   private boolean wasPutLast;
   private @Nullable StoredValue lastWritten;
 
@@ -47,17 +56,31 @@ public final class SimulatedDisk implements StoredValue.CopyingDisk {
   public void put(String key, Payload value) {
     PayloadValues.checkKey(key);
     Payload written = prepareWrite(value);
+    set(key, written);
+    node.afterWrite(key, written);
+  }
+
+  /// Removes `key`. In a crash this counts as a put.
+  public void delete(String key) {
+    PayloadValues.checkKey(key);
+    node.charge(key.length());
+    node.beforeRemoval();
+    set(key, null);
+    node.afterRemoval(new DiskRemoval(DiskRemoval.DELETE, key));
+  }
+
+  private void set(String key, @Nullable Payload written) {
     Slot slot = slots.get(key);
     if (slot == null) {
       slot = new Slot();
       slots.put(key, slot);
     }
+    bytes += sizeOf(key, written) - sizeOf(key, slot.current);
     slot.current = written;
     unsynced.add(slot);
     wasPutLast = true;
     unsyncedValues.add(written);
-    node.checkDiskLimits(unsynced.size(), log.size());
-    node.afterWrite(key, written);
+    afterChange();
   }
 
   @Override
@@ -70,16 +93,79 @@ public final class SimulatedDisk implements StoredValue.CopyingDisk {
   @Override
   public void append(Payload entry) {
     Payload written = prepareWrite(entry);
-    log.add(written);
+    log.append(written);
+    bytes += sizeOf(written);
     wasPutLast = false;
-    node.checkDiskLimits(unsynced.size(), log.size());
+    afterChange();
     node.afterWrite("", written);
+  }
+
+  /// Removes the oldest `count` entries of the log.
+  public void dropLogPrefix(int count) {
+    removeEntries(DiskRemoval.DROP_PREFIX, count, 0, count);
+  }
+
+  /// Removes all but the oldest `size` entries of the log.
+  public void truncateLog(int size) {
+    removeEntries(DiskRemoval.TRUNCATE, size, size, log.entries.size());
+  }
+
+  private void removeEntries(String method, int argument, int from, int to) {
+    DiskRemoval removal = new DiskRemoval(method, String.valueOf(argument));
+    int size = log.entries.size();
+    if (argument < 0 || argument > size) {
+      throw new ApiMisuseException(
+          "log-range", removal.text() + ": the size of the log is " + size, removal.text(), size);
+    }
+    node.charge((size - to) / MOVES_PER_STEP);
+    node.beforeRemoval();
+    log.entries.subList(from, to).forEach(entry -> bytes -= sizeOf(entry));
+    log.remove(from, to);
+    wasPutLast = false;
+    afterChange();
+    node.afterRemoval(removal);
+  }
+
+  private void afterChange() {
+    peakBytes = Math.max(peakBytes, bytes);
+    node.checkDiskLimits(Math.max(unsynced.size(), log.unsyncedCount()), log.entries.size());
+  }
+
+  /// The [StoredByteSize] of the readable keys, values and log entries.
+  public long sizeBytes() {
+    if (!isMeasured) {
+      isMeasured = true;
+      recount();
+    }
+    return bytes;
+  }
+
+  /// The largest size since the first call of [#sizeBytes].
+  public long peakBytes() {
+    return peakBytes;
+  }
+
+  private void recount() {
+    if (isMeasured) {
+      bytes = 0;
+      slots.forEach((key, slot) -> bytes += sizeOf(key, slot.current));
+      log.entries.forEach(entry -> bytes += sizeOf(entry));
+      peakBytes = Math.max(peakBytes, bytes);
+    }
+  }
+
+  private long sizeOf(String key, @Nullable Payload value) {
+    return value == null ? 0 : sizeOf(key) + sizeOf(value);
+  }
+
+  private long sizeOf(Object value) {
+    return isMeasured ? StoredByteSize.of(value) : 0;
   }
 
   @Override
   public List<Payload> log() {
-    node.charge(READ_COST + log.size());
-    return PayloadValues.copy(log);
+    node.charge(READ_COST + log.entries.size());
+    return PayloadValues.copy(log.entries);
   }
 
   @Override
@@ -90,7 +176,7 @@ public final class SimulatedDisk implements StoredValue.CopyingDisk {
     }
     unsynced.clear();
     unsyncedValues.clear();
-    durableLog = log.size();
+    log.sync();
     node.afterSync();
   }
 
@@ -115,6 +201,7 @@ public final class SimulatedDisk implements StoredValue.CopyingDisk {
     if (slot != null) {
       slot.durable = null;
       slot.current = unsynced.contains(slot) ? slot.current : null;
+      recount();
     }
   }
 
@@ -125,11 +212,11 @@ public final class SimulatedDisk implements StoredValue.CopyingDisk {
   /// @param manual the visitor's choice of survivors, which takes precedence
   public String crash(@Nullable PowerCutMode manual) {
     int puts = unsynced.size();
-    int survivorCount = survival.nextSurvivorCount(puts + log.size() - durableLog);
-    boolean atRisk = puts + log.size() > durableLog;
+    int survivorCount = survival.nextSurvivorCount(puts + log.unsyncedCount());
+    boolean atRisk = puts + log.unsyncedCount() > 0;
     OptionalLong lost = atRisk ? faults.lost() : OptionalLong.empty();
     Slot newest = puts == 0 ? null : unsynced.getLast();
-    int last = (wasPutLast ? puts : puts + log.size() - durableLog) - 1;
+    int last = (wasPutLast ? puts : puts + log.unsyncedCount()) - 1;
     String survivors =
         manual != null
             ? keep(puts, i -> manual.keeps(i, last))
@@ -144,6 +231,7 @@ public final class SimulatedDisk implements StoredValue.CopyingDisk {
     for (Slot slot : slots.values()) {
       slot.current = slot.durable;
     }
+    recount();
     return survivors;
   }
 
@@ -157,15 +245,7 @@ public final class SimulatedDisk implements StoredValue.CopyingDisk {
     }
     unsynced.clear();
     unsyncedValues.clear();
-    List<Payload> appended = new ArrayList<>(log.subList(durableLog, log.size()));
-    log.subList(durableLog, log.size()).clear();
-    for (int i = 0; i < appended.size(); i++) {
-      if (survives.test(puts + i)) {
-        survivors.add(String.valueOf(puts + i));
-        log.add(appended.get(i));
-      }
-    }
-    durableLog = log.size();
+    log.crash(i -> survives.test(puts + i), i -> survivors.add(String.valueOf(puts + i)));
     return survivors.toString();
   }
 

@@ -1,6 +1,7 @@
 package dev.faultline.sim.replay;
 
 import dev.faultline.sim.Fault;
+import dev.faultline.sim.Measurement;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomSource;
@@ -62,10 +63,17 @@ public final class Shrinker {
   /// @return empty if the run does not fail reproducibly, or has too many draws to encode
   public Optional<ShrinkResult> shrink(String role, String family, Plan plan, long seed) {
     RandomSource source = RandomSource.recording(seed);
-    RunOutcome outcome = run(new RunSpec(role, family, plan, source), false).outcome();
+    RunResult first = run(new RunSpec(role, family, plan, source), false);
+    RunOutcome outcome = first.outcome();
     ReplayableRun original = new ReplayableRun(role, family, plan, source.recordedDraws());
     if (!isFailure(outcome) || !original.isEncodable() || !fails(original, outcome)) {
       return Optional.empty();
+    }
+    if (first.measurements().stream().anyMatch(Measurement::exceedsLimit)) {
+      // A budget is set for the whole workload. A correct solution may exceed it on a part.
+      return original.encode().length() > ReplayableRun.MAX_CHARACTERS
+          ? Optional.empty()
+          : Optional.of(new ShrinkResult(original, run(original.spec(), true), false, attempts));
     }
     ReplayableRun best = original;
     ReplayableRun before;

@@ -15,6 +15,7 @@ import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a cluster once, and returns the result.
@@ -74,7 +75,8 @@ final class ClusterRunner {
         simulation.faults.armed(),
         options.recorded() ? trace() : null,
         simulation.skippedActions(),
-        simulation.isTruncated());
+        simulation.isTruncated(),
+        simulation.stop() == null ? cluster.monitor().measurements() : List.of());
   }
 
   private RunOutcome outcome() {

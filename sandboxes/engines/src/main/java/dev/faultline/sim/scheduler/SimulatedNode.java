@@ -12,6 +12,7 @@ import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.StoredValue;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.disk.DiskOwningNode;
+import dev.faultline.sim.disk.DiskRemoval;
 import dev.faultline.sim.disk.PlannedDiskFaults;
 import dev.faultline.sim.disk.SimulatedDisk;
 import dev.faultline.sim.disk.UnsyncedWriteSurvival;
@@ -188,6 +189,21 @@ final class SimulatedNode implements Context, DiskOwningNode {
     long digest = simulation.snapshotter().digest() + SeededRandom.mix(key.hashCode());
     int event = simulation.record(TraceEvent.Kind.WRITE, this, -1, new Written(key, value), digest);
     crashPoints.afterEvent(event);
+    crashPoints.afterStep();
+  }
+
+  @Override
+  public void beforeRemoval() {
+    charge(CALL_COST);
+    crashPoints.beforeStep();
+  }
+
+  @Override
+  public void afterRemoval(DiskRemoval removal) {
+    String text = removal.text();
+    crashPoints.afterEvent(
+        simulation.record(
+            TraceEvent.Kind.WRITE, this, -1, text, SeededRandom.mix(text.hashCode())));
     crashPoints.afterStep();
   }
 

@@ -1,0 +1,161 @@
+package dev.faultline.custom.run;
+
+import dev.faultline.custom.run.BudgetDefinition.Limit;
+import dev.faultline.custom.run.OperationLatencies.Timing;
+import dev.faultline.sim.Measurement;
+import dev.faultline.sim.Measurement.Metric;
+import dev.faultline.sim.Operation;
+import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.disk.SimulatedDisk;
+import dev.faultline.sim.trace.RunNarration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Measures one run, and compares it with one budget.
+final class BudgetCheck {
+  private final BudgetDefinition budget;
+  private final SpecDefinition spec;
+  private final Map<Integer, SimulatedDisk> disks = new TreeMap<>();
+  private final long firstRequestMicros;
+  private long messages;
+  private long messagesAtLastEvent;
+
+  /// A measurement, with the place and the text for the case that it exceeds its limit.
+  ///
+  /// @param event the history index of the event to mark; -1 for the end of the run
+  /// @param key the message key after `custom.budget.`
+  /// @param details the arguments of the message after the value and the limit
+  record Finding(Measurement measurement, int node, int event, String key, List<Object> details) {}
+
+  BudgetCheck(BudgetDefinition budget, SpecDefinition spec, Plan plan) {
+    this.budget = budget;
+    this.spec = spec;
+    firstRequestMicros =
+        plan.operations().stream()
+            .mapToLong(Operation::atMicros)
+            .filter(it -> it >= budget.warmUpMicros)
+            .min()
+            .orElse(budget.warmUpMicros);
+  }
+
+  void onStart(int node, SimulatedDisk disk) {
+    if (budget.limits.stream().anyMatch(it -> it.metric() == Metric.DISK_BYTES)) {
+      long _ = disk.sizeBytes();
+      disks.put(node, disk);
+    }
+  }
+
+  void onLearnerMessage(long nowMicros) {
+    messages += nowMicros >= firstRequestMicros ? 1 : 0;
+  }
+
+  /// Called after the callback that caused `event`, so all messages of that callback count.
+  void onEvent(HistoryEvent<?> event) {
+    budget.latencies.onEvent(event);
+    messagesAtLastEvent = messages;
+  }
+
+  boolean isFinished(RunHistory history) {
+    return budget.latencies.unfinished(history).isEmpty();
+  }
+
+  /// A finding for each limit that has something to measure, or one for the unfinished operations.
+  List<Finding> measure(RunHistory history) {
+    List<Timing> unfinished = budget.latencies.unfinished(history);
+    if (!unfinished.isEmpty()) {
+      Timing first = unfinished.getFirst();
+      int node =
+          first.awaitsReply ? first.request.node().index() : budget.latencies.awaitedNode(first);
+      return List.of(
+          new Finding(
+              measurement(new Limit(Metric.UNFINISHED_OPERATIONS, 0, null), unfinished.size()),
+              node,
+              -1,
+              first.awaitsReply ? "no-reply" : "no-output",
+              describe(first, spec.name(node))));
+    }
+    List<Timing> finished = budget.latencies.finished(budget.warmUpMicros);
+    List<Timing> timed = finished.stream().filter(it -> !it.end.isRequest()).toList();
+    List<Finding> findings = new ArrayList<>();
+    for (Limit limit : budget.limits) {
+      Finding finding =
+          switch (limit.metric()) {
+            case MEDIAN_LATENCY -> latency(limit, timed, timed.size() / 2);
+            case WORST_LATENCY -> latency(limit, timed, timed.size() - 1);
+            case MESSAGES_PER_OPERATION -> messages(limit, finished.size());
+            case DISK_BYTES -> disk(limit);
+            case UNFINISHED_OPERATIONS -> null;
+          };
+      if (finding != null) {
+        findings.add(finding);
+      }
+    }
+    return findings;
+  }
+
+  private @Nullable Finding latency(Limit limit, List<Timing> timed, int rank) {
+    if (timed.isEmpty()) {
+      return null;
+    }
+    Timing timing = timed.get(rank);
+    return new Finding(
+        measurement(limit, timing.micros()),
+        timing.end.node().index(),
+        timing.end.index(),
+        limit.metric().id(),
+        describe(timing, timed.size()));
+  }
+
+  private @Nullable Finding messages(Limit limit, int operations) {
+    return operations == 0
+        ? null
+        : new Finding(
+            measurement(limit, Math.ceilDiv(100 * messagesAtLastEvent, operations)),
+            0,
+            -1,
+            limit.metric().id(),
+            List.of(messagesAtLastEvent, operations));
+  }
+
+  private @Nullable Finding disk(Limit limit) {
+    NodeGroup nodes = limit.nodes();
+    return disks.entrySet().stream()
+        .filter(it ->
+            nodes == null
+                ? spec.nodes.get(it.getKey()).isLearner()
+                : nodes.indices.contains(it.getKey()))
+        .max(Comparator.comparingLong(it -> it.getValue().peakBytes()))
+        .map(it ->
+            new Finding(
+                measurement(limit, it.getValue().peakBytes()),
+                it.getKey(),
+                -1,
+                limit.metric().id(),
+                List.of(spec.name(it.getKey()), limit.metric().format(it.getValue().sizeBytes()))))
+        .orElse(null);
+  }
+
+  private Measurement measurement(Limit limit, long value) {
+    NodeGroup nodes = limit.nodes();
+    return new Measurement(
+        budget.property.id(),
+        limit.metric(),
+        nodes == null ? "" : nodes.kind,
+        value,
+        limit.amount());
+  }
+
+  private List<Object> describe(Timing timing, Object more) {
+    HistoryEvent<?> request = timing.request;
+    return List.of(
+        spec.name(request.node().index()),
+        PayloadValues.render(request.value()),
+        RunNarration.timestamp(request.timeMicros()),
+        more);
+  }
+}

@@ -1,0 +1,42 @@
+package dev.faultline.custom.spec;
+
+import dev.faultline.api.Payload;
+import java.time.Duration;
+import java.util.function.Function;
+
+/// The performance limits for each run of one scenario. A run also fails them if it leaves an
+/// operation unfinished, unless the calling node has crashed since.
+public interface BudgetBuilder {
+  /// Limits the median time from a request to its accepted reply. Of two middle values, the higher
+  /// counts.
+  BudgetBuilder medianLatency(Duration limit);
+
+  /// Limits the longest time from a request to its accepted reply.
+  BudgetBuilder worstLatency(Duration limit);
+
+  /// Limits the messages of the learner's nodes, including replies, divided by the finished
+  /// operations. Messages count from the first request until the last request, reply or output.
+  BudgetBuilder messagesPerOperation(int limit);
+
+  /// Limits the peak of `NodeDisk.sizeBytes()` on each of the learner's nodes.
+  BudgetBuilder diskBytes(long limit);
+
+  /// The same for each of `nodes`.
+  BudgetBuilder diskBytes(Nodes nodes, long limit);
+
+  /// Keeps the scenario's random operations out of the first `duration`, up to 60 s, so that a
+  /// leader can be elected. The latency and the messages of earlier scripted operations are not
+  /// measured.
+  BudgetBuilder warmUp(Duration duration);
+
+  /// Measures the latency of `operation` only, and until each of `nodes` has emitted an `output`
+  /// with an equal key. Nodes that have failed permanently are not awaited.
+  ///
+  /// @param operationKey must differ for all operations of a run
+  <O extends Payload, T extends Payload> BudgetBuilder untilOutput(
+      Class<O> operation,
+      Function<O, ?> operationKey,
+      Nodes nodes,
+      Class<T> output,
+      Function<T, ?> outputKey);
+}
