@@ -1,5 +1,6 @@
 package dev.faultline.custom;
 
+import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
 
 /// The messages between clients and servers.
@@ -11,6 +12,10 @@ public final class ClientProtocol {
 
   /// The reply to call `number`.
   public record Reply(int number, Payload result) implements Payload {}
+
+  /// An operation for which the fuzzer chooses the server. To the servers, it is as if the client's
+  /// attempts at the others were lost.
+  public record DirectedOperation(NodeId server, Payload operation) implements Payload {}
 
   /// An operation that is passed directly to a node. The wrapper distinguishes it from a message
   /// that the node sends to itself.

@@ -46,6 +46,7 @@ final class CustomTraceFormatter implements TraceFormatter {
         base.with(ClientProtocol.Request.class, "{operation}" + callNumber)
             .with(ClientProtocol.Reply.class, "{result}" + callNumber)
             .with(ClientProtocol.LocalCall.class, "{operation}")
+            .with(ClientProtocol.DirectedOperation.class, "{operation}")
             .with(Call.class, "{client}#{number}");
     for (int node = 0; node < nodes.size(); node++) {
       String symbol = "n" + node;

@@ -1,6 +1,8 @@
 package dev.faultline.custom.run;
 
+import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
+import dev.faultline.custom.ClientProtocol;
 import dev.faultline.sim.Meter;
 import dev.faultline.sim.kit.OperationCodec;
 import java.lang.reflect.ParameterizedType;
@@ -10,11 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Converts a spec's operations to and from the text in plans. The runs of a job share it, because
 /// creating a codec is slow.
 final class OperationCodecs {
   private static final int MAX_CHARACTERS = 200;
+  private static final Pattern DIRECTED = Pattern.compile("@([0-9]{1,2}) ");
 
   private final Map<Class<?>, OperationCodec<?>> codecs = new LinkedHashMap<>();
 
@@ -57,6 +62,20 @@ final class OperationCodecs {
     SpecException.checkRange(
         operation.getClass().getSimpleName() + ".length", text.length(), 1, MAX_CHARACTERS);
     return text;
+  }
+
+  /// The text of a [ClientProtocol.DirectedOperation].
+  static String directed(int server, String operation) {
+    return "@" + server + " " + operation;
+  }
+
+  /// Parses the operation of a remote client, which may be [#directed].
+  Payload parseForClient(String text) {
+    Matcher directed = DIRECTED.matcher(text);
+    return directed.lookingAt()
+        ? new ClientProtocol.DirectedOperation(
+            new NodeId(Integer.parseInt(directed.group(1))), parse(text.substring(directed.end())))
+        : parse(text);
   }
 
   Payload parse(String text) {

@@ -80,7 +80,10 @@ final class PermittedFaults {
       case Fault.Crash crash -> crashable.contains(crash.node());
       case Fault.CrashAtIo crash -> crashable.contains(crash.node());
       case Fault.Kill kill -> crashable.contains(kill.node());
-      case Fault.Pause pause -> pausable.contains(pause.node());
+      // To the servers, a paused client is the same as one that is partitioned.
+      case Fault.Pause pause ->
+          pausable.contains(pause.node())
+              || (permitsCuts() && spec.nodes.get(pause.node()).servers != null);
       case Fault.FailStop failure -> permitsAfter(failure, failures) && failures.add(failure);
       case Fault.Targeted it -> permits(it.resolve(spec.faults::representative), failures);
       case Fault.Skew skew -> skew.offsetMicros() <= skewMicros;

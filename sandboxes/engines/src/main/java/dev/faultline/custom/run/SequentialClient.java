@@ -40,7 +40,13 @@ final class SequentialClient implements NodeProgram {
 
   @Override
   public void onMessage(NodeId from, Payload message, Context context) {
-    if (from.equals(context.self())) {
+    if (message instanceof ClientProtocol.DirectedOperation directed) {
+      server = Math.max(0, servers.indexOf(directed.server().index()));
+      waiting.add(directed.operation());
+      if (current != null) {
+        context.send(new NodeId(servers.get(server)), current);
+      }
+    } else if (from.equals(context.self())) {
       waiting.add(message);
     } else if (message instanceof ClientProtocol.Reply reply
         && monitor.reply(new Call(context.self(), reply.number()), reply.result())) {

@@ -1,7 +1,6 @@
 package dev.faultline.custom.run;
 
 import dev.faultline.api.NodeProgram;
-import dev.faultline.api.Payload;
 import dev.faultline.custom.ClientProtocol;
 import dev.faultline.custom.CustomEngine;
 import dev.faultline.custom.SpecDescription;
@@ -168,12 +167,11 @@ public final class SpecEngine extends CustomEngine {
     ClusterBuilder cluster =
         ClusterBuilder.ofOperations(
             monitor,
-            request -> {
-              Payload operation = spec.caller.get(() -> spec.codecs.parse(request.what()));
-              return spec.nodes.get(request.node()).servers == null
-                  ? new ClientProtocol.LocalCall(operation)
-                  : operation;
-            });
+            request ->
+                spec.caller.get(() ->
+                    spec.nodes.get(request.node()).servers == null
+                        ? new ClientProtocol.LocalCall(spec.codecs.parse(request.what()))
+                        : spec.codecs.parseForClient(request.what())));
     for (NodeGroup group : spec.groups) {
       NodeGroup servers = group.servers;
       for (int node : group.indices) {

@@ -1,5 +1,6 @@
 package dev.faultline.custom.run;
 
+import dev.faultline.custom.FaultKind;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.FaultPlan;
 import dev.faultline.sim.NetworkModel;
@@ -8,9 +9,11 @@ import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
 import dev.faultline.sim.adversary.FuzzSpecFactory;
+import dev.faultline.sim.adversary.ReplicaGroup;
 import dev.faultline.sim.adversary.ValueDictionary;
 import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.kit.WorkloadLimits;
+import dev.faultline.sim.network.NodeSets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +28,8 @@ final class SpecFuzzing implements FuzzSpecFactory {
   private static final int MAX_REQUESTS = 24;
   private static final int TYPICAL_REQUESTS = 8;
   private static final int SCENARIO_WEIGHT = 16;
+  private static final int MIN_REPLICAS = 3;
+  private static final int MAX_REPLICAS = 9;
 
   private final Supplier<SpecDefinition> definitions;
   private final SpecDefinition declared;
@@ -127,10 +132,49 @@ final class SpecFuzzing implements FuzzSpecFactory {
 
     @Override
     public Operation ask(long atMicros) {
+      return instance().generate(instance().operations, atMicros, random, random);
+    }
+
+    @Override
+    public Optional<ReplicaGroup> replicas() {
+      List<NodeGroup> groups =
+          declared.groups.stream()
+              .filter(it ->
+                  it.isLearner()
+                      && !it.isLearnerClient
+                      && it.indices.size() >= MIN_REPLICAS
+                      && it.indices.size() <= MAX_REPLICAS)
+              .toList();
+      if (groups.isEmpty() || !combined.permitsCuts()) {
+        return Optional.empty();
+      }
+      NodeGroup group = random.pick(groups);
+      List<NodeGroup> callers =
+          declared.operations.stream().map(OperationType::callers).distinct().toList();
+      return Optional.of(
+          new ReplicaGroup(
+              NodeSets.of(group.indices),
+              NodeSets.of(callers.stream().flatMap(it -> it.indices.stream()).toList()),
+              this::directed,
+              callers.stream().allMatch(it -> it.servers != null),
+              combined.kinds.contains(FaultKind.DELAYS),
+              combined.kinds.contains(FaultKind.DUPLICATION)));
+    }
+
+    private Operation directed(long atMicros, int caller, int replica) {
+      NodeGroup group = instance().nodes.get(caller);
+      List<OperationType> types =
+          instance().operations.stream().filter(it -> it.callers().equals(group)).toList();
+      String text = instance().generate(types, atMicros, random, random).what();
+      return new Operation(
+          atMicros, caller, group.servers == null ? text : OperationCodecs.directed(replica, text));
+    }
+
+    private SpecDefinition instance() {
       if (spec == null) {
         spec = definitions.get();
       }
-      return spec.generate(spec.operations, atMicros, random, random);
+      return spec;
     }
 
     @Override

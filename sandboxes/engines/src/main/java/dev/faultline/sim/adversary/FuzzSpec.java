@@ -123,6 +123,12 @@ public interface FuzzSpec {
     return 100;
   }
 
+  /// The nodes that may replicate state through a leader, if the network between them may be
+  /// partitioned.
+  default Optional<ReplicaGroup> replicas() {
+    return Optional.empty();
+  }
+
   /// The liveness deadline, counted from the time at which the faults stop.
   long patienceMicros();
 

@@ -10,6 +10,7 @@ import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.SeededRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// run ([OnlineFaultFuzzTactic]), ever longer outages ([LongOutageFuzzTactic]), no faults
 /// ([FaultFreeFuzzTactic]), and an engine's scripted scenarios ([ScriptedFuzzTactic]).
 ///
-/// If the role has [LimitScenarios], a [LimitSearch] follows.
+/// If the role has a [ReplicaGroup], a [LeaderChangeSearch] comes first. If it has
+/// [LimitScenarios], a [LimitSearch] follows.
 ///
 /// A session depends only on the seed and the strategy, and is limited by events rather than time.
 /// The same code therefore always fails in the same run.
@@ -45,6 +47,10 @@ public final class Fuzzer {
   /// The [LimitSearch] that follows gets about this many.
   private static final int MAX_LIMIT_EVENTS = 5 * EVENTS / 2;
 
+  /// The share of a [LeaderChangeSearch], if the strategy elects leaders.
+  private static final int LEADER_PERCENT = 85;
+
+  private static final RandomStreamName LEADERS = RandomStreamName.of("leaders");
   private static final RandomStreamName STREAM = RandomStreamName.of("adversary");
   private static final RandomStreamName LIMITS = RandomStreamName.of("limits");
 
@@ -123,7 +129,7 @@ public final class Fuzzer {
     int maxTacticEvents = limits.isSecondary() ? MAX_PRIMARY_TACTIC_EVENTS : MAX_TACTIC_EVENTS;
     int tacticEvents = hasLimits ? Math.min(events, maxTacticEvents) : events;
     FuzzBudget budget = new FuzzBudget(role, runs, reference, stepBudget, tacticEvents);
-    runTactics(seed, budget);
+    runTactics(seed, budget, tacticEvents);
     SeededRandom random = SeededRandom.stream(seed, LIMITS);
     if (hasLimits
         && (!limits.isSecondary() || budget.isExtended() || random.oneIn(SECONDARY_ODDS))) {
@@ -133,10 +139,15 @@ public final class Fuzzer {
     return budget.result();
   }
 
-  private void runTactics(long seed, FuzzBudget budget) {
+  private void runTactics(long seed, FuzzBudget budget, long events) {
     List<FuzzTactic> tactics = tactics(SeededRandom.stream(seed, STREAM));
+    SeededRandom random = SeededRandom.stream(seed, LEADERS);
+    if (new LeaderChangeSearch(specs, random, budget).search(events * LEADER_PERCENT / 100)) {
+      // The rest of the budget may last for only one tactic.
+      Collections.rotate(tactics, random.index(tactics.size()));
+    }
     long[] spent = new long[tactics.size()];
-    do {
+    while (!budget.isOver()) {
       int next = 0;
       for (int i = 1; i < spent.length; i++) {
         boolean isBehind =
@@ -146,7 +157,7 @@ public final class Fuzzer {
       long before = budget.spent();
       tactics.get(next).attempt(budget);
       spent[next] += budget.spent() - before;
-    } while (!budget.isOver());
+    }
   }
 
   /// The tactics that apply to this role.
@@ -167,6 +178,7 @@ public final class Fuzzer {
     if (sample.nodeCount() > 1 && !sample.isConnected()) {
       tactics.add(new LongOutageFuzzTactic(specs, random));
     }
+
     if (sample.play().isPresent()) {
       tactics.add(new ScriptedFuzzTactic(specs, random, sample.scriptedWeight()));
     }

@@ -43,4 +43,9 @@ public final class NodeSets {
     }
     return sample;
   }
+
+  /// `set` with random members of `pool`, until it has `size` nodes or all of them.
+  public static long extend(long set, long pool, int size, SeededRandom random) {
+    return set | sample(pool & ~set, size - Long.bitCount(set), random);
+  }
 }

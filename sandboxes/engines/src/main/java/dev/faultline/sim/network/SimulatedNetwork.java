@@ -178,6 +178,12 @@ public final class SimulatedNetwork {
     nextExpiryMicros = Math.min(nextExpiryMicros, fault.endMicros);
   }
 
+  /// Ends `fault` earlier than planned.
+  public void end(LinkFault fault, long atMicros) {
+    fault.endMicros = atMicros;
+    nextExpiryMicros = Math.min(nextExpiryMicros, atMicros);
+  }
+
   /// Manually partitions `group` from all other nodes, until {@link #healPartitions}.
   public void partition(BitSet group) {
     partitions.add(group);
@@ -236,7 +242,7 @@ public final class SimulatedNetwork {
 
     private final Links links;
     private final long startMicros;
-    private final long endMicros;
+    private long endMicros;
     private final long extraMicros;
     private boolean armed;
 

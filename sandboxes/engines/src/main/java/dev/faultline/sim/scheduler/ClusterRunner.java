@@ -57,7 +57,7 @@ final class ClusterRunner {
       simulation.setManualActions(spec.actions(), cluster::request);
     }
     if (options.listener() instanceof FaultInjectingRunListener listener) {
-      listener.begin(new FaultControls(simulation));
+      listener.begin(new FaultControls(simulation, cluster::request));
     }
     if (options.renewsBudget()) {
       simulation.resources.setRenewal(

@@ -2,12 +2,17 @@ package dev.faultline.sim.scheduler;
 
 import dev.faultline.api.Payload;
 import dev.faultline.sim.Fault;
+import dev.faultline.sim.FaultPlan;
+import dev.faultline.sim.Operation;
 import dev.faultline.sim.RecordAccessor;
 import dev.faultline.sim.network.SimulatedNetwork;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 
 /// The faults that a [dev.faultline.sim.RunListener] can inject into a running simulation. They can
 /// be exported as plan faults, which reproduce the run without the listener unless two events share
@@ -17,6 +22,7 @@ public final class FaultControls {
   private final Simulation simulation;
   private final SimulatedNetwork network;
   private final FaultScheduler scheduler;
+  private final Function<Operation, Payload> requests;
   private final List<Fault> added = new ArrayList<>();
   private final List<SentMessage> messages = new ArrayList<>();
 
@@ -52,7 +58,8 @@ public final class FaultControls {
 
   private record Channel(String type, int from, int to) {}
 
-  FaultControls(Simulation simulation) {
+  FaultControls(Simulation simulation, Function<Operation, Payload> requests) {
+    this.requests = requests;
     this.simulation = simulation;
     network = simulation.network;
     scheduler = simulation.faults;
@@ -77,7 +84,8 @@ public final class FaultControls {
     network.loseNext();
   }
 
-  /// Delivers a held message at `atMicros`, or at its earliest possible time if that is later.
+  /// Delivers a held or lost message at `atMicros`, or at its earliest possible time if that is
+  /// later.
   public void release(SentMessage message, long atMicros) {
     message.arrivalMicros = Math.max(atMicros, message.sentMicros + network.minDelayMicros() + 1);
     simulation.scheduleDelivery(
@@ -88,6 +96,57 @@ public final class FaultControls {
   public void add(Fault fault) {
     added.add(fault);
     scheduler.schedule(fault);
+  }
+
+  /// The state of the nodes and links.
+  public LiveCluster cluster() {
+    return simulation.live;
+  }
+
+  /// Adds a future client request.
+  public void request(Operation operation) {
+    simulation.client(operation.atMicros(), operation.node(), requests.apply(operation));
+  }
+
+  /// Separates `group` from the other nodes, from `atMicros` on.
+  ///
+  /// @return ends the partition at a future time
+  public LongConsumer beginPartition(List<Integer> group, long atMicros) {
+    var links =
+        SimulatedNetwork.LinkFault.of(new Fault.Partition(group, atMicros, FaultPlan.NEVER));
+    scheduler.addWhileRunning(links);
+    return openEnded(atMicros, length -> new Fault.Partition(group, atMicros, length))
+        .andThen(end -> {
+          network.end(links, end);
+          simulation.live.changesAt(end);
+        });
+  }
+
+  /// Crashes `node` at `atMicros`.
+  ///
+  /// @return restarts it at a future time
+  public LongConsumer beginOutage(int node, long atMicros) {
+    scheduler.schedule(new Fault.Kill(node, atMicros));
+    return openEnded(atMicros, length -> new Fault.Crash(node, atMicros, length))
+        .andThen(end ->
+            simulation.live.at(
+                end, () -> simulation.restart(simulation.node(node), crashes(node), -1)));
+  }
+
+  /// Pauses `node` at `atMicros`.
+  ///
+  /// @return resumes it at a future time
+  public LongConsumer beginPause(int node, long atMicros) {
+    scheduler.schedule(new Fault.Pause(node, atMicros, FaultPlan.NEVER));
+    return openEnded(atMicros, length -> new Fault.Pause(node, atMicros, length))
+        .andThen(end -> simulation.live.at(end, () -> simulation.processes.resume(node)));
+  }
+
+  /// Records a fault that lasts until the faults stop, unless the result is given an end.
+  private LongConsumer openEnded(long atMicros, LongFunction<Fault> ofLength) {
+    int position = added.size();
+    added.add(ofLength.apply(FaultPlan.NEVER));
+    return end -> added.set(position, ofLength.apply(end - atMicros));
   }
 
   /// Ends the run after `events` more events, without checking liveness.

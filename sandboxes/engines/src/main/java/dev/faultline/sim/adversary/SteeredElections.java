@@ -1,0 +1,126 @@
+package dev.faultline.sim.adversary;
+
+import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.network.NodeSets;
+import java.util.List;
+
+/// Tries to get a chosen replica elected by a chosen majority, in a [SteeredRun]. Sets of nodes are
+/// bit masks.
+///
+/// Clocks are never changed, so a protocol with leases is treated fairly. Instead, the voters stay
+/// down until the candidate has timed out, which also saves their events. Without crashes, the
+/// first voter to time out is the candidate.
+final class SteeredElections {
+  private static final int MAX_CAMPAIGNS = 3;
+
+  /// Enough for a pre-vote, a vote and one more round trip.
+  private static final int ELECTION_HOPS = 6;
+
+  /// The winner of the latest election, or a voter if it had none.
+  int leader;
+
+  /// The voters of each node's latest election.
+  final long[] voters = new long[Long.SIZE];
+
+  private final SteeredRun run;
+  private final ProtocolProfile profile;
+  private final SeededRandom random;
+  private final boolean usesCrashes;
+  private long quorum;
+  private long candidates;
+  private long winners;
+
+  /// A fault during an election.
+  enum Disturbance {
+    NONE,
+    /// The responses to the first campaign arrive during the second.
+    LATE_RESPONSES,
+    /// Each campaign reaches a different minority, except for the last.
+    MINORITIES
+  }
+
+  SteeredElections(
+      SteeredRun run, ProtocolProfile profile, SeededRandom random, boolean usesCrashes) {
+    this.run = run;
+    this.profile = profile;
+    this.random = random;
+    this.usesCrashes = usesCrashes;
+    run.observe(message -> {
+      long sender = quorum & 1L << message.from();
+      candidates |= profile.startsElection(message.type()) ? sender : 0;
+      winners |= candidates != 0 && profile.isFromLeader(message.type()) ? sender : 0;
+    });
+  }
+
+  /// Holds an election among `majority`. The next step runs before the winner's first messages
+  /// arrive.
+  ///
+  /// @param spared the nodes that must not crash, such as an earlier leader
+  void elect(int candidate, long majority, long spared, Disturbance disturbance) {
+    quorum = majority;
+    long rivals = usesCrashes ? run.group.replicas() & ~spared & ~(1L << candidate) : 0;
+    run.crash(usesCrashes && voters[candidate] != 0 ? ~spared & 1L << candidate : 0);
+    campaign(rivals, disturbance, 1);
+  }
+
+  private void campaign(long rivals, Disturbance disturbance, int attempt) {
+    candidates = 0;
+    winners = 0;
+    run.pauseCallers();
+    run.connect(quorum);
+    run.crash(rivals);
+    run.wake(quorum & ~rivals);
+    run.await(() -> candidates != 0, 3 * profile.timeoutMicros);
+    run.next(
+        () -> {
+          run.wake(quorum);
+          disturb(disturbance, attempt);
+        },
+        () -> run.await(() -> winners != 0, ELECTION_HOPS * run.hopMicros),
+        () -> {
+          if (winners != 0) {
+            finish();
+          } else if (attempt < MAX_CAMPAIGNS && candidates != 0) {
+            campaign(rivals, disturbance, attempt + 1);
+          } else {
+            run.connect(quorum);
+            run.await(() -> winners != 0, 4 * profile.timeoutMicros);
+            run.next(this::requireProgress, this::finish);
+          }
+        });
+  }
+
+  private void disturb(Disturbance disturbance, int attempt) {
+    if (disturbance == Disturbance.MINORITIES && attempt < MAX_CAMPAIGNS) {
+      List<Integer> others = NodeSets.list(quorum & ~Long.lowestOneBit(candidates));
+      run.connect(quorum & ~(1L << others.get(attempt % others.size())));
+    } else if (disturbance == Disturbance.LATE_RESPONSES && attempt == 1) {
+      run.awaitHops(random.oneIn(4) ? 3 : 1);
+      run.next(() -> run.connect(candidates));
+    } else if (disturbance == Disturbance.LATE_RESPONSES) {
+      run.deliver(
+          run.lost.stream()
+              .filter(it ->
+                  NodeSets.has(candidates, it.sent().to())
+                      && !profile.isFromLeader(it.type())
+                      && !profile.startsElection(it.type()))
+              .toList());
+    }
+  }
+
+  /// If the majority stays without a leader, a request shows that it is unavailable.
+  private void requireProgress() {
+    if (winners == 0) {
+      long caller = run.request(Long.numberOfTrailingZeros(quorum), 1, random);
+      run.connect(quorum | caller);
+      run.await(
+          () -> winners != 0 || (run.busyCallers() & caller) == 0,
+          run.deadlineMicros + run.hopMicros);
+    }
+  }
+
+  private void finish() {
+    leader = Long.numberOfTrailingZeros(winners == 0 ? quorum : winners);
+    voters[leader] = quorum;
+  }
+}

@@ -1,0 +1,260 @@
+package dev.faultline.sim.adversary;
+
+import dev.faultline.api.Payload;
+import dev.faultline.sim.FaultPlan;
+import dev.faultline.sim.Operation;
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.TraceEvent.Kind;
+import dev.faultline.sim.network.NodeSets;
+import dev.faultline.sim.scheduler.FaultControls;
+import dev.faultline.sim.scheduler.FaultInjectingRunListener;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// Executes a script of faults and requests that waits for events of the run. Afterwards, its
+/// actions are an ordinary plan. Sets of nodes are bit masks.
+///
+/// Every action gets a microsecond of its own, so that the plan repeats them in the same order.
+final class SteeredRun implements FaultInjectingRunListener {
+  /// The script ends after this many events, so that a failure is quick to shrink.
+  private static final int MAX_EVENTS = 4_000;
+
+  final ReplicaGroup group;
+  final long hopMicros;
+
+  /// The time within which the strategy must make progress.
+  final long deadlineMicros;
+
+  /// The number of disk writes of each node.
+  final int[] writes;
+
+  /// The number of messages from replicas to other nodes.
+  int replies;
+
+  /// Whether the network duplicates messages. It is set before the run.
+  boolean duplicates;
+
+  /// Whether the plan should be run to its end, even if the script saw no failure.
+  boolean checksLiveness;
+
+  private final long allNodes;
+  private final long crashable;
+  private final Deque<Runnable> steps = new ArrayDeque<>();
+  private final List<Operation> requests = new ArrayList<>();
+  private final Map<Integer, LongConsumer> suspended = new TreeMap<>();
+  private final Map<Integer, Message> inFlight = new TreeMap<>();
+  private final int[] pendingRequests;
+
+  /// The messages between replicas that were lost and may still be [delivered][#deliver], oldest
+  /// first.
+  final List<Message> lost = new ArrayList<>();
+
+  private Consumer<Message> observer = _ -> {};
+  private @Nullable FaultControls controls;
+  private @Nullable BooleanSupplier awaited;
+  private LongConsumer partitionEnd = _ -> {};
+  private long connected;
+  private long lastActionMicros;
+  private int waits;
+  private int events;
+
+  /// A message between two replicas.
+  record Message(int from, Class<?> type, long sentMicros, FaultControls.SentMessage sent) {}
+
+  SteeredRun(FuzzSpec spec) {
+    group = spec.replicas().orElseThrow();
+    hopMicros = spec.network().minDelayMicros();
+    allNodes = NodeSets.first(spec.nodeCount());
+    connected = allNodes;
+    deadlineMicros = spec.patienceMicros() / 2;
+    writes = new int[spec.nodeCount()];
+    crashable = NodeSets.of(spec.mortal());
+    pendingRequests = new int[spec.nodeCount()];
+  }
+
+  @Override
+  public void begin(FaultControls faults) {
+    controls = faults;
+    faults.cluster().at(1, this::advance);
+  }
+
+  @Override
+  public void onEvent(Kind kind, int node, int peer, int cause, @Nullable Object content) {
+    events++;
+    writes[node] += kind == Kind.WRITE ? 1 : 0;
+    if (kind == Kind.SEND
+        && content instanceof Payload payload
+        && node != peer
+        && NodeSets.has(group.replicas(), node)
+        && NodeSets.has(group.replicas(), peer)) {
+      Message message =
+          new Message(node, payload.getClass(), nowMicros(), controls().sent(node, peer, payload));
+      inFlight.put(message.sent.event(), message);
+      observer.accept(message);
+    } else if (kind == Kind.SEND && node != peer && NodeSets.has(group.replicas(), node)) {
+      replies++;
+    } else if (kind == Kind.LOSE || kind == Kind.DELIVER) {
+      Message message = inFlight.remove(cause);
+      // A plan cannot delay one copy of a duplicated message.
+      if (message != null && kind == Kind.LOSE && group.delays() && !duplicates) {
+        lost.add(message);
+      }
+    } else if (kind == Kind.COMPLETE || kind == Kind.CRASH) {
+      pendingRequests[node] = kind == Kind.CRASH ? 0 : pendingRequests[node] - 1;
+    }
+    if (awaited != null && awaited.getAsBoolean()) {
+      await(() -> false, 0);
+    }
+  }
+
+  /// Passes each message between replicas to `next` when it is sent.
+  void observe(Consumer<Message> next) {
+    observer = next;
+  }
+
+  /// Adds steps that run before all that were added earlier.
+  void next(Runnable... more) {
+    List.of(more).reversed().forEach(steps::addFirst);
+  }
+
+  /// Delays the next step until `condition` holds at an event, or for `maxMicros`.
+  void await(BooleanSupplier condition, long maxMicros) {
+    int wait = ++waits;
+    awaited = condition;
+    controls()
+        .cluster()
+        .at(
+            actionMicros() + maxMicros,
+            () -> {
+              if (wait == waits) {
+                advance();
+              }
+            });
+  }
+
+  /// Delays the next step until messages have made `count` hops, and the next ones are in flight.
+  void awaitHops(int count) {
+    await(() -> false, count * hopMicros + hopMicros / 5);
+  }
+
+  /// Separates `nodes` from the other replicas and callers, in place of the last partition. Nodes
+  /// of other kinds stay with them.
+  void connect(long nodes) {
+    long side = allNodes & (nodes | ~(group.replicas() | group.callers()));
+    if (side != connected) {
+      long at = actionMicros();
+      partitionEnd.accept(at);
+      partitionEnd =
+          side == allNodes ? _ -> {} : controls().beginPartition(NodeSets.list(side), at);
+      connected = side;
+    }
+  }
+
+  /// Crashes those of `nodes` that may crash, and returns them.
+  long crash(long nodes) {
+    for (int node : NodeSets.list(nodes & crashable)) {
+      suspended.computeIfAbsent(node, _ -> controls().beginOutage(node, actionMicros()));
+    }
+    return nodes & crashable;
+  }
+
+  /// Stops the retries of the callers, if that is permitted.
+  void pauseCallers() {
+    for (int node : NodeSets.list(group.pausesCallers() ? busyCallers() : 0)) {
+      suspended.computeIfAbsent(node, _ -> controls().beginPause(node, actionMicros()));
+    }
+  }
+
+  /// Restarts or resumes `nodes`.
+  void wake(long nodes) {
+    for (int node : NodeSets.list(nodes)) {
+      Optional.ofNullable(suspended.remove(node)).ifPresent(end -> end.accept(actionMicros()));
+    }
+  }
+
+  /// Gives `count` requests to callers, for `replica`. It prefers idle callers, and returns the
+  /// chosen ones.
+  long request(int replica, int count, SeededRandom random) {
+    long chosen = 0;
+    for (int i = 0; i < count; i++) {
+      long idle = group.callers() & ~busyCallers();
+      long preferred = idle != 0 ? idle : group.callers() & ~chosen;
+      int caller =
+          NodeSets.has(group.callers(), replica)
+              ? replica
+              : random.pick(NodeSets.list(preferred == 0 ? chosen : preferred));
+      pendingRequests[caller]++;
+      chosen |= 1L << caller;
+      wake(1L << caller);
+      requests.add(group.requests().next(actionMicros(), caller, replica));
+      controls().request(requests.getLast());
+    }
+    return chosen;
+  }
+
+  /// The callers that wait for a reply.
+  long busyCallers() {
+    long busy = 0;
+    for (int node = 0; node < pendingRequests.length; node++) {
+      busy |= pendingRequests[node] > 0 ? 1L << node : 0;
+    }
+    return busy;
+  }
+
+  /// Delivers lost messages now, as if they had been delayed. The partition heals for them.
+  void deliver(List<Message> messages) {
+    long side = connected;
+    for (Message message : messages) {
+      if (NodeSets.has(connected, message.from) != NodeSets.has(connected, message.sent.to())) {
+        connect(allNodes);
+      }
+      lost.remove(message);
+      controls().release(message.sent, actionMicros());
+    }
+    connect(side);
+  }
+
+  long nowMicros() {
+    return controls().nowMicros();
+  }
+
+  /// The plan that repeats this run of `empty`, and then stops the faults.
+  Plan toPlan(Plan empty) {
+    long heal = actionMicros();
+    return empty
+        .with(requests)
+        .with(
+            new FaultPlan(
+                empty.faults().network(), controls().faults(), heal, heal + 2 * deadlineMicros));
+  }
+
+  private void advance() {
+    awaited = null;
+    while (awaited == null && !steps.isEmpty() && events < MAX_EVENTS) {
+      steps.remove().run();
+    }
+    if (awaited == null) {
+      controls().endAfter(0);
+    }
+  }
+
+  private long actionMicros() {
+    lastActionMicros = Math.max(lastActionMicros, nowMicros()) + 1;
+    return lastActionMicros;
+  }
+
+  private FaultControls controls() {
+    return Objects.requireNonNull(controls);
+  }
+}
