@@ -129,7 +129,7 @@ final class AvailabilityCheck {
     int caller = request.node().index();
     String names =
         servers.indices.stream()
-            .filter(it -> NodeSets.has(groups[caller], it))
+            .filter(it -> it != caller && NodeSets.has(groups[caller], it))
             .map(spec::name)
             .collect(Collectors.joining(", "));
     return new Broken(
@@ -137,7 +137,7 @@ final class AvailabilityCheck {
         caller,
         Broken.NOW,
         Sentence.of(
-            "custom.unavailable",
+            names.isEmpty() ? "custom.unavailable-alone" : "custom.unavailable",
             spec.name(caller),
             spec.caller.get(() -> PayloadValues.describe(request.value())),
             withinMicros / PlanBuilder.MILLI,

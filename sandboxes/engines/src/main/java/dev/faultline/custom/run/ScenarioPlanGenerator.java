@@ -23,6 +23,9 @@ final class ScenarioPlanGenerator {
   /// Faults continue for this long after the last request, so that retries meet them too.
   private static final long FAULT_TAIL_MICROS = 200 * MILLI;
 
+  /// On slow links they continue for this many message delays, which is two client timeouts.
+  private static final int FAULT_TAIL_HOPS = 20;
+
   /// A request is in flight for about this many message delays.
   private static final int REQUEST_HOPS = 5;
 
@@ -79,8 +82,9 @@ final class ScenarioPlanGenerator {
     repeat(FaultKind.PARTIAL_PARTITIONS, () -> addCuts(/* isOneWay= */ false));
     repeat(FaultKind.PAUSES, this::addPause);
     clocks(random, spec.nodes.size(), faults.skewMicros).forEach(plan::fault);
+    long tailMicros = Math.max(FAULT_TAIL_MICROS, FAULT_TAIL_HOPS * hop);
     return plan.build(
-        plan.lastEventMicros() + (faults.kinds.isEmpty() ? MILLI : FAULT_TAIL_MICROS),
+        plan.lastEventMicros() + (faults.kinds.isEmpty() ? MILLI : tailMicros),
         2 * spec.deadlineMicros);
   }
 

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import api.FaultLab.Ping;
+import api.FaultLab.Pong;
 import dev.faultline.custom.run.FaultLabFixture.QuorumServer;
 import dev.faultline.custom.spec.ScenarioBuilder;
+import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
@@ -79,6 +81,22 @@ class AvailabilityCheckTest {
 
     assertThat(majority).containsExactly("Passed[]");
     assertThat(larger).contains("serves");
+  }
+
+  @Test
+  void isolatedCallerIsNotSaidToReachItself() {
+    SpecEngine engine =
+        engine(lab -> {
+          lab.exercise().localCalls(lab.servers()).send(Ping.class, Pong.class, _ -> new Ping(1));
+          lab.exercise().available("serves", lab.servers(), 1, WITHIN);
+          lab.script(
+              it -> it.partition(0, 900, lab.server(0)).request(10, lab.server(0), new Ping(1)));
+        });
+
+    assertThat(run(engine, () -> new QuorumServer(2), 1).outcome())
+        .isInstanceOfSatisfying(
+            RunOutcome.Broken.class,
+            it -> assertThat(it.says().key()).isEqualTo("custom.unavailable-alone"));
   }
 
   @Test

@@ -40,6 +40,16 @@ class SpecFaultsTest {
   private static final Strategy ALONE = () -> new QuorumServer(1);
 
   @Test
+  void lossOutlastsTheFirstRetryOnSlowLinks() {
+    Duration latency = Duration.ofMillis(100);
+    SpecEngine engine =
+        engine(lab -> lab.scenario().operations(1).latency(latency, latency).loss());
+
+    assertThat(engine.plan(CustomEngine.ROLE, "test", 1).faults().healMicros())
+        .isGreaterThan(1_200_000);
+  }
+
+  @Test
   void permanentFailureOutlastsTheFaultsAndAPendingRestart() {
     SpecEngine engine =
         engine(lab ->
