@@ -17,12 +17,24 @@ public enum CustomExerciseTemplate {
   /// Replicas that must converge.
   REPLICATED("Replica"),
   /// One node that is called without a network.
-  FUNCTION("Filter");
+  FUNCTION("Filter"),
+  /// Unique ids with total availability.
+  UNIQUE_IDS("IdGenerator", "wrong/UsesCoordinator.java", "right/RandomIds.java"),
+  /// Broadcast in a grid, within budgets for messages and latency.
+  BROADCAST("Broadcaster", "right/AntiEntropy.java"),
+  /// A Kafka-style log over the author's key-value store.
+  KAFKA_LOG("Broker"),
+  /// Primary-backup replication with a view server and permanent failures.
+  PRIMARY_BACKUP("PrimaryBackup", "wrong/ViewServerStoresEverything.java");
 
   private final String interfaceName;
 
-  CustomExerciseTemplate(String interfaceName) {
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+  private final List<String> solutionPaths;
+
+  CustomExerciseTemplate(String interfaceName, String... solutionPaths) {
     this.interfaceName = interfaceName;
+    this.solutionPaths = List.of(solutionPaths);
   }
 
   public static Optional<CustomExerciseTemplate> of(String id) {
@@ -30,7 +42,7 @@ public enum CustomExerciseTemplate {
   }
 
   public String id() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   /// The files of the exercise `name`, by their paths in its folder.
@@ -38,13 +50,16 @@ public enum CustomExerciseTemplate {
     Map<String, String> values =
         Map.of("title", YamlQuoting.of(ScaffoldNameValidator.toTitle(name)));
     Map<String, String> files = new LinkedHashMap<>();
-    for (String path :
-        List.of(
-            ContentFileNames.EXERCISE,
-            "api/" + interfaceName + ".java",
-            "Spec.java",
-            "Starter.java",
-            "Reference.java")) {
+    List<String> paths =
+        new ArrayList<>(
+            List.of(
+                ContentFileNames.EXERCISE,
+                "api/" + interfaceName + ".java",
+                "Spec.java",
+                "Starter.java",
+                "Reference.java"));
+    paths.addAll(solutionPaths);
+    for (String path : paths) {
       files.put(path, ScaffoldTemplate.named("custom/" + id() + "/" + path).render(values));
     }
     return files;

@@ -48,7 +48,7 @@ class NewCommandTest {
         "new exercise paxos/a --engine nosuch | there is no engine 'nosuch'",
         "new exercise paxos/a --engine nosuch | exercises so far use: cache (role admission), ",
         "new exercise paxos/a --engine custom-1 | with --custom",
-        "new exercise paxos/a --custom --template x | one of [service, replicated, function]",
+        "new exercise paxos/a --custom --template x | one of [service, replicated, function, unique-ids,",
         "new exercise paxos/a --custom --role x | does not accept --role",
         "new puzzle paxos/a --custom | only new exercise",
         "new exercise paxos/a --role king  | has no role 'king'; it has: acceptor"

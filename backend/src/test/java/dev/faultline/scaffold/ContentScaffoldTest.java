@@ -198,7 +198,11 @@ class ContentScaffoldTest {
   @Tag("integration")
   void customTemplatesPassValidation() throws Exception {
     lesson("course/week-one");
-    for (CustomExerciseTemplate template : CustomExerciseTemplate.values()) {
+    for (CustomExerciseTemplate template :
+        List.of(
+            CustomExerciseTemplate.SERVICE,
+            CustomExerciseTemplate.REPLICATED,
+            CustomExerciseTemplate.FUNCTION)) {
       template.scaffold("week-one/" + template.id(), folder, Path.of("..")).write();
     }
     new PuzzleScaffold(folder, Path.of(".."), CourseCatalogue.load(folder).exercises())

@@ -1,0 +1,95 @@
+package dev.faultline.scaffold;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.model.Exercise;
+import dev.faultline.content.validation.ExerciseStrictness;
+import dev.faultline.content.validation.ExerciseValidationReport;
+import dev.faultline.content.validation.ExerciseValidator;
+import dev.faultline.grader.Judge;
+import dev.faultline.grader.JudgeOptions;
+import dev.faultline.tidy.Tree;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class CustomExerciseTemplateTest {
+  private static final Path HOME = Tree.root();
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @EnumSource
+  void includesEveryFileOfItsFolder(CustomExerciseTemplate template) throws Exception {
+    Path source = HOME.resolve("backend/src/main/resources/scaffold/custom/" + template.id());
+
+    try (Stream<Path> files = Files.walk(source)) {
+      assertThat(template.files("lab").keySet())
+          .map(path -> source.resolve(path + ".template"))
+          .hasSameElementsAs(files.filter(Files::isRegularFile).toList());
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void specAndStarterAreShort(CustomExerciseTemplate template) {
+    Map<String, String> files = template.files("lab");
+
+    assertThat(files.getOrDefault("Spec.java", "").lines()).hasSizeBetween(1, 120);
+    assertThat(files.getOrDefault("Starter.java", "").lines()).hasSizeBetween(1, 40);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void isNamedInTheHelpAndInTheBrowser(CustomExerciseTemplate template) throws Exception {
+    assertThat(Files.readString(HOME.resolve("faultline"))).contains(" " + template.id());
+    for (String language : List.of("en", "zh")) {
+      Path labels =
+          HOME.resolve("frontend/src/main/resources/i18n/authoring_" + language + ".properties");
+      assertThat(Files.readString(labels)).contains("authoring.template." + template.id() + "=");
+    }
+  }
+
+  /// [ContentScaffoldTest] validates the three small templates.
+  @ParameterizedTest
+  @EnumSource(
+      mode = EnumSource.Mode.EXCLUDE,
+      names = {"SERVICE", "REPLICATED", "FUNCTION"})
+  @Tag("integration")
+  void labPassesValidationUnderOneSecret(CustomExerciseTemplate template) throws Exception {
+    validate(template, 1);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  @Tag("full")
+  void passesValidationUnderManySecrets(CustomExerciseTemplate template) throws Exception {
+    validate(template, 20);
+  }
+
+  private void validate(CustomExerciseTemplate template, int secrets) throws Exception {
+    new LessonScaffold(folder, Optional.of(HOME.resolve("content")))
+        .of("course/week-one", new LessonScaffold.Titles(Optional.empty(), Optional.empty()))
+        .write();
+    template.scaffold("week-one/lab", folder, HOME).write();
+    CourseCatalogue catalogue = CourseCatalogue.load(folder);
+    Exercise exercise = catalogue.exercises().getFirst();
+
+    assertThat(catalogue.warnings()).isEmpty();
+    assertThat(ExerciseStrictness.untestedProperties(exercise, "")).isEmpty();
+    try (Judge judge = Judge.start(JudgeOptions.defaults().withCompilers(1))) {
+      ExerciseValidationReport report =
+          new ExerciseValidator().check(exercise, judge, ExerciseValidator.fixedSecrets(secrets));
+      assertThat(report.rows()).filteredOn(row -> !row.ok()).isEmpty();
+      assertThat(report.ok()).isTrue();
+    }
+  }
+}
