@@ -5,9 +5,11 @@ import dev.faultline.content.validation.ExerciseValidationReport;
 import dev.faultline.content.validation.ExerciseValidationReport.Score;
 import dev.faultline.content.validation.GradingErrorRate;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// One exercise's validation report as text: its problems, each strategy's error rate, and how
 /// often each family caught it.
@@ -76,12 +78,13 @@ final class ValidationReportText {
     }
   }
 
-  /// Prints each note once per strategy.
+  /// Prints each note once per strategy, with the figures of the first secret that has it.
   private void notes() {
+    Set<String> printed = new HashSet<>();
     report.rows().stream()
         .filter(row -> !row.note().isEmpty())
         .map(row -> "  note on " + row.strategy() + ": " + row.note())
-        .distinct()
+        .filter(note -> printed.add(note.replaceAll("[0-9]+%|up to [0-9]+", "")))
         .forEach(this::line);
   }
 

@@ -73,8 +73,7 @@ final class VerdictCsv {
 
   /// Writes a verdict to `row`, from 0, naming only the first failed family.
   void put(int row, Verdict verdict, String summary) {
-    FamilyResult failed =
-        verdict.families().stream().filter(family -> !family.passed()).findFirst().orElse(null);
+    FamilyResult failed = verdict.firstFailure().orElse(null);
     put(
         row,
         lowerCase(verdict.verdict()),

@@ -168,6 +168,18 @@ class FinalGradeTest {
   }
 
   @Test
+  void passWaitsForACorrectionIfTheSpecFailsInTheExtendedCheck() {
+    grader.setExtendedCheck((submission, _) -> ScriptedGrader.specFailed(submission));
+
+    String page = submit();
+    awaitDueJobs();
+
+    assertThat(term.learner().body(page)).contains("has been corrected");
+    assertThat(term.teacher().body(term.page())).contains("Spec.java:17");
+    assertThat(jobs("kind = 'EXTENDED_CHECK'")).isEqualTo(1);
+  }
+
+  @Test
   void passIsStillCheckedAfterItsExerciseHasChanged() {
     gradeWith(ScriptedGrader::passedEarlierVersion, ScriptedGrader::passed);
 

@@ -84,12 +84,17 @@ final class ExtendedCheckHandler implements GradingJobHandler {
         return Optional.of(skipCheck(stored));
       }
     }
-    return grader
-        .recheck(submission, stored.visitor(), first)
-        .map(it ->
-            passed(it)
-                ? () -> tables.verdicts().finishExtendedCheck(stored.id(), ExtendedCheckState.HELD)
-                : () -> tables.revokePass(stored, it));
+    return grader.recheck(submission, stored.visitor(), first).map(it -> () -> store(stored, it));
+  }
+
+  private void store(StoredSubmission stored, Verdict checked) {
+    if (passed(checked)) {
+      tables.verdicts().finishExtendedCheck(stored.id(), ExtendedCheckState.HELD);
+    } else if (SpecFailures.isSpecFailure(checked)) {
+      tables.storeRegrade(stored.id(), checked);
+    } else {
+      tables.revokePass(stored, checked);
+    }
   }
 
   /// The verdict becomes final as it is.

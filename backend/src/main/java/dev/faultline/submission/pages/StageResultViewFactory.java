@@ -43,7 +43,7 @@ final class StageResultViewFactory {
   static Optional<FamilyResult> firstFailure(Verdict verdict) {
     return verdict.verdict() == Verdict.Kind.FAILED
             && verdict.reason() != Verdict.Reason.NONDETERMINISTIC
-        ? verdict.families().stream().filter(family -> !family.passed()).findFirst()
+        ? verdict.firstFailure()
         : Optional.empty();
   }
 

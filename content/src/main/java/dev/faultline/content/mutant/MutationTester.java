@@ -108,7 +108,9 @@ public final class MutationTester {
   }
 
   private boolean passesExtendedCheck(Submission submission, GradingSecret secret, Verdict first) {
-    return isPassed(judge.extendedCheck(submission, secret, first).orElse(first));
+    // An inconclusive check has not caught the mutant.
+    return judge.extendedCheck(submission, secret, first).orElse(first).verdict()
+        != Verdict.Kind.FAILED;
   }
 
   private static boolean isPassed(Verdict verdict) {

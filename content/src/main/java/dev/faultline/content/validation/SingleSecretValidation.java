@@ -164,7 +164,10 @@ final class SingleSecretValidation {
   }
 
   /// An informational note for the author.
-  private static String note(StrategyKind part, Verdict verdict) {
+  private String note(StrategyKind part, Verdict verdict) {
+    if (exercise.custom().isPresent()) {
+      return UndecidedRunNotes.of(verdict, Locale.ENGLISH);
+    }
     return part == StrategyKind.REFERENCE
         ? ""
         : verdict.families().stream()
@@ -202,12 +205,7 @@ final class SingleSecretValidation {
   }
 
   private static String property(Verdict verdict) {
-    for (FamilyResult family : verdict.families()) {
-      if (!family.passed()) {
-        return String.valueOf(family.property());
-      }
-    }
-    return "no family";
+    return verdict.firstFailure().map(it -> String.valueOf(it.property())).orElse("no family");
   }
 
   private static String reason(Verdict verdict) {
@@ -220,9 +218,8 @@ final class SingleSecretValidation {
       return " (" + cause.get(0) + ": " + cause.get(1) + ")";
     }
     StringBuilder details = new StringBuilder();
-    verdict.families().stream()
-        .filter(family -> !family.passed())
-        .findFirst()
+    verdict
+        .firstFailure()
         .ifPresent(family -> details.append(" in the family '").append(family.id()).append("'"));
     verdict.compile().stream()
         .filter(message -> message.severity().equals("error"))

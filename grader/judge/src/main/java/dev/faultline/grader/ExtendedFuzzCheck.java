@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /// The extended check of a passed submission: fuzzing continues in the background for many times as
-/// long. A violation revokes the pass.
+/// long. A violation revokes the pass, and a spec that fails or gives up suspends it.
 final class ExtendedFuzzCheck {
-
-  private static final System.Logger LOG = System.getLogger(Judge.class.getName());
 
   private ExtendedFuzzCheck() {}
 
@@ -16,13 +14,8 @@ final class ExtendedFuzzCheck {
   /// error.
   static Optional<Verdict> outcome(Verdict first, Verdict extended) {
     if (extended.says().key().equals(InvalidSpecException.VERDICT_KEY)) {
-      // A retry would fail in the same way, and an author's mistake must not delay a grade.
-      LOG.log(
-          System.Logger.Level.WARNING,
-          "the spec of {0} failed in an extended check, so the pass stands: {1}",
-          first.exercise(),
-          extended.says().arguments());
-      return Optional.of(first);
+      // A retry would fail in the same way, so the submission waits for a corrected spec.
+      return Optional.of(extended);
     }
     return switch (extended.verdict()) {
       case PASSED -> Optional.of(first);

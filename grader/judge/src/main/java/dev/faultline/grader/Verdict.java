@@ -3,8 +3,10 @@ package dev.faultline.grader;
 import dev.faultline.sim.Measurement;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.adversary.SkippedRuns;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The result of grading a submission. Messages are language-neutral keys with arguments.
@@ -91,6 +93,13 @@ public record Verdict(
         millis,
         null,
         null);
+  }
+
+  /// The first family that has failed. One that the spec left undecided has not.
+  public Optional<FamilyResult> firstFailure() {
+    return families.stream()
+        .filter(it -> !it.passed() && !SkippedRuns.isUndecided(it.says()))
+        .findFirst();
   }
 
   /// A copy with another counterexample.
@@ -244,6 +253,7 @@ public record Verdict(
 
     /// A copy that also counts the earlier runs of `passed`.
     FamilyResult after(FamilyResult passed) {
+      SkippedRuns skipped = SkippedRuns.of(says).max(SkippedRuns.of(passed.says));
       return new FamilyResult(
           id,
           hidden,
@@ -251,7 +261,7 @@ public record Verdict(
           points,
           kind,
           property,
-          says,
+          this.passed && !skipped.equals(SkippedRuns.NONE) ? skipped.passMessage() : says,
           passed.runs + runs,
           passed.armedRuns + armedRuns,
           search,

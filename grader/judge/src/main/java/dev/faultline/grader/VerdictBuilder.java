@@ -1,11 +1,13 @@
 package dev.faultline.grader;
 
+import dev.faultline.custom.run.SpecException;
 import dev.faultline.grader.compile.SourceDiagnostic;
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.adversary.SkippedRuns;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -129,15 +131,26 @@ final class VerdictBuilder {
             .map(RunnerReport.FamilyEnded::outcome)
             .filter(RunOutcome.Inconclusive.class::isInstance)
             .map(outcome -> ((RunOutcome.Inconclusive) outcome).says())
+            .filter(reason -> !SkippedRuns.isUndecided(reason))
             .findFirst();
     if (inconclusive.isPresent()) {
       return verdict(Verdict.Kind.INCONCLUSIVE, Verdict.Reason.OURS, 0, inconclusive.get(), job);
     }
     for (int family = 0; family < job.results().size(); family++) {
       Sentence message = job.results().get(family).says();
-      if (!job.results().get(family).passed() && message != null) {
+      if (!job.results().get(family).passed()
+          && message != null
+          && !SkippedRuns.isUndecided(message)) {
         Verdict.Reason reason = reason(job.familyReports().get(family).outcome());
         return verdict(Verdict.Kind.FAILED, reason, score(job.results()), message, job);
+      }
+    }
+    // An undecided family does not hide a failure in another, but it rules out a pass.
+    for (Verdict.FamilyResult family : job.results()) {
+      if (!family.passed() && family.says() != null) {
+        return specFailed(
+            InvalidSpecException.diagnostic(
+                new RunnerReport.SpecFailed(SpecException.SPEC_FILE, 0, family.says())));
       }
     }
     String key =

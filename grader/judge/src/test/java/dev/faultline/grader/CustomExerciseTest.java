@@ -123,7 +123,28 @@ class CustomExerciseTest {
     Verdict passed = CustomCounter.grade(SOURCES, CustomCounter.REFERENCE);
     assertThat(ExtendedFuzzCheck.outcome(passed, verdict))
         .as("in an extended check")
-        .contains(passed);
+        .contains(verdict);
+  }
+
+  @Test
+  void undecidedFamilyIsNoPassButHidesNoFailure() {
+    CustomSources undecided =
+        CustomCounter.defining(
+            """
+            exercise.isolation("x", Isolation.SERIALIZABLE, Add.class,
+                (add, statements) -> statements.append("key", 7), Total.class, total -> List.of());
+            """);
+    String neverSyncs =
+        CustomCounter.replace(CustomCounter.REFERENCE, "context.disk().sync();", "");
+
+    Verdict right = CustomCounter.grade(undecided, CustomCounter.REFERENCE);
+    Verdict wrong = CustomCounter.grade(undecided, neverSyncs);
+
+    assertThat(right.says().key()).isEqualTo(InvalidSpecException.VERDICT_KEY);
+    assertThat(CustomCounter.message(right)).contains("needs unique values, but 7");
+    assertThat(wrong.verdict()).isEqualTo(Verdict.Kind.FAILED);
+    assertThat(wrong.families().getFirst().passed()).isFalse();
+    assertThat(wrong.firstFailure().orElseThrow().property()).isEqualTo("counted-once");
   }
 
   @Test

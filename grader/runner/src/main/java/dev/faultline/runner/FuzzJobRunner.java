@@ -6,7 +6,6 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
-import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.adversary.Fuzzer;
 import dev.faultline.sim.adversary.ValueDictionary;
@@ -64,11 +63,6 @@ final class FuzzJobRunner {
             (spec, options) -> runs.run(spec, reference, options),
             job.stepBudget())
         .fuzz(seed, events, dictionary);
-  }
-
-  /// The message for a pass. It omits the run count, since most runs are hidden.
-  static Sentence passMessage() {
-    return Sentence.of("adversary.held");
   }
 
   /// The result of a canary, which fails regardless of the strategy.

@@ -16,6 +16,7 @@ import dev.faultline.sim.Scenario;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.adversary.Fuzzer;
+import dev.faultline.sim.adversary.SkippedRuns;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -223,6 +224,7 @@ final class GradingJobRunner {
     long maxSteps = 0;
     long events = 0;
     int runs = 0;
+    SkippedRuns skipped = SkippedRuns.NONE;
     Fuzzer.Result found = null;
     for (int run = 0;
         run < spec.runs() && (found == null || found.outcome() instanceof RunOutcome.Passed);
@@ -235,14 +237,14 @@ final class GradingJobRunner {
       maxSteps = Math.max(maxSteps, found.maxSteps());
       events += found.events();
       runs += found.runs();
+      skipped = skipped.max(found.skipped());
       if (found.outcome() instanceof RunOutcome.Passed) {
         listener.onReport(new RunnerReport.Progress(family, run + 1));
       }
     }
     RunOutcome outcome = found == null ? new RunOutcome.Passed() : found.outcome();
     if (outcome instanceof RunOutcome.Passed) {
-      listener.onReport(
-          new RunnerReport.ModelChecked(family, runs, false, FuzzJobRunner.passMessage()));
+      listener.onReport(new RunnerReport.ModelChecked(family, runs, false, skipped.passMessage()));
     }
     BitSet lines = executedLines();
     sampleFuzzSession(family, spec.seed(0), strategy);

@@ -194,11 +194,11 @@ public final class SpecEngine extends CustomEngine {
     return cluster;
   }
 
-  /// Throws unless the reference passes a run that a strategy has failed: the impossible is never
+  /// Throws if the reference also fails a run that a strategy has failed: the impossible is never
   /// required.
   public void checkReferencePasses(Scenario scenario, long stepBudget) {
-    if (!(run(scenario, reference, new RunOptions(stepBudget, false)).outcome()
-        instanceof RunOutcome.Passed)) {
+    RunOutcome outcome = run(scenario, reference, new RunOptions(stepBudget, false)).outcome();
+    if (outcome instanceof RunOutcome.Broken || outcome instanceof RunOutcome.Stopped) {
       throw SpecException.here("reference-fails", scenario.family());
     }
   }

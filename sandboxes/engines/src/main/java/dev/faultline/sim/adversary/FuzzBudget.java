@@ -8,9 +8,11 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
+import dev.faultline.sim.Sentence;
 import dev.faultline.sim.replay.Shrinker;
 import dev.faultline.sim.scheduler.RunLimits;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Executes the runs of one fuzzing session, counts their cost, and decides when the session ends.
@@ -22,6 +24,10 @@ final class FuzzBudget {
   /// The event limit of a limit scenario's run in the extended check.
   private static final int LONG_STRESS_EVENTS = 100_000;
 
+  /// The extra cost of an undecided run, in events, for the search that gave up.
+  private static final int UNDECIDED_EVENTS = 1_000;
+
+  private final SkippedRunCounter skipped = new SkippedRunCounter();
   private final String role;
   private final Fuzzer.Runner runs;
   private final Fuzzer.Runner reference;
@@ -36,6 +42,8 @@ final class FuzzBudget {
   private long events;
   private long maxSteps;
   private long digest;
+  private boolean countsUnfairRuns;
+  private Optional<Sentence> rejection = Optional.empty();
 
   /// The result of a limit scenario's run.
   enum StressResult {
@@ -59,7 +67,7 @@ final class FuzzBudget {
   /// @param listener must not inject faults
   RunResult runAndCheck(Plan plan, long seed, @Nullable RunListener listener) {
     RunResult result = run(plan, seed, listener);
-    if (isFailure(result) && !isFailure(reference.run(runSpec(plan, seed), options(null)))) {
+    if (isFailure(result) && !referenceFails(plan, seed, options(null))) {
       outcome = result.outcome();
     }
     return result;
@@ -98,13 +106,24 @@ final class FuzzBudget {
     if (isExhausted
         || !isFailure(result)
         || (hasFailed() && !Shrinker.isSameFailure(outcome, result.outcome()))
-        || isFailure(reference.run(runSpec(plan, seed), referenceOptions))) {
+        || referenceFails(plan, seed, referenceOptions)) {
       return StressResult.UNDECIDED;
     }
     outcome = result.outcome();
     lastPlan = plan;
     lastSeed = seed;
     return StressResult.FAILED;
+  }
+
+  /// Counts the runs that the reference fails too as skipped, for a reference that an author wrote.
+  void countUnfairRuns() {
+    countsUnfairRuns = true;
+  }
+
+  /// Rules out a pass if too many runs were skipped so far. Limit scenarios may follow: they are
+  /// meant to exceed budgets, so they cannot reject the session.
+  void endTactics() {
+    rejection = skipped.rejection();
   }
 
   void setThreshold(FailureThreshold value) {
@@ -126,19 +145,28 @@ final class FuzzBudget {
   }
 
   boolean isOver() {
-    return spent >= maxEvents || hasFailed();
+    return (spent >= maxEvents && !skipped.needsMoreRuns()) || hasFailed();
   }
 
   Fuzzer.Result result() {
     return new Fuzzer.Result(
-        outcome,
+        hasFailed() || rejection.isEmpty() ? outcome : new RunOutcome.Inconclusive(rejection.get()),
         digest,
         runCount,
         events,
         maxSteps,
         Objects.requireNonNull(lastPlan),
         lastSeed,
-        threshold);
+        threshold,
+        skipped.shares());
+  }
+
+  private boolean referenceFails(Plan plan, long seed, RunOptions options) {
+    boolean fails = isFailure(reference.run(runSpec(plan, seed), options));
+    if (fails && countsUnfairRuns) {
+      skipped.addUnfair();
+    }
+    return fails;
   }
 
   private RunResult run(Plan plan, long seed, @Nullable RunListener listener) {
@@ -152,6 +180,7 @@ final class FuzzBudget {
 
   private void count(RunResult result) {
     runCount++;
+    spent += skipped.add(result.outcome()) ? UNDECIDED_EVENTS : 0;
     events += result.events();
     spent += Math.max(result.events(), result.steps() / STEPS_PER_EVENT);
     digest = Long.rotateLeft(digest, 7) * 0x9E3779B97F4A7C15L + result.digest();

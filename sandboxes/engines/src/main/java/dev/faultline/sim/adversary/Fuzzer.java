@@ -2,6 +2,7 @@ package dev.faultline.sim.adversary;
 
 import dev.faultline.sim.CodeProbes;
 import dev.faultline.sim.Engine;
+import dev.faultline.sim.Engines;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomStreamName;
 import dev.faultline.sim.RunOptions;
@@ -60,6 +61,7 @@ public final class Fuzzer {
   private final Runner runs;
   private final Runner reference;
   private final long stepBudget;
+  private final boolean isCustom;
 
   /// Runs a strategy.
   @FunctionalInterface
@@ -69,7 +71,7 @@ public final class Fuzzer {
 
   /// The result of a fuzzing session.
   ///
-  /// @param outcome passed if no run failed
+  /// @param outcome passed if no run failed, unless too many were skipped: then inconclusive
   /// @param digest over all runs
   /// @param runs the number of runs
   /// @param events their total number of events
@@ -85,7 +87,21 @@ public final class Fuzzer {
       long maxSteps,
       Plan last,
       long seed,
-      @Nullable FailureThreshold threshold) {
+      @Nullable FailureThreshold threshold,
+      SkippedRuns skipped) {
+
+    /// A result without skipped runs.
+    public Result(
+        RunOutcome outcome,
+        long digest,
+        int runs,
+        long events,
+        long maxSteps,
+        Plan lastPlan,
+        long seed,
+        @Nullable FailureThreshold threshold) {
+      this(outcome, digest, runs, events, maxSteps, lastPlan, seed, threshold, SkippedRuns.NONE);
+    }
 
     /// A result without a threshold.
     public Result(
@@ -109,6 +125,7 @@ public final class Fuzzer {
     specs =
         Fuzzable.arena(engine, role)
             .orElseThrow(() -> new IllegalArgumentException("role " + role + " has no FuzzSpec"));
+    isCustom = engine.name().startsWith(Engines.CUSTOM_PREFIX);
     this.role = role;
     this.runs = runs;
     this.reference = reference;
@@ -129,7 +146,11 @@ public final class Fuzzer {
     int maxTacticEvents = limits.isSecondary() ? MAX_PRIMARY_TACTIC_EVENTS : MAX_TACTIC_EVENTS;
     int tacticEvents = hasLimits ? Math.min(events, maxTacticEvents) : events;
     FuzzBudget budget = new FuzzBudget(role, runs, reference, stepBudget, tacticEvents);
+    if (isCustom) {
+      budget.countUnfairRuns();
+    }
     runTactics(seed, budget, tacticEvents);
+    budget.endTactics();
     SeededRandom random = SeededRandom.stream(seed, LIMITS);
     if (hasLimits
         && (!limits.isSecondary() || budget.isExtended() || random.oneIn(SECONDARY_ODDS))) {

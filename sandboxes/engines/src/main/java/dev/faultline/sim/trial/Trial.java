@@ -85,6 +85,9 @@ public record Trial(String engine, Scenario scenario, long stepBudget) {
     if (found.outcome() instanceof RunOutcome.Passed) {
       return PASSED;
     }
+    if (found.outcome() instanceof RunOutcome.Inconclusive) {
+      return new RunResult(found.outcome(), 0, 0, 0, 0, 0, null);
+    }
     Shrinker shrinker =
         new Shrinker(
             (spec, recorded) -> runs.run(spec, new RunOptions(stepBudget, recorded)),
