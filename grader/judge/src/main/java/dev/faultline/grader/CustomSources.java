@@ -20,8 +20,8 @@ public record CustomSources(
     SourceFile spec,
     String referenceClass,
     SourceFile reference) {
-  /// Incremented with every change to `dev.faultline.custom` that can affect a verdict or a
-  /// description.
+  /// Incremented when `dev.faultline.custom` executes an existing plan differently, which makes
+  /// stored runs unavailable to the debugger. Other changes to verdicts raise [Judge#VERSION].
   private static final int RUNTIME_VERSION = 1;
 
   private static final int VERSION_DIGITS = 7;

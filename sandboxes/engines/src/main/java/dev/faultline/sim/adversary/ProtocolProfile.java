@@ -35,8 +35,10 @@ final class ProtocolProfile {
     List<Integer> replicas = NodeSets.list(run.group.replicas());
     Runnable request =
         () -> {
+          // Operations may have no reply. Only the first one then waits for the whole deadline.
+          long maxMicros = run.busyCallers() == 0 ? run.deadlineMicros : DEFAULT_HEARTBEAT_MICROS;
           run.request(random.pick(replicas), 1, random);
-          run.await(() -> run.busyCallers() == 0, run.deadlineMicros);
+          run.await(() -> run.busyCallers() == 0, maxMicros);
         };
     Runnable settle = () -> run.awaitHops(SETTLING_HOPS);
     run.next(
