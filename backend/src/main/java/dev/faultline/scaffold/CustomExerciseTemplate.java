@@ -25,7 +25,9 @@ public enum CustomExerciseTemplate {
   /// A Kafka-style log over the author's key-value store.
   KAFKA_LOG("Broker"),
   /// Primary-backup replication with a view server and permanent failures.
-  PRIMARY_BACKUP("PrimaryBackup", "wrong/ViewServerStoresEverything.java");
+  PRIMARY_BACKUP("PrimaryBackup", "wrong/ViewServerStoresEverything.java"),
+  /// A key-value store on Raft, with snapshots.
+  RAFT("Store");
 
   private final String interfaceName;
 
