@@ -3,6 +3,7 @@ package dev.faultline.content.custom;
 import dev.faultline.content.parsing.source.FileProblemCollector;
 import dev.faultline.content.parsing.source.YamlMapping;
 import dev.faultline.content.parsing.source.YamlScalar;
+import dev.faultline.sim.Plan;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Topology;
 import java.util.Arrays;
@@ -71,7 +72,7 @@ public final class TopologyReader {
   }
 
   private String[] selectors(String text, int line) {
-    String[] selectors = text.strip().split("[\\s,，、　]+", MAX_ITEMS + 1);
+    String[] selectors = text.strip().split("[\\s,，、　]+", Plan.MAX_NODES + 1);
     for (String selector : selectors) {
       if (!selector.equals(Topology.GAP)
           && nodes.stream().noneMatch(it -> Topology.selects(selector, it))) {

@@ -57,6 +57,11 @@ final class CustomCounter {
             new ScenarioFamilySpec("lossy", 2, 10, 25),
             new ScenarioFamilySpec("crashes", 2, 20, 25),
             ScenarioFamilySpec.fuzzed(Fuzzer.EVENTS, 25));
+    return submission(sources, solution, families);
+  }
+
+  static Submission submission(
+      CustomSources sources, String solution, List<ScenarioFamilySpec> families) {
     ExerciseSpec exercise =
         new ExerciseSpec(
             "test/counter",
@@ -80,7 +85,7 @@ final class CustomCounter {
     return VerdictMessageRenderer.of("custom-test", Locale.ENGLISH).render(verdict.says());
   }
 
-  private static String read(String name) {
+  static String read(String name) {
     try {
       return Files.readString(Path.of("src/test/resources/custom/counter", name));
     } catch (IOException e) {

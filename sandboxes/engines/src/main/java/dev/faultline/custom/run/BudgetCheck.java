@@ -154,7 +154,7 @@ final class BudgetCheck {
     HistoryEvent<?> request = timing.request;
     return List.of(
         spec.name(request.node().index()),
-        PayloadValues.render(request.value()),
+        PayloadValues.describe(request.value()),
         RunNarration.timestamp(request.timeMicros()),
         more);
   }

@@ -211,8 +211,8 @@ final class IsolationCheck<O extends Payload, R extends Payload> implements Hist
           + " ("
           + history.name(request.node())
           + ") = "
-          + PayloadValues.render(request.value())
-          + (reply == null ? "" : " → " + PayloadValues.render(reply));
+          + PayloadValues.describe(request.value())
+          + (reply == null ? "" : " → " + PayloadValues.describe(reply));
     }
   }
 }

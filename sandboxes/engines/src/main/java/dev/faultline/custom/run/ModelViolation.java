@@ -20,7 +20,7 @@ final class ModelViolation extends RuntimeException {
   /// An author's key or value as text. It need not be a valid part of a payload.
   static String render(Object value) {
     try {
-      return PayloadValues.render(value);
+      return PayloadValues.describe(value);
     } catch (IllegalArgumentException _) {
       return value.getClass().getSimpleName();
     }

@@ -97,10 +97,10 @@ final class OnlineLinearizabilityCheck<O extends Payload, S> implements HistoryC
     history.report(
         refutation.possible().isEmpty() ? "no-order" : "not-linearizable",
         history.name(call.request.node()),
-        PayloadValues.render(call.request.value()),
-        PayloadValues.render(call.reply),
+        PayloadValues.describe(call.request.value()),
+        PayloadValues.describe(call.reply),
         refutation.possible().stream()
-            .map(PayloadValues::render)
+            .map(PayloadValues::describe)
             .collect(Collectors.joining(", ")));
   }
 }

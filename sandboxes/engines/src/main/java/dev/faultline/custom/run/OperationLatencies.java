@@ -79,7 +79,7 @@ final class OperationLatencies {
     if (match != null && match.operation().isInstance(event.value())) {
       match.nodes().indices.forEach(timing.awaited::set);
       if (byKey.put(match.operationKey().apply(event.value()), timing) != null) {
-        throw SpecException.here("budget-key", PayloadValues.render(event.value()));
+        throw SpecException.here("budget-key", PayloadValues.describe(event.value()));
       }
     }
   }

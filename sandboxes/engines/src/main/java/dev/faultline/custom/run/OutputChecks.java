@@ -63,8 +63,8 @@ final class OutputChecks {
     history.report(
         key,
         history.name(earlier.node()),
-        PayloadValues.render(earlier.value()),
+        PayloadValues.describe(earlier.value()),
         history.name(later.node()),
-        PayloadValues.render(later.value()));
+        PayloadValues.describe(later.value()));
   }
 }

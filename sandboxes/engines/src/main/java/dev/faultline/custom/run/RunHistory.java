@@ -116,7 +116,7 @@ final class RunHistory implements History {
             report(
                 "unanswered",
                 name(it.node()),
-                PayloadValues.render(it.value()),
+                PayloadValues.describe(it.value()),
                 spec.deadlineMicros / PlanBuilder.MILLI));
   }
 
@@ -131,9 +131,9 @@ final class RunHistory implements History {
         report(
             "diverged",
             spec.name(first),
-            PayloadValues.render(Optional.ofNullable(latest.get(first))),
+            PayloadValues.describe(Optional.ofNullable(latest.get(first))),
             spec.name(node),
-            PayloadValues.render(Optional.ofNullable(latest.get(node))),
+            PayloadValues.describe(Optional.ofNullable(latest.get(node))),
             spec.deadlineMicros / PlanBuilder.MILLI);
       }
     }
