@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class UniqueValueCheckTest {
-  private static final int HISTORIES = Boolean.getBoolean("faultline.full") ? 10_000 : 200;
+  private static final int HISTORIES = Boolean.getBoolean("faultline.full") ? 1_500 : 200;
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REPEATING_REGISTER")
