@@ -85,7 +85,9 @@ public final class VerdictLocalizedText {
         String about = render(Sentence.of("property." + property(verdict) + ".about"));
         yield about.isEmpty() ? propertyName(verdict) : about;
       }
-      case QUALITY -> web.getString("explanation.quality");
+      case QUALITY ->
+          web.getString(
+              isMeasuredButNotShown(verdict) ? "explanation.quality.long" : "explanation.quality");
       case STEPS -> web.getString("explanation.steps");
       case MEMORY -> web.getString("explanation.memory");
       case DEPTH -> web.getString("explanation.depth");
@@ -97,6 +99,15 @@ public final class VerdictLocalizedText {
           web.getString(
               SpecFailures.isSpecFailure(verdict) ? "explanation.spec" : "explanation.ours");
     };
+  }
+
+  /// Only a run that may be shown reports its values, so one without a trace was too long.
+  private static boolean isMeasuredButNotShown(Verdict verdict) {
+    return verdict.counterexample() == null
+        && verdict.families().stream()
+            .filter(it -> !it.passed())
+            .limit(1)
+            .anyMatch(it -> !it.measurements().isEmpty());
   }
 
   /// The key of the advice for an exception. Specific advice applies only if the exception has no

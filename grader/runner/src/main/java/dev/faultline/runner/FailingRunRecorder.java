@@ -2,6 +2,7 @@ package dev.faultline.runner;
 
 import dev.faultline.custom.run.SpecException;
 import dev.faultline.runner.OutputCapture.Captured;
+import dev.faultline.sim.Measurement;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomSource;
 import dev.faultline.sim.RunOptions;
@@ -36,6 +37,9 @@ record FailingRunRecorder(
 
   private static final long MIN_SHRINKING_STEPS = 200_000;
 
+  /// About as many events as fit in a report.
+  private static final int MAX_UNSHRUNK_EVENTS = 30_000;
+
   /// A failing run.
   ///
   /// @param threshold the size from which its scenario fails; null if there is none
@@ -44,6 +48,12 @@ record FailingRunRecorder(
 
   /// The run as the learner sees it.
   record Recording(String traceJson, RunOutcome outcome, String output) {}
+
+  /// Whether `run` exceeded a budget, which rules out shrinking, and is too long to show whole.
+  static boolean isTooLong(RunResult run) {
+    return run.events() > MAX_UNSHRUNK_EVENTS
+        && run.measurements().stream().anyMatch(Measurement::exceedsLimit);
+  }
 
   /// Repeats the failing run with its trace.
   RunResult replay(Failure failure, Strategy strategy) {

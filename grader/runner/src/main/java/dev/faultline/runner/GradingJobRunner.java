@@ -163,6 +163,7 @@ final class GradingJobRunner {
     RunOutcome outcome = new RunOutcome.Passed();
     String output = "";
     List<Measurement> measured = List.of();
+    boolean canRecord = false;
     for (int run = 0;
         run < runs && (isWarmup ? events < JitWarmup.EVENTS : outcome instanceof RunOutcome.Passed);
         run++) {
@@ -184,6 +185,7 @@ final class GradingJobRunner {
       events += result.events();
       armedRuns += result.faultsArmed() == result.faultsPlanned() ? 1 : 0;
       outcome = result.outcome();
+      canRecord = !FailingRunRecorder.isTooLong(result);
       measured = measurements(measured, result, spec.isHidden(run));
       boolean isLast = run == runs - 1 || !(outcome instanceof RunOutcome.Passed);
       if (isNew
@@ -202,7 +204,7 @@ final class GradingJobRunner {
             .with(output, executedLines())
             .withMeasurements(measured));
     int last = digests.size() - 1;
-    if (last >= 0 && isShown(family, last, outcome)) {
+    if (canRecord && isShown(family, last, outcome)) {
       Plan plan = engine.plan(job.role(), spec.id(), spec.seed(last));
       var failure = new FailingRunRecorder.Failure(spec, plan, spec.seed(last), null);
       record(family, last, failure, strategy);

@@ -55,11 +55,8 @@ public final class RunnerReportCodec {
           out.constant(Kind.PROGRESS).integer(family).integer(done);
       case RunnerReport.FamilyEnded ended -> {
         out.constant(Kind.FAMILY_ENDED).integer(ended.family()).longs(ended.digests());
-        outcome(
-            out.longInteger(ended.maxSteps())
-                .longInteger(ended.events())
-                .integer(ended.armedRuns()),
-            ended.outcome());
+        out.longInteger(ended.maxSteps()).longInteger(ended.events()).integer(ended.armedRuns());
+        outcome(out, ended.outcome());
         out.string(ended.output()).longs(ended.executedLines());
         MeasurementCodec.write(out, ended.measurements());
       }

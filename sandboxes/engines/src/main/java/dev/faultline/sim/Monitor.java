@@ -67,7 +67,7 @@ public interface Monitor {
     return new Broken(pending.property(), pending.node(), Broken.NOW, message);
   }
 
-  /// The values that [#atEnd] has compared with budgets.
+  /// The values that were compared with budgets.
   default List<Measurement> measurements() {
     return List.of();
   }

@@ -4,6 +4,7 @@ import dev.faultline.custom.run.BudgetDefinition.Limit;
 import dev.faultline.custom.run.OperationLatencies.Timing;
 import dev.faultline.sim.Measurement;
 import dev.faultline.sim.Measurement.Metric;
+import dev.faultline.sim.Meter;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.Plan;
@@ -13,15 +14,22 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Measures one run, and compares it with one budget.
 final class BudgetCheck {
+  private static final int EVENT_STEPS = 8;
+  private static final int REQUEST_BYTES = 200;
+
   private final BudgetDefinition budget;
   private final SpecDefinition spec;
   private final Map<Integer, SimulatedDisk> disks = new TreeMap<>();
   private final long firstRequestMicros;
+  private final int plannedRequests;
+  private int requests;
   private long messages;
   private long messagesAtLastEvent;
 
@@ -35,6 +43,7 @@ final class BudgetCheck {
   BudgetCheck(BudgetDefinition budget, SpecDefinition spec, Plan plan) {
     this.budget = budget;
     this.spec = spec;
+    plannedRequests = plan.operations().size();
     firstRequestMicros =
         plan.operations().stream()
             .mapToLong(Operation::atMicros)
@@ -43,11 +52,15 @@ final class BudgetCheck {
             .orElse(budget.warmUpMicros);
   }
 
-  void onStart(int node, SimulatedDisk disk) {
-    if (budget.limits.stream().anyMatch(it -> it.metric() == Metric.DISK_BYTES)) {
+  /// Starts to measure `disk` if it has a limit, and returns the lowest one.
+  OptionalLong watch(int node, SimulatedDisk disk) {
+    OptionalLong lowest =
+        diskLimits().filter(it -> covers(it, node)).mapToLong(Limit::amount).min();
+    if (lowest.isPresent()) {
       long _ = disk.sizeBytes();
       disks.put(node, disk);
     }
+    return lowest;
   }
 
   void onLearnerMessage(long nowMicros) {
@@ -56,6 +69,8 @@ final class BudgetCheck {
 
   /// Called after the callback that caused `event`, so all messages of that callback count.
   void onEvent(HistoryEvent<?> event) {
+    Meter.tick(EVENT_STEPS, event.isRequest() ? REQUEST_BYTES : 0);
+    requests += event.isRequest() ? 1 : 0;
     budget.latencies.onEvent(event);
     messagesAtLastEvent = messages;
   }
@@ -122,13 +137,23 @@ final class BudgetCheck {
             List.of(messagesAtLastEvent, operations));
   }
 
+  /// The findings for the disk limits alone, which need no finished run.
+  List<Finding> measureDisks() {
+    return diskLimits().flatMap(it -> Stream.ofNullable(disk(it))).toList();
+  }
+
+  private Stream<Limit> diskLimits() {
+    return budget.limits.stream().filter(it -> it.metric() == Metric.DISK_BYTES);
+  }
+
+  private boolean covers(Limit limit, int node) {
+    NodeGroup group = spec.nodes.get(node);
+    return limit.nodes() == null ? group.isLearner() : group.equals(limit.nodes());
+  }
+
   private @Nullable Finding disk(Limit limit) {
-    NodeGroup nodes = limit.nodes();
     return disks.entrySet().stream()
-        .filter(it ->
-            nodes == null
-                ? spec.nodes.get(it.getKey()).isLearner()
-                : nodes.indices.contains(it.getKey()))
+        .filter(it -> covers(limit, it.getKey()))
         .max(Comparator.comparingLong(it -> it.getValue().peakBytes()))
         .map(it ->
             new Finding(
@@ -136,7 +161,7 @@ final class BudgetCheck {
                 it.getKey(),
                 -1,
                 limit.metric().id(),
-                List.of(spec.name(it.getKey()), limit.metric().format(it.getValue().sizeBytes()))))
+                List.of(spec.name(it.getKey()), requests, plannedRequests)))
         .orElse(null);
   }
 

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The budgets of a spec, and the checks of those that apply to its run.
@@ -23,6 +25,9 @@ final class SpecBudgets {
   private final SpecDefinition spec;
   private final List<BudgetDefinition> declared = new ArrayList<>();
   private final List<BudgetCheck> checks = new ArrayList<>();
+  private final Map<Integer, LimitedDisk> disks = new TreeMap<>();
+
+  private record LimitedDisk(SimulatedDisk disk, long limit) {}
 
   SpecBudgets(SpecDefinition spec) {
     this.spec = spec;
@@ -72,7 +77,21 @@ final class SpecBudgets {
   }
 
   void onStart(int node, SimulatedDisk disk) {
-    checks.forEach(it -> it.onStart(node, disk));
+    checks.stream()
+        .flatMapToLong(it -> it.watch(node, disk).stream())
+        .min()
+        .ifPresent(limit -> disks.put(node, new LimitedDisk(disk, limit)));
+  }
+
+  /// Ends the run as soon as a disk is too full. A solution that never compacts could otherwise use
+  /// up its steps first.
+  @Nullable Broken checkDisks(RunHistory history) {
+    for (LimitedDisk it : disks.values()) {
+      if (it.disk.peakBytes() > it.limit) {
+        return report(BudgetCheck::measureDisks, history, new TreeMap<>());
+      }
+    }
+    return null;
   }
 
   void onSend(int node, long nowMicros) {
@@ -89,8 +108,15 @@ final class SpecBudgets {
   ///
   /// @param traceIndices the trace index of each reply and output, by its history index
   @Nullable Broken measure(RunHistory history, Map<Integer, Integer> traceIndices) {
+    return report(it -> it.measure(history), history, traceIndices);
+  }
+
+  private @Nullable Broken report(
+      Function<BudgetCheck, List<BudgetCheck.Finding>> measure,
+      RunHistory history,
+      Map<Integer, Integer> traceIndices) {
     List<BudgetCheck.Finding> findings =
-        spec.caller.get(() -> checks.stream().flatMap(it -> it.measure(history).stream()).toList());
+        spec.caller.get(() -> checks.stream().flatMap(it -> measure.apply(it).stream()).toList());
     findings.forEach(it -> measurements.add(it.measurement()));
     for (BudgetCheck.Finding finding : findings) {
       Measurement measured = finding.measurement();

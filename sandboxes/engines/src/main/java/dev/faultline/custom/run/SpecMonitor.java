@@ -177,6 +177,7 @@ final class SpecMonitor extends AbstractMonitor {
   @Override
   public @Nullable Broken broken() {
     checkEvents();
+    violation = violation == null ? spec.budgets.checkDisks(history) : violation;
     return violation;
   }
 

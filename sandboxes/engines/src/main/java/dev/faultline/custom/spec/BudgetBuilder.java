@@ -18,7 +18,8 @@ public interface BudgetBuilder {
   /// operations. Messages count from the first request until the last request, reply or output.
   BudgetBuilder messagesPerOperation(int limit);
 
-  /// Limits the peak of `NodeDisk.sizeBytes()` on each of the learner's nodes.
+  /// Limits the peak of `NodeDisk.sizeBytes()` on each of the learner's nodes. A run ends when it
+  /// is exceeded.
   BudgetBuilder diskBytes(long limit);
 
   /// The same for each of `nodes`.

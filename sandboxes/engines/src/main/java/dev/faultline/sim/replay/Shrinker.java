@@ -66,14 +66,17 @@ public final class Shrinker {
     RunResult first = run(new RunSpec(role, family, plan, source), false);
     RunOutcome outcome = first.outcome();
     ReplayableRun original = new ReplayableRun(role, family, plan, source.recordedDraws());
-    if (!isFailure(outcome) || !original.isEncodable() || !fails(original, outcome)) {
+    if (!isFailure(outcome) || !original.isEncodable()) {
       return Optional.empty();
     }
     if (first.measurements().stream().anyMatch(Measurement::exceedsLimit)) {
       // A budget is set for the whole workload. A correct solution may exceed it on a part.
       return original.encode().length() > ReplayableRun.MAX_CHARACTERS
           ? Optional.empty()
-          : Optional.of(new ShrinkResult(original, run(original.spec(), true), false, attempts));
+          : record(original, outcome, false);
+    }
+    if (!fails(original, outcome)) {
+      return Optional.empty();
     }
     ReplayableRun best = original;
     ReplayableRun before;
@@ -84,7 +87,10 @@ public final class Shrinker {
       best = removeRootEvents(parts.only(minimize(parts, outcome)), outcome);
       best = crashEarlier(removeWithTimeShift(best, outcome), outcome);
     } while (!best.equals(before) && steps < maxSteps);
-    boolean isMinimal = steps < maxSteps;
+    return record(best, outcome, steps < maxSteps);
+  }
+
+  private Optional<ShrinkResult> record(ReplayableRun best, RunOutcome outcome, boolean isMinimal) {
     // Replay from the encoded text, as a shared link would.
     ReplayableRun decoded = ReplayableRun.decode(best.encode());
     RunResult result = run(decoded.spec(), true);

@@ -126,6 +126,7 @@ class SpecBudgetsTest {
     RunResult result = run(engine, Server::new, 1);
 
     assertThat(values(result)).containsExactly(9L, 0L);
+    assertThat(events(result, TraceEvent.Kind.CLIENT)).as("the run ends at the excess").hasSize(1);
     assertThat(verdict(result)).isEqualTo("cheap");
   }
 
