@@ -21,6 +21,7 @@ import java.util.random.RandomGenerator;
 final class ScenarioDefinition implements ScenarioBuilder, ScenarioFamily {
   private static final long MILLI = PlanBuilder.MILLI;
 
+  private static final int MAX_SHORT_OPERATIONS = 200;
   private static final int MAX_OPERATIONS = 2_000;
   private static final long MAX_MILLIS = 600_000;
 
@@ -183,6 +184,11 @@ final class ScenarioDefinition implements ScenarioBuilder, ScenarioFamily {
   public ScenarioBuilder script(BiConsumer<Script, RandomGenerator> more) {
     script = script.andThen(more);
     return permit(FaultKind.SCRIPTED);
+  }
+
+  /// Whether clients can build up a backlog that takes a correct solution longer than a deadline.
+  boolean isLong() {
+    return operations > MAX_SHORT_OPERATIONS || !network.equals(FuzzSpec.DEFAULT_NETWORK);
   }
 
   private ScenarioBuilder permit(FaultKind fault) {

@@ -29,6 +29,8 @@ final class SpecBudgets {
 
   private record LimitedDisk(SimulatedDisk disk, long limit) {}
 
+  private boolean isLong;
+
   SpecBudgets(SpecDefinition spec) {
     this.spec = spec;
   }
@@ -47,6 +49,7 @@ final class SpecBudgets {
   ///
   /// @param presets a preset may have the id of a scenario, but does not have its workload
   void select(RunSpec run, List<Preset> presets) {
+    isLong = spec.scenarios.stream().anyMatch(it -> it.id().equals(run.family()) && it.isLong());
     if (run.family().equals(Fuzzer.FAMILY) || hasMessageFaults(run.family())) {
       // The fuzzer's workloads can be tiny or mostly idle, so no message budget is fair to them.
       spec.finalChecks.removeIf(it -> it.property().kind() == Property.Kind.QUALITY);
@@ -71,9 +74,9 @@ final class SpecBudgets {
   }
 
   /// How much longer the run may last, so that every operation that waits at a client starts.
-  /// Otherwise a slow solution would be measured on a smaller workload.
+  /// Otherwise a slow solution would get a smaller workload in a measured or a long run.
   long extensionMicros(Plan plan) {
-    return checks.isEmpty() ? 0 : plan.operations().size() * spec.deadlineMicros;
+    return checks.isEmpty() && !isLong ? 0 : plan.operations().size() * spec.deadlineMicros;
   }
 
   void onStart(int node, SimulatedDisk disk) {

@@ -30,6 +30,7 @@ final class SpecFuzzing implements FuzzSpecFactory {
   private static final int SCENARIO_WEIGHT = 16;
   private static final int MIN_REPLICAS = 3;
   private static final int MAX_REPLICAS = 9;
+  private static final int CANDIDATES = 5;
 
   private final Supplier<SpecDefinition> definitions;
   private final SpecDefinition declared;
@@ -126,6 +127,8 @@ final class SpecFuzzing implements FuzzSpecFactory {
     /// Created on demand, because many drawn workloads are never used.
     private @Nullable SpecDefinition spec;
 
+    private String hotKey = "";
+
     RandomWorkload(SeededRandom random) {
       this.random = random;
     }
@@ -161,11 +164,22 @@ final class SpecFuzzing implements FuzzSpecFactory {
               combined.kinds.contains(FaultKind.DUPLICATION)));
     }
 
-    private Operation directed(long atMicros, int caller, int replica) {
+    /// Damage shows only if operations conflict, so this takes the best of a few. It assumes that
+    /// the first argument is a key, and that a write has more arguments than a read.
+    private Operation directed(long atMicros, int caller, int replica, boolean prefersWrite) {
       NodeGroup group = instance().nodes.get(caller);
       List<OperationType> types =
           instance().operations.stream().filter(it -> it.callers().equals(group)).toList();
-      String text = instance().generate(types, atMicros, random, random).what();
+      List<OperationType> drawn = prefersWrite ? types : List.of(random.pick(types));
+      List<String> words =
+          Stream.generate(() ->
+                  List.of(
+                      instance().generate(drawn, atMicros, random, random).what().split(" ", -1)))
+              .limit(CANDIDATES)
+              .max(Comparator.comparingInt(it -> it.size() + (it.indexOf(hotKey) == 1 ? 2 : 0)))
+              .orElseThrow();
+      hotKey = hotKey.isEmpty() && words.size() > 1 ? words.get(1) : hotKey;
+      String text = String.join(" ", words);
       return new Operation(
           atMicros, caller, group.servers == null ? text : OperationCodecs.directed(replica, text));
     }

@@ -20,7 +20,9 @@ public record ReplicaGroup(
   @FunctionalInterface
   public interface Requests {
     /// The next request of `caller`, which should send it to `replica` first.
-    Operation next(long atMicros, int caller, int replica);
+    ///
+    /// @param prefersWrite whether it should change the state
+    Operation next(long atMicros, int caller, int replica, boolean prefersWrite);
   }
 
   int majority() {

@@ -42,6 +42,9 @@ final class SteeredRun implements FaultInjectingRunListener {
   /// The number of messages from replicas to other nodes.
   int replies;
 
+  /// Whether the next requests should change the state.
+  boolean prefersWrites;
+
   /// Whether the network duplicates messages. It is set before the run.
   boolean duplicates;
 
@@ -197,7 +200,7 @@ final class SteeredRun implements FaultInjectingRunListener {
       pendingRequests[caller]++;
       chosen |= 1L << caller;
       wake(1L << caller);
-      requests.add(group.requests().next(actionMicros(), caller, replica));
+      requests.add(group.requests().next(actionMicros(), caller, replica, prefersWrites));
       controls().request(requests.getLast());
     }
     return chosen;

@@ -265,6 +265,14 @@ class SpecFaultsTest {
                 .noneMatch(it -> it.kind() == Kind.DELIVER && it.timeMicros() < 100_000));
   }
 
+  @Test
+  void everyOperationOfALongScenarioStarts() {
+    SpecEngine engine =
+        engine(lab -> lab.scenario().operations(600).duration(Duration.ofMillis(10)));
+
+    assertThat(events(run(engine, () -> new QuorumServer(3), 1), Kind.COMPLETE)).hasSize(600);
+  }
+
   /// Passes on the events of each fuzzed run that can count.
   private static void fuzz(SpecEngine engine, Consumer<List<TraceEvent>> observer) {
     Fuzzer.Runner runner =

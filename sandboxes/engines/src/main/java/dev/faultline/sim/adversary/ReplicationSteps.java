@@ -1,0 +1,187 @@
+package dev.faultline.sim.adversary;
+
+import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.adversary.SteeredElections.Disturbance;
+import dev.faultline.sim.network.NodeSets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The steps of a [LeaderChangeScript]: elections, replication to chosen followers, and late
+/// messages. Sets of nodes are bit masks.
+abstract class ReplicationSteps {
+  private static final int MAX_REQUESTS_UNTIL_COMPACTION = 30;
+  private static final int MAX_PREFIX_REQUESTS = 8;
+
+  /// A request that needs one round trip among the replicas is answered after this many hops.
+  static final int REQUEST_HOPS = 4;
+
+  final SteeredRun run;
+  final ProtocolProfile profile;
+  final SeededRandom random;
+  final SteeredElections elections;
+  final long all;
+  final int majority;
+
+  /// The winners of the elections so far.
+  private final List<Integer> leaders = new ArrayList<>();
+
+  /// The replicas that took part in the latest election or replication.
+  long informed;
+
+  ReplicationSteps(SteeredRun run, ProtocolProfile profile, SeededRandom random) {
+    this.run = run;
+    this.profile = profile;
+    this.random = random;
+    elections = new SteeredElections(run, profile, random, /* usesCrashes= */ !random.oneIn(5));
+    all = run.group.replicas();
+    majority = run.group.majority();
+  }
+
+  /// Elects the first leader. One time in `oneIn`, it gives all replicas a common prefix.
+  final void start(int oneIn) {
+    run.next(
+        () -> elect(pick(all), 0, 0),
+        () -> sometimes(oneIn, () -> commit(all, 1 + random.index(MAX_PREFIX_REQUESTS))));
+  }
+
+  /// Elects a leader by the majority that knows the least, and gives it requests.
+  final void handOver() {
+    boolean keepsLeader = random.oneIn(4) && run.crash(current()) != 0;
+    run.next(
+        () -> elect(outsider(), keepsLeader ? informed & ~current() : current(), 0), this::observe);
+  }
+
+  final void elect(int candidate, long avoided, long spared) {
+    elect(candidate, avoided, spared, Disturbance.NONE);
+  }
+
+  /// Prefers voters that are not informed, and then those that are not `avoided`.
+  final void elect(int candidate, long avoided, long spared, Disturbance disturbance) {
+    long quorum =
+        extend(
+            extend(
+                extend(1L << candidate, all & ~avoided & ~informed, majority),
+                all & ~avoided,
+                majority),
+            all,
+            majority);
+    run.next(
+        () -> elections.elect(candidate, quorum, spared, disturbance),
+        () -> {
+          leaders.addFirst(elections.leader);
+          informed = quorum;
+        });
+  }
+
+  /// Gives the leader requests, and lets it reach only `followers` for some hops.
+  final void replicate(long followers, int requests, int hops) {
+    long _ = request(followers, requests);
+    run.awaitHops(hops);
+  }
+
+  /// The same until the requests are answered, which may take a few heartbeats.
+  final void commit(long followers, int requests) {
+    long callers = request(followers, requests);
+    run.await(() -> (run.busyCallers() & callers) == 0, 5 * profile.heartbeatMicros / 2);
+  }
+
+  /// Makes requests of any kind, whose replies reveal the state.
+  final void observe() {
+    run.prefersWrites = false;
+    commit(informed, 2 + random.index(3));
+  }
+
+  private long request(long followers, int count) {
+    run.wake(followers);
+    long callers = run.request(leader(0), count, random);
+    run.connect(followers | callers);
+    informed = followers;
+    return callers;
+  }
+
+  /// Lets the leader repair logs and answer earlier requests, without a new one.
+  final void catchUp(long followers) {
+    run.connect(followers | run.group.callers());
+    int replies = run.replies;
+    run.await(() -> run.replies > replies, 5 * profile.heartbeatMicros / 2);
+    run.next(() -> run.awaitHops(1), () -> run.wake(run.group.callers()), () -> run.awaitHops(0));
+  }
+
+  /// Makes one request at a time, until one takes the leader more disk writes than usual.
+  final void commitUntilCompaction() {
+    informed = elections.voters[leader(0)];
+    commitUntilCompaction(MAX_REQUESTS_UNTIL_COMPACTION, Integer.MAX_VALUE);
+  }
+
+  private void commitUntilCompaction(int requests, int usualWrites) {
+    int before = run.writes[leader(0)];
+    commit(informed, 1);
+    run.next(() -> {
+      int writes = run.writes[leader(0)] - before;
+      if (requests > 1 && writes <= usualWrites) {
+        commitUntilCompaction(requests - 1, writes == 0 ? usualWrites : writes);
+      }
+    });
+  }
+
+  /// Delivers lost messages that were sent together, usually recent ones.
+  final void deliverOldMessages() {
+    List<SteeredRun.Message> old =
+        run.lost.stream()
+            .filter(
+                it -> NodeSets.has(informed, it.sent().to()) && !profile.startsElection(it.type()))
+            .toList();
+    if (!old.isEmpty()) {
+      long sent = old.get(old.size() - (int) random.scaled(1, old.size())).sentMicros();
+      run.deliver(old.stream().filter(it -> it.sentMicros() == sent).toList());
+    }
+  }
+
+  /// Delivers the leader's first lost message of each type to each follower.
+  final void deliverOldestMessages() {
+    Map<List<Object>, SteeredRun.Message> oldest = new LinkedHashMap<>();
+    run.lost.stream()
+        .filter(it -> it.from() == leader(0) && NodeSets.has(informed, it.sent().to()))
+        .forEach(it -> oldest.putIfAbsent(List.of(it.type(), it.sent().to()), it));
+    run.deliver(List.copyOf(oldest.values()));
+  }
+
+  final void sometimes(int oneIn, Runnable step) {
+    if (random.oneIn(oneIn)) {
+      step.run();
+    }
+  }
+
+  /// The current leader for 0, its predecessor for 1.
+  final int leader(int termsAgo) {
+    return leaders.get(termsAgo);
+  }
+
+  /// The set of the current leader.
+  final long current() {
+    return 1L << leader(0);
+  }
+
+  final long previous() {
+    return 1L << leader(1);
+  }
+
+  final long minority() {
+    return extend(current(), all, 1 + random.index(majority - 1));
+  }
+
+  /// A replica that is not informed, or else any but the leader.
+  final int outsider() {
+    return pick(informed == all ? all & ~current() : all & ~informed);
+  }
+
+  final long extend(long set, long pool, int size) {
+    return NodeSets.extend(set, pool, size, random);
+  }
+
+  final int pick(long nodes) {
+    return random.pick(NodeSets.list(nodes));
+  }
+}
