@@ -21,7 +21,9 @@ class OnlineLinearizabilityCheckTest {
   void failsAtTheSameReplyAsBruteForce(DataType type) {
     int violations = 0;
     for (int seed = 0; seed < HISTORIES; seed++) {
-      RandomCallHistory calls = new RandomCallHistory(type, seed, 2 + seed % 3, 18, 0.3, 0.5);
+      RandomCallHistory calls =
+          new RandomCallHistory(
+              type, seed, 2 + seed % 3, 18, new RandomCallHistory.Noise(0.3, 0.5));
 
       CheckHarness run = check(type).addAll(calls);
 
@@ -35,7 +37,9 @@ class OnlineLinearizabilityCheckTest {
   @ParameterizedTest
   @EnumSource
   void thirtyClientsWithCallsThatStayPendingAreCheap(DataType type) {
-    CheckHarness run = check(type).addAll(new RandomCallHistory(type, 1, 30, 2_400, 0, 0));
+    CheckHarness run =
+        check(type)
+            .addAll(new RandomCallHistory(type, 1, 30, 2_400, new RandomCallHistory.Noise(0, 0)));
 
     assertThat(run.finish()).isEqualTo("passed");
     assertThat(run.budgetUsed()).isLessThan(0.1);

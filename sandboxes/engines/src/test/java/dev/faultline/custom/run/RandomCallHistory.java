@@ -69,10 +69,13 @@ final class RandomCallHistory {
 
   private final DataType type;
 
+  /// How the simulated server deviates from a sequential one.
+  ///
   /// @param bugRatio how often a call starts from an old state, is forgotten, or is applied twice
   /// @param lateRatio how often a reply is sent only just before it arrives
-  RandomCallHistory(
-      DataType type, int seed, int clients, int length, double bugRatio, double lateRatio) {
+  record Noise(double bugRatio, double lateRatio) {}
+
+  RandomCallHistory(DataType type, int seed, int clients, int length, Noise noise) {
     this.type = type;
     SplittableRandom random = new SplittableRandom(seed);
     List<List<Integer>> states = new ArrayList<>(List.of(List.of()));
@@ -92,7 +95,7 @@ final class RandomCallHistory {
       } else if (random.nextInt(100) == 0) {
         // The call stays pending forever, whether or not it took effect.
       } else if (call.value() instanceof Op op) {
-        int bug = random.nextDouble() < bugRatio ? random.nextInt(4) : -1;
+        int bug = random.nextDouble() < noise.bugRatio() ? random.nextInt(4) : -1;
         List<Integer> state =
             bug > 0 ? states.get(random.nextInt(states.size())) : states.getLast();
         if (bug != 1) {
@@ -100,7 +103,7 @@ final class RandomCallHistory {
         }
         HistoryEvent<?> reply = event(type.result(state, op), call);
         calls.put(client, reply);
-        if (random.nextDouble() >= lateRatio) {
+        if (random.nextDouble() >= noise.lateRatio()) {
           send(reply);
         }
       } else {
