@@ -4,11 +4,8 @@ import dev.faultline.content.ContentFolders;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.model.ContentProblem;
 import dev.faultline.content.model.Exercise;
-import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Lesson;
 import dev.faultline.content.model.Puzzle;
-import dev.faultline.content.parsing.AuthorLanguage;
-import dev.faultline.content.validation.ExerciseStrictness;
 import dev.faultline.content.validation.ExerciseValidationReport;
 import dev.faultline.content.validation.ExerciseValidator;
 import dev.faultline.content.validation.PuzzleValidator;
@@ -26,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import tools.jackson.databind.node.ObjectNode;
 
 /// `check`: loads all content, then validates each exercise with its example strategies. For an
@@ -35,7 +31,7 @@ final class CheckCommand {
 
   private static final CommandArguments.Options OPTIONS =
       new CommandArguments.Options(
-          Set.of("--secrets", "--content"), Set.of("--json", "--mutants", "--quick"));
+          Set.of("--secrets", "--content"), Set.of("--json", "--mutants", "--quick", "--fast"));
 
   private static final int FIXED_SECRETS = 20;
   private static final int MAX_SECRETS = 100_000;
@@ -49,6 +45,18 @@ final class CheckCommand {
 
   int run(List<String> args) throws UsageException {
     CommandArguments arguments = parse(args);
+    try (CheckProgress progress = new CheckProgress(console)) {
+      return arguments.has("--fast")
+          ? new FastCheckCommand(console, progress).run(arguments, folders(arguments))
+          : check(arguments, progress);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return ExitCode.FAILED;
+    }
+  }
+
+  private int check(CommandArguments arguments, CheckProgress progress)
+      throws UsageException, InterruptedException {
     int extraSecrets = arguments.number("--secrets", 0, 0, MAX_SECRETS);
     ContentFolders folders = folders(arguments);
     Optional<CourseCatalogue> catalogue = CommandContentLoader.load(folders, console);
@@ -64,35 +72,37 @@ final class CheckCommand {
       console.out().println("the lessons are valid, and have no exercise to validate");
     }
     if (arguments.has("--mutants")) {
-      return new MutationTestReport(console).run(exercises, extraSecrets);
+      return new MutationTestReport(console).run(exercises, extraSecrets, progress);
     }
     List<GradingSecret> secrets = secrets(extraSecrets);
     List<ExerciseValidationReport> reports = new ArrayList<>();
-    Map<Puzzle, List<String>> puzzleProblems = new LinkedHashMap<>();
+    Map<Puzzle, List<String>> puzzleProblems;
     List<Lesson> lessons = selector.lessonsOf(arguments.positional());
     FigureCheckResult figures;
     try (Judge judge = Judge.start(JudgeOptions.defaults())) {
-      ExerciseValidator.train(judge, exercises.isEmpty() ? exercises : catalogue.get().exercises());
+      CatalogueExerciseCheck check =
+          new CatalogueExerciseCheck(catalogue.get(), folders, judge, progress);
+      Map<String, ExerciseValidationReport> failedReferences = check.fast(exercises);
+      if (failedReferences.size() < exercises.size()) {
+        progress.status("preparing the grader");
+        ExerciseValidator.train(judge, catalogue.get().exercises());
+      }
       for (Exercise exercise : exercises) {
-        ExerciseValidationReport report = validator(arguments).check(exercise, judge, secrets);
+        ExerciseValidationReport report = failedReferences.get(exercise.id());
+        if (report == null) {
+          report = check.full(exercise, validator(arguments), secrets);
+        }
         reports.add(report);
         if (!arguments.has("--json")) {
           console.out().println(ValidationReportText.of(report));
         }
         if (report.ok() && exercise.custom().isPresent()) {
-          warnings.addAll(checkStrictness(exercise, catalogue.get(), folders, judge));
+          warnings.addAll(check.warnings(exercise));
         }
       }
-      for (Puzzle puzzle : puzzles) {
-        puzzleProblems.put(puzzle, PuzzleValidator.validate(puzzle, judge));
-        if (!arguments.has("--json")) {
-          console.out().println(ValidationReportText.of(puzzle, puzzleProblems.get(puzzle)));
-        }
-      }
+      puzzleProblems = checkPuzzles(puzzles, judge, arguments, progress);
+      progress.status("figures");
       figures = FigureCheckResult.of(lessons, catalogue.get(), folders, judge);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return ExitCode.FAILED;
     }
     if (!arguments.has("--json")) {
       printLessonResults(figures, lessons, catalogue.get());
@@ -105,31 +115,28 @@ final class CheckCommand {
     return isValid ? ExitCode.OK : ExitCode.FAILED;
   }
 
+  private Map<Puzzle, List<String>> checkPuzzles(
+      List<Puzzle> puzzles, Judge judge, CommandArguments arguments, CheckProgress progress)
+      throws InterruptedException {
+    Map<Puzzle, List<String>> problems = new LinkedHashMap<>();
+    for (Puzzle puzzle : puzzles) {
+      progress.status(puzzle.id());
+      problems.put(puzzle, PuzzleValidator.validate(puzzle, judge));
+      if (!arguments.has("--json")) {
+        console.out().println(ValidationReportText.of(puzzle, problems.get(puzzle)));
+      }
+    }
+    return problems;
+  }
+
   private static CommandArguments parse(List<String> args) throws UsageException {
     CommandArguments arguments = CommandArguments.parse(args, OPTIONS);
     requireExclusive(arguments, "--mutants", "--json");
     requireExclusive(arguments, "--mutants", "--quick");
+    for (String other : List.of("--mutants", "--quick", "--secrets")) {
+      requireExclusive(arguments, "--fast", other);
+    }
     return arguments;
-  }
-
-  /// Prints and returns the warnings about untested properties and surviving mutants.
-  private List<ContentProblem> checkStrictness(
-      Exercise exercise, CourseCatalogue catalogue, ContentFolders folders, Judge judge) {
-    Path root = folders.containing(catalogue.folderOf(exercise));
-    String folder = root.relativize(catalogue.folderOf(exercise)).toString();
-    UUID author = UUID.randomUUID();
-    List<ContentProblem> warnings =
-        new ArrayList<>(ExerciseStrictness.untestedProperties(exercise, folder));
-    warnings.addAll(
-        ExerciseStrictness.survivingMutants(
-            exercise,
-            folder,
-            it -> judge.gradeUnder(ExerciseValidator.fixedSecrets(1), it, author).getFirst()));
-    judge.releaseRunners(author);
-    Language language = AuthorLanguage.of(root);
-    warnings.replaceAll(it -> it.in(root, language));
-    CommandContentLoader.warn(warnings, console);
-    return warnings;
   }
 
   private void printLessonResults(
@@ -148,7 +155,7 @@ final class CheckCommand {
 
   private static void requireExclusive(CommandArguments arguments, String one, String other)
       throws UsageException {
-    if (arguments.has(one) && arguments.has(other)) {
+    if (arguments.has(one) && (arguments.has(other) || arguments.value(other).isPresent())) {
       throw new UsageException("%s and %s cannot be combined; omit one".formatted(one, other));
     }
   }

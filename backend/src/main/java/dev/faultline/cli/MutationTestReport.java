@@ -22,7 +22,7 @@ final class MutationTestReport {
   }
 
   /// Tests `exercises` under a few secrets plus `extra` more; returns the exit code.
-  int run(List<Exercise> exercises, int extra) {
+  int run(List<Exercise> exercises, int extra, CheckProgress progress) {
     if (exercises.isEmpty()) {
       console.out().println("there is no coding exercise here");
       return ExitCode.OK;
@@ -34,7 +34,16 @@ final class MutationTestReport {
         MutationTester.Result result =
             new MutationTester(
                     exercise, judge, ExerciseValidator.fixedSecrets(FIXED_SECRETS + extra))
-                .run();
+                .run((soFar, left) -> {
+                  progress.status("%s: %d mutants left".formatted(exercise.id(), left));
+                  soFar.survivors().stream()
+                      .map(MutationTester.Survivor::mutant)
+                      .forEach(it ->
+                          progress.problem(
+                              "%s: not caught: %s:%d  %s"
+                                  .formatted(
+                                      exercise.id(), it.source().name(), it.line(), it.change())));
+                });
         console.out().println(text(exercise.id(), result, FIXED_SECRETS + extra));
         passed &= result.caughtPercent() >= MIN_PERCENT;
       }

@@ -16,6 +16,8 @@ import java.util.Set;
 final class ValidationReportText {
 
   private static final String NEVER = ".";
+  private static final String REFERENCE_ONLY =
+      "  the other strategies are checked once the reference passes";
 
   private final ExerciseValidationReport report;
   private final StringBuilder text = new StringBuilder();
@@ -36,10 +38,42 @@ final class ValidationReportText {
         : puzzle.id() + ": NOT valid\n  " + String.join("\n  ", problems);
   }
 
+  /// One line for each strategy. The problems were printed when they were found.
+  static String ofFastCheck(ExerciseValidationReport report) {
+    ValidationReportText fast = new ValidationReportText(report);
+    fast.line(report.exercise() + (report.ok() ? ": valid under one secret" : ": NOT valid"));
+    for (ExerciseValidationReport.Row row : report.rows()) {
+      String family =
+          row.violations().entrySet().stream()
+              .filter(it -> !it.getValue().isEmpty())
+              .findFirst()
+              .map(it -> " in '" + it.getKey() + "'")
+              .orElse("");
+      fast.line(
+          "  %s %s: %s%s"
+              .formatted(row.ok() ? "ok   " : "ERROR", row.strategy(), row.actual(), family));
+    }
+    fast.notes();
+    if (report.ok()) {
+      fast.line("  before you publish it, run check without --fast");
+    } else if (report.rows().size() == 1) {
+      fast.line(REFERENCE_ONLY);
+    }
+    return fast.text.toString().stripTrailing();
+  }
+
+  /// Equal for the same problem under different secrets, whose counts of steps and runs differ.
+  static String problemKey(ExerciseValidationReport.Row row) {
+    return row.strategy() + "\n" + row.message().replaceAll("\\b[0-9]+\\b", "");
+  }
+
   private String text() {
     line(report.exercise() + (report.ok() ? ": valid" : ": NOT valid"));
     problems();
     notes();
+    if (!report.ok() && report.rows().size() == 1 && !report.rows().getFirst().kind().mustFail()) {
+      return text + REFERENCE_ONLY;
+    }
     List<Score> scores = report.scores();
     line("");
     line(
@@ -64,9 +98,7 @@ final class ValidationReportText {
     Map<String, List<ExerciseValidationReport.Row>> groups = new LinkedHashMap<>();
     for (ExerciseValidationReport.Row row : report.rows()) {
       if (!row.ok()) {
-        // Counts of steps and runs differ from secret to secret.
-        String kind = row.message().replaceAll("\\b[0-9]+\\b", "");
-        groups.computeIfAbsent(row.strategy() + "\n" + kind, _ -> new ArrayList<>()).add(row);
+        groups.computeIfAbsent(problemKey(row), _ -> new ArrayList<>()).add(row);
       }
     }
     for (List<ExerciseValidationReport.Row> rows : groups.values()) {

@@ -8,13 +8,16 @@ import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Lesson;
 import dev.faultline.content.model.Puzzle;
 import dev.faultline.content.model.Quiz;
+import dev.faultline.content.validation.ReferenceDisclosure;
 import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.ItemKind;
 import dev.faultline.progress.ProgressViewFactory;
 import dev.faultline.quiz.AssessedQuiz;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -100,6 +103,29 @@ public final class ItemCatalogue {
                 it.kind(), movedTo(course, it.id()), it.lessonTitle(), it.title(), it.url()))
         .filter(it -> !published.contains(it.key()))
         .toList();
+  }
+
+  /// Where the course's lessons, published or draft, show the reference solution of an exercise.
+  public Map<ItemKey, List<String>> disclosures(UUID course, Language language) {
+    Map<ItemKey, List<String>> found = new HashMap<>();
+    List<Lesson> lessons = new ArrayList<>(ownLessons(course));
+    content
+        .current()
+        .catalogue()
+        .course(ContentNamespace.draft(course))
+        .ifPresent(it -> lessons.addAll(it.lessons()));
+    for (Lesson lesson : lessons) {
+      for (Exercise exercise : lesson.exercises()) {
+        found.merge(
+            new ItemKey(ItemKind.EXERCISE, movedTo(course, exercise.id())),
+            ReferenceDisclosure.find(lesson, exercise).stream()
+                .map(it -> it.message(language.locale()))
+                .toList(),
+            (published, draft) ->
+                Stream.concat(published.stream(), draft.stream()).distinct().toList());
+      }
+    }
+    return found;
   }
 
   /// The id that a course's own item has when `course` publishes it. A public id stays as it is.

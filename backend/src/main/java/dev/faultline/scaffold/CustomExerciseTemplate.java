@@ -90,6 +90,9 @@ public enum CustomExerciseTemplate {
             "for a live panel, add ':::sandbox engine=./"
                 + location.name()
                 + " preset=calm' to the lesson",
-            "./faultline check " + exerciseId + location.contentOption() + " validates it"));
+            "./faultline check "
+                + exerciseId
+                + location.contentOption()
+                + " validates it; add --fast while you edit"));
   }
 }

@@ -127,6 +127,13 @@ class LessonEditorTest {
     assertThat(page.locator(".authoring-tabs")).containsText("Flawed code");
     assertThat(preview(teacher).locator("article")).containsText("Break this implementation");
 
+    String editor = page.url();
+    page.navigate(editor.replaceFirst("/content/.*", "/assignments/new"));
+    assertThat(page.locator(".course-choices strong"))
+        .containsText(new String[] {"figure", "panel", "puzzle"});
+
+    page.navigate(editor);
+
     for (String tab : List.of("Flawed code", "Starter", "Spec")) {
       page.locator(".authoring-tabs a:text-is('" + tab + "')").last().click();
       append(teacher, "oops");

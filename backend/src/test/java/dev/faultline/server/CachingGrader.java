@@ -1,6 +1,7 @@
 package dev.faultline.server;
 
 import dev.faultline.content.model.Exercise;
+import dev.faultline.content.validation.ValidationListener;
 import dev.faultline.custom.SpecDescription;
 import dev.faultline.grader.CustomSources;
 import dev.faultline.grader.DebugResult;
@@ -83,6 +84,18 @@ final class CachingGrader implements GraderGateway {
   @Override
   public List<String> validate(Exercise exercise) throws InterruptedException {
     return grader.validate(exercise);
+  }
+
+  @Override
+  public List<String> validate(Exercise exercise, ValidationListener listener)
+      throws InterruptedException {
+    return grader.validate(exercise, listener);
+  }
+
+  @Override
+  public void validateFast(Exercise exercise, ValidationListener listener)
+      throws InterruptedException {
+    grader.validateFast(exercise, listener);
   }
 
   @Override

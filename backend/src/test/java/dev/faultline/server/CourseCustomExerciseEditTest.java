@@ -68,6 +68,18 @@ class CourseCustomExerciseEditTest extends WithServer {
   }
 
   @Test
+  void panelOfAPrivateReferenceIsAWarning() {
+    TestAuthor author = withExercise();
+    author.edit(TestAuthor.TEXT, it -> it + "\n:::sandbox engine=./sum preset=calm\n");
+    assertThat(author.browser().body(author.base() + "/publish"))
+        .doesNotContain("remove the panel");
+
+    author.edit(YAML, it -> it.replace("solutions: true", "solutions: false"));
+
+    assertThat(author.browser().body(author.base() + "/publish")).contains("remove the panel");
+  }
+
+  @Test
   void warningsAreKeptButDoNotPreventPublishing() {
     TestAuthor author = withExercise();
     author.edit(YAML, it -> it.replace("breaks: answered", "breaks: counted-once"));

@@ -1,6 +1,8 @@
 package dev.faultline.content;
 
 import dev.faultline.content.custom.OnDemandSpecDescriber;
+import dev.faultline.content.custom.SpecDescriber;
+import dev.faultline.content.model.ContentProblem;
 import dev.faultline.content.model.CustomExercise;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.parsing.ContentProblemCollector;
@@ -13,11 +15,19 @@ import dev.faultline.content.parsing.LinkTargetsReader;
 import dev.faultline.custom.CustomEngines;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /// Loads one exercise for grading, without reading lesson texts, the glossary or other exercises.
 public final class ExerciseLoader {
+
+  /// An exercise with the problems in its files.
+  ///
+  /// @param exercise empty if it has an error, or is a puzzle
+  /// @param folder its path below the content folder `root`
+  public record LoadedExercise(
+      Optional<Exercise> exercise, Path root, String folder, List<ContentProblem> problems) {}
 
   private ExerciseLoader() {}
 
@@ -28,29 +38,35 @@ public final class ExerciseLoader {
   ///   [CourseCatalogue#load(ContentFolders)] reports the reason
   public static Optional<Exercise> withoutProse(ContentFolders folders, String id) {
     try (OnDemandSpecDescriber describer = new OnDemandSpecDescriber()) {
-      Optional<Exercise> exercise =
-          read(folders, id, ContentProblemCollector.within(null, describer));
-      exercise
-          .flatMap(Exercise::custom)
-          .map(CustomExercise::engine)
-          .ifPresent(CustomEngines::register);
-      return exercise;
+      return withoutProse(folders, id, describer).flatMap(LoadedExercise::exercise);
     }
   }
 
-  private static Optional<Exercise> read(
-      ContentFolders folders, String id, ContentProblemCollector findings) {
+  /// Reads the exercise `id` with its problems; empty if the outlines do not lead to it.
+  public static Optional<LoadedExercise> withoutProse(
+      ContentFolders folders, String id, SpecDescriber describer) {
+    ContentProblemCollector findings = ContentProblemCollector.within(null, describer);
+
     LinkTargets.LessonFolder lesson = lessonFolders(folders, findings).get(id.split("/", 2)[0]);
     String name = id.substring(id.indexOf('/') + 1);
     if (lesson == null || !id.contains("/") || !lesson.exercises().contains(name)) {
       return Optional.empty();
     }
+    int earlier = findings.problems().size();
     ExerciseFolder folder = new ExerciseFolder(Optional.empty(), lesson, name, findings);
-    return folder
-        .yaml()
-        .filter(yaml -> !LessonReader.isPuzzle(yaml, folder))
-        .flatMap(new ExerciseReader(folder)::read)
-        .filter(_ -> folder.problems().errorCount() == 0);
+    Optional<Exercise> exercise =
+        folder
+            .yaml()
+            .filter(yaml -> !LessonReader.isPuzzle(yaml, folder))
+            .flatMap(new ExerciseReader(folder)::read)
+            .filter(_ -> folder.problems().errorCount() == 0);
+    exercise
+        .flatMap(Exercise::custom)
+        .map(CustomExercise::engine)
+        .ifPresent(CustomEngines::register);
+    List<ContentProblem> problems = findings.problems().stream().skip(earlier).toList();
+    return Optional.of(
+        new LoadedExercise(exercise, lesson.root(), lesson.path() + "/" + name, problems));
   }
 
   private static Map<String, LinkTargets.LessonFolder> lessonFolders(

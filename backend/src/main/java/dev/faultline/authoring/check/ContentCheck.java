@@ -36,6 +36,11 @@ public record ContentCheck(
     STOPPED
   }
 
+  /// How many gradings of a running step have finished.
+  ///
+  /// @param phase `fast`, `full` or `mutants`
+  public record CheckStepProgress(String phase, int done, int total) {}
+
   /// The validation of one exercise, one puzzle, or one lesson's figures.
   ///
   /// @param file where its problems are fixed
@@ -43,6 +48,7 @@ public record ContentCheck(
   /// @param strategies the names of the strategies that it runs
   /// @param problems the errors that have no position
   /// @param findings the other errors, and the warnings
+  /// @param progress null unless it is running
   public record CheckStep(
       String title,
       String file,
@@ -50,7 +56,8 @@ public record ContentCheck(
       List<String> strategies,
       CheckState state,
       List<String> problems,
-      List<CheckFinding> findings) {
+      List<CheckFinding> findings,
+      @Nullable CheckStepProgress progress) {
 
     public CheckStep {
       strategies = List.copyOf(strategies);
@@ -59,7 +66,7 @@ public record ContentCheck(
       findings = findings == null ? List.of() : List.copyOf(findings);
     }
 
-    CheckStep with(CheckState next, List<CheckFinding> found) {
+    CheckStep with(CheckState next, List<CheckFinding> found, @Nullable CheckStepProgress reached) {
       return new CheckStep(
           title,
           file,
@@ -67,7 +74,8 @@ public record ContentCheck(
           strategies,
           next,
           found.stream().filter(it -> it.line() == 0).map(CheckFinding::text).toList(),
-          found.stream().filter(it -> it.line() > 0).toList());
+          found.stream().filter(it -> it.line() > 0).toList(),
+          reached);
     }
   }
 
@@ -80,9 +88,13 @@ public record ContentCheck(
     return new ContentCheck(id, treeHash, next, steps, scores, affected, versions);
   }
 
-  ContentCheck withStep(int index, CheckState next, List<CheckFinding> problems) {
+  ContentCheck withStep(
+      int index,
+      CheckState next,
+      List<CheckFinding> problems,
+      @Nullable CheckStepProgress progress) {
     List<CheckStep> changed = new ArrayList<>(steps);
-    changed.set(index, steps.get(index).with(next, problems));
+    changed.set(index, steps.get(index).with(next, problems, progress));
     return new ContentCheck(id, treeHash, state, changed, scores, affected, versions);
   }
 

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class ContentCheckRun {
 
   private static final Logger LOG = LoggerFactory.getLogger(ContentCheckRun.class);
-  private static final Duration HEARTBEAT = Duration.ofSeconds(2);
+  private static final Duration HEARTBEAT = Duration.ofSeconds(1);
 
   private final UUID course;
   private final ContentCheckTable table;
@@ -67,22 +68,47 @@ final class ContentCheckRun {
   }
 
   private CheckState validate(List<ValidationPlanner.Validation> plan) throws ExecutionException {
-    CheckState result = CheckState.PASSED;
+    int fastDone = 0;
     for (int i = 0; i < plan.size(); i++) {
-      if (check.steps().get(i).state() == CheckState.PASSED) {
-        continue;
+      // Fast checks run ahead for only part of the time, so that a large course still passes some
+      // steps in each attempt.
+      while (fastDone <= i
+          || (fastDone < plan.size() && System.nanoTime() - startedNanos < limit.toNanos() / 4)) {
+        if (!runStep(fastDone, plan.get(fastDone), /* isFast= */ true)) {
+          return CheckState.STOPPED;
+        }
+        fastDone++;
       }
-      check = check.withStep(i, CheckState.RUNNING, List.of());
-      Optional<List<CheckFinding>> problems = await(plan.get(i).work());
-      if (problems.isEmpty()) {
-        check = check.withStep(i, CheckState.STOPPED, List.of());
+      if (!runStep(i, plan.get(i), /* isFast= */ false)) {
         return CheckState.STOPPED;
       }
-      boolean isValid = problems.get().stream().allMatch(CheckFinding::warning);
-      check = check.withStep(i, isValid ? CheckState.PASSED : CheckState.FAILED, problems.get());
-      result = isValid ? result : CheckState.FAILED;
     }
-    return result;
+    return check.steps().stream().allMatch(it -> it.state() == CheckState.PASSED)
+        ? CheckState.PASSED
+        : CheckState.FAILED;
+  }
+
+  /// Runs one phase of a step that has no result yet. Returns false if the check must stop.
+  private boolean runStep(int index, ValidationPlanner.Validation validation, boolean isFast)
+      throws ExecutionException {
+    if (check.steps().get(index).state() != CheckState.WAITING) {
+      return true;
+    }
+    LiveCheckStep live = validation.live();
+    live.progress = null;
+    Optional<List<CheckFinding>> found =
+        await(
+            isFast ? validation.fast() : validation.work(),
+            () ->
+                check.withStep(
+                    index, CheckState.RUNNING, List.copyOf(live.findings), live.progress));
+    CheckState valid = isFast ? CheckState.WAITING : CheckState.PASSED;
+    CheckState state =
+        found
+            .map(it -> it.stream().allMatch(CheckFinding::warning) ? valid : CheckState.FAILED)
+            .orElse(CheckState.STOPPED);
+    check = check.withStep(index, state, found.orElse(List.copyOf(live.findings)), null);
+    return found.isPresent();
   }
 
   /// If the time runs out, the preview is incomplete, and the page says so.
@@ -92,7 +118,7 @@ final class ContentCheckRun {
     Map<UUID, Integer> scores = new HashMap<>();
     check = check.withScores(scores, affected.size());
     for (GradePreview.AffectedSubmission it : affected) {
-      Optional<Optional<Integer>> score = await(preview.grading(it));
+      Optional<Optional<Integer>> score = await(preview.grading(it), () -> check);
       if (score.isEmpty()) {
         return;
       }
@@ -102,12 +128,13 @@ final class ContentCheckRun {
   }
 
   /// The result of `work`; empty if the time is up, or the check has been replaced.
-  private <T> Optional<T> await(Callable<T> work) throws ExecutionException {
+  private <T> Optional<T> await(Callable<T> work, Supplier<ContentCheck> current)
+      throws ExecutionException {
     Future<T> future = worker.submit(work);
     try {
       while (!worker.isShutdown()
           && System.nanoTime() - startedNanos < limit.toNanos()
-          && table.update(course, check)) {
+          && table.update(course, current.get())) {
         try {
           return Optional.of(future.get(HEARTBEAT.toMillis(), TimeUnit.MILLISECONDS));
         } catch (TimeoutException _) {

@@ -88,7 +88,7 @@ public final class ContentCheckService implements AutoCloseable {
             .map(ValidationPlanner.Validation::step)
             .map(it ->
                 passed.containsKey(it.key())
-                    ? it.with(CheckState.PASSED, passed.get(it.key()))
+                    ? it.with(CheckState.PASSED, passed.get(it.key()), null)
                     : it)
             .toList();
     boolean isReadable = draft.content().errors().isEmpty();

@@ -1,9 +1,12 @@
 package dev.faultline.authoring.check;
 
+import dev.faultline.content.model.ContentProblem;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.WrongStrategy;
 import dev.faultline.content.validation.ExerciseStrictness;
+import dev.faultline.content.validation.ExerciseValidationReport.Row;
+import dev.faultline.content.validation.ValidationListener;
 import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.InvalidSpecException;
 import dev.faultline.grader.SourceFile;
@@ -13,6 +16,7 @@ import dev.faultline.submission.VerdictLocalizedText;
 import dev.faultline.submission.grading.GraderGateway;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -21,7 +25,7 @@ import java.util.stream.Stream;
 ///
 /// @param folder the exercise's, in the draft
 record DraftExerciseCheck(
-    GraderGateway grader, Exercise exercise, String folder, Language language) {
+    GraderGateway grader, Exercise exercise, String folder, Language language, LiveCheckStep live) {
 
   private static final String COMMAND_HINT = "; './faultline grade";
   private static final Pattern COMMAND_LINE_DETAILS =
@@ -30,23 +34,54 @@ record DraftExerciseCheck(
   private static final Pattern POSITION =
       Pattern.compile("((?:api/)?\\w+\\.java):([1-9][0-9]{0,5})");
 
+  /// The errors that the fast check finds.
+  List<CheckFinding> runFast() throws InterruptedException {
+    grader.validateFast(exercise, listener("fast"));
+    return List.copyOf(live.findings);
+  }
+
   List<CheckFinding> run() throws InterruptedException {
     List<CheckFinding> errors =
-        grader.validate(exercise).stream().map(this::explain).distinct().toList();
+        grader.validate(exercise, listener("full")).stream()
+            .map(it -> explain(it, this::grade))
+            .distinct()
+            .toList();
     if (!errors.isEmpty() || exercise.custom().isEmpty()) {
       return errors;
     }
     return Stream.concat(
             ExerciseStrictness.untestedProperties(exercise, folder).stream(),
-            ExerciseStrictness.survivingMutants(exercise, folder, this::grade).stream())
+            ExerciseStrictness.survivingMutants(exercise, folder, this::grade, listener("mutants"))
+                .stream())
         .map(it -> CheckFinding.of(it, language))
         .toList();
+  }
+
+  private ValidationListener listener(String phase) {
+    return new ValidationListener() {
+      @Override
+      public void onProgress(int done, int total) {
+        live.progress = new ContentCheck.CheckStepProgress(phase, done, total);
+      }
+
+      @Override
+      public void onResult(Row row, Verdict verdict) {
+        if (!row.ok()) {
+          live.findings.add(explain(row.strategy() + " " + row.message(), _ -> verdict));
+        }
+      }
+
+      @Override
+      public void onWarning(ContentProblem warning) {
+        live.findings.add(CheckFinding.of(warning, language));
+      }
+    };
   }
 
   /// Where the validator's message points to a command that shows the failure, it ends with the
   /// verdict that a learner would read instead. A compile error or a failure of the spec gets its
   /// position.
-  private CheckFinding explain(String problem) {
+  private CheckFinding explain(String problem, Function<Submission, Verdict> verdicts) {
     String text = COMMAND_LINE_DETAILS.matcher(problem).replaceAll("");
     SourceFile strategy =
         Stream.concat(exercise.strategies().stream(), exercise.solutions().keySet().stream())
@@ -58,7 +93,7 @@ record DraftExerciseCheck(
       return CheckFinding.error(text);
     }
     Verdict verdict =
-        grade(new Submission(exercise.spec(), List.of(strategy), Submission.Mode.SUBMIT));
+        verdicts.apply(new Submission(exercise.spec(), List.of(strategy), Submission.Mode.SUBMIT));
     if (verdict.says().key().equals(InvalidSpecException.VERDICT_KEY)) {
       List<String> cause = verdict.says().arguments();
       Matcher position = POSITION.matcher(cause.getFirst());

@@ -32,7 +32,17 @@ final class ValidationPlanner {
   private final GraderGateway grader;
 
   /// A step, and the work that returns its problems.
-  record Validation(ContentCheck.CheckStep step, Callable<List<CheckFinding>> work) {}
+  ///
+  /// @param fast finds most errors sooner; `work` runs only if it finds none
+  record Validation(
+      ContentCheck.CheckStep step,
+      Callable<List<CheckFinding>> fast,
+      Callable<List<CheckFinding>> work,
+      LiveCheckStep live) {
+    Validation(ContentCheck.CheckStep step, Callable<List<CheckFinding>> work) {
+      this(step, List::of, work, new LiveCheckStep());
+    }
+  }
 
   ValidationPlanner(GraderGateway grader) {
     this.grader = grader;
@@ -52,13 +62,15 @@ final class ValidationPlanner {
                   .orElse("");
       Path file = root.relativize(catalogue.folderOf(it).resolve("exercise.yaml"));
       String folder = root.relativize(catalogue.folderOf(it)).toString().replace('\\', '/');
+      DraftExerciseCheck check =
+          new DraftExerciseCheck(
+              grader, DraftSnapshotReader.asPublished(it), folder, language, new LiveCheckStep());
       plan.add(
           new Validation(
               step(it.title().in(language), file, key, sources),
-              () ->
-                  new DraftExerciseCheck(
-                          grader, DraftSnapshotReader.asPublished(it), folder, language)
-                      .run()));
+              check::runFast,
+              check::run,
+              check.live()));
     }
     for (Puzzle it : catalogue.puzzles()) {
       Path file = root.relativize(catalogue.folderOf(it).resolve("exercise.yaml"));
@@ -130,6 +142,7 @@ final class ValidationPlanner {
         sources.stream().map(it -> it.name().replace(".java", "")).toList(),
         ContentCheck.CheckState.WAITING,
         List.of(),
-        List.of());
+        List.of(),
+        null);
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.authoring.pages;
 
 import dev.faultline.authoring.CourseContentCache;
+import dev.faultline.authoring.check.CheckFinding;
 import dev.faultline.authoring.check.ContentCheck;
 import dev.faultline.authoring.check.GradePreview;
 import dev.faultline.authoring.check.PublishService;
@@ -9,10 +10,12 @@ import dev.faultline.authoring.store.CourseContentStore;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.CourseContent;
 import dev.faultline.content.model.ContentNamespace;
+import dev.faultline.content.validation.ReferenceDisclosure;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.AssignmentItem;
 import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.Course;
+import dev.faultline.course.ItemCatalogue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +40,12 @@ record PublishViewFactory(
     ContentTree published = store.published(course.id());
     model.put("changes", store.draft(course.id()).changesFrom(published).size());
     model.put("hasPublished", !published.files().isEmpty());
-    model.put("problems", ContentProblemView.of(draft, urls));
+    model.put(
+        "problems",
+        Stream.concat(
+                ContentProblemView.of(draft, urls).stream(),
+                disclosures(course.id(), draft.catalogue(), urls))
+            .toList());
     publishing
         .currentCheck(course.id())
         .ifPresent(check -> {
@@ -53,6 +61,22 @@ record PublishViewFactory(
           }
         });
     return model;
+  }
+
+  /// Warnings where the draft shows a reference solution that is private or assessed.
+  private Stream<ContentProblemView> disclosures(
+      UUID course, CourseCatalogue draft, ContentUrls urls) {
+    Set<String> assessed =
+        assignments.of(course).stream()
+            .filter(Assignment::isAssessed)
+            .flatMap(it -> it.items().stream())
+            .map(AssignmentItem::id)
+            .collect(Collectors.toSet());
+    return draft.exercises().stream()
+        .filter(
+            it -> !it.showsReference() || assessed.contains(ItemCatalogue.movedTo(course, it.id())))
+        .flatMap(it -> ReferenceDisclosure.warnings(draft, it).stream())
+        .map(it -> ContentProblemView.of(CheckFinding.of(it, urls.language()), urls));
   }
 
   /// The course's assigned items that the draft does not have, by their assignment's title.

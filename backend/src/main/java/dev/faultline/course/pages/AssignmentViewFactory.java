@@ -95,6 +95,7 @@ final class AssignmentViewFactory {
                 unpublished,
                 "usedIn",
                 usedIn));
+    model.put("disclosures", catalogue.disclosures(course.id(), language));
     existing.ifPresent(assignment -> {
       List<CourseMember> learners =
           members.of(course.id()).stream().filter(it -> !it.isStaff()).toList();

@@ -1,6 +1,7 @@
 package dev.faultline.submission.grading;
 
 import dev.faultline.content.model.Exercise;
+import dev.faultline.content.validation.ValidationListener;
 import dev.faultline.custom.SpecDescription;
 import dev.faultline.grader.CustomSources;
 import dev.faultline.grader.DebugResult;
@@ -65,6 +66,16 @@ public interface GraderGateway {
 
   /// Validates `exercise` with this server's secret, and returns the problems found.
   List<String> validate(Exercise exercise) throws InterruptedException;
+
+  /// Validates `exercise`, and also reports to `listener` meanwhile.
+  default List<String> validate(Exercise exercise, ValidationListener listener)
+      throws InterruptedException {
+    return validate(exercise);
+  }
+
+  /// Reports the problems that the fast check finds. A pass does not replace [#validate].
+  default void validateFast(Exercise exercise, ValidationListener listener)
+      throws InterruptedException {}
 
   /// The status of the jail for learners' code. Waits up to `timeout` for it, then returns what is
   /// known so far.

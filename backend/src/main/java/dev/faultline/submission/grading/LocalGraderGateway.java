@@ -3,6 +3,8 @@ package dev.faultline.submission.grading;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.validation.ExerciseValidationReport;
 import dev.faultline.content.validation.ExerciseValidator;
+import dev.faultline.content.validation.FastExerciseValidator;
+import dev.faultline.content.validation.ValidationListener;
 import dev.faultline.custom.SpecDescription;
 import dev.faultline.grader.CustomSources;
 import dev.faultline.grader.DebugResult;
@@ -135,12 +137,24 @@ final class LocalGraderGateway implements GraderGateway, AutoCloseable {
     return judgeFor(submission.exercise()).open(submission);
   }
 
-  /// One strategy at a time: learners wait for the same processors.
+  @Override
+  public void validateFast(Exercise exercise, ValidationListener listener)
+      throws InterruptedException {
+    var _ = FastExerciseValidator.check(exercise, judgeFor(exercise.spec()), secret, listener);
+  }
+
   @Override
   public List<String> validate(Exercise exercise) throws InterruptedException {
+    return validate(exercise, ValidationListener.NONE);
+  }
+
+  /// One strategy at a time: learners wait for the same processors.
+  @Override
+  public List<String> validate(Exercise exercise, ValidationListener listener)
+      throws InterruptedException {
     Judge ready = judgeFor(exercise.spec());
     ExerciseValidationReport report =
-        new ExerciseValidator(1).check(exercise, ready, List.of(secret));
+        new ExerciseValidator(1).check(exercise, ready, List.of(secret), listener);
     if (report.ok()) {
       warmups.schedule(exercise);
     }

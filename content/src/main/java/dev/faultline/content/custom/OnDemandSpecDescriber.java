@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Starts a grader of its own when the first spec has to be described.
 public final class OnDemandSpecDescriber implements SpecDescriber, AutoCloseable {
   /// Longer than a learner's limit, because the compiler has not warmed up.
-  private static final Duration COMPILE_LIMIT = Duration.ofSeconds(20);
+  public static final Duration COMPILE_LIMIT = Duration.ofSeconds(20);
 
   private @Nullable Judge judge;
 

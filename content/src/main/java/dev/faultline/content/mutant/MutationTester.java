@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Stream;
 
 /// Grades mutants of an exercise's correct strategies. A surviving mutant is either equivalent,
@@ -64,7 +65,9 @@ public final class MutationTester {
   }
 
   /// Grades the mutants of all correct strategies.
-  public Result run() throws InterruptedException {
+  ///
+  /// @param progress receives the result so far, and the number of mutants left
+  public Result run(ObjIntConsumer<Result> progress) throws InterruptedException {
     List<Mutant> mutants =
         Stream.concat(Stream.of(exercise.reference()), exercise.right().stream())
             .flatMap(source -> MutantGenerator.of(source).stream())
@@ -75,8 +78,16 @@ public final class MutationTester {
     try (ExecutorService executor =
         Executors.newFixedThreadPool(threads, Thread.ofPlatform().name("mutants").factory())) {
       List<Outcome> outcomes = new ArrayList<>();
-      for (Future<Outcome> task : executor.invokeAll(tasks)) {
-        outcomes.add(task.get());
+      for (Future<Outcome> task : tasks.stream().map(executor::submit).toList()) {
+        try {
+          outcomes.add(task.get());
+        } catch (InterruptedException e) {
+          executor.shutdownNow();
+          throw e;
+        }
+        progress.accept(
+            result(mutants.subList(0, outcomes.size()), outcomes, exercise.equivalentMutants()),
+            mutants.size() - outcomes.size());
       }
       return result(mutants, outcomes, exercise.equivalentMutants());
     } catch (ExecutionException e) {

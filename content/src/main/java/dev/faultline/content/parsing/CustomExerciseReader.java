@@ -33,12 +33,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reads the API, the spec and the texts of a custom exercise, and has the spec described.
 final class CustomExerciseReader {
   private static final Pattern API_FILE = Pattern.compile("[A-Z][A-Za-z0-9]*\\.java");
   private static final int MAX_TEXT_CHARACTERS = 500;
+  private static final int MAX_LISTED_KEYS = 8;
 
   private final ExerciseFolder folder;
   private final FileProblemCollector problems;
@@ -177,14 +179,22 @@ final class CustomExerciseReader {
     Map<String, BilingualText> texts = new HashMap<>();
     Optional<YamlMapping> written =
         file.hasValue("texts") ? file.object("texts") : Optional.empty();
+    List<String> unused = new ArrayList<>();
     for (String key : written.map(YamlMapping::keys).orElse(Set.of())) {
-      int line = written.orElseThrow().line(key);
       if (!known.contains(key)
           && !(key.startsWith("node.") && known.contains(key.replaceFirst("node", "role")))
           && !(key.startsWith("cell.") && CustomEngine.TEXT_KEY.matcher(key).matches())) {
-        problems.warn(line, "custom.text.unused", key, known);
+        unused.add(key);
       }
       texts.put(key, text(written.orElseThrow(), key));
+    }
+    if (!unused.isEmpty()) {
+      String keys = unused.stream().limit(MAX_LISTED_KEYS).collect(Collectors.joining(", "));
+      int more = unused.size() - MAX_LISTED_KEYS;
+      problems.warn(
+          written.orElseThrow().line(unused.getFirst()),
+          "custom.text.unused",
+          more > 0 ? keys + " (+" + more + ")" : keys);
     }
     List<String> missing =
         known.stream()

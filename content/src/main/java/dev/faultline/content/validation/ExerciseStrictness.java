@@ -9,9 +9,10 @@ import dev.faultline.content.wording.AuthoringError;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import dev.faultline.sim.Property;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// Warns of what an exercise's checks may miss. In each method, `folder` is the exercise's path
 /// below its content folder.
@@ -46,19 +47,27 @@ public final class ExerciseStrictness {
   /// A warning for each of [#mutants] that passes or is inconclusive. It stops early if the thread
   /// is interrupted.
   public static List<ContentProblem> survivingMutants(
-      Exercise exercise, String folder, Function<Submission, Verdict> grader) {
-    return mutants(exercise).stream()
-        .takeWhile(_ -> !Thread.currentThread().isInterrupted())
-        .flatMap(it -> {
-          Submission submission =
-              new Submission(exercise.spec(), List.of(it.source()), Submission.Mode.SUBMIT);
-          return switch (grader.apply(submission).verdict()) {
-            case PASSED -> Stream.of(warning("strictness.mutant", it, folder));
-            case INCONCLUSIVE -> Stream.of(warning("strictness.inconclusive", it, folder));
-            case FAILED, REJECTED -> Stream.<ContentProblem>empty();
+      Exercise exercise,
+      String folder,
+      Function<Submission, Verdict> grader,
+      ValidationListener listener) {
+    List<Mutant> mutants = mutants(exercise);
+    List<ContentProblem> warnings = new ArrayList<>();
+    for (int i = 0; i < mutants.size() && !Thread.currentThread().isInterrupted(); i++) {
+      listener.onProgress(i, mutants.size());
+      Mutant mutant = mutants.get(i);
+      Submission submission =
+          new Submission(exercise.spec(), List.of(mutant.source()), Submission.Mode.SUBMIT);
+      Optional<ContentProblem> warning =
+          switch (grader.apply(submission).verdict()) {
+            case PASSED -> Optional.of(warning("strictness.mutant", mutant, folder));
+            case INCONCLUSIVE -> Optional.of(warning("strictness.inconclusive", mutant, folder));
+            case FAILED, REJECTED -> Optional.empty();
           };
-        })
-        .toList();
+      warning.ifPresent(warnings::add);
+      warning.ifPresent(listener::onWarning);
+    }
+    return warnings;
   }
 
   private static ContentProblem warning(String key, Mutant mutant, String folder) {

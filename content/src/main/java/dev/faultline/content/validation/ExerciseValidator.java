@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /// Validates an exercise before learners see it: correct strategies pass and wrong ones fail on
@@ -68,7 +69,16 @@ public final class ExerciseValidator {
   /// that is kept for this check, then in a fresh one with the secrets in reverse order.
   public ExerciseValidationReport check(Exercise exercise, Judge judge, List<GradingSecret> secrets)
       throws InterruptedException {
+    return check(exercise, judge, secrets, ValidationListener.NONE);
+  }
+
+  /// Checks `exercise`, and reports to `listener` after each of a strategy's two gradings.
+  public ExerciseValidationReport check(
+      Exercise exercise, Judge judge, List<GradingSecret> secrets, ValidationListener listener)
+      throws InterruptedException {
     List<SourceFile> strategies = exercise.strategies();
+    ValidationReporter reporter = new ValidationReporter(exercise, listener, new AtomicInteger());
+    listener.onProgress(0, 2 * strategies.size());
     UUID author = UUID.randomUUID();
     List<List<SingleSecretValidation.VerdictPair>> graded = new ArrayList<>();
     List<ExerciseValidationReport.Row> solutionFailures;
@@ -77,7 +87,7 @@ public final class ExerciseValidator {
             parallelism, Thread.ofPlatform().name("validation").factory())) {
       List<Callable<List<SingleSecretValidation.VerdictPair>>> tasks =
           strategies.stream()
-              .map(strategy -> task(exercise, strategy, judge, secrets, author))
+              .map(strategy -> task(reporter, strategy, judge, secrets, author))
               .toList();
       for (Future<List<SingleSecretValidation.VerdictPair>> task : executor.invokeAll(tasks)) {
         graded.add(task.get());
@@ -119,14 +129,32 @@ public final class ExerciseValidator {
     return rows;
   }
 
+  private record ValidationReporter(
+      Exercise exercise, ValidationListener listener, AtomicInteger done) {
+    void graded(SourceFile strategy, List<SingleSecretValidation.VerdictPair> verdicts) {
+      for (SingleSecretValidation.VerdictPair it : verdicts) {
+        listener.onResult(
+            SingleSecretValidation.row(exercise, strategy, it.first(), it.second()), it.first());
+      }
+      listener.onProgress(done.incrementAndGet(), 2 * exercise.strategies().size());
+    }
+  }
+
   private Callable<List<SingleSecretValidation.VerdictPair>> task(
-      Exercise exercise, SourceFile strategy, Judge judge, List<GradingSecret> all, UUID author) {
+      ValidationReporter reporter,
+      SourceFile strategy,
+      Judge judge,
+      List<GradingSecret> all,
+      UUID author) {
     Submission submission =
-        new Submission(exercise.spec(), List.of(strategy), Submission.Mode.SUBMIT);
+        new Submission(reporter.exercise().spec(), List.of(strategy), Submission.Mode.SUBMIT);
     List<GradingSecret> secrets = all.subList(0, Math.min(thoroughSecrets, all.size()));
     List<GradingSecret> remaining = all.subList(secrets.size(), all.size());
     return () -> {
       List<Verdict> first = judge.gradeUnder(secrets, submission, author);
+      reporter.graded(
+          strategy,
+          first.stream().map(it -> new SingleSecretValidation.VerdictPair(it, it)).toList());
       List<Verdict> second = judge.gradeUnder(secrets.reversed(), submission).reversed();
       List<SingleSecretValidation.VerdictPair> graded = new ArrayList<>();
       for (int i = 0; i < secrets.size(); i++) {
@@ -143,6 +171,7 @@ public final class ExerciseValidator {
             .forEach(
                 verdict -> graded.add(new SingleSecretValidation.VerdictPair(verdict, verdict)));
       }
+      reporter.graded(strategy, graded);
       return graded;
     };
   }

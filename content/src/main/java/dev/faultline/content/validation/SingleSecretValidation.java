@@ -52,6 +52,13 @@ final class SingleSecretValidation {
     return rows;
   }
 
+  /// The row of one of the exercise's strategies.
+  static Row row(Exercise exercise, SourceFile source, Verdict first, Verdict second) {
+    return new SingleSecretValidation(exercise, _ -> new VerdictPair(first, second))
+        .rows()
+        .get(exercise.strategies().indexOf(source));
+  }
+
   Row referenceRow() {
     return check(StrategyKind.REFERENCE, exercise.reference(), "passed");
   }

@@ -211,7 +211,7 @@ class CustomExerciseLoadingTest {
   @Test
   void specErrorIsReportedOnceAtItsLine() {
     int line = folder.read(SPEC).lines().map(String::strip).toList().indexOf("// DEFINE") + 1;
-    folder.replace(SPEC, "// DEFINE", "exercise.scenario(\"long\").operations(999);");
+    folder.replace(SPEC, "// DEFINE", "exercise.scenario(\"long\").operations(99999);");
 
     assertThat(folder.problems())
         .singleElement()
@@ -274,6 +274,36 @@ class CustomExerciseLoadingTest {
         .singleElement()
         .asString()
         .contains("warning", "'answered'");
+  }
+
+  @Test
+  void leftoverLabelsAreOneWarning() {
+    folder.replace(
+        ContentFolder.EXERCISE,
+        "texts:\n",
+        "texts:\n  family.a: { zh: 甲, en: A }\n  role.b: { zh: 乙, en: B }\n");
+
+    assertThat(folder.load().warnings())
+        .singleElement()
+        .satisfies(it -> assertThat(it.message(Language.EN)).endsWith(": family.a, role.b"));
+  }
+
+  @Test
+  void onlyWhatRunsTheReferenceDisclosesIt() {
+    assertThat(ReferenceDisclosure.warnings(folder.load(), exercise()))
+        .allMatch(it -> it.file().equals(ContentFolder.EXERCISE))
+        .extracting(it -> it.error().key())
+        .containsExactly("disclosure.panel", "disclosure.figure");
+
+    String strategy = ContentFolder.LESSON + "runs/Forgets.java";
+    folder.write(strategy, "class Forgets {}");
+    folder.texts(
+        TEXT.replaceFirst(":::sandbox.*", "")
+            .replace("preset=calm", "preset=calm strategy=Forgets"));
+    assertThat(ReferenceDisclosure.warnings(folder.load(), exercise())).isEmpty();
+
+    folder.write(strategy, folder.read(GAME + "Reference.java").replace("MyCounter", "Forgets"));
+    assertThat(ReferenceDisclosure.warnings(folder.load(), exercise())).hasSize(1);
   }
 
   private Exercise exercise() {

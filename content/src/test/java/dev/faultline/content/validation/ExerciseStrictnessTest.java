@@ -23,7 +23,8 @@ class ExerciseStrictnessTest {
   private static List<String> warnings(Verdict.Kind kind) {
     Exercise exercise = ShippedContent.catalogue().exercise("paxos/acceptor").orElseThrow();
     Verdict verdict = SingleSecretValidationTest.verdict(kind, Verdict.Reason.NONE, null, 0, "");
-    return ExerciseStrictness.survivingMutants(exercise, "", _ -> verdict).stream()
+    return ExerciseStrictness.survivingMutants(exercise, "", _ -> verdict, ValidationListener.NONE)
+        .stream()
         .map(it -> it.error().key())
         .toList();
   }

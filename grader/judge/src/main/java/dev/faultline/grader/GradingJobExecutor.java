@@ -141,6 +141,23 @@ final class GradingJobExecutor {
         isFresh);
   }
 
+  /// Runs a job without recordings, up to the first family that does not pass. After a runner's
+  /// failure other than a timeout, it runs the whole job in a fresh runner.
+  GradingJobResult runUntilFailure(GradingJob job, List<ScenarioFamilySpec> specs, UUID author)
+      throws ChildProcessException, InterruptedException {
+    RunnerGroup group =
+        new RunnerGroup(1, ScenarioFamilyAssigner.untilFailure(specs.size()), Optional.of(author));
+    try {
+      return runShared(job.withoutRecording(), specs, group, GradingProgressListener.NONE).result();
+    } catch (ChildProcessException e) {
+      return switch (e.kind()) {
+        case TOO_SLOW, INVALID_REPORT -> throw e;
+        case DIED, STUCK, STARVED ->
+            run(job.withoutRecording(), specs, Optional.empty(), GradingProgressListener.NONE);
+      };
+    }
+  }
+
   /// Runs a background job, unless an identical one has recently passed in fresh runners.
   ///
   /// @throws ChildProcessException if the runner failed

@@ -118,6 +118,13 @@ public final class Judge implements AutoCloseable {
     return grade(submission, secrets, compileStage::compile, runStage.batched(Optional.of(author)));
   }
 
+  /// Like [#gradeUnder], but omits the families after the first failure, so the score is no grade.
+  public Verdict gradeUntilFailure(Submission submission, GradingSecret secret, UUID author) {
+    return grade(
+            submission, List.of(secret), compileStage::compileCached, runStage.untilFailure(author))
+        .getFirst();
+  }
+
   /// Stops the runners retained for `author`, who will submit nothing more.
   public void releaseRunners(UUID author) {
     runners.releaseRunners(author);

@@ -14,6 +14,28 @@ interface ScenarioFamilyAssigner {
   /// Receives the reports of all runners.
   default void onReport(RunnerReport report) {}
 
+  /// Assigns `count` families to one runner in order, until one does not pass.
+  static ScenarioFamilyAssigner untilFailure(int count) {
+    return new ScenarioFamilyAssigner() {
+      private int next;
+
+      @Override
+      public synchronized NextRunnerInstruction next(int runner) {
+        return next == count
+            ? NextRunnerInstruction.STOP
+            : new NextRunnerInstruction(next++, false);
+      }
+
+      @Override
+      public synchronized void onReport(RunnerReport report) {
+        if (report instanceof RunnerReport.FamilyEnded ended
+            && !(ended.outcome() instanceof RunOutcome.Passed)) {
+          next = count;
+        }
+      }
+    };
+  }
+
   /// Assigns the next family to the first idle runner, since durations depend on the strategy.
   /// Stops once a fuzzing session has failed.
   static ScenarioFamilyAssigner inOrder(PartitionedFuzzJob parts) {

@@ -61,6 +61,17 @@ final class SubmissionRunStage {
     };
   }
 
+  /// Runs under one secret in a runner of `author`, up to the first family that does not pass.
+  Stage untilFailure(UUID author) {
+    return (plans, classes, builders) -> {
+      GradingJobPlanner plan = plans.getFirst();
+      return List.of(
+          verdict(
+              builders.getFirst(),
+              () -> jobs.runUntilFailure(plan.job(classes), plan.specs(), author)));
+    };
+  }
+
   /// Runs under many secrets, which share a runner.
   Stage batched(Optional<UUID> author) {
     return (plans, classes, builders) -> runBatched(plans, classes, builders, author);

@@ -75,7 +75,13 @@ public final class CompilePipeline {
               request.api().isEmpty() ? request.strategyType() : Node.class.getName());
       return new CompileReply.Forbidden(
           findings.stream()
-              .map(it -> SourceDiagnostic.error(it.file(), it.line(), it.message(api)))
+              .map(it ->
+                  SourceDiagnostic.error(
+                      it.file(),
+                      it.line(),
+                      request.unit() == CompileRequest.Unit.SPEC
+                          ? it.messageForSpec()
+                          : it.message(api)))
               .toList());
     }
     try {

@@ -1,5 +1,6 @@
 package dev.faultline.grader.verify;
 
+import dev.faultline.grader.wording.GraderLocalizedText;
 import dev.faultline.sim.Sentence;
 import java.util.Optional;
 
@@ -19,5 +20,11 @@ public record VerifierFinding(String file, int line, String code, String subject
     String key =
         expression.isEmpty() && RoleCapabilities.affects(remedy) ? remedy + ".none" : remedy;
     return Sentence.of("grader." + code, subject, "@" + key, expression.orElse(""));
+  }
+
+  /// The message for the author of a spec, which has no callbacks and no context.
+  public Sentence messageForSpec() {
+    String key = GraderLocalizedText.EN.has(remedy + ".spec") ? remedy + ".spec" : remedy;
+    return Sentence.of("grader." + code, subject, "@" + key);
   }
 }

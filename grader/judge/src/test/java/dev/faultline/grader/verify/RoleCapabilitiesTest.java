@@ -33,6 +33,17 @@ class RoleCapabilitiesTest {
   }
 
   @Test
+  void adviceForASpecMentionsNoStrategyOrCallback() {
+    for (String remedy : ForbiddenApiAdvice.load().all().values()) {
+      var message =
+          new VerifierFinding("Spec.java", 1, "forbidden.method", "It", remedy).messageForSpec();
+
+      assertThat(GraderLocalizedText.EN.render(message) + GraderLocalizedText.ZH.render(message))
+          .doesNotContainPattern("(?i)strateg|callback|\\bcontext|策略|回调|\\{2}");
+    }
+  }
+
+  @Test
   void onlyRoleSpecificAdviceHasAFallbackAndNoneMentionsContext() {
     assertThat(ForbiddenApiAdvice.load().all().values())
         .allSatisfy(remedy -> {

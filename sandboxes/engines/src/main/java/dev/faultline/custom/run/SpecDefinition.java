@@ -2,7 +2,6 @@ package dev.faultline.custom.run;
 
 import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
-import dev.faultline.custom.SpecDescription;
 import dev.faultline.custom.api.Node;
 import dev.faultline.custom.spec.BudgetBuilder;
 import dev.faultline.custom.spec.ClusterState;
@@ -14,13 +13,11 @@ import dev.faultline.custom.spec.ScenarioBuilder;
 import dev.faultline.custom.spec.Script;
 import dev.faultline.custom.spec.Specification;
 import dev.faultline.custom.spec.Workload;
-import dev.faultline.sim.CanarySeeds;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
-import dev.faultline.sim.adversary.Fuzzer;
 import dev.faultline.sim.kit.PlanBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,8 +163,11 @@ final class SpecDefinition extends ConsistencyDeclarations {
   private NodeGroup addGroup(
       String kind, int count, @Nullable Supplier<Node> program, @Nullable NodeGroup servers) {
     countDeclaration();
-    if (!KIND.matcher(kind).matches() || groups.stream().anyMatch(it -> it.kind.equals(kind))) {
+    if (!KIND.matcher(kind).matches()) {
       throw SpecException.here("kind", kind);
+    }
+    if (groups.stream().anyMatch(it -> it.kind.equals(kind))) {
+      throw SpecException.here("kind.duplicate", kind);
     }
     SpecException.checkRange("count", count, 1, Plan.MAX_NODES);
     SpecException.checkRange("nodes", (long) nodes.size() + count, 1, Plan.MAX_NODES);
@@ -180,17 +180,16 @@ final class SpecDefinition extends ConsistencyDeclarations {
 
   @Override
   public ScenarioBuilder scenario(String id) {
-    checkId(
-        id,
-        id.equals(Fuzzer.FAMILY) || scenarios.stream().anyMatch(it -> it.id().equals(id)),
-        scenarios.size());
+    countDeclaration();
+    SpecIds.checkScenario(id, scenarios.stream().map(ScenarioDefinition::id).toList());
     scenarios.add(new ScenarioDefinition(id, this));
     return scenarios.getLast();
   }
 
   @Override
   public Script preset(String id) {
-    checkId(id, presets.containsKey(id), presets.size());
+    countDeclaration();
+    SpecIds.checkPreset(id, presets.keySet());
     PlanScript script = new PlanScript(this);
     presets.put(id, script);
     return script;
@@ -296,20 +295,10 @@ final class SpecDefinition extends ConsistencyDeclarations {
 
   private Property property(String id, Property.Kind kind) {
     Property property = new Property(id, kind);
-    checkId(
-        id,
-        id.equals(CanarySeeds.PROPERTY) || !properties.getOrDefault(id, property).equals(property),
-        properties.size());
+    countDeclaration();
+    SpecIds.checkProperty(property, properties);
     properties.put(id, property);
     return property;
-  }
-
-  private void checkId(String id, boolean isTaken, int earlier) {
-    countDeclaration();
-    if (isTaken || !SpecDescription.ID.matcher(id).matches()) {
-      throw SpecException.here("id", id);
-    }
-    SpecException.checkRange("ids", earlier + 1L, 1, SpecDescription.MAX_ITEMS);
   }
 
   /// Bounds the unmetered work of `define`, and rejects declarations after it.
