@@ -37,7 +37,8 @@ record BuildModule(
               "dev.faultline.custom",
               "dev.faultline.engine"),
           List.of(),
-          concat(TESTING, List.of("com.github.benmanes", "com.typesafe.config"), List.of()),
+          // The records of a spec must be in the package `api`, also in tests.
+          concat(TESTING, List.of("api", "com.github.benmanes", "com.typesafe.config"), List.of()),
           Jdk.BASE);
 
   static final BuildModule OAUTH2 =

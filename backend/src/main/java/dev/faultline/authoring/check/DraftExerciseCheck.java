@@ -6,6 +6,7 @@ import dev.faultline.content.model.Language;
 import dev.faultline.content.model.WrongStrategy;
 import dev.faultline.content.validation.ExerciseStrictness;
 import dev.faultline.content.validation.ExerciseValidationReport.Row;
+import dev.faultline.content.validation.UndecidedRunNotes;
 import dev.faultline.content.validation.ValidationListener;
 import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.InvalidSpecException;
@@ -14,6 +15,7 @@ import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import dev.faultline.submission.VerdictLocalizedText;
 import dev.faultline.submission.grading.GraderGateway;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -49,12 +51,13 @@ record DraftExerciseCheck(
     if (!errors.isEmpty() || exercise.custom().isEmpty()) {
       return errors;
     }
-    return Stream.concat(
+    List<CheckFinding> warnings = new ArrayList<>(live.findings);
+    Stream.concat(
             ExerciseStrictness.untestedProperties(exercise, folder).stream(),
             ExerciseStrictness.survivingMutants(exercise, folder, this::grade, listener("mutants"))
                 .stream())
-        .map(it -> CheckFinding.of(it, language))
-        .toList();
+        .forEach(it -> warnings.add(CheckFinding.of(it, language)));
+    return warnings.stream().distinct().toList();
   }
 
   private ValidationListener listener(String phase) {
@@ -68,6 +71,13 @@ record DraftExerciseCheck(
       public void onResult(Row row, Verdict verdict) {
         if (!row.ok()) {
           live.findings.add(explain(row.strategy() + " " + row.message(), _ -> verdict));
+        } else if (phase.equals("full")) {
+          String unchecked = UndecidedRunNotes.of(verdict, language.locale());
+          if (!unchecked.isEmpty()) {
+            live.findings.add(
+                new CheckFinding(
+                    folder + "/Spec.java", 1, true, row.strategy() + ": " + unchecked));
+          }
         }
       }
 

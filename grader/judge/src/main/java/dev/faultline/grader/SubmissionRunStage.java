@@ -2,6 +2,7 @@ package dev.faultline.grader;
 
 import dev.faultline.grader.process.ChildProcessException;
 import dev.faultline.grader.process.LowPriorityRunners;
+import dev.faultline.grader.process.ProcessTimeouts;
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.GradingJob;
 import dev.faultline.sim.Sentence;
@@ -122,7 +123,8 @@ final class SubmissionRunStage {
             case INVALID_REPORT -> "grader.held";
             case DIED, STUCK, STARVED -> "grader.ours.runner";
           };
-      return builder.inconclusive(Sentence.of(fault, limit.toSeconds()));
+      int factor = builder.isCustom() ? ProcessTimeouts.CUSTOM_FACTOR : 1;
+      return builder.inconclusive(Sentence.of(fault, limit.multipliedBy(factor).toSeconds()));
     }
   }
 

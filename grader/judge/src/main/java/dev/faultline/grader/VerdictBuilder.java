@@ -64,6 +64,10 @@ final class VerdictBuilder {
     stopwatch.compiled();
   }
 
+  boolean isCustom() {
+    return exercise.custom().isPresent();
+  }
+
   /// The runner's stage is over.
   void ran() {
     stopwatch.ran();

@@ -63,7 +63,7 @@ public final class LowPriorityRunners implements AutoCloseable {
           child != null && WarmRunnerCache.tryReset(child, limits.start()) ? child : start();
       RunnerReport _ =
           ready.within(
-              limits.run().multipliedBy(work.submissions()),
+              limits.run().multipliedBy(work.timeFactor()),
               runner -> RunnerPool.exchange(runner, IpcFrame.Type.PAUSABLE_JOB, paused));
     }
 

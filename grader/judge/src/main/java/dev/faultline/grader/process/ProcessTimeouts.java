@@ -8,4 +8,8 @@ import java.time.Duration;
 /// @param start until a process is ready
 /// @param compile for one submission
 /// @param run for all runs of one submission
-public record ProcessTimeouts(Duration start, Duration compile, Duration run) {}
+public record ProcessTimeouts(Duration start, Duration compile, Duration run) {
+  /// A custom exercise gets this multiple of `run`: its spec is metered code too, and a lab has
+  /// long runs.
+  public static final int CUSTOM_FACTOR = 3;
+}

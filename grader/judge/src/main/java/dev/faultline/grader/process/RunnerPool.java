@@ -58,6 +58,11 @@ public final class RunnerPool implements AutoCloseable {
       Listener listener,
       @Nullable InstructionSource instructions) {
 
+    /// The multiple of the time limit that this work gets.
+    int timeFactor() {
+      return submissions * (job.spec().isPresent() ? ProcessTimeouts.CUSTOM_FACTOR : 1);
+    }
+
     /// A whole job for one runner.
     public Work(GradingJob job, int submissions, Listener listener) {
       this(job, submissions, listener, null);
@@ -258,7 +263,7 @@ public final class RunnerPool implements AutoCloseable {
     return () -> {
       Optional<ChildProcess> reused =
           learner.isPresent() ? warm.take(learner.get()) : Optional.empty();
-      RunnerReport _ = use(reused, learner, work.submissions(), runner -> exchange(runner, work));
+      RunnerReport _ = use(reused, learner, work.timeFactor(), runner -> exchange(runner, work));
       return reused.isEmpty();
     };
   }
@@ -267,13 +272,13 @@ public final class RunnerPool implements AutoCloseable {
   private <T> T use(
       Optional<ChildProcess> reused,
       Optional<UUID> learner,
-      int submissions,
+      int timeFactor,
       ChildProcess.Exchange<T> exchange)
       throws ChildProcessException, InterruptedException {
     ChildProcess child = reused.isPresent() ? reused.get() : spares.take();
     boolean isHealthy = false;
     try {
-      T result = child.within(limits.run().multipliedBy(submissions), exchange);
+      T result = child.within(limits.run().multipliedBy(timeFactor), exchange);
       isHealthy = true;
       return result;
     } finally {

@@ -8,10 +8,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Counts the runs of a fuzzing session that show nothing, and decides whether they are too many.
 final class SkippedRunCounter {
-  /// A session may skip one run in this many.
+  /// One run in this many may be undecided. Those that the reference fails too have no limit: a
+  /// spec may rely on them to exclude faults under which a property cannot hold.
   private static final int ONE_IN = 3;
 
-  /// A session is not rejected for fewer skipped runs than this: it goes on instead.
+  /// A session is not rejected for fewer undecided runs than this: it goes on instead.
   private static final int MIN_SKIPPED = 6;
 
   private int runs;
@@ -37,19 +38,14 @@ final class SkippedRunCounter {
   }
 
   boolean needsMoreRuns() {
-    return isAboveLimit() && undecided + unfair < MIN_SKIPPED;
+    return isAboveLimit() && undecided < MIN_SKIPPED;
   }
 
-  /// The message for the author, if too many runs were skipped.
+  /// The message for the author, if too many runs were undecided.
   Optional<Sentence> rejection() {
-    if (!isAboveLimit()) {
-      return Optional.empty();
-    }
-    Sentence reason =
-        firstReason != null && undecided >= unfair
-            ? firstReason
-            : Sentence.of("spec.reference-fails", Fuzzer.FAMILY);
-    return Optional.of(reason.withNote("spec.skipped", percent(undecided + unfair), 100 / ONE_IN));
+    return Optional.ofNullable(firstReason)
+        .filter(_ -> isAboveLimit())
+        .map(it -> it.withNote("spec.skipped", percent(undecided), 100 / ONE_IN));
   }
 
   SkippedRuns shares() {
@@ -57,7 +53,7 @@ final class SkippedRunCounter {
   }
 
   private boolean isAboveLimit() {
-    return (undecided + unfair) * ONE_IN > runs;
+    return undecided * ONE_IN > runs;
   }
 
   private int percent(int count) {

@@ -88,12 +88,12 @@ class UndecidedRunTest {
   }
 
   @Test
-  void sessionOfRunsThatTheReferenceFailsIsNoPass() {
+  void shareOfRunsThatTheReferenceFailsIsReported() {
     assertThat(
             fuzz(engine(UndecidedRunTest::readyMade, "abc", Integer.MAX_VALUE), GARBAGE)
-                .outcome()
-                .toString())
-        .contains("Inconclusive", "spec.reference-fails");
+                .skipped()
+                .unfairPercent())
+        .isGreaterThan(33);
   }
 
   private static void search(ExerciseBuilder exercise) {
