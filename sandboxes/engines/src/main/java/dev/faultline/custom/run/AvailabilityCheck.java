@@ -1,6 +1,7 @@
 package dev.faultline.custom.run;
 
 import dev.faultline.sim.Broken;
+import dev.faultline.sim.Meter;
 import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.Sentence;
@@ -8,6 +9,7 @@ import dev.faultline.sim.kit.PlanBuilder;
 import dev.faultline.sim.network.NodeSets;
 import dev.faultline.sim.scheduler.LiveCluster;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 /// Nothing is required under a one-way or partial partition of the group: a node that reaches only
 /// a part of it can depose its leader again and again, even in correct Raft.
 final class AvailabilityCheck {
+  private static final int NODE_STEPS = 100;
+  private static final int VISIT_STEPS = 16;
+  private static final int CHECK_STEPS = 200;
+
   final long withinMicros;
 
   private final SpecDefinition spec;
@@ -29,7 +35,11 @@ final class AvailabilityCheck {
   private final long[] groups = new long[Long.SIZE];
 
   private final long[] stableSinceMicros = new long[Long.SIZE];
-  private boolean hasGroups;
+
+  /// The state from which the groups were computed; empty before the first time.
+  private long[] lastReachable = {};
+
+  private long lastRunning;
 
   /// No request is overdue before this time.
   private long nextCheckMicros;
@@ -44,7 +54,13 @@ final class AvailabilityCheck {
         SpecException.checkRange("within (ms)", within.toMillis(), 1, 60_000) * PlanBuilder.MILLI;
   }
 
+  /// Runs on the spec's budget, since the spec chooses the numbers of nodes, faults and checks.
   void onClusterChange() {
+    spec.caller.run(this::updateGroups);
+  }
+
+  private void updateGroups() {
+    Meter.tick(NODE_STEPS * spec.nodes.size());
     LiveCluster live = spec.faults.live();
     long[] reachable = new long[spec.nodes.size()];
     long running = 0;
@@ -52,6 +68,11 @@ final class AvailabilityCheck {
       reachable[node] = live.reachableFrom(node) | 1L << node;
       running |= live.isUp(node) && !live.isPaused(node) ? 1L << node : 0;
     }
+    if (running == lastRunning && Arrays.equals(reachable, lastReachable)) {
+      return;
+    }
+    lastRunning = running;
+    lastReachable = reachable;
     long callers =
         spec.operations.stream()
             .mapToLong(it -> NodeSets.of(it.callers().indices))
@@ -66,7 +87,6 @@ final class AvailabilityCheck {
           group == groups[caller] ? stableSinceMicros[caller] : live.nowMicros();
       groups[caller] = group;
     }
-    hasGroups = true;
   }
 
   /// The first large enough component of the `running` servers that has no cut within it or to the
@@ -78,6 +98,7 @@ final class AvailabilityCheck {
       for (long visited = 0; visited != component; ) {
         int node = Long.numberOfTrailingZeros(component & ~visited);
         visited |= 1L << node;
+        Meter.tick(VISIT_STEPS + Long.bitCount(remaining & ~component));
         for (int other : NodeSets.list(remaining & ~component)) {
           component |=
               reaches(node, other, reachable) || reaches(other, node, reachable) ? 1L << other : 0;
@@ -104,9 +125,10 @@ final class AvailabilityCheck {
     if (pending.isEmpty() || live.nowMicros() < nextCheckMicros) {
       return null;
     }
-    if (!hasGroups) {
+    if (lastReachable.length == 0) {
       onClusterChange();
     }
+    spec.caller.run(() -> Meter.tick(CHECK_STEPS + pending.size()));
     nextCheckMicros = live.nowMicros() + withinMicros;
     for (HistoryEvent<?> request : pending) {
       int caller = request.node().index();
