@@ -177,7 +177,11 @@ public final class LessonScaffold {
     return List.of(
         "replace the placeholder text in both languages; titles are in " + OUTLINE + " too",
         "./faultline serve" + option + " shows it at /en/lessons/" + id,
-        "./faultline new exercise " + id + "/NAME --engine NAME" + option + " adds an exercise",
+        "./faultline new exercise "
+            + id
+            + "/NAME --engine NAME"
+            + option
+            + " adds an exercise; --custom in place of --engine starts your own",
         "./faultline check" + option + " reports problems by file and line");
   }
 }

@@ -56,9 +56,9 @@ final class HostedNode extends StrategyAdapter {
       call(
           "onRequest",
           it -> node.onRequest(new Call(from, request.number()), request.operation(), it));
-    } else if (message instanceof ClientProtocol.LocalCall local && group.isLearnerClient) {
+    } else if (message instanceof ClientProtocol.LocalCall local && group.queuesOperations) {
       Objects.requireNonNull(hosted).operations.add(local.operation());
-      startWaitingOperations(hosted);
+      call("onRequest", _ -> {}); // Starts it, unless another is in progress.
     } else if (message instanceof ClientProtocol.LocalCall local) {
       monitor
           .request(from.index(), local.operation())
@@ -84,7 +84,7 @@ final class HostedNode extends StrategyAdapter {
 
   /// Runs after a callback has returned, so that `reply` never re-enters the learner's code.
   private void startWaitingOperations(HostedNodeContext context) {
-    LearnerClientQueue queue = context.operations;
+    ClientOperationQueue queue = context.operations;
     for (Payload next = queue.startNext(); next != null; next = queue.startNext()) {
       beforeCallback("onRequest");
       node.onRequest(queue.handle, PayloadValues.copy(next), context);
@@ -98,7 +98,10 @@ final class HostedNode extends StrategyAdapter {
       callback.accept(context);
       startWaitingOperations(context);
     } else {
-      spec.caller.run(() -> callback.accept(context));
+      spec.caller.run(() -> {
+        callback.accept(context);
+        startWaitingOperations(context);
+      });
     }
   }
 }

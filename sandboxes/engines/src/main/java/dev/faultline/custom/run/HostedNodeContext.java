@@ -35,7 +35,7 @@ final class HostedNodeContext extends ForwardingContext implements NodeContext {
   private static final int MAX_SPEC_TIMERS = 1_000;
 
   /// Stays empty unless this node is a learner's client.
-  final LearnerClientQueue operations;
+  final ClientOperationQueue operations;
 
   private final SpecDefinition spec;
   private final SpecMonitor monitor;
@@ -51,7 +51,7 @@ final class HostedNodeContext extends ForwardingContext implements NodeContext {
     SimulatedDisk simulated = (SimulatedDisk) context.disk();
     disk = new HostedNodeDisk(simulated);
     spec.budgets.onStart(context.self().index(), simulated);
-    operations = new LearnerClientQueue(spec, monitor, context.self());
+    operations = new ClientOperationQueue(spec, monitor, context.self());
     group = spec.nodes.get(context.self().index());
   }
 
@@ -119,7 +119,7 @@ final class HostedNodeContext extends ForwardingContext implements NodeContext {
   public void reply(Call call, Payload result) {
     Meter.tick(CALL_STEPS);
     Payload shared = SharedValues.copy(result);
-    if (isLearnerClient(ApiMisuseException.requireNonNull("reply", call).client())) {
+    if (queuesOperations(ApiMisuseException.requireNonNull("reply", call).client())) {
       operations.reply(call, shared);
       return;
     }
@@ -160,10 +160,10 @@ final class HostedNodeContext extends ForwardingContext implements NodeContext {
     }
   }
 
-  private boolean isLearnerClient(@Nullable NodeId node) {
+  private boolean queuesOperations(@Nullable NodeId node) {
     return node != null
         && node.index() < nodeCount()
-        && spec.nodes.get(node.index()).isLearnerClient;
+        && spec.nodes.get(node.index()).queuesOperations;
   }
 
   private void chargeSpec() {

@@ -24,8 +24,9 @@ final class NodeGroup implements Nodes {
   /// The nodes that these clients call; null unless they are the engine's clients.
   final @Nullable NodeGroup servers;
 
-  /// Whether these are the learner's clients, whose local calls pass a [LearnerClientQueue].
-  boolean isLearnerClient;
+  /// Whether these are clients with the learner's or the author's code, whose local calls pass a
+  /// [ClientOperationQueue].
+  boolean queuesOperations;
 
   NodeGroup(
       String kind,

@@ -103,6 +103,13 @@ final class ScenarioPlanGenerator {
       int node = victim(survivors);
       survivors.removeIf(it -> it == node);
       add(new Fault.FailStop(node, at), at);
+      if (faults.kinds.contains(FaultKind.DELAYS)
+          && node < spec.nodes.size()
+          && random.nextBoolean()) {
+        // Its last messages arrive during or after the failover.
+        long from = Math.max(0, at - random.between(1, REQUEST_HOPS * hop));
+        plan.slowNode(node, from, at - from, random.scaled(2 * hop, spec.deadlineMicros / 2));
+      }
       for (int left = 1 + random.index(4);
           left > 0 && requestTimes.size() < scenario.operations / 2;
           left--) {

@@ -150,8 +150,16 @@ final class SpecDefinition extends ConsistencyDeclarations {
 
   @Override
   public Workload learnerClients(String kind, int count) {
-    NodeGroup group = addGroup(kind, count, null, null);
-    group.isLearnerClient = true;
+    return queuedCalls(addGroup(kind, count, null, null));
+  }
+
+  @Override
+  public Workload authorClients(String kind, int count, Supplier<Node> program) {
+    return queuedCalls(addGroup(kind, count, Objects.requireNonNull(program), null));
+  }
+
+  private Workload queuedCalls(NodeGroup group) {
+    group.queuesOperations = true;
     return localCalls(group);
   }
 

@@ -144,7 +144,7 @@ final class SpecFuzzing implements FuzzSpecFactory {
           declared.groups.stream()
               .filter(it ->
                   it.isLearner()
-                      && !it.isLearnerClient
+                      && !it.queuesOperations
                       && it.indices.size() >= MIN_REPLICAS
                       && it.indices.size() <= MAX_REPLICAS)
               .toList();

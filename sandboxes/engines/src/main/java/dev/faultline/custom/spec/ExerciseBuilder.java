@@ -34,6 +34,9 @@ public interface ExerciseBuilder {
   /// Later operations wait; a crash discards them, and a client that is down gets none.
   Workload learnerClients(String kind, int count);
 
+  /// The same with the author's code, for clients that must follow views or choose their server.
+  Workload authorClients(String kind, int count, Supplier<Node> program);
+
   /// Adds operations that an application passes directly to one of `nodes`, without a network. They
   /// may overlap, and are never repeated. A node that is down gets none.
   Workload localCalls(Nodes nodes);
@@ -63,7 +66,8 @@ public interface ExerciseBuilder {
   ClusterState cluster();
 
   /// Adds the safety property that the learner's nodes send messages only where `mayTalk` is true
-  /// of the sender and the receiver. Replies to remote clients are always allowed.
+  /// of the sender and the receiver. It is evaluated for every pair before the run. Replies to
+  /// remote clients are always allowed.
   void links(String id, BiPredicate<NodeId, NodeId> mayTalk);
 
   /// Sets the time within which liveness properties must hold, counted from the last fault or

@@ -10,11 +10,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import api.FaultLab.Ping;
 import api.FaultLab.Status;
 import dev.faultline.api.NodeId;
+import dev.faultline.api.Payload;
 import dev.faultline.custom.CustomEngine;
+import dev.faultline.custom.api.Call;
 import dev.faultline.custom.api.Node;
 import dev.faultline.custom.api.NodeContext;
 import dev.faultline.custom.run.FaultLabFixture.QuorumServer;
 import dev.faultline.custom.spec.ClusterState;
+import dev.faultline.sim.Fault;
 import dev.faultline.sim.RecordedRandomDraws;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunResult;
@@ -34,6 +37,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class SpecFaultsTest {
@@ -271,6 +275,51 @@ class SpecFaultsTest {
         engine(lab -> lab.scenario().operations(600).duration(Duration.ofMillis(10)));
 
     assertThat(events(run(engine, () -> new QuorumServer(3), 1), Kind.COMPLETE)).hasSize(600);
+  }
+
+  @Test
+  void messagesOfAFailedNodeCanArriveLongAfterItsFailure() {
+    SpecEngine engine = engine(lab -> lab.scenario().delays().permanentFailures(lab.servers(), 1));
+
+    assertThat(
+            LongStream.range(0, 10)
+                .mapToObj(seed -> engine.plan(CustomEngine.ROLE, "test", seed).faults().faults()))
+        .anyMatch(faults ->
+            faults.stream()
+                .anyMatch(it ->
+                    it instanceof Fault.Gray slow
+                        && faults.contains(
+                            new Fault.FailStop(
+                                slow.node(), slow.atMicros() + slow.lengthMicros()))));
+  }
+
+  @Test
+  void authorsClientGetsOneOperationAtATime() {
+    Node slow =
+        new Node() {
+          @Override
+          public void onRequest(Call call, Payload operation, NodeContext context) {
+            context.setTimer(5_000, call);
+          }
+
+          @Override
+          public void onTimer(Payload call, NodeContext context) {
+            context.reply((Call) call, new Status(true));
+          }
+        };
+    SpecEngine engine =
+        engine(lab -> {
+          NodeId own =
+              lab.exercise()
+                  .authorClients("own", 1, () -> slow)
+                  .send(Ping.class, Status.class, _ -> new Ping(0))
+                  .get(0);
+          lab.script(it -> it.request(1, own, new Ping(1)).request(2, own, new Ping(2)));
+        });
+
+    assertThat(events(run(engine, ALONE, 1), Kind.COMPLETE))
+        .extracting(TraceEvent::timeMicros)
+        .containsExactly(6_000L, 11_000L);
   }
 
   /// Passes on the events of each fuzzed run that can count.

@@ -8,9 +8,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/// Gives a learner's client one operation at a time, until it crashes. The monitor numbers the
-/// calls, but the learner sees the same handle for all of them, and so gets no unique id for free.
-final class LearnerClientQueue {
+/// Gives a learner's or an author's client one operation at a time, until it crashes. The monitor
+/// numbers the calls, but the learner sees the same handle for all of them, and so gets no unique
+/// id for free.
+final class ClientOperationQueue {
   final Call handle;
 
   private final SpecDefinition spec;
@@ -20,7 +21,7 @@ final class LearnerClientQueue {
   /// The monitor's call that awaits a reply.
   private @Nullable Call current;
 
-  LearnerClientQueue(SpecDefinition spec, SpecMonitor monitor, NodeId client) {
+  ClientOperationQueue(SpecDefinition spec, SpecMonitor monitor, NodeId client) {
     this.spec = spec;
     this.monitor = monitor;
     handle = new Call(client, 0);
