@@ -1,4 +1,4 @@
-# The image of Faultline, made from what `./faultline package` makes. Build it from the root of the project:
+# The Faultline image, built from the output of `./faultline package`. Build it from the project root:
 #
 #   docker build -f docker/Dockerfile -t faultline:0.1.0 .
 
@@ -20,7 +20,7 @@ RUN groupadd --system --gid 10001 faultline \
          --shell /usr/sbin/nologin faultline \
     && install -d -o faultline -g faultline -m 0700 /data
 WORKDIR /opt/faultline
-# From what changes least to what changes most, so that a new lesson is a small layer.
+# Layers are ordered from least to most often changed, so a new lesson replaces only a small layer.
 COPY --from=build /package/traces/ traces/
 COPY --from=build /package/lib/ lib/
 COPY --from=build /package/LICENSE /package/NOTICE ./
@@ -30,9 +30,9 @@ ENV LANG=C.UTF-8
 USER 10001:10001
 VOLUME /data
 EXPOSE 8080
-# The management port is loopback, inside the container as elsewhere.
+# The management port listens on loopback, so it is reachable only inside the container.
 HEALTHCHECK --interval=30s --timeout=5s --start-period=60s --retries=3 \
   CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/8081 && printf 'GET /actuator/health HTTP/1.0\\r\\nHost: 127.0.0.1\\r\\n\\r\\n' >&3 && grep -q '^HTTP/1.[01] 200' <&3"]
 ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED", "-Dfaultline.home=/opt/faultline", "-cp", "/opt/faultline/lib/*", "dev.faultline.cli.Main"]
-# Refuses to listen to others than its own machine until told that the jail is weaker for now.
+# If a layer of the jail is missing, the server rejects this --host unless --allow-weaker-jail is given.
 CMD ["serve", "--host", "0.0.0.0", "--port", "8080", "--data", "/data"]
