@@ -72,7 +72,7 @@ final class ClusterRunner {
         simulation.eventCount(),
         Meter.used(),
         spec.plan().faults().faults().size(),
-        simulation.faults.armed(),
+        simulation.faultsArmed(),
         options.recorded() ? trace() : null,
         simulation.skippedActions(),
         simulation.isTruncated(),
