@@ -8,11 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Counts the runs of a fuzzing session that show nothing, and decides whether they are too many.
 final class SkippedRunCounter {
-  /// One run in this many may be undecided. Those that the reference fails too have no limit: a
-  /// spec may rely on them to exclude faults under which a property cannot hold.
+  /// A session may skip one run in this many.
   private static final int ONE_IN = 3;
 
-  /// A session is not rejected for fewer undecided runs than this: it goes on instead.
+  /// A session is not rejected for fewer skipped runs than this: it goes on instead.
   private static final int MIN_SKIPPED = 6;
 
   private int runs;
@@ -38,14 +37,19 @@ final class SkippedRunCounter {
   }
 
   boolean needsMoreRuns() {
-    return isAboveLimit() && undecided < MIN_SKIPPED;
+    return isAboveLimit() && undecided + unfair < MIN_SKIPPED;
   }
 
-  /// The message for the author, if too many runs were undecided.
+  /// The message for the author, if too many runs were skipped.
   Optional<Sentence> rejection() {
-    return Optional.ofNullable(firstReason)
-        .filter(_ -> isAboveLimit())
-        .map(it -> it.withNote("spec.skipped", percent(undecided), 100 / ONE_IN));
+    if (!isAboveLimit()) {
+      return Optional.empty();
+    }
+    Sentence reason =
+        firstReason != null && undecided >= unfair
+            ? firstReason
+            : Sentence.of("spec.reference-fails", Fuzzer.FAMILY);
+    return Optional.of(reason.withNote("spec.skipped", percent(undecided + unfair), 100 / ONE_IN));
   }
 
   SkippedRuns shares() {
@@ -53,7 +57,7 @@ final class SkippedRunCounter {
   }
 
   private boolean isAboveLimit() {
-    return undecided * ONE_IN > runs;
+    return (undecided + unfair) * ONE_IN > runs;
   }
 
   private int percent(int count) {

@@ -88,12 +88,12 @@ class UndecidedRunTest {
   }
 
   @Test
-  void shareOfRunsThatTheReferenceFailsIsReported() {
+  void sessionOfRunsThatTheReferenceFailsIsNoPass() {
     assertThat(
             fuzz(engine(UndecidedRunTest::readyMade, "abc", Integer.MAX_VALUE), GARBAGE)
-                .skipped()
-                .unfairPercent())
-        .isGreaterThan(33);
+                .outcome()
+                .toString())
+        .contains("Inconclusive", "spec.reference-fails");
   }
 
   private static void search(ExerciseBuilder exercise) {
