@@ -284,7 +284,7 @@ class ShrinkerTest {
         new Fault.Skew(0, -7, -400_000),
         new Fault.Jump(1, 3, -9),
         new Fault.LoseWrites(2, 0, -2),
-        new Fault.FailStop(1, 5),
+        new Fault.FailStop(2, 9_000),
         new Fault.Pause(0, 5, 9),
         new Fault.Targeted(new Fault.Partition(List.of(Fault.Targeted.FIRST_PLACEHOLDER, 1), 3, 4)),
         new Fault.TearPut(2, 1));
