@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.cluster.ServerKeys;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.WrongStrategy;
+import dev.faultline.custom.api.RoleFactory;
 import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.ScenarioFamilySpec;
 import dev.faultline.grader.SourceFile;
@@ -187,15 +188,23 @@ class ProjectDownloadTest {
             .filter(role -> !role.strategyType().getSimpleName().equals(otherSide))
             .map(role -> role.strategyType().getName().replace('.', '/'))
             .toList();
+    String roleFactory = RoleFactory.class.getName().replace('.', '/');
     int classes = 0;
     for (Map.Entry<String, byte[]> file :
         DownloadedProject.ofExercise(server.browser(), shipped.id()).files().entrySet()) {
       if (file.getKey().endsWith(".class")) {
         classes++;
-        assertThat(ClassFile.of().parse(file.getValue()).interfaces())
+        var parsed = ClassFile.of().parse(file.getValue());
+        if (parsed.thisClass().asInternalName().equals(roleFactory)) {
+          // It extends Node, and is a learner's interface itself.
+          assertThat(parsed.methods()).allMatch(method -> method.code().isEmpty());
+          continue;
+        }
+        assertThat(parsed.interfaces())
             .as(file.getKey())
             .extracting(type -> type.asInternalName())
-            .doesNotContainAnyElementsOf(strategyTypes);
+            .doesNotContainAnyElementsOf(strategyTypes)
+            .doesNotContain(roleFactory);
       }
     }
     assertThat(strategyTypes).isNotEmpty();
