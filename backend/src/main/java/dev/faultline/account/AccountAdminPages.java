@@ -2,12 +2,12 @@ package dev.faultline.account;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.faultline.content.model.Language;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.AccountRole;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import dev.faultline.web.PublicUrl;
-import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
 import java.net.URLEncoder;
 import java.util.HashMap;
@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -37,19 +36,16 @@ final class AccountAdminPages {
   private final AccountSessionTable sessions;
   private final PasswordLinkTable links;
   private final PublicUrl publicUrl;
-  private final FormPageResponder pages;
 
   AccountAdminPages(
       AccountTable accounts,
       AccountSessionTable sessions,
       PasswordLinkTable links,
-      PublicUrl publicUrl,
-      FormPageResponder pages) {
+      PublicUrl publicUrl) {
     this.accounts = accounts;
     this.sessions = sessions;
     this.links = links;
     this.publicUrl = publicUrl;
-    this.pages = pages;
   }
 
   record AccountAdminForm(@Nullable String email, @Nullable String role) {
@@ -65,15 +61,14 @@ final class AccountAdminPages {
   }
 
   @GetMapping("/{language:zh|en}/admin/accounts")
-  ResponseEntity<byte[]> list(
-      @RequestParam(defaultValue = "") String q, Requester requester, ServerWebExchange exchange) {
-    return pages.show(TEMPLATE, model(q, requester), exchange);
+  Page list(@RequestParam(defaultValue = "") String q, Requester requester) {
+    return Page.form(TEMPLATE, model(q, requester));
   }
 
   /// An invitation if the address has no account, and otherwise a password reset.
   @PostMapping("/{language:zh|en}/admin/accounts")
-  ResponseEntity<byte[]> createLink(
-      @PathVariable String language,
+  Page createLink(
+      Language language,
       @ModelAttribute AccountAdminForm form,
       Requester requester,
       ServerWebExchange exchange) {
@@ -84,42 +79,38 @@ final class AccountAdminPages {
           links.create(
               new PasswordLinkTable.PasswordLink(email, form.chosenRole()),
               PasswordService.INVITATION_TTL,
-              RequestLanguageResolver.named(language));
+              language);
       model.put("link", publicUrl.link(exchange, path));
       model.put("linkEmail", email);
       model.put("isReset", accounts.withEmail(email).isPresent());
-      return pages.show(TEMPLATE, model, exchange);
+      return Page.form(TEMPLATE, model);
     } catch (RequestRefusedException e) {
       model.put("email", Objects.requireNonNullElse(form.email(), ""));
-      return pages.refuse(TEMPLATE, model, e, exchange);
+      return Page.form(TEMPLATE, model).refused(e);
     }
   }
 
   /// Administrators cannot change their own role, so that the site always keeps one.
   @PostMapping("/{language:zh|en}/admin/accounts/{account}/role")
-  ResponseEntity<byte[]> setRole(
-      @PathVariable String language,
-      @PathVariable UUID account,
-      @ModelAttribute AccountAdminForm form,
-      Requester requester) {
+  Page setRole(
+      @PathVariable UUID account, @ModelAttribute AccountAdminForm form, Requester requester) {
     if (account.equals(requester.signedIn().id())) {
       throw RequestRefusedException.field("role", "own-role");
     }
     Account changed = accounts.find(account).orElseThrow(RequestRefusedException::notFound);
     accounts.setRole(account, form.chosenRole());
-    return backTo(changed, language);
+    return backTo(changed);
   }
 
   @PostMapping("/{language:zh|en}/admin/accounts/{account}/sign-out")
-  ResponseEntity<byte[]> signOut(@PathVariable String language, @PathVariable UUID account) {
+  Page signOut(@PathVariable UUID account) {
     Account changed = accounts.find(account).orElseThrow(RequestRefusedException::notFound);
     sessions.signOutEverywhere(account);
-    return backTo(changed, language);
+    return backTo(changed);
   }
 
-  private static ResponseEntity<byte[]> backTo(Account account, String language) {
-    return FormPageResponder.redirect(
-        "/" + language + "/admin/accounts?q=" + URLEncoder.encode(account.email(), UTF_8));
+  private static Page backTo(Account account) {
+    return Page.redirect("admin/accounts?q=" + URLEncoder.encode(account.email(), UTF_8));
   }
 
   private Map<String, Object> model(String query, Requester requester) {

@@ -4,12 +4,11 @@ import static dev.faultline.account.SessionSecurityContextRepository.COOKIE;
 
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -25,50 +24,41 @@ final class AccountPages {
   private final AccountSessionTable sessions;
   private final PasswordChangeService passwordChanges;
   private final OidcClient oidc;
-  private final FormPageResponder pages;
 
   AccountPages(
       AccountTable accounts,
       AccountSessionTable sessions,
       PasswordChangeService passwordChanges,
-      OidcClient oidc,
-      FormPageResponder pages) {
+      OidcClient oidc) {
     this.accounts = accounts;
     this.sessions = sessions;
     this.passwordChanges = passwordChanges;
     this.oidc = oidc;
-    this.pages = pages;
   }
 
   /// @param current the password before the change
   record PasswordChangeForm(@Nullable String current, @Nullable String password) {}
 
   @GetMapping("/{language:zh|en}/account")
-  ResponseEntity<byte[]> show(Requester requester, ServerWebExchange exchange) {
-    return pages.show("account/own", model(requester.signedIn(), exchange), exchange);
+  Page show(Requester requester, ServerWebExchange exchange) {
+    return Page.form("account/own", model(requester.signedIn(), exchange));
   }
 
   @PostMapping("/{language:zh|en}/account/name")
-  ResponseEntity<byte[]> rename(
-      @PathVariable String language,
-      @ModelAttribute CredentialsForm form,
-      Requester requester,
-      ServerWebExchange exchange) {
+  Page rename(
+      @ModelAttribute CredentialsForm form, Requester requester, ServerWebExchange exchange) {
     Account account = requester.signedIn();
     try {
       accounts.setName(account.id(), AccountFields.name(form.name()));
     } catch (RequestRefusedException e) {
-      return pages.refuse("account/own", model(account, exchange), e, exchange);
+      return Page.form("account/own", model(account, exchange)).refused(e);
     }
-    return FormPageResponder.redirect("/" + language + "/account?saved");
+    return Page.redirect("account?saved");
   }
 
   @PostMapping("/{language:zh|en}/account/password")
-  ResponseEntity<byte[]> changePassword(
-      @PathVariable String language,
-      @ModelAttribute PasswordChangeForm form,
-      Requester requester,
-      ServerWebExchange exchange) {
+  Page changePassword(
+      @ModelAttribute PasswordChangeForm form, Requester requester, ServerWebExchange exchange) {
     Account account = requester.signedIn();
     try {
       passwordChanges.change(
@@ -77,18 +67,17 @@ final class AccountPages {
           Objects.requireNonNullElse(form.password(), ""),
           exchange);
     } catch (RequestRefusedException e) {
-      return pages.refuse("account/own", model(account, exchange), e, exchange);
+      return Page.form("account/own", model(account, exchange)).refused(e);
     }
-    return FormPageResponder.redirect("/" + language + "/account?saved");
+    return Page.redirect("account?saved");
   }
 
   @PostMapping("/{language:zh|en}/account/sessions/{session}/revocation")
-  ResponseEntity<byte[]> revoke(
-      @PathVariable String language, @PathVariable String session, Requester requester) {
+  Page revoke(@PathVariable String session, Requester requester) {
     if (!sessions.revoke(requester.signedIn().id(), session)) {
       throw RequestRefusedException.notFound();
     }
-    return FormPageResponder.redirect("/" + language + "/account");
+    return Page.redirect("account");
   }
 
   private Map<String, Object> model(Account account, ServerWebExchange exchange) {

@@ -3,18 +3,15 @@ package dev.faultline.account;
 import dev.faultline.content.model.Language;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import dev.faultline.web.PrivateCookie;
-import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
@@ -46,20 +43,17 @@ final class OidcPages {
 
   /// A link, because the content security policy forbids a form to redirect to another site.
   @GetMapping("/{language:zh|en}/sign-in/oidc")
-  ResponseEntity<byte[]> start(
-      @PathVariable String language,
-      @ModelAttribute CredentialsForm form,
-      ServerWebExchange exchange) {
+  Page start(Language language, @ModelAttribute CredentialsForm form, ServerWebExchange exchange) {
     requireProvider();
     String secret = SecretTokens.create();
     URI provider = client.authorizationUrl(secret);
-    String next = SignInService.destination(form.next(), RequestLanguageResolver.named(language));
+    String next = SignInService.destination(form.next(), language);
     PENDING.write(exchange, secret + ":" + form.keepsWork() + ":" + next, PENDING_TTL);
-    return ResponseEntity.status(HttpStatus.SEE_OTHER).location(provider).build();
+    return Page.redirect(provider.toString());
   }
 
   @GetMapping(OidcClient.CALLBACK)
-  ResponseEntity<byte[]> finish(
+  Page finish(
       @RequestParam(defaultValue = "") String code,
       @RequestParam(defaultValue = "") String state,
       Requester requester,
@@ -75,7 +69,7 @@ final class OidcPages {
         identities.find(user.identity()).orElseGet(() -> firstSignIn(user, requester));
     recordVerification(user, account);
     signIns.signIn(account, Boolean.parseBoolean(pending[1]), exchange);
-    return FormPageResponder.redirect(SignInService.destination(pending[2], Language.EN));
+    return Page.redirect(SignInService.destination(pending[2], Language.EN));
   }
 
   /// A signed-in account is connected only if the addresses agree, since on a shared computer the

@@ -1,14 +1,12 @@
 package dev.faultline.account;
 
+import dev.faultline.content.model.Language;
 import dev.faultline.visitor.Account;
-import dev.faultline.web.FormPageResponder;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.Map;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -23,32 +21,29 @@ final class PasswordLinkPages {
   private final AccountTable accounts;
   private final PasswordAuthenticator authenticator;
   private final SignInService signIns;
-  private final FormPageResponder pages;
 
   PasswordLinkPages(
       PasswordService passwords,
       AccountTable accounts,
       PasswordAuthenticator authenticator,
-      SignInService signIns,
-      FormPageResponder pages) {
+      SignInService signIns) {
     this.passwords = passwords;
     this.accounts = accounts;
     this.authenticator = authenticator;
     this.signIns = signIns;
-    this.pages = pages;
   }
 
   @GetMapping("/{language:zh|en}/password")
-  ResponseEntity<byte[]> form(
+  Page form(
       @RequestParam(defaultValue = "") String token,
       @ModelAttribute CredentialsForm form,
       ServerWebExchange exchange) {
-    return pages.show("account/password", model(token, form, exchange), exchange);
+    return Page.form("account/password", model(token, form, exchange));
   }
 
   @PostMapping("/{language:zh|en}/password")
-  ResponseEntity<byte[]> set(
-      @PathVariable String language,
+  Page set(
+      Language language,
       @RequestParam(defaultValue = "") String token,
       @ModelAttribute CredentialsForm form,
       ServerWebExchange exchange) {
@@ -56,12 +51,11 @@ final class PasswordLinkPages {
     try {
       account = passwords.redeem(token, form.email(), form.name(), form.password());
     } catch (RequestRefusedException e) {
-      return pages.refuse("account/password", model(token, form, exchange), e, exchange);
+      return Page.form("account/password", model(token, form, exchange)).refused(e);
     }
     authenticator.rememberDevice(account.email(), exchange);
     signIns.signIn(account, form.keepsWork(), exchange);
-    return FormPageResponder.redirect(
-        SignInService.destination(form.next(), RequestLanguageResolver.named(language)));
+    return Page.redirect(SignInService.destination(form.next(), language));
   }
 
   private Map<String, Object> model(

@@ -18,8 +18,8 @@ import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 
-/// Authenticates the requests to [PersonalTokenRoutes]. It precedes the access rules and the course
-/// filters, which then treat the token's owner as they would in a browser.
+/// Authenticates the requests to [PersonalTokenRoutes]. It precedes the access rules, which then
+/// treat the token's owner as they would in a browser.
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 3)
 final class PersonalTokenFilter implements WebFilter {

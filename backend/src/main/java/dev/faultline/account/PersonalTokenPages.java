@@ -1,7 +1,7 @@
 package dev.faultline.account;
 
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import dev.faultline.web.PublicUrl;
 import dev.faultline.web.RequestRefusedException;
 import java.util.HashMap;
@@ -11,10 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
@@ -29,26 +27,24 @@ final class PersonalTokenPages {
 
   private final PersonalTokenTable tokens;
   private final PublicUrl publicUrl;
-  private final FormPageResponder pages;
 
-  PersonalTokenPages(PersonalTokenTable tokens, PublicUrl publicUrl, FormPageResponder pages) {
+  PersonalTokenPages(PersonalTokenTable tokens, PublicUrl publicUrl) {
     this.tokens = tokens;
     this.publicUrl = publicUrl;
-    this.pages = pages;
   }
 
   /// The `name` of a new token, or the `id` of one to revoke.
   record PersonalTokenForm(@Nullable String name, @Nullable String id) {}
 
   @GetMapping(PATH)
-  ResponseEntity<byte[]> list(Requester requester, ServerWebExchange exchange) {
-    return pages.show(TEMPLATE, model(requester, requester.id()), exchange);
+  Page list(Requester requester) {
+    return Page.form(TEMPLATE, model(requester, requester.id()));
   }
 
   /// The token is shown only in this response. It ends with the site's address, so that the client
   /// cannot send it to another site.
   @PostMapping(PATH)
-  ResponseEntity<byte[]> create(
+  Page create(
       @ModelAttribute PersonalTokenForm form, Requester requester, ServerWebExchange exchange) {
     String typed = Objects.requireNonNullElse(form.name(), "");
     try {
@@ -60,23 +56,22 @@ final class PersonalTokenPages {
       String token = tokens.create(visitor, name) + "@" + publicUrl.link(exchange, "");
       Map<String, Object> model = model(requester, Optional.of(visitor));
       model.put("created", token);
-      return pages.show(TEMPLATE, model, exchange);
+      return Page.form(TEMPLATE, model);
     } catch (RequestRefusedException refusal) {
       Map<String, Object> model = model(requester, requester.id());
       model.put("name", typed);
-      return pages.refuse(TEMPLATE, model, refusal, exchange);
+      return Page.form(TEMPLATE, model).refused(refusal);
     }
   }
 
   @PostMapping(PATH + "/revocation")
-  ResponseEntity<byte[]> revoke(
-      @PathVariable String language, @ModelAttribute PersonalTokenForm form, Requester requester) {
+  Page revoke(@ModelAttribute PersonalTokenForm form, Requester requester) {
     tokens.revoke(
         requester.id().map(tokens::of).orElse(List.of()).stream()
             .filter(it -> it.id().equals(form.id()))
             .findFirst()
             .orElseThrow(RequestRefusedException::notFound));
-    return FormPageResponder.redirect("/" + language + "/mine/tokens");
+    return Page.redirect("mine/tokens");
   }
 
   private Map<String, Object> model(Requester requester, Optional<UUID> visitor) {

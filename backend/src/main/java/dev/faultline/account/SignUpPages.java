@@ -4,16 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.faultline.content.model.Language;
 import dev.faultline.visitor.VisitorService;
-import dev.faultline.web.FormPageResponder;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Map;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
@@ -28,73 +25,58 @@ final class SignUpPages {
   private final PasswordService passwords;
   private final PasswordLinkMailer mailer;
   private final AttemptLimiter limiter;
-  private final FormPageResponder pages;
 
-  SignUpPages(
-      PasswordService passwords,
-      PasswordLinkMailer mailer,
-      AttemptLimiter limiter,
-      FormPageResponder pages) {
+  SignUpPages(PasswordService passwords, PasswordLinkMailer mailer, AttemptLimiter limiter) {
     this.passwords = passwords;
     this.mailer = mailer;
     this.limiter = limiter;
-    this.pages = pages;
   }
 
   @GetMapping("/{language:zh|en}/sign-up")
-  ResponseEntity<byte[]> signUpForm(
-      @ModelAttribute CredentialsForm form, ServerWebExchange exchange) {
-    return pages.show("account/sign-up", model(form), exchange);
+  Page signUpForm(@ModelAttribute CredentialsForm form) {
+    return Page.form("account/sign-up", model(form));
   }
 
   @PostMapping("/{language:zh|en}/sign-up")
-  ResponseEntity<byte[]> signUp(
-      @PathVariable String language,
-      @ModelAttribute CredentialsForm form,
-      ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
-    String next = SignInService.destination(form.next(), chosen);
+  Page signUp(Language language, @ModelAttribute CredentialsForm form, ServerWebExchange exchange) {
+    String next = SignInService.destination(form.next(), language);
     try {
       String email = limited(form, exchange);
       if (mailer.isConfigured()) {
-        mailer.send(email, chosen, next, /* mayCreate= */ true);
-        return pages.show("account/mailed", Map.of("email", email), exchange);
+        mailer.send(email, language, next, /* mayCreate= */ true);
+        return Page.form("account/mailed", Map.of("email", email));
       }
       passwords.signUp(email, AccountFields.name(form.name()), form.password());
-      return FormPageResponder.redirect(
-          "/"
-              + language
-              + "/sign-in?signed-up&email="
+      return Page.redirect(
+          "sign-in?signed-up&email="
               + URLEncoder.encode(email, UTF_8)
               + "&next="
               + URLEncoder.encode(next, UTF_8));
     } catch (RequestRefusedException e) {
-      return pages.refuse("account/sign-up", model(form), e, exchange);
+      return Page.form("account/sign-up", model(form)).refused(e);
     }
   }
 
   @GetMapping("/{language:zh|en}/password-reset")
-  ResponseEntity<byte[]> resetForm(
-      @ModelAttribute CredentialsForm form, ServerWebExchange exchange) {
-    return pages.show("account/reset", model(form), exchange);
+  Page resetForm(@ModelAttribute CredentialsForm form) {
+    return Page.form("account/reset", model(form));
   }
 
   @PostMapping("/{language:zh|en}/password-reset")
-  ResponseEntity<byte[]> reset(
-      @PathVariable String language,
-      @ModelAttribute CredentialsForm form,
-      ServerWebExchange exchange) {
+  Page reset(Language language, @ModelAttribute CredentialsForm form, ServerWebExchange exchange) {
     if (!mailer.isConfigured()) {
-      return resetForm(form, exchange);
+      return resetForm(form);
     }
     try {
       String email = limited(form, exchange);
-      Language chosen = RequestLanguageResolver.named(language);
       mailer.send(
-          email, chosen, SignInService.destination(form.next(), chosen), /* mayCreate= */ false);
-      return pages.show("account/mailed", Map.of("email", email), exchange);
+          email,
+          language,
+          SignInService.destination(form.next(), language),
+          /* mayCreate= */ false);
+      return Page.form("account/mailed", Map.of("email", email));
     } catch (RequestRefusedException e) {
-      return pages.refuse("account/reset", model(form), e, exchange);
+      return Page.form("account/reset", model(form)).refused(e);
     }
   }
 

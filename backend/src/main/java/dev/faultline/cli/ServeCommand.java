@@ -11,8 +11,8 @@ import dev.faultline.server.FaultlineServer;
 import dev.faultline.storage.EmbeddedDatabase;
 import dev.faultline.storage.PostgresDatabase;
 import dev.faultline.storage.PostgresUrl;
-import dev.faultline.submission.grading.CodeExecutionPermissionFilter;
 import dev.faultline.submission.grading.GraderGateway;
+import dev.faultline.submission.grading.JailExecutionPolicy;
 import dev.faultline.web.PublicUrl;
 import dev.faultline.web.ServerOptions;
 import java.net.InetAddress;
@@ -148,13 +148,12 @@ final class ServeCommand {
                     + URI.create(address).getPort()
                     + "/actuator/health");
       }
-      CodeExecutionPermissionFilter executionFilter =
-          context.getBean(CodeExecutionPermissionFilter.class);
+      JailExecutionPolicy executionPolicy = context.getBean(JailExecutionPolicy.class);
       GraderGateway grader = context.getBean(GraderGateway.class);
       Thread.ofPlatform()
           .daemon()
           .name("jail-status")
-          .start(() -> printJailStatus(grader, executionFilter, address));
+          .start(() -> printJailStatus(grader, executionPolicy, address));
       return OptionalInt.empty();
     } catch (RuntimeException e) {
       console.report(
@@ -193,13 +192,13 @@ final class ServeCommand {
 
   /// Prints the active and missing jail layers, and the access token if the jail is incomplete.
   private void printJailStatus(
-      GraderGateway grader, CodeExecutionPermissionFilter executionFilter, String address) {
+      GraderGateway grader, JailExecutionPolicy executionPolicy, String address) {
     try {
       JailStatus jailStatus =
           JailStatusWaiter.await(grader::jailStatus, JAIL_REPORT_TIMEOUT, console);
       console.report("active jail layers: " + String.join(", ", jailStatus.active()));
       jailStatus.missing().forEach(layer -> console.report("missing: " + layer));
-      executionFilter
+      executionPolicy
           .requiredToken(jailStatus)
           .ifPresent(token ->
               console.report(

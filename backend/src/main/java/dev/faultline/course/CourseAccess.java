@@ -1,5 +1,6 @@
 package dev.faultline.course;
 
+import dev.faultline.access.CodeExecutionPolicy;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.RequestRefusedException;
 import java.util.HashMap;
@@ -15,6 +16,7 @@ public final class CourseAccess {
 
   private final CourseTable courses;
   private final CourseMemberTable members;
+  private final CodeExecutionPolicy execution;
 
   /// A course, and the requester in it.
   public record Membership(Course course, CourseMember member) {
@@ -28,9 +30,10 @@ public final class CourseAccess {
     }
   }
 
-  CourseAccess(CourseTable courses, CourseMemberTable members) {
+  CourseAccess(CourseTable courses, CourseMemberTable members, CodeExecutionPolicy execution) {
     this.courses = courses;
     this.members = members;
+    this.execution = execution;
   }
 
   /// The requester's membership of any role.
@@ -51,6 +54,13 @@ public final class CourseAccess {
   /// The same for an instructor or the owner.
   public Membership instructor(UUID course, Requester requester) {
     return require(member(course, requester), CourseMember::isInstructor);
+  }
+
+  /// The same for a change to the draft, which may make the server run the author's code.
+  public Membership author(UUID course, Requester requester) {
+    Membership membership = instructor(course, requester);
+    execution.require(requester);
+    return membership;
   }
 
   /// The same for the owner.

@@ -1,21 +1,19 @@
 package dev.faultline.debugger;
 
+import dev.faultline.access.ContentAccess;
+import dev.faultline.access.ContentAction;
 import dev.faultline.content.model.Language;
+import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTable;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.HtmlTemplateRenderer;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.springframework.http.CacheControl;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -27,42 +25,38 @@ import org.springframework.web.server.ServerWebExchange;
 @RestController
 final class DebuggerPages {
 
-  private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
-
   private final SubmissionTable submissions;
   private final DebuggerService debugger;
   private final PanelRunLimiter limiter;
-  private final HtmlTemplateRenderer renderer;
+  private final ContentAccess access;
 
   DebuggerPages(
       SubmissionTable submissions,
       DebuggerService debugger,
       PanelRunLimiter limiter,
-      HtmlTemplateRenderer renderer) {
+      ContentAccess access) {
     this.submissions = submissions;
     this.debugger = debugger;
     this.limiter = limiter;
-    this.renderer = renderer;
+    this.access = access;
   }
 
   @PostMapping("/{language:zh|en}/submissions/{id}/debug")
-  ResponseEntity<String> debug(
-      @PathVariable String language,
+  Page debug(
+      Language language,
       @PathVariable UUID id,
       @ModelAttribute DebuggerForm form,
       Requester requester,
       ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
     StoredSubmission submission =
         submissions
             .find(id)
             .filter(it -> requester.id().equals(Optional.of(it.visitor())))
             .orElseThrow(() -> RequestRefusedException.of(HttpStatus.NOT_FOUND, "debug-owner"));
-    DebuggerView view = limiter.run(exchange, () -> debugger.open(submission, form, chosen));
-    return ResponseEntity.ok()
-        .contentType(PAGE)
-        .cacheControl(CacheControl.noStore())
-        .body(
-            renderer.fragment("fragments/debugger", "debugger", chosen, Map.of("debugger", view)));
+    ExerciseSpec exercise =
+        access.exercise(requester, submission.exercise(), ContentAction.RUN).spec();
+    DebuggerView view =
+        limiter.run(exchange, () -> debugger.open(exercise, submission, form, language));
+    return Page.fragment("fragments/debugger", "debugger", Map.of("debugger", view));
   }
 }

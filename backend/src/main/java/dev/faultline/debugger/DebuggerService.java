@@ -1,6 +1,5 @@
 package dev.faultline.debugger;
 
-import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.failingrun.FailingRunTable;
 import dev.faultline.failingrun.StoredFailingRun;
@@ -23,7 +22,6 @@ import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.grading.GraderGateway;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.SubmittedSourceLimits;
-import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,17 +32,11 @@ import org.springframework.stereotype.Service;
 @Service
 final class DebuggerService {
 
-  private final ContentSnapshotHolder contentHolder;
   private final FailingRunTable runs;
   private final SimulationPanelService panels;
   private final GraderGateway grader;
 
-  DebuggerService(
-      ContentSnapshotHolder contentHolder,
-      FailingRunTable runs,
-      SimulationPanelService panels,
-      GraderGateway grader) {
-    this.contentHolder = contentHolder;
+  DebuggerService(FailingRunTable runs, SimulationPanelService panels, GraderGateway grader) {
     this.runs = runs;
     this.panels = panels;
     this.grader = grader;
@@ -53,14 +45,8 @@ final class DebuggerService {
   /// @param stored the trace that unedited code must reproduce; empty in a panel
   private record Target(DebugRequest request, Optional<Trace> stored) {}
 
-  DebuggerView open(StoredSubmission stored, DebuggerForm form, Language language) {
-    ExerciseSpec exercise =
-        contentHolder
-            .current()
-            .catalogue()
-            .exercise(stored.exercise())
-            .map(Exercise::spec)
-            .orElseThrow(RequestRefusedException::notFound);
+  DebuggerView open(
+      ExerciseSpec exercise, StoredSubmission stored, DebuggerForm form, Language language) {
     if (exercise.reveal() != ExerciseSpec.Reveal.TRACE) {
       throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "debug-hidden");
     }

@@ -1,9 +1,9 @@
 package dev.faultline.failingrun;
 
+import dev.faultline.access.ContentAccess;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.flow.TrafficFlowPreset;
-import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.content.model.Language;
 import dev.faultline.diagram.SequenceDiagram;
 import dev.faultline.sim.Engine;
@@ -11,8 +11,8 @@ import dev.faultline.sim.Engines;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.replay.ReplayableRun;
-import dev.faultline.web.HtmlTemplateRenderer;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.MessageSource;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
@@ -36,25 +35,18 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class FailingRunPages {
 
-  private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{32}");
 
   private static final Pattern EVENT = Pattern.compile("[0-9]{1,8}");
 
   private final FailingRunTable runs;
   private final ContentSnapshotHolder contentHolder;
-  private final HtmlTemplateRenderer renderer;
-  private final MessageSource messages;
+  private final ContentAccess access;
 
-  FailingRunPages(
-      FailingRunTable runs,
-      ContentSnapshotHolder contentHolder,
-      HtmlTemplateRenderer renderer,
-      MessageSource messages) {
+  FailingRunPages(FailingRunTable runs, ContentSnapshotHolder contentHolder, ContentAccess access) {
     this.runs = runs;
     this.contentHolder = contentHolder;
-    this.renderer = renderer;
-    this.messages = messages;
+    this.access = access;
   }
 
   /// The view model of a run's page.
@@ -90,34 +82,29 @@ final class FailingRunPages {
   }
 
   @GetMapping("/{language:zh|en}/runs/{hash}")
-  ResponseEntity<byte[]> run(
-      @PathVariable String language,
+  Page run(
+      Language language,
       @PathVariable String hash,
       @RequestParam(required = false) @Nullable String at,
-      @RequestParam(required = false) @Nullable String all) {
-    Language chosen = RequestLanguageResolver.named(language);
-    StoredFailingRun run = loadRun(hash);
+      @RequestParam(required = false) @Nullable String all,
+      Requester requester) {
+    StoredFailingRun run = loadRun(hash, requester);
     TraceJsonReader.ReadResult.Parsed read = read(run);
     // This also loads a course's custom engine, which has the author's texts.
     CourseCatalogue catalogue =
         contentHolder.current().catalogue().containing(read.trace().engine());
-    String path = "/" + chosen.code() + "/runs/" + hash;
+    String path = "/" + language.code() + "/runs/" + hash;
     Cursor cursor = new Cursor(at == null ? SequenceDiagram.NONE : event(at), all != null);
-    String title = messages.getMessage("run.title", null, chosen.locale());
-    byte[] page =
-        renderer.page(
+    return Page.of(
             "run",
-            chosen,
-            path + cursor.query(),
-            title,
             Map.of(
                 "run",
-                view(path, run, read, chosen, cursor),
+                view(path, run, read, language, cursor),
                 "backlinks",
-                backlinks(hash, catalogue, chosen),
+                backlinks(hash, catalogue, language),
                 "flowUrl",
-                flowUrl(hash, read.trace(), chosen)));
-    return ResponseEntity.ok().contentType(PAGE).body(page);
+                flowUrl(hash, read.trace(), language)))
+        .at(path + cursor.query());
   }
 
   /// Empty if the run's role has no traffic panel, or its submission was deleted.
@@ -132,8 +119,10 @@ final class FailingRunPages {
   private String testUrl(
       String hash, Trace trace, Optional<ReplayableRun> replay, Language language) {
     return runs.exerciseOf(hash)
-        .filter(id -> ContentNamespace.of(id).equals(ContentNamespace.of(trace.engine())))
-        .flatMap(contentHolder.current().catalogue()::exercise)
+        .flatMap(id ->
+            contentHolder.current().catalogue().containing(trace.engine()).exercises().stream()
+                .filter(it -> it.id().equals(id))
+                .findFirst())
         .flatMap(exercise -> DownloadableRun.of(exercise, hash, trace, replay))
         .map(it -> it.url(language))
         .orElse("");
@@ -147,8 +136,8 @@ final class FailingRunPages {
 
   /// The run as a file, for `faultline replay` and other programs.
   @GetMapping("/{language:zh|en}/runs/{hash}/run.json")
-  ResponseEntity<byte[]> export(@PathVariable String language, @PathVariable String hash) {
-    StoredFailingRun run = loadRun(hash);
+  ResponseEntity<byte[]> export(@PathVariable String hash, Requester requester) {
+    StoredFailingRun run = loadRun(hash, requester);
     String json = ExportedRun.of(run, read(run).trace()).json();
     return ResponseEntity.ok()
         .contentType(MediaType.APPLICATION_JSON)
@@ -156,7 +145,7 @@ final class FailingRunPages {
         .body(json.getBytes(StandardCharsets.UTF_8));
   }
 
-  private StoredFailingRun loadRun(String hash) {
+  private StoredFailingRun loadRun(String hash, Requester requester) {
     if (!HASH.matcher(hash).matches()) {
       throw RequestRefusedException.notFound();
     }
@@ -164,6 +153,7 @@ final class FailingRunPages {
     if (run.isPurged()) {
       throw RequestRefusedException.of(HttpStatus.GONE, "run-let-go");
     }
+    access.requireEngine(requester, read(run).trace().engine());
     return run;
   }
 

@@ -1,16 +1,17 @@
 package dev.faultline.lesson;
 
+import dev.faultline.access.ContentAccess;
 import dev.faultline.content.model.Attachment;
 import dev.faultline.content.model.AttachmentRefusedException;
 import dev.faultline.content.model.AttachmentType;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
-import dev.faultline.web.content.ContentSnapshotHolder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.FileSystemResource;
 import org.springframework.core.io.Resource;
-import org.springframework.http.CacheControl;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -26,8 +27,6 @@ import org.springframework.web.server.ServerWebExchange;
 @RestController
 final class AttachmentController {
 
-  private static final CacheControl REVALIDATED = CacheControl.noCache().cachePublic();
-
   /// For a file that is opened by itself: an SVG may use its own styles and fonts, and nothing
   /// else.
   private static final String SANDBOXED =
@@ -37,20 +36,16 @@ final class AttachmentController {
   /// Browsers' PDF viewers count as plugins, which a sandbox would block.
   private static final String PDF_POLICY = "script-src 'none'; frame-ancestors 'none'";
 
-  private final ContentSnapshotHolder contentHolder;
+  private final ContentAccess access;
 
-  AttachmentController(ContentSnapshotHolder contentHolder) {
-    this.contentHolder = contentHolder;
+  AttachmentController(ContentAccess access) {
+    this.access = access;
   }
 
   @GetMapping("/files/{id}/{name}")
-  ResponseEntity<Resource> file(@PathVariable String id, ServerWebExchange exchange) {
-    Attachment attachment =
-        contentHolder
-            .current()
-            .catalogue()
-            .attachment(id)
-            .orElseThrow(RequestRefusedException::notFound);
+  ResponseEntity<Resource> file(
+      @PathVariable String id, Requester requester, ServerWebExchange exchange) {
+    Attachment attachment = access.attachment(requester, id);
     try {
       Attachment.Opened file = attachment.open();
       String eTag = "\"" + file.version() + "\"";
@@ -79,7 +74,7 @@ final class AttachmentController {
     headers.setContentType(MediaType.parseMediaType(type.mediaType()));
     headers.setContentDisposition(
         disposition.filename(attachment.name(), StandardCharsets.UTF_8).build());
-    headers.setCacheControl(REVALIDATED);
+    headers.setCacheControl(Page.PUBLIC);
     headers.set("Content-Security-Policy", type == AttachmentType.PDF ? PDF_POLICY : SANDBOXED);
     return headers;
   }

@@ -7,6 +7,7 @@ import dev.faultline.content.model.Lesson;
 import dev.faultline.content.model.Puzzle;
 import dev.faultline.panel.demo.LostReplyDemo;
 import dev.faultline.web.HtmlTemplateRenderer;
+import dev.faultline.web.Page;
 import dev.faultline.web.content.ContentSnapshot;
 import java.util.List;
 import java.util.Map;
@@ -42,21 +43,20 @@ final class FrontPage {
             .collect(
                 Collectors.toMap(
                     Lesson::id, it -> LessonTimeAndPrerequisites.of(it, language, lessons)));
-    return renderer.page(
-        "home",
-        language,
-        path(language, demo),
-        "Faultline",
-        Map.ofEntries(
-            Map.entry("snapshotNumber", snapshot.number()),
-            Map.entry("demo", demo.run(language)),
-            Map.entry("routes", routes(snapshot.catalogue(), language)),
-            Map.entry("lessonRoutes", LessonRoute.within(open)),
-            Map.entry("parts", parts),
-            Map.entry("facts", facts),
-            Map.entry("openCount", open.size()),
-            Map.entry("start", open.stream().limit(1).toList()),
-            Map.entry("totalCount", lessons.size())));
+    Page page =
+        Page.of(
+            "home",
+            Map.ofEntries(
+                Map.entry("snapshotNumber", snapshot.number()),
+                Map.entry("demo", demo.run(language)),
+                Map.entry("routes", routes(snapshot.catalogue(), language)),
+                Map.entry("lessonRoutes", LessonRoute.within(open)),
+                Map.entry("parts", parts),
+                Map.entry("facts", facts),
+                Map.entry("openCount", open.size()),
+                Map.entry("start", open.stream().limit(1).toList()),
+                Map.entry("totalCount", lessons.size())));
+    return renderer.render(page.at(path(language, demo)).title("Faultline"), language);
   }
 
   /// Links to the first lesson, puzzle and exercise, as far as the content has them.

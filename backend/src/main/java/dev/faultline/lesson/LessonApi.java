@@ -1,12 +1,12 @@
 package dev.faultline.lesson;
 
+import dev.faultline.access.ContentAccess;
+import dev.faultline.access.ContentAction;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
+import dev.faultline.visitor.Requester;
 import dev.faultline.web.CsrfTokens;
-import dev.faultline.web.RequestLanguageResolver;
-import dev.faultline.web.RequestRefusedException;
-import dev.faultline.web.content.ContentSnapshot;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,9 +20,11 @@ import org.springframework.web.server.ServerWebExchange;
 final class LessonApi {
 
   private final ContentSnapshotHolder contentHolder;
+  private final ContentAccess access;
 
-  LessonApi(ContentSnapshotHolder contentHolder) {
+  LessonApi(ContentSnapshotHolder contentHolder, ContentAccess access) {
     this.contentHolder = contentHolder;
+    this.access = access;
   }
 
   /// The list of all lessons.
@@ -46,8 +48,7 @@ final class LessonApi {
       List<String> hints) {}
 
   @GetMapping("/api/lessons")
-  LessonList lessons(ServerWebExchange exchange) {
-    Language language = RequestLanguageResolver.preferred(exchange.getRequest());
+  LessonList lessons(Language language, ServerWebExchange exchange) {
     CourseCatalogue catalogue = contentHolder.current().catalogue();
     CsrfTokens.token(exchange);
     return new LessonList(
@@ -69,15 +70,13 @@ final class LessonApi {
 
   @GetMapping("/api/exercises/{lesson}/{exercise}")
   ExerciseResponse exercise(
-      @PathVariable String lesson, @PathVariable String exercise, ServerWebExchange exchange) {
-    Language language = RequestLanguageResolver.preferred(exchange.getRequest());
-    ContentSnapshot snapshot = contentHolder.current();
-    Exercise found =
-        snapshot
-            .catalogue()
-            .exercise(lesson + "/" + exercise)
-            .orElseThrow(RequestRefusedException::notFound);
-    ExerciseView view = new LessonViewFactory(snapshot).exercise(found, language);
+      Language language,
+      @PathVariable String lesson,
+      @PathVariable String exercise,
+      Requester requester,
+      ServerWebExchange exchange) {
+    Exercise found = access.exercise(requester, lesson + "/" + exercise, ContentAction.VIEW);
+    ExerciseView view = new LessonViewFactory(contentHolder.current()).exercise(found, language);
     CsrfTokens.token(exchange);
     return new ExerciseResponse(
         view.id(),
@@ -95,8 +94,8 @@ final class LessonApi {
   }
 
   private static List<String> exercisesOf(CourseCatalogue catalogue, String lesson) {
-    return catalogue.lesson(lesson).stream()
-        .flatMap(found -> found.exercises().stream())
+    return catalogue.exercises().stream()
+        .filter(it -> it.lessonId().equals(lesson))
         .map(Exercise::id)
         .toList();
   }

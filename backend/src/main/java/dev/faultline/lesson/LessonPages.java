@@ -1,7 +1,8 @@
 package dev.faultline.lesson;
 
+import dev.faultline.access.ContentAccess;
+import dev.faultline.access.ContentAction;
 import dev.faultline.content.LessonBacklinks;
-import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Lesson;
@@ -16,119 +17,101 @@ import dev.faultline.quiz.QuizView;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.CachedResponseBody;
-import dev.faultline.web.CsrfTokens;
+import dev.faultline.web.ContentSecurityPolicy;
 import dev.faultline.web.HtmlTemplateRenderer;
-import dev.faultline.web.RequestLanguageResolver;
-import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.Page;
 import dev.faultline.web.content.ContentSnapshot;
-import dev.faultline.web.content.ContentSnapshotHolder;
 import dev.faultline.web.content.CourseOfRequest;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.springframework.http.CacheControl;
+import java.util.function.Supplier;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// Serves lesson pages and standalone exercise pages.
 @RestController
 final class LessonPages {
 
-  static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
-  static final CacheControl REVALIDATED = CacheControl.noCache().cachePublic();
-
-  private final ContentSnapshotHolder contentHolder;
   private final HtmlTemplateRenderer renderer;
   private final RenderedPageCache pages;
   private final LessonFigureSources figures;
   private final AssignmentRules rules;
+  private final ContentAccess access;
 
   LessonPages(
-      ContentSnapshotHolder contentHolder,
       HtmlTemplateRenderer renderer,
       RenderedPageCache pages,
       LessonFigureSources figures,
-      AssignmentRules rules) {
-    this.contentHolder = contentHolder;
+      AssignmentRules rules,
+      ContentAccess access) {
     this.figures = figures;
     this.renderer = renderer;
     this.pages = pages;
     this.rules = rules;
+    this.access = access;
   }
 
   @GetMapping("/{language:zh|en}/lessons/{lesson}")
-  ResponseEntity<byte[]> lesson(
-      @PathVariable String language,
-      @PathVariable String lesson,
-      Requester requester,
-      ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
-    ContentSnapshot snapshot = contentHolder.current().containing(lesson);
-    Lesson found =
-        snapshot.catalogue().lesson(lesson).orElseThrow(RequestRefusedException::notFound);
-    String path = "/" + chosen.code() + "/lessons/" + found.id();
-    if (ContentNamespace.of(lesson).isPresent()) {
-      // A course's lesson changes independently of the snapshot, so its page is not cached.
-      Map<String, Object> personal = personalModel(found, chosen, requester.signedIn());
-      if (personal.get("assessedQuizzes") instanceof Map<?, ?> quizzes && !quizzes.isEmpty()) {
-        personal.put("_csrf", CsrfTokens.token(exchange));
-      }
-      CourseOfRequest.of(exchange).ifPresent(course -> personal.put("ownCourse", course));
-      byte[] page = lessonPage(snapshot, found, chosen, personal).page();
-      return CachedResponseBody.singleUse(page)
-          .respond(exchange.getRequest(), PAGE, CacheControl.noCache().cachePrivate());
+  Page lesson(Language language, @PathVariable String lesson, Requester requester) {
+    ContentAccess.LessonInSnapshot found = access.lesson(requester, lesson);
+    ContentSnapshot snapshot = found.snapshot();
+    Supplier<LessonView> view =
+        () -> new LessonViewFactory(snapshot).lesson(found.lesson(), language, figures);
+    CourseOfRequest course = CourseOfRequest.of(requester.exchange()).orElse(null);
+    if (course == null) {
+      return Page.rendered(
+          pages.getCachingIfComplete(
+              snapshot,
+              "/" + language.code() + "/lessons/" + lesson,
+              () -> {
+                LessonView shown = view.get();
+                byte[] html = renderer.render(page(found, shown, language, Map.of()), language);
+                return new RenderedPageCache.Rendered(
+                    new CachedResponseBody(html), shown.isComplete());
+              }));
     }
-    return pages
-        .getCachingIfComplete(
-            snapshot, path, () -> lessonPage(snapshot, found, chosen, Map.of()).cached())
-        .respond(exchange.getRequest(), PAGE, REVALIDATED);
+    if (course.isDraft()) {
+      ContentSecurityPolicy.allowFraming(requester.exchange().getResponse().getHeaders());
+    }
+    // A course's lesson changes independently of the snapshot, so the server does not cache it.
+    Map<String, Object> personal = personalModel(found.lesson(), language, requester.signedIn());
+    personal.put("ownCourse", course);
+    Page page = page(found, view.get(), language, personal).cached(Page.PRIVATE).large();
+    return personal.get("assessedQuizzes") instanceof Map<?, ?> quizzes && !quizzes.isEmpty()
+        ? page.withForms()
+        : page;
   }
 
   @GetMapping("/{language:zh|en}/exercises/{lesson}/{exercise}")
-  ResponseEntity<byte[]> exercise(
-      @PathVariable String language,
+  Page exercise(
+      Language language,
       @PathVariable String lesson,
       @PathVariable String exercise,
-      Requester requester,
-      ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
-    ContentSnapshot snapshot = contentHolder.current().containing(lesson);
+      Requester requester) {
     String id = lesson + "/" + exercise;
-    Optional<Puzzle> puzzle = snapshot.catalogue().puzzle(id);
+    Optional<Puzzle> puzzle = access.findPuzzle(requester, id, ContentAction.VIEW);
     if (puzzle.isPresent()) {
-      return ResponseEntity.status(HttpStatus.FOUND)
-          .location(URI.create(SimulationPanelService.address(puzzle.get(), chosen)))
-          .build();
+      return Page.redirect(SimulationPanelService.address(puzzle.get(), language))
+          .status(HttpStatus.FOUND);
     }
-    Exercise found =
-        snapshot.catalogue().exercise(id).orElseThrow(RequestRefusedException::notFound);
-    Map<String, Object> model =
-        new HashMap<>(
+    Exercise found = access.exercise(requester, id, ContentAction.VIEW);
+    ContentSnapshot snapshot = access.lesson(requester, lesson).snapshot();
+    return Page.form(
+            "exercise",
             Map.of(
                 "snapshotNumber",
                 snapshot.number(),
                 "exercise",
-                new LessonViewFactory(snapshot).exercise(found, chosen),
+                new LessonViewFactory(snapshot).exercise(found, language),
                 "backlinks",
-                new LessonBacklinks(snapshot.catalogue(), chosen).fromExercise(found.id()),
-                "_csrf",
-                CsrfTokens.token(exchange)));
-    requester
-        .account()
-        .ifPresent(it ->
-            model.putAll(
-                Map.of("signedIn", it, "assigned", rules.of(it.id(), ItemKey.exercise(id)))));
-    String path = "/" + chosen.code() + "/exercises/" + found.id();
-    return ResponseEntity.ok()
-        .contentType(PAGE)
-        .body(renderer.page("exercise", chosen, path, found.title().in(chosen), model));
+                new LessonBacklinks(snapshot.catalogue(), language).fromExercise(id),
+                "assigned",
+                access.rulesOf(requester, ItemKey.exercise(id))))
+        .at("exercises/" + id)
+        .title(found.title().in(language));
   }
 
   /// How the reader's assignments change a course's lesson.
@@ -148,30 +131,17 @@ final class LessonPages {
         Map.of("signedIn", reader, "itemRules", byItem, "assessedQuizzes", assessed));
   }
 
-  @SuppressWarnings("ArrayRecordComponent") // It is never changed or compared.
-  private record RenderedLesson(byte[] page, boolean isComplete) {
-
-    RenderedPageCache.Rendered cached() {
-      return new RenderedPageCache.Rendered(new CachedResponseBody(page), isComplete);
-    }
-  }
-
-  private RenderedLesson lessonPage(
-      ContentSnapshot snapshot, Lesson lesson, Language language, Map<String, Object> personal) {
-    LessonViewFactory views = new LessonViewFactory(snapshot);
-    LessonView view = views.lesson(lesson, language, figures);
-    Map<String, Object> model =
-        new HashMap<>(
-            Map.of(
-                "snapshotNumber",
-                snapshot.number(),
-                "lesson",
-                view,
-                "parts",
-                views.parts(language)));
-    model.putAll(personal);
-    String path = "/" + language.code() + "/lessons/" + lesson.id();
-    byte[] page = renderer.page("lesson", language, path, lesson.text(language).title(), model);
-    return new RenderedLesson(page, view.isComplete());
+  private static Page page(
+      ContentAccess.LessonInSnapshot found,
+      LessonView view,
+      Language language,
+      Map<String, Object> personal) {
+    Map<String, Object> model = new HashMap<>(personal);
+    model.put("snapshotNumber", found.snapshot().number());
+    model.put("lesson", view);
+    model.put("parts", new LessonViewFactory(found.snapshot()).parts(language));
+    return Page.of("lesson", model)
+        .at("lessons/" + found.lesson().id())
+        .title(found.lesson().text(language).title());
   }
 }

@@ -1,13 +1,12 @@
 package dev.faultline.lti;
 
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -25,56 +24,47 @@ final class LtiAdminPages {
   private final LtiPlatformTable platforms;
   private final LtiToolUrls urls;
   private final LtiInvitations invitations;
-  private final FormPageResponder pages;
 
-  LtiAdminPages(
-      LtiPlatformTable platforms,
-      LtiToolUrls urls,
-      LtiInvitations invitations,
-      FormPageResponder pages) {
+  LtiAdminPages(LtiPlatformTable platforms, LtiToolUrls urls, LtiInvitations invitations) {
     this.platforms = platforms;
     this.urls = urls;
     this.invitations = invitations;
-    this.pages = pages;
   }
 
   @GetMapping(PLATFORMS)
-  ResponseEntity<byte[]> list(@RequestParam Optional<UUID> edit, ServerWebExchange exchange) {
+  Page list(@RequestParam Optional<UUID> edit) {
     LtiPlatformForm form =
         edit.flatMap(platforms::find).map(LtiPlatformForm::of).orElse(LtiPlatformForm.EMPTY);
-    return pages.show(TEMPLATE, model(form), exchange);
+    return Page.form(TEMPLATE, model(form));
   }
 
   @PostMapping(PLATFORMS)
-  ResponseEntity<byte[]> save(
-      @PathVariable String language,
-      @ModelAttribute LtiPlatformForm form,
-      ServerWebExchange exchange) {
+  Page save(@ModelAttribute LtiPlatformForm form) {
     try {
       platforms.save(form.parse());
-      return FormPageResponder.redirect("/" + language + "/admin/lti");
+      return Page.redirect("admin/lti");
     } catch (RequestRefusedException e) {
-      return pages.refuse(TEMPLATE, model(form), e, exchange);
+      return Page.form(TEMPLATE, model(form)).refused(e);
     }
   }
 
   @PostMapping(PLATFORMS + "/invitations")
-  ResponseEntity<byte[]> invite(ServerWebExchange exchange) {
+  Page invite(ServerWebExchange exchange) {
     String origins = LtiRequests.parameters(exchange).getOrDefault("origins", "");
     Map<String, Object> model = new HashMap<>(model(LtiPlatformForm.EMPTY));
     model.put("origins", origins);
     try {
       model.put("invitation", invitations.create(LtiPlatformForm.origins("origins", origins)));
-      return pages.show(TEMPLATE, model, exchange);
+      return Page.form(TEMPLATE, model);
     } catch (RequestRefusedException e) {
-      return pages.refuse(TEMPLATE, model, e, exchange);
+      return Page.form(TEMPLATE, model).refused(e);
     }
   }
 
   @PostMapping(PLATFORMS + "/{platform}/deletion")
-  ResponseEntity<byte[]> delete(@PathVariable String language, @PathVariable UUID platform) {
+  Page delete(@PathVariable UUID platform) {
     platforms.delete(platform);
-    return FormPageResponder.redirect("/" + language + "/admin/lti");
+    return Page.redirect("admin/lti");
   }
 
   private Map<String, Object> model(LtiPlatformForm form) {

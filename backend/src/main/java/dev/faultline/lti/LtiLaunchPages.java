@@ -1,11 +1,10 @@
 package dev.faultline.lti;
 
 import dev.faultline.sharedstate.SharedState;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.Map;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -38,7 +37,7 @@ final class LtiLaunchPages {
   /// It redirects because the platform's POST lacks the site's cookies, and a sign-in has to revoke
   /// the browser's previous session.
   @PostMapping(LtiToolUrls.LAUNCH)
-  ResponseEntity<byte[]> launch(ServerWebExchange exchange) {
+  Page launch(ServerWebExchange exchange) {
     Map<String, String> form = LtiRequests.parameters(exchange);
     LtiBrowserBinding.LtiLogin login = binding.resume(form.getOrDefault("state", ""), exchange);
     if (form.containsKey("error")) {
@@ -48,23 +47,22 @@ final class LtiLaunchPages {
           RequestRefusedException.abbreviate(form.get("error")));
     }
     accepted.put(login.nonce(), launches.accept(login, form.getOrDefault("id_token", "")));
-    return FormPageResponder.redirect(CONTINUE + "?state=" + login.state());
+    return Page.redirect(CONTINUE + "?state=" + login.state());
   }
 
   @GetMapping(CONTINUE)
-  ResponseEntity<byte[]> proceed(
-      @RequestParam(defaultValue = "") String state, ServerWebExchange exchange) {
+  Page proceed(@RequestParam(defaultValue = "") String state, ServerWebExchange exchange) {
     String nonce = binding.resume(state, exchange).nonce();
     LtiLaunchService.AcceptedLaunch launch = accepted.get(nonce).orElse(null);
     if (launch == null) {
       throw RequestRefusedException.of(HttpStatus.BAD_REQUEST, "lti-expired");
     }
     if (launch.launch().isDeepLinking()) {
-      return frames.choice(launch, CONTINUE + "?state=" + state, exchange);
+      return frames.choice(launch, CONTINUE + "?state=" + state);
     }
     var _ = accepted.take(nonce);
     return LtiRequests.destination(exchange).equals("iframe")
-        ? frames.offerWindow(launch, exchange)
+        ? frames.offerWindow(launch)
         : frames.enter(launch, exchange);
   }
 }

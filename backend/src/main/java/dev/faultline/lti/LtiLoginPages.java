@@ -2,11 +2,8 @@ package dev.faultline.lti;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.faultline.web.FormPageResponder;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
-import dev.faultline.web.UncachedPageResponder;
-import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,19 +29,13 @@ final class LtiLoginPages {
   private final LtiBrowserBinding binding;
   private final LtiToolUrls urls;
   private final LtiToolKey key;
-  private final UncachedPageResponder pages;
 
   LtiLoginPages(
-      LtiPlatformTable platforms,
-      LtiBrowserBinding binding,
-      LtiToolUrls urls,
-      LtiToolKey key,
-      UncachedPageResponder pages) {
+      LtiPlatformTable platforms, LtiBrowserBinding binding, LtiToolUrls urls, LtiToolKey key) {
     this.platforms = platforms;
     this.binding = binding;
     this.urls = urls;
     this.key = key;
-    this.pages = pages;
   }
 
   @GetMapping(LtiToolUrls.KEYS)
@@ -64,7 +55,7 @@ final class LtiLoginPages {
   @RequestMapping(
       path = LtiToolUrls.LOGIN,
       method = {RequestMethod.GET, RequestMethod.POST})
-  ResponseEntity<byte[]> login(ServerWebExchange exchange) {
+  Page login(ServerWebExchange exchange) {
     Map<String, String> request = LtiRequests.parameters(exchange);
     LtiPlatform platform =
         platform(request.getOrDefault("iss", ""), request.getOrDefault("client_id", ""));
@@ -86,14 +77,10 @@ final class LtiLoginPages {
       if (destination.equals("iframe") && !request.containsKey(COOKIE_PROBE)) {
         var _ = binding.start(platform, exchange);
         query.put(COOKIE_PROBE, "cookie");
-        return FormPageResponder.redirect(LtiToolUrls.withQuery(LtiToolUrls.LOGIN, query));
+        return Page.redirect(LtiToolUrls.withQuery(LtiToolUrls.LOGIN, query));
       }
       query.put(NEW_WINDOW, "new");
-      return pages.page(
-          "lti/open",
-          RequestLanguageResolver.preferred(exchange.getRequest()),
-          "",
-          Map.of("link", LtiToolUrls.withQuery(LtiToolUrls.LOGIN, query)));
+      return Page.of("lti/open", Map.of("link", LtiToolUrls.withQuery(LtiToolUrls.LOGIN, query)));
     }
     LtiBrowserBinding.LtiLogin login = binding.start(platform, exchange);
     query.put("scope", "openid");
@@ -103,9 +90,7 @@ final class LtiLoginPages {
     query.put("redirect_uri", urls.of(LtiToolUrls.LAUNCH));
     query.put("state", login.state());
     query.put("nonce", login.nonce());
-    return ResponseEntity.status(HttpStatus.SEE_OTHER)
-        .location(URI.create(LtiToolUrls.withQuery(platform.authorizationUrl(), query)))
-        .build();
+    return Page.redirect(LtiToolUrls.withQuery(platform.authorizationUrl(), query));
   }
 
   /// The client id is optional if the issuer has only one.

@@ -1,13 +1,11 @@
 package dev.faultline.lti;
 
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
-import dev.faultline.web.UncachedPageResponder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
@@ -17,19 +15,14 @@ import org.springframework.web.server.ServerWebExchange;
 final class LtiRegistrationPages {
   private final LtiInvitations invitations;
   private final LtiRegistrationService registrations;
-  private final UncachedPageResponder pages;
 
-  LtiRegistrationPages(
-      LtiInvitations invitations,
-      LtiRegistrationService registrations,
-      UncachedPageResponder pages) {
+  LtiRegistrationPages(LtiInvitations invitations, LtiRegistrationService registrations) {
     this.invitations = invitations;
     this.registrations = registrations;
-    this.pages = pages;
   }
 
   @GetMapping(LtiToolUrls.REGISTER)
-  ResponseEntity<byte[]> register(ServerWebExchange exchange) {
+  Page register(ServerWebExchange exchange) {
     Map<String, String> query = LtiRequests.parameters(exchange);
     String configuration = query.getOrDefault("openid_configuration", "");
     // Opening the bare URL, as a mail scanner does, must not use up the invitation.
@@ -53,15 +46,8 @@ final class LtiRegistrationPages {
 
   /// Any site may frame it: it has no form, and a platform that was not invited has to show why it
   /// failed.
-  private ResponseEntity<byte[]> outcome(
-      HttpStatus status, Map<String, ?> model, ServerWebExchange exchange) {
+  private Page outcome(HttpStatus status, Map<String, ?> model, ServerWebExchange exchange) {
     LtiRequests.allowFraming("*", exchange);
-    ResponseEntity<byte[]> page =
-        pages.page(
-            "lti/registration",
-            RequestLanguageResolver.preferred(exchange.getRequest()),
-            "",
-            model);
-    return ResponseEntity.status(status).headers(page.getHeaders()).body(page.getBody());
+    return Page.of("lti/registration", model).status(status);
   }
 }

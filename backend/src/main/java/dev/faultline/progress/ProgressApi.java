@@ -3,14 +3,10 @@ package dev.faultline.progress;
 import dev.faultline.content.model.Language;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.RequestLanguageResolver;
-import dev.faultline.web.RequestRefusedException;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// Serves the requester's progress. Pages that are identical for all visitors fetch it once and
 /// display it.
@@ -25,16 +21,10 @@ final class ProgressApi {
 
   /// Returns 204 for an unknown visitor, without a database query.
   ///
-  /// @param lang `zh` or `en`; defaults to `Accept-Language`
+  /// @param language from `lang`, `zh` or `en`; defaults to `Accept-Language`
   @GetMapping("/api/progress")
   ResponseEntity<ProgressView> progress(
-      @RequestParam(required = false) @Nullable String lang,
-      Requester requester,
-      ServerWebExchange exchange) {
-    Language language =
-        lang == null
-            ? RequestLanguageResolver.preferred(exchange.getRequest())
-            : Language.of(lang).orElseThrow(() -> RequestRefusedException.field("lang", "lang"));
+      @RequestLanguageResolver.FromQuery Language language, Requester requester) {
     return requester
         .id()
         .map(visitor ->

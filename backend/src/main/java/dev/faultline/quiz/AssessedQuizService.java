@@ -1,12 +1,9 @@
 package dev.faultline.quiz;
 
-import dev.faultline.content.model.Quiz;
 import dev.faultline.coursework.AssignmentRules;
 import dev.faultline.coursework.ItemKey;
-import dev.faultline.coursework.ItemRules;
 import dev.faultline.coursework.NewAttempt;
 import dev.faultline.visitor.Account;
-import dev.faultline.visitor.Requester;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +19,6 @@ final class AssessedQuizService {
   AssessedQuizService(AssignmentRules rules, Clock clock) {
     this.rules = rules;
     this.clock = clock;
-  }
-
-  ItemRules rulesOf(Requester requester, Quiz quiz) {
-    return requester
-        .account()
-        .map(it -> rules.of(it.id(), ItemKey.quiz(quiz.id())))
-        .orElse(ItemRules.NONE);
   }
 
   /// Records a complete answer, and returns the form to show next.

@@ -52,6 +52,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
   "dev.faultline.web",
   "dev.faultline.cluster",
   "dev.faultline.visitor",
+  "dev.faultline.access",
   "dev.faultline.progress",
   "dev.faultline.userdata",
   "dev.faultline.account",

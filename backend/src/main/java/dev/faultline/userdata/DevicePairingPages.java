@@ -5,10 +5,8 @@ import dev.faultline.progress.ProgressView;
 import dev.faultline.progress.ProgressViewFactory;
 import dev.faultline.visitor.Requester;
 import dev.faultline.visitor.VisitorService;
-import dev.faultline.web.CsrfTokens;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
-import dev.faultline.web.UncachedPageResponder;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,10 +15,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -35,19 +31,16 @@ final class DevicePairingPages {
   private final UserRecordsService userRecords;
   private final VisitorService visitors;
   private final ProgressViewFactory progress;
-  private final UncachedPageResponder pages;
 
   DevicePairingPages(
       DevicePairingCodes codes,
       UserRecordsService userRecords,
       VisitorService visitors,
-      ProgressViewFactory progress,
-      UncachedPageResponder pages) {
+      ProgressViewFactory progress) {
     this.codes = codes;
     this.userRecords = userRecords;
     this.visitors = visitors;
     this.progress = progress;
-    this.pages = pages;
   }
 
   /// The form posted by the second browser.
@@ -57,13 +50,11 @@ final class DevicePairingPages {
   @PostMapping(
       path = "/{language:zh|en}/mine/code",
       consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-  ResponseEntity<byte[]> code(
-      @PathVariable String language, Requester requester, ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
+  Page code(Language language, Requester requester, ServerWebExchange exchange) {
     requireAnonymous(requester);
     UUID visitor = requester.id().orElseThrow(RequestRefusedException::notFound);
     String code = codes.issue(visitor);
-    String path = "/" + chosen.code() + "/mine/device?code=" + code;
+    String path = "/" + language.code() + "/mine/device?code=" + code;
     URI link = exchange.getRequest().getURI().resolve(path);
     Map<String, Object> model =
         Map.of(
@@ -71,40 +62,31 @@ final class DevicePairingPages {
             "link", link.toString(),
             "picture", QrCodeSvg.of(link.toString()),
             "minutes", DevicePairingCodes.TTL.toMinutes());
-    return pages.page("work-code", chosen, "mine", model);
+    return Page.of("work-code", model);
   }
 
   /// Asks for a code, or previews the merge for the given code.
   @GetMapping("/{language:zh|en}/mine/device")
-  ResponseEntity<byte[]> showForm(
-      @PathVariable String language,
-      @RequestParam(defaultValue = "") String code,
-      Requester requester,
-      ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
+  Page showForm(
+      Language language, @RequestParam(defaultValue = "") String code, Requester requester) {
     requireAnonymous(requester);
-    Map<String, Object> model = new HashMap<>(Map.of("_csrf", CsrfTokens.token(exchange)));
+    Map<String, Object> model = new HashMap<>();
     if (!code.isBlank()) {
       UUID codeOwner = codes.peek(code).orElseThrow(DevicePairingPages::unknownCode);
       Optional<UUID> current = requester.id();
       model.put("code", code);
       model.put("same", current.filter(codeOwner::equals).isPresent());
-      model.put("theirs", countStarted(codeOwner, chosen));
-      model.put("mine", current.map(visitor -> countStarted(visitor, chosen)).orElse(0));
+      model.put("theirs", countStarted(codeOwner, language));
+      model.put("mine", current.map(visitor -> countStarted(visitor, language)).orElse(0));
     }
-    return pages.page("work-device", chosen, "mine/device", model);
+    return Page.form("work-device", model).at("mine/device");
   }
 
   /// Merges the records of both browsers without losing any.
   @PostMapping(
       path = "/{language:zh|en}/mine/device",
       consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-  ResponseEntity<Void> join(
-      @PathVariable String language,
-      @ModelAttribute Form form,
-      Requester requester,
-      ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
+  Page join(@ModelAttribute Form form, Requester requester, ServerWebExchange exchange) {
     requireAnonymous(requester);
     String code = form.code() == null ? "" : form.code();
     UUID codeOwner = codes.consume(code).orElseThrow(DevicePairingPages::unknownCode);
@@ -113,9 +95,7 @@ final class DevicePairingPages {
         .filter(current -> !current.equals(codeOwner))
         .ifPresent(current -> userRecords.move(current, codeOwner));
     visitors.setCookie(codeOwner, exchange);
-    return ResponseEntity.status(HttpStatus.SEE_OTHER)
-        .location(URI.create("/" + chosen.code() + "/mine"))
-        .build();
+    return Page.redirect("mine");
   }
 
   /// A visitor cookie for an account could not be revoked, so accounts sign in instead.

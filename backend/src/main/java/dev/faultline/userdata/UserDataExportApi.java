@@ -7,7 +7,6 @@ import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
@@ -19,9 +18,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// Exports all of the requester's data. The zip is streamed, since its size is unknown.
 @RestController
@@ -36,16 +33,10 @@ final class UserDataExportApi {
     this.userRecords = userRecords;
   }
 
-  /// @param lang `zh` or `en`; defaults to `Accept-Language`
+  /// @param language from `lang`, `zh` or `en`; defaults to `Accept-Language`
   @GetMapping("/api/mine.zip")
   ResponseEntity<Publisher<DataBuffer>> export(
-      @RequestParam(required = false) @Nullable String lang,
-      Requester requester,
-      ServerWebExchange exchange) {
-    Language language =
-        lang == null
-            ? RequestLanguageResolver.preferred(exchange.getRequest())
-            : Language.of(lang).orElseThrow(() -> RequestRefusedException.field("lang", "lang"));
+      @RequestLanguageResolver.FromQuery Language language, Requester requester) {
     UUID visitor = requester.id().orElseThrow(RequestRefusedException::notFound);
     return ResponseEntity.ok()
         .contentType(ZIP)

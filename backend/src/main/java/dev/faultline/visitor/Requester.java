@@ -57,4 +57,8 @@ public final class Requester {
     return id().map(UUID::toString)
         .orElseGet(() -> VisitorService.addressOf(exchange.getRequest()));
   }
+
+  public ServerWebExchange exchange() {
+    return exchange;
+  }
 }

@@ -4,8 +4,10 @@ import dev.faultline.content.model.Language;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.springframework.context.MessageSource;
 import org.thymeleaf.context.Context;
 import org.thymeleaf.spring6.SpringTemplateEngine;
 
@@ -14,9 +16,10 @@ import org.thymeleaf.spring6.SpringTemplateEngine;
 public final class HtmlTemplateRenderer {
 
   private static final Pattern RETURN_AFTER_SIGN_IN =
-      Pattern.compile("/../(lessons|exercises)/[a-z0-9/-]+");
+      Pattern.compile("/../(lessons|exercises|courses)/[a-z0-9/-]+");
 
   private final SpringTemplateEngine engine;
+  private final MessageSource messages = TemplateEngineSetup.messageSource();
   private final StaticAssets assets;
   private final boolean isAuthoring;
 
@@ -38,29 +41,39 @@ public final class HtmlTemplateRenderer {
     return assets;
   }
 
-  /// A whole page, in UTF-8.
-  ///
-  /// @param template such as `home`
-  /// @param path of the request, which begins with the language
-  public byte[] page(
-      String template, Language language, String path, String title, Map<String, ?> model) {
-    Context context = context(language, model);
-    context.setVariable("title", title);
+  /// The HTML of `page`, in UTF-8.
+  public byte[] render(Page page, Language language) {
+    Context context = context(language, page.model);
+    if (page.refusal != null) {
+      context.setVariable(
+          "problem",
+          message(page.refusal, "", language) + " " + message(page.refusal, ".fix", language));
+    }
+    if (page.template == null) {
+      Page.Fragment fragment = Objects.requireNonNull(page.fragment);
+      return engine
+          .process(fragment.template(), Set.of(fragment.name()), context)
+          .getBytes(StandardCharsets.UTF_8);
+    }
+    String path =
+        RequestLanguageResolver.absolute(Objects.requireNonNullElse(page.path, ""), language);
+    context.setVariable(
+        "title",
+        page.title != null
+            ? page.title
+            : messages.getMessage(page.template + ".title", null, language.locale()));
     context.setVariable("isAuthoring", isAuthoring);
     if (RETURN_AFTER_SIGN_IN.matcher(path).matches()) {
       context.setVariable("signInQuery", "?next=" + path);
     }
     context.setVariable("otherUrl", RequestLanguageResolver.inLanguage(path, language.other()));
-    return engine.process(template, context).getBytes(StandardCharsets.UTF_8);
+    return engine.process(page.template, context).getBytes(StandardCharsets.UTF_8);
   }
 
-  /// One fragment of a template.
-  ///
-  /// @param template such as `fragments/submission`
-  /// @param fragment the name that `th:fragment` gives; its parameters are taken from the model
-  public String fragment(
-      String template, String fragment, Language language, Map<String, ?> model) {
-    return engine.process(template, Set.of(fragment), context(language, model));
+  /// The problem of `refusal`, or with the suffix `.fix` its remedy.
+  String message(RequestRefusedException refusal, String suffix, Language language) {
+    return messages.getMessage(
+        "refusal." + refusal.key() + suffix, refusal.arguments().toArray(), language.locale());
   }
 
   private Context context(Language language, Map<String, ?> model) {

@@ -4,12 +4,13 @@ import dev.faultline.content.model.Language;
 import dev.faultline.storage.DatabaseUnavailableException;
 import io.netty.channel.unix.Errors.NativeIoException;
 import java.net.SocketException;
+import java.net.URI;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.MessageSource;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.http.HttpHeaders;
@@ -33,16 +34,14 @@ import tools.jackson.databind.json.JsonMapper;
 final class HttpErrorHandler implements WebExceptionHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(HttpErrorHandler.class);
-  private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
+
   private static final int MAX_CAUSES = 10;
 
   private final HtmlTemplateRenderer renderer;
-  private final MessageSource messages;
   private final JsonMapper json;
 
-  HttpErrorHandler(HtmlTemplateRenderer renderer, MessageSource messages, JsonMapper json) {
+  HttpErrorHandler(HtmlTemplateRenderer renderer, JsonMapper json) {
     this.renderer = renderer;
-    this.messages = messages;
     this.json = json;
   }
 
@@ -69,6 +68,15 @@ final class HttpErrorHandler implements WebExceptionHandler {
     byte[] body;
     response.setStatusCode(refusal.status());
     response.getHeaders().setCacheControl("no-store");
+    if (refusal.key().equals("sign-in") && opensPage(exchange)) {
+      String next =
+          URLEncoder.encode(exchange.getRequest().getPath().value(), StandardCharsets.UTF_8);
+      response.setStatusCode(HttpStatus.SEE_OTHER);
+      response
+          .getHeaders()
+          .setLocation(URI.create("/" + language.code() + "/sign-in?next=" + next));
+      return response.setComplete();
+    }
     if (refusal.retryAfter().isPositive()) {
       response
           .getHeaders()
@@ -78,7 +86,7 @@ final class HttpErrorHandler implements WebExceptionHandler {
       response.getHeaders().setContentType(MediaType.APPLICATION_PROBLEM_JSON);
       body = problem(refusal, language);
     } else {
-      response.getHeaders().setContentType(PAGE);
+      response.getHeaders().setContentType(Page.HTML);
       body = page(exchange, refusal, language);
     }
     if (HttpMethod.HEAD.equals(exchange.getRequest().getMethod())) {
@@ -92,8 +100,8 @@ final class HttpErrorHandler implements WebExceptionHandler {
     problem.put("type", "about:blank");
     problem.put("title", refusal.status().getReasonPhrase());
     problem.put("status", refusal.status().value());
-    problem.put("detail", message(refusal, "", language));
-    problem.put("fix", message(refusal, ".fix", language));
+    problem.put("detail", renderer.message(refusal, "", language));
+    problem.put("fix", renderer.message(refusal, ".fix", language));
     if (refusal.field() != null) {
       problem.put("field", refusal.field());
     }
@@ -102,26 +110,28 @@ final class HttpErrorHandler implements WebExceptionHandler {
 
   private byte[] page(
       ServerWebExchange exchange, RequestRefusedException refusal, Language language) {
-    String detail = message(refusal, "", language);
-    String path = exchange.getRequest().getPath().value();
-    String samePage = RequestLanguageResolver.isPrefixed(path) ? path : "/" + language.code() + "/";
-    return renderer.page(
-        "error",
-        language,
-        samePage,
-        detail,
+    String detail = renderer.message(refusal, "", language);
+    Map<String, Object> model =
         Map.of(
             "status",
             refusal.status().value(),
             "detail",
             detail,
             "fix",
-            message(refusal, ".fix", language)));
+            renderer.message(refusal, ".fix", language));
+    String path = exchange.getRequest().getPath().value();
+    return renderer.render(
+        Page.of("error", model)
+            .title(detail)
+            .at(RequestLanguageResolver.isPrefixed(path) ? path : ""),
+        language);
   }
 
-  private String message(RequestRefusedException refusal, String suffix, Language language) {
-    return messages.getMessage(
-        "refusal." + refusal.key() + suffix, refusal.arguments().toArray(), language.locale());
+  /// Whether the browser is opening a page, to which it can return after signing in.
+  private static boolean opensPage(ServerWebExchange exchange) {
+    return HttpMethod.GET.equals(exchange.getRequest().getMethod())
+        && RequestLanguageResolver.isPrefixed(exchange.getRequest().getPath().value())
+        && !Page.isForHtmx(exchange);
   }
 
   private static boolean wantsJson(ServerWebExchange exchange) {

@@ -1,27 +1,57 @@
 package dev.faultline.web;
 
 import dev.faultline.content.model.Language;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import org.springframework.core.MethodParameter;
 import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.stereotype.Component;
+import org.springframework.web.reactive.BindingContext;
+import org.springframework.web.reactive.config.WebFluxConfigurer;
+import org.springframework.web.reactive.result.method.SyncHandlerMethodArgumentResolver;
+import org.springframework.web.reactive.result.method.annotation.ArgumentResolverConfigurer;
+import org.springframework.web.server.ServerWebExchange;
 
-/// Determines the language of a request from its path, or else from `Accept-Language`.
-public final class RequestLanguageResolver {
+/// Gives a handler's parameter of the type [Language] the language of the request.
+@Component
+public final class RequestLanguageResolver
+    implements SyncHandlerMethodArgumentResolver, WebFluxConfigurer {
 
+  private static final Pattern URL = Pattern.compile("(?i)https?://");
   private static final int PREFIX_CHARACTERS = "/zh/".length();
 
-  private RequestLanguageResolver() {}
+  /// Lets the query parameter `lang` choose the language, for links to the API.
+  @Target(ElementType.PARAMETER)
+  @Retention(RetentionPolicy.RUNTIME)
+  public @interface FromQuery {}
 
-  /// The language for the `code` in a path.
-  ///
-  /// @throws RequestRefusedException if it is not supported
-  public static Language named(String code) {
-    return Language.of(code).orElseThrow(RequestRefusedException::notFound);
+  @Override
+  public void configureArgumentResolvers(ArgumentResolverConfigurer configurer) {
+    configurer.addCustomResolver(this);
+  }
+
+  @Override
+  public boolean supportsParameter(MethodParameter parameter) {
+    return parameter.getParameterType() == Language.class;
+  }
+
+  @Override
+  public Language resolveArgumentValue(
+      MethodParameter parameter, BindingContext context, ServerWebExchange exchange) {
+    String code = exchange.getRequest().getQueryParams().getFirst("lang");
+    return code != null && parameter.hasParameterAnnotation(FromQuery.class)
+        ? Language.of(code).orElseThrow(() -> RequestRefusedException.field("lang", "lang"))
+        : of(exchange.getRequest());
   }
 
   /// The language of the path, or else the browser's first supported language, or else English.
-  public static Language of(ServerHttpRequest request) {
+  static Language of(ServerHttpRequest request) {
     return ofPath(request.getPath().value()).orElseGet(() -> preferred(request));
   }
 
@@ -35,8 +65,14 @@ public final class RequestLanguageResolver {
     return "/" + language.code() + "/" + path.substring(PREFIX_CHARACTERS);
   }
 
-  /// The language that the browser asks for first.
-  public static Language preferred(ServerHttpRequest request) {
+  /// Puts the language before a `path` that is neither absolute nor a whole URL.
+  static String absolute(String path, Language language) {
+    return path.startsWith("/") || URL.matcher(path).lookingAt()
+        ? path
+        : "/" + language.code() + "/" + path;
+  }
+
+  private static Language preferred(ServerHttpRequest request) {
     return accepted(request).stream()
         .flatMap(
             range -> Language.of(Locale.forLanguageTag(range.getRange()).getLanguage()).stream())

@@ -37,6 +37,11 @@ public final class RequestRefusedException extends RuntimeException {
     return of(HttpStatus.NOT_FOUND, "not-found");
   }
 
+  /// A 401. A browser that opens a page is sent to the sign-in form instead.
+  public static RequestRefusedException signIn() {
+    return of(HttpStatus.UNAUTHORIZED, "sign-in");
+  }
+
   /// A 400 for an invalid `field`.
   ///
   /// @param key the message key

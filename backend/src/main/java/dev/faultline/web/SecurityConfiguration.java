@@ -1,17 +1,11 @@
 package dev.faultline.web;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.net.URI;
-import java.net.URLEncoder;
 import java.time.Duration;
-import java.util.Locale;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.server.PathContainer;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.reactive.EnableWebFluxSecurity;
 import org.springframework.security.config.web.server.ServerHttpSecurity;
@@ -31,8 +25,8 @@ import org.springframework.security.web.server.util.matcher.ServerWebExchangeMat
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/// The access rules. Every route is listed here, and any other path gets 404. The services check
-/// the ownership of per-visitor resources.
+/// The access rules. Every route is listed here, and any other path gets 404. Whether a requester
+/// may use a lesson, an exercise or a course is decided when a handler loads it.
 @Configuration(proxyBeanMethods = false)
 @EnableWebFluxSecurity
 class SecurityConfiguration {
@@ -41,7 +35,6 @@ class SecurityConfiguration {
       "accelerometer=(), camera=(), geolocation=(), gyroscope=(), magnetometer=(), microphone=(),"
           + " payment=(), usb=()";
 
-  private static final String SIGN_IN_SETTING = "faultline.require.sign.in";
   private static final String HSTS_SETTING = "faultline.hsts.days";
 
   /// Pages that everybody may read.
@@ -160,9 +153,10 @@ class SecurityConfiguration {
       ServerHttpSecurity http,
       HttpErrorHandler errors,
       ServerSecurityContextRepository sessions,
+      SignInRequirement requirement,
       Environment environment) {
     Duration hstsMaxAge = hstsMaxAge(environment);
-    ServerWebExchangeMatcher needsAccount = needsAccount(environment);
+    ServerWebExchangeMatcher needsAccount = needsAccount(requirement);
     ServerCsrfTokenRequestAttributeHandler csrfTokens =
         new ServerCsrfTokenRequestAttributeHandler();
     csrfTokens.setTokenFromMultipartDataEnabled(true);
@@ -228,47 +222,27 @@ class SecurityConfiguration {
   }
 
   /// The routes that need an account. A setting extends them to everything but reading.
-  private static ServerWebExchangeMatcher needsAccount(Environment environment) {
-    String value = environment.getProperty(SIGN_IN_SETTING, "").strip();
-    return switch (value.toLowerCase(Locale.ROOT)) {
-      case "", "false" -> ServerWebExchangeMatchers.pathMatchers(SIGNED_IN);
-      case "true" ->
-          ServerWebExchangeMatchers.matchers(
-              ServerWebExchangeMatchers.pathMatchers(SIGNED_IN),
-              ServerWebExchangeMatchers.pathMatchers(POSTS),
-              ServerWebExchangeMatchers.pathMatchers(
-                  "/{language:zh|en}/submissions/{id}/{page:comparison|scenarios|solution}/**",
-                  "/api/exercises/{lesson}/{exercise}/project.zip",
-                  "/api/exercises/{lesson}/{exercise}/runs/{hash}/test.java",
-                  PersonalTokenRoutes.VERDICT),
-              ServerWebExchangeMatchers.pathMatchers(HttpMethod.POST, "/{language:zh|en}/sql"));
-      default ->
-          throw new IllegalArgumentException(
-              "FAULTLINE_REQUIRE_SIGN_IN is '" + value + "'; set it to true or false");
-    };
+  private static ServerWebExchangeMatcher needsAccount(SignInRequirement requirement) {
+    return !requirement.isRequired()
+        ? ServerWebExchangeMatchers.pathMatchers(SIGNED_IN)
+        : ServerWebExchangeMatchers.matchers(
+            ServerWebExchangeMatchers.pathMatchers(SIGNED_IN),
+            ServerWebExchangeMatchers.pathMatchers(POSTS),
+            ServerWebExchangeMatchers.pathMatchers(
+                "/{language:zh|en}/submissions/{id}/{page:comparison|scenarios|solution}/**",
+                "/api/exercises/{lesson}/{exercise}/project.zip",
+                "/api/exercises/{lesson}/{exercise}/runs/{hash}/test.java",
+                PersonalTokenRoutes.VERDICT),
+            ServerWebExchangeMatchers.pathMatchers(HttpMethod.POST, "/{language:zh|en}/sql"));
   }
 
-  /// A page that needs an account redirects to the sign-in form, and any other request gets 401.
+  /// Responds to an anonymous request for a route that needs an account.
   private static Mono<Void> askToSignIn(ServerWebExchange exchange, HttpErrorHandler errors) {
-    if (PersonalTokenRoutes.matches(exchange.getRequest())) {
-      return errors.respond(
-          exchange,
-          RequestRefusedException.of(HttpStatus.UNAUTHORIZED, "personal-token-anonymous"));
-    }
-    PathContainer path = exchange.getRequest().getPath().pathWithinApplication();
-    if (!path.value().matches("/(zh|en)/.*")
-        || exchange.getRequest().getHeaders().containsHeader("HX-Request")
-        || !HttpMethod.GET.equals(exchange.getRequest().getMethod())) {
-      return errors.respond(
-          exchange, RequestRefusedException.of(HttpStatus.UNAUTHORIZED, "sign-in"));
-    }
-    String form = "/" + RequestLanguageResolver.of(exchange.getRequest()).code() + "/sign-in?next=";
-    exchange.getResponse().setStatusCode(HttpStatus.SEE_OTHER);
-    exchange
-        .getResponse()
-        .getHeaders()
-        .setLocation(URI.create(form + URLEncoder.encode(path.value(), UTF_8)));
-    return exchange.getResponse().setComplete();
+    return errors.respond(
+        exchange,
+        PersonalTokenRoutes.matches(exchange.getRequest())
+            ? RequestRefusedException.of(HttpStatus.UNAUTHORIZED, "personal-token-anonymous")
+            : RequestRefusedException.signIn());
   }
 
   /// How long browsers insist on TLS for this host; zero if the header is not to be sent.

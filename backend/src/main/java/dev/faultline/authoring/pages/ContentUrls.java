@@ -4,22 +4,16 @@ import dev.faultline.authoring.edit.LessonLocation;
 import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.content.model.Language;
 import dev.faultline.course.Course;
-import dev.faultline.web.RequestLanguageResolver;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
-import org.springframework.web.server.ServerWebExchange;
 
 /// The addresses of a course's authoring pages.
 record ContentUrls(UUID course, Language language) {
 
   static final String ROUTE = "/{language:zh|en}/courses/{course}/content";
-
-  static ContentUrls of(UUID course, ServerWebExchange exchange) {
-    return new ContentUrls(course, RequestLanguageResolver.of(exchange.getRequest()));
-  }
 
   String base() {
     return "/" + language.code() + "/courses/" + course + "/content";

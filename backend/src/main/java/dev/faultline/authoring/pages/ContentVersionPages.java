@@ -5,21 +5,20 @@ import dev.faultline.authoring.store.ContentTree;
 import dev.faultline.authoring.store.CourseContentStore;
 import dev.faultline.authoring.store.CourseFileTable;
 import dev.faultline.authoring.store.CourseVersionTable;
+import dev.faultline.content.model.Language;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.submission.diff.UnifiedDiff;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// Lists, compares and restores versions.
 @RestController
@@ -31,7 +30,6 @@ final class ContentVersionPages {
   private final CourseContentStore store;
   private final CourseVersionTable versions;
   private final CourseFileTable files;
-  private final FormPageResponder pages;
 
   /// @param change `added`, `removed` or `changed`
   /// @param lines empty for a file that is not text, and for the files beyond the limit
@@ -41,24 +39,22 @@ final class ContentVersionPages {
       CourseAccess access,
       CourseContentStore store,
       CourseVersionTable versions,
-      CourseFileTable files,
-      FormPageResponder pages) {
+      CourseFileTable files) {
     this.access = access;
     this.store = store;
     this.versions = versions;
     this.files = files;
-    this.pages = pages;
   }
 
   @GetMapping(ContentUrls.ROUTE + "/versions")
-  ResponseEntity<byte[]> list(
+  Page list(
+      Language language,
       @PathVariable UUID course,
       @RequestParam(defaultValue = "published") String from,
       @RequestParam(defaultValue = "draft") String to,
-      Requester requester,
-      ServerWebExchange exchange) {
+      Requester requester) {
     Map<String, Object> model =
-        ContentUrls.of(course, exchange).model(access.instructor(course, requester).course());
+        new ContentUrls(course, language).model(access.instructor(course, requester).course());
     String shown = store.draft(course).hash();
     ContentTree before = store.version(course, from);
     ContentTree after = store.version(course, to);
@@ -83,22 +79,22 @@ final class ContentVersionPages {
     model.putAll(
         Map.of("versions", versions.of(course), "from", from, "to", to, "changes", changes));
     model.put("tree", shown);
-    return pages.show("authoring/versions", model, exchange);
+    return Page.form("authoring/versions", model);
   }
 
   @PostMapping(ContentUrls.ROUTE + "/restore")
-  ResponseEntity<byte[]> restore(
+  Page restore(
+      Language language,
       @PathVariable UUID course,
       @RequestParam(defaultValue = "") String version,
       @RequestParam(defaultValue = "") String tree,
-      Requester requester,
-      ServerWebExchange exchange) {
+      Requester requester) {
     store.edit(
-        access.instructor(course, requester).member(),
+        access.author(course, requester).member(),
         draft -> {
           draft.reset(store.version(course, version), tree);
           return version;
         });
-    return FormPageResponder.redirect(ContentUrls.of(course, exchange).base());
+    return Page.redirect(new ContentUrls(course, language).base());
   }
 }

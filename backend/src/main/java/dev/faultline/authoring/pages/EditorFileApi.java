@@ -4,10 +4,10 @@ import dev.faultline.authoring.CourseContentCache;
 import dev.faultline.authoring.edit.ContentUploadService;
 import dev.faultline.authoring.edit.LessonEditService;
 import dev.faultline.authoring.store.ContentLimits;
+import dev.faultline.content.model.Language;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseMember;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Duration;
 import java.util.List;
@@ -54,19 +54,20 @@ final class EditorFileApi {
 
   @GetMapping(ContentUrls.ROUTE + "/problems")
   List<ContentProblemView> problems(
-      @PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
+      Language language, @PathVariable UUID course, Requester requester) {
     access.instructor(course, requester);
-    return ContentProblemView.of(contents.draft(course), ContentUrls.of(course, exchange));
+    return ContentProblemView.of(contents.draft(course), new ContentUrls(course, language));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/file")
   SavedFile save(
+      Language language,
       @PathVariable UUID course,
       @RequestParam(defaultValue = "") String file,
       @RequestParam(defaultValue = "") String base,
       Requester requester,
       ServerWebExchange exchange) {
-    CourseMember author = access.instructor(course, requester).member();
+    CourseMember author = access.author(course, requester).member();
     String hash =
         transfers.runIfLarge(
             exchange,
@@ -77,7 +78,7 @@ final class EditorFileApi {
                     base,
                     body(exchange, ContentLimits.MAX_FILE_MEBIBYTES)));
     return new SavedFile(
-        hash, ContentProblemView.of(contents.draft(course), ContentUrls.of(course, exchange)));
+        hash, ContentProblemView.of(contents.draft(course), new ContentUrls(course, language)));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/image")
@@ -87,7 +88,7 @@ final class EditorFileApi {
       @RequestParam(defaultValue = "") String type,
       Requester requester,
       ServerWebExchange exchange) {
-    CourseMember author = access.instructor(course, requester).member();
+    CourseMember author = access.author(course, requester).member();
     return new EditorInsertApi.Insertion(
         transfers.runIfLarge(
             exchange,
@@ -98,19 +99,16 @@ final class EditorFileApi {
 
   @PostMapping(ContentUrls.ROUTE + "/upload")
   ContentUploadService.UploadResult upload(
+      Language language,
       @PathVariable UUID course,
       @RequestParam(defaultValue = "") String name,
       @RequestParam(defaultValue = "") String tree,
       Requester requester,
       ServerWebExchange exchange) {
-    CourseMember author = access.instructor(course, requester).member();
+    CourseMember author = access.author(course, requester).member();
     return transfers.run(() ->
         uploads.upload(
-            author,
-            name,
-            body(exchange, ContentLimits.MAX_TOTAL_MEBIBYTES + 1),
-            tree,
-            RequestLanguageResolver.of(exchange.getRequest())));
+            author, name, body(exchange, ContentLimits.MAX_TOTAL_MEBIBYTES + 1), tree, language));
   }
 
   private static byte[] body(ServerWebExchange exchange, int maxMebibytes) {

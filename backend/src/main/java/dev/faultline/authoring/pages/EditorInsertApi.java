@@ -36,7 +36,7 @@ final class EditorInsertApi {
       @RequestParam(defaultValue = "") String name,
       Requester requester) {
     return new Insertion(
-        exercises.add(access.instructor(course, requester).member(), file, template, name));
+        exercises.add(access.author(course, requester).member(), file, template, name));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/figure")
@@ -45,8 +45,7 @@ final class EditorInsertApi {
       @RequestParam(defaultValue = "") String file,
       @RequestParam(defaultValue = "") String token,
       Requester requester) {
-    return new Insertion(
-        recorded.figure(access.instructor(course, requester).member(), file, token));
+    return new Insertion(recorded.figure(access.author(course, requester).member(), file, token));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/puzzle")
@@ -55,7 +54,6 @@ final class EditorInsertApi {
       @RequestParam(defaultValue = "") String file,
       @RequestParam(defaultValue = "") String token,
       Requester requester) {
-    return new Insertion(
-        recorded.puzzle(access.instructor(course, requester).member(), file, token));
+    return new Insertion(recorded.puzzle(access.author(course, requester).member(), file, token));
   }
 }

@@ -4,6 +4,7 @@ import dev.faultline.authoring.CourseContentCache;
 import dev.faultline.authoring.store.ContentLimits;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.flow.TrafficFlowPreset;
+import dev.faultline.content.model.Language;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.panel.simulation.SimulationPanelService;
@@ -13,15 +14,13 @@ import dev.faultline.sim.Preset;
 import dev.faultline.sim.replay.ShareLinkToken;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.ContentSecurityPolicy;
-import dev.faultline.web.FormPageResponder;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -37,7 +36,6 @@ final class EditorPages {
   private final EditorViewFactory views;
   private final CourseContentCache contents;
   private final SimulationPanelService panels;
-  private final FormPageResponder pages;
 
   /// @param strategy the id of a wrong solution of the draft; absent for the engine's own strategy
   record ScenarioQuery(
@@ -47,30 +45,30 @@ final class EditorPages {
       CourseAccess access,
       EditorViewFactory views,
       CourseContentCache contents,
-      SimulationPanelService panels,
-      FormPageResponder pages) {
+      SimulationPanelService panels) {
     this.access = access;
     this.views = views;
     this.contents = contents;
     this.panels = panels;
-    this.pages = pages;
   }
 
   @GetMapping(ContentUrls.ROUTE + "/edit")
-  ResponseEntity<byte[]> editor(
+  Page editor(
+      Language language,
       @PathVariable UUID course,
       @RequestParam(defaultValue = "") String file,
       Requester requester,
       ServerWebExchange exchange) {
     Course found = access.instructor(course, requester).course();
     Map<String, Object> model =
-        views.model(found, ContentLimits.checkedPath(file), ContentUrls.of(course, exchange));
+        views.model(found, ContentLimits.checkedPath(file), new ContentUrls(course, language));
     ContentSecurityPolicy.allowFrames(exchange.getResponse().getHeaders());
-    return pages.show("authoring/editor", model, exchange);
+    return Page.form("authoring/editor", model);
   }
 
   @GetMapping(ContentUrls.ROUTE + "/panel")
-  ResponseEntity<byte[]> panel(
+  Page panel(
+      Language language,
       @PathVariable UUID course,
       @ModelAttribute ScenarioQuery query,
       Requester requester,
@@ -104,10 +102,6 @@ final class EditorPages {
             new ShareLinkToken.Base.Preset(preset.name()),
             strategy,
             List.of());
-    return pages.show(
-        "authoring/panel",
-        Map.of(
-            "panel", panels.initialView(panel, RequestLanguageResolver.of(exchange.getRequest()))),
-        exchange);
+    return Page.form("authoring/panel", Map.of("panel", panels.initialView(panel, language)));
   }
 }

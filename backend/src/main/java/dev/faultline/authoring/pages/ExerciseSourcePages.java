@@ -10,20 +10,18 @@ import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseMember;
 import dev.faultline.grader.compile.SourceDiagnostic;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// The editor's requests about the Java files of an exercise.
 @RestController
@@ -58,13 +56,13 @@ final class ExerciseSourcePages {
   /// A file's compile errors, or else what the check of the present draft found in it.
   @GetMapping(ContentUrls.ROUTE + "/diagnostics")
   List<ContentProblemView> diagnostics(
+      Language language,
       @PathVariable UUID course,
       @RequestParam(defaultValue = "") String file,
-      Requester requester,
-      ServerWebExchange exchange)
+      Requester requester)
       throws InterruptedException {
     access.instructor(course, requester);
-    ContentUrls urls = ContentUrls.of(course, exchange);
+    ContentUrls urls = new ContentUrls(course, language);
     List<SourceDiagnostic> errors = compiler.errors(course, ContentLimits.checkedPath(file));
     Stream<CheckFinding> findings =
         errors.isEmpty()
@@ -83,37 +81,37 @@ final class ExerciseSourcePages {
   }
 
   @PostMapping(ContentUrls.ROUTE + "/wrong")
-  ResponseEntity<byte[]> addWrong(
+  Page addWrong(
+      Language language,
       @PathVariable UUID course,
       @ModelAttribute DraftFileForm form,
-      Requester requester,
-      ServerWebExchange exchange) {
-    CourseMember author = access.instructor(course, requester).member();
+      Requester requester) {
+    CourseMember author = access.author(course, requester).member();
     String file =
         sources.addWrong(
             author, form.path(), form.newName(), Objects.requireNonNullElse(form.property(), ""));
-    return FormPageResponder.redirect(ContentUrls.of(course, exchange).editor(file));
+    return Page.redirect(new ContentUrls(course, language).editor(file));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/source")
-  ResponseEntity<byte[]> add(
+  Page add(
+      Language language,
       @PathVariable UUID course,
       @ModelAttribute DraftFileForm form,
-      Requester requester,
-      ServerWebExchange exchange) {
-    CourseMember author = access.instructor(course, requester).member();
+      Requester requester) {
+    CourseMember author = access.author(course, requester).member();
     String file = sources.add(author, form.path(), form.newName());
-    return FormPageResponder.redirect(ContentUrls.of(course, exchange).editor(file));
+    return Page.redirect(new ContentUrls(course, language).editor(file));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/rename")
-  ResponseEntity<byte[]> rename(
+  Page rename(
+      Language language,
       @PathVariable UUID course,
       @ModelAttribute DraftFileForm form,
-      Requester requester,
-      ServerWebExchange exchange) {
-    CourseMember author = access.instructor(course, requester).member();
+      Requester requester) {
+    CourseMember author = access.author(course, requester).member();
     String file = sources.rename(author, form.path(), form.newName());
-    return FormPageResponder.redirect(ContentUrls.of(course, exchange).editor(file));
+    return Page.redirect(new ContentUrls(course, language).editor(file));
   }
 }

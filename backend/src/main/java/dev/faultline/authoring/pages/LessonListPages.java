@@ -7,19 +7,17 @@ import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseMember;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// The list of a course's lessons, with the forms that add and delete them.
 @RestController
@@ -30,42 +28,35 @@ final class LessonListPages {
   private final CourseAccess access;
   private final LessonEditService lessons;
   private final LessonListViewFactory views;
-  private final FormPageResponder pages;
 
   /// @param copy the id of a built-in lesson; absent for the template
   record NewLessonForm(@Nullable String title, @Nullable String copy, @Nullable String written) {}
 
   record DeletionForm(@Nullable String file, @Nullable String base, @Nullable String beside) {}
 
-  LessonListPages(
-      CourseAccess access,
-      LessonEditService lessons,
-      LessonListViewFactory views,
-      FormPageResponder pages) {
+  LessonListPages(CourseAccess access, LessonEditService lessons, LessonListViewFactory views) {
     this.access = access;
     this.lessons = lessons;
     this.views = views;
-    this.pages = pages;
   }
 
   @GetMapping(ContentUrls.ROUTE)
-  ResponseEntity<byte[]> list(
-      @PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
+  Page list(Language language, @PathVariable UUID course, Requester requester) {
     Course found = access.instructor(course, requester).course();
-    return pages.show(TEMPLATE, views.model(found, ContentUrls.of(course, exchange)), exchange);
+    return Page.form(TEMPLATE, views.model(found, new ContentUrls(course, language)));
   }
 
   @PostMapping(ContentUrls.ROUTE + "/lessons")
-  ResponseEntity<byte[]> create(
+  Page create(
+      Language language,
       @PathVariable UUID course,
       @ModelAttribute NewLessonForm form,
-      Requester requester,
-      ServerWebExchange exchange) {
-    CourseAccess.Membership teacher = access.instructor(course, requester);
-    ContentUrls urls = ContentUrls.of(course, exchange);
+      Requester requester) {
+    CourseAccess.Membership teacher = access.author(course, requester);
+    ContentUrls urls = new ContentUrls(course, language);
     Language written = "zh".equals(form.written()) ? Language.ZH : Language.EN;
     try {
-      return FormPageResponder.redirect(
+      return Page.redirect(
           urls.editor(
               form.copy() == null
                   ? lessons.create(teacher.member(), text(form.title()), written)
@@ -73,19 +64,19 @@ final class LessonListPages {
     } catch (RequestRefusedException e) {
       Map<String, Object> model = views.model(teacher.course(), urls);
       model.put("typedTitle", text(form.title()));
-      return pages.refuse(TEMPLATE, model, e, exchange);
+      return Page.form(TEMPLATE, model).refused(e);
     }
   }
 
   @PostMapping(ContentUrls.ROUTE + "/deletion")
-  ResponseEntity<byte[]> delete(
+  Page delete(
+      Language language,
       @PathVariable UUID course,
       @ModelAttribute DeletionForm form,
-      Requester requester,
-      ServerWebExchange exchange) {
-    CourseMember author = access.instructor(course, requester).member();
-    ContentUrls urls = ContentUrls.of(course, exchange);
-    return FormPageResponder.redirect(
+      Requester requester) {
+    CourseMember author = access.author(course, requester).member();
+    ContentUrls urls = new ContentUrls(course, language);
+    return Page.redirect(
         lessons
             .delete(
                 author,

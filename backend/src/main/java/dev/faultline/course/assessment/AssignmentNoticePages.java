@@ -1,16 +1,13 @@
 package dev.faultline.course.assessment;
 
-import dev.faultline.coursework.AssignmentRules;
+import dev.faultline.access.ContentAccess;
 import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.ItemKind;
 import dev.faultline.coursework.ItemRules;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.RequestLanguageResolver;
-import dev.faultline.web.UncachedPageResponder;
+import dev.faultline.web.Page;
 import java.util.Map;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -19,29 +16,15 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class AssignmentNoticePages {
 
-  private final AssignmentRules rules;
-  private final UncachedPageResponder pages;
+  private final ContentAccess access;
 
-  AssignmentNoticePages(AssignmentRules rules, UncachedPageResponder pages) {
-    this.rules = rules;
-    this.pages = pages;
+  AssignmentNoticePages(ContentAccess access) {
+    this.access = access;
   }
 
   @GetMapping("/{language:zh|en}/assigned")
-  ResponseEntity<byte[]> notices(
-      @PathVariable String language,
-      @RequestParam ItemKind kind,
-      @RequestParam String id,
-      Requester requester) {
-    ItemRules found =
-        requester
-            .account()
-            .map(it -> rules.of(it.id(), new ItemKey(kind, id)))
-            .orElse(ItemRules.NONE);
-    return pages.fragment(
-        "fragments/assigned",
-        "notices",
-        RequestLanguageResolver.named(language),
-        Map.of("rules", found));
+  Page notices(@RequestParam ItemKind kind, @RequestParam String id, Requester requester) {
+    ItemRules found = access.rulesOf(requester, new ItemKey(kind, id));
+    return Page.fragment("fragments/assigned", "notices", Map.of("rules", found));
   }
 }

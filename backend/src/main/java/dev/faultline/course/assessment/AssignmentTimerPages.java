@@ -8,12 +8,11 @@ import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.GradeService;
 import dev.faultline.coursework.AssignmentState;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.UUID;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -36,11 +35,7 @@ final class AssignmentTimerPages {
   }
 
   @PostMapping("/{language:zh|en}/courses/{course}/assignments/{assignment}/start")
-  ResponseEntity<byte[]> start(
-      @PathVariable String language,
-      @PathVariable UUID course,
-      @PathVariable UUID assignment,
-      Requester requester) {
+  Page start(@PathVariable UUID course, @PathVariable UUID assignment, Requester requester) {
     CourseMember learner = access.member(course, requester).member();
     AssignmentGrade grade =
         grades.of(learner).find(assignment).orElseThrow(RequestRefusedException::notFound);
@@ -48,7 +43,6 @@ final class AssignmentTimerPages {
     if (grade.state(now) == AssignmentState.NOT_STARTED) {
       assignments.start(new MemberAssignment(learner.id(), assignment), now);
     }
-    return FormPageResponder.redirect(
-        "/" + language + "/courses/" + course + "#assignment-" + assignment);
+    return Page.redirect("courses/" + course + "#assignment-" + assignment);
   }
 }

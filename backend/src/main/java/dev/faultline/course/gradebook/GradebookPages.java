@@ -2,6 +2,7 @@ package dev.faultline.course.gradebook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.faultline.content.model.Language;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseAuditLog;
@@ -9,8 +10,7 @@ import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.GradeService;
 import dev.faultline.course.grade.LearnerGrades;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Clock;
 import java.time.Instant;
@@ -26,7 +26,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// The gradebook, its CSV exports and the audit log.
 @RestController
@@ -38,25 +37,17 @@ final class GradebookPages {
   private final CourseAccess access;
   private final GradeService grades;
   private final CourseAuditLog audit;
-  private final FormPageResponder pages;
   private final Clock clock;
 
-  GradebookPages(
-      CourseAccess access,
-      GradeService grades,
-      CourseAuditLog audit,
-      FormPageResponder pages,
-      Clock clock) {
+  GradebookPages(CourseAccess access, GradeService grades, CourseAuditLog audit, Clock clock) {
     this.access = access;
     this.grades = grades;
     this.audit = audit;
-    this.pages = pages;
     this.clock = clock;
   }
 
   @GetMapping(COURSE + "/gradebook")
-  ResponseEntity<byte[]> gradebook(
-      @PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
+  Page gradebook(@PathVariable UUID course, Requester requester) {
     CourseAccess.Membership viewer = access.staff(course, requester);
     List<LearnerGrades> rows = grades.gradebook(course);
     long pending =
@@ -64,7 +55,7 @@ final class GradebookPages {
             .flatMap(it -> it.assignments().stream())
             .filter(AssignmentGrade::isPending)
             .count();
-    return pages.show(
+    return Page.form(
         "course/gradebook",
         viewer.model(
             Map.of(
@@ -75,8 +66,7 @@ final class GradebookPages {
                 "pending",
                 pending,
                 "now",
-                clock.instant())),
-        exchange);
+                clock.instant())));
   }
 
   /// The assignments that have opened.
@@ -116,17 +106,14 @@ final class GradebookPages {
 
   /// @param before the id after the last entry to show
   @GetMapping(COURSE + "/audit")
-  ResponseEntity<byte[]> audit(
-      @PathVariable String language,
+  Page audit(
+      Language language,
       @PathVariable UUID course,
       @RequestParam(defaultValue = "" + Long.MAX_VALUE) long before,
-      Requester requester,
-      ServerWebExchange exchange) {
+      Requester requester) {
     CourseAccess.Membership viewer = access.staff(course, requester);
-    List<CourseAuditLog.AuditEntry> entries =
-        audit.page(course, before, AUDIT_PAGE, RequestLanguageResolver.named(language));
+    List<CourseAuditLog.AuditEntry> entries = audit.page(course, before, AUDIT_PAGE, language);
     long older = entries.size() == AUDIT_PAGE ? entries.getLast().id() : 0;
-    return pages.show(
-        "course/audit", viewer.model(Map.of("entries", entries, "older", older)), exchange);
+    return Page.form("course/audit", viewer.model(Map.of("entries", entries, "older", older)));
   }
 }

@@ -3,7 +3,7 @@ package dev.faultline.course.member;
 import dev.faultline.account.AccountFields;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -13,15 +13,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// The administrator's page for erasing a person, with the log of erasures.
 @RestController
@@ -34,33 +31,22 @@ final class ErasurePages {
   private final ErasureService erasures;
   private final ErasureTable table;
   private final TransactionOperations transactions;
-  private final FormPageResponder pages;
 
-  ErasurePages(
-      ErasureService erasures,
-      ErasureTable table,
-      TransactionOperations transactions,
-      FormPageResponder pages) {
+  ErasurePages(ErasureService erasures, ErasureTable table, TransactionOperations transactions) {
     this.erasures = erasures;
     this.table = table;
     this.transactions = transactions;
-    this.pages = pages;
   }
 
   record ErasureForm(@Nullable UUID person, @Nullable String reason, @Nullable String q) {}
 
   @GetMapping(PATH)
-  ResponseEntity<byte[]> show(
-      @RequestParam(defaultValue = "") String q, ServerWebExchange exchange) {
-    return pages.show(TEMPLATE, model(q), exchange);
+  Page show(@RequestParam(defaultValue = "") String q) {
+    return Page.form(TEMPLATE, model(q));
   }
 
   @PostMapping(PATH)
-  ResponseEntity<byte[]> erase(
-      @PathVariable String language,
-      @ModelAttribute ErasureForm form,
-      Requester requester,
-      ServerWebExchange exchange) {
+  Page erase(@ModelAttribute ErasureForm form, Requester requester) {
     String query = Objects.requireNonNullElse(form.q(), "");
     String reason = AccountFields.oneLine(Objects.requireNonNullElse(form.reason(), ""));
     Account administrator = requester.signedIn();
@@ -75,10 +61,9 @@ final class ErasurePages {
         erasures.erase(person, administrator);
         table.log(person, administrator, reason);
       });
-      return FormPageResponder.redirect(
-          "/" + language + "/admin/erasure?q=" + URLEncoder.encode(query, StandardCharsets.UTF_8));
+      return Page.redirect("admin/erasure?q=" + URLEncoder.encode(query, StandardCharsets.UTF_8));
     } catch (RequestRefusedException e) {
-      return pages.refuse(TEMPLATE, model(query), e, exchange);
+      return Page.form(TEMPLATE, model(query)).refused(e);
     }
   }
 

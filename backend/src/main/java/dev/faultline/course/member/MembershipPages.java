@@ -3,14 +3,13 @@ package dev.faultline.course.member;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseMember;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -41,40 +40,30 @@ final class MembershipPages {
   }
 
   @PostMapping(MEMBER + "/role")
-  ResponseEntity<byte[]> setRole(
-      @PathVariable String language,
+  Page setRole(
       @PathVariable UUID course,
       @PathVariable UUID member,
       @ModelAttribute RoleForm form,
       Requester requester) {
     memberships.setRole(access.instructor(course, requester).member(), member, form.chosen());
-    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/members");
+    return Page.redirect("courses/" + course + "/members");
   }
 
   @PostMapping(MEMBER + "/removal")
-  ResponseEntity<byte[]> remove(
-      @PathVariable String language,
-      @PathVariable UUID course,
-      @PathVariable UUID member,
-      Requester requester) {
+  Page remove(@PathVariable UUID course, @PathVariable UUID member, Requester requester) {
     memberships.remove(access.instructor(course, requester).member(), member);
-    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/members");
+    return Page.redirect("courses/" + course + "/members");
   }
 
   @PostMapping(MEMBER + "/restoration")
-  ResponseEntity<byte[]> restore(
-      @PathVariable String language,
-      @PathVariable UUID course,
-      @PathVariable UUID member,
-      Requester requester) {
+  Page restore(@PathVariable UUID course, @PathVariable UUID member, Requester requester) {
     memberships.restore(access.instructor(course, requester).member(), member);
-    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/members");
+    return Page.redirect("courses/" + course + "/members");
   }
 
   @PostMapping("/{language:zh|en}/courses/{course}/leave")
-  ResponseEntity<byte[]> leave(
-      @PathVariable String language, @PathVariable UUID course, Requester requester) {
+  Page leave(@PathVariable UUID course, Requester requester) {
     memberships.leave(access.member(course, requester).member());
-    return FormPageResponder.redirect("/" + language + "/courses");
+    return Page.redirect("courses");
   }
 }

@@ -1,18 +1,17 @@
 package dev.faultline.course.pages;
 
+import dev.faultline.content.model.Language;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseMember;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.springframework.http.ResponseEntity;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -31,29 +30,25 @@ final class AssignmentPages {
   private final CourseAccess access;
   private final AssignmentService assignments;
   private final AssignmentViewFactory views;
-  private final FormPageResponder pages;
   private final ExtensionService extensions;
 
   AssignmentPages(
       CourseAccess access,
       AssignmentService assignments,
       AssignmentViewFactory views,
-      FormPageResponder pages,
       ExtensionService extensions) {
     this.access = access;
     this.assignments = assignments;
     this.views = views;
-    this.pages = pages;
     this.extensions = extensions;
   }
 
   @GetMapping({ALL + "/new", ONE})
-  ResponseEntity<byte[]> form(
-      @PathVariable String language,
+  Page form(
+      Language language,
       @PathVariable UUID course,
       @PathVariable Optional<UUID> assignment,
-      Requester requester,
-      ServerWebExchange exchange) {
+      Requester requester) {
     Course taught = access.instructor(course, requester).course();
     Optional<Assignment> existing = assignment.map(id -> assignments.find(taught, id));
     AssignmentForm form =
@@ -62,15 +57,12 @@ final class AssignmentPages {
             .orElse(
                 new AssignmentForm(
                     "", "", "", "0", "10", "1", false, false, "", "", false, List.of()));
-    return pages.show(
-        TEMPLATE,
-        views.model(taught, existing, form, RequestLanguageResolver.named(language)),
-        exchange);
+    return Page.form(TEMPLATE, views.model(taught, existing, form, language));
   }
 
   @PostMapping({ALL, ONE})
-  ResponseEntity<byte[]> save(
-      @PathVariable String language,
+  Page save(
+      Language language,
       @PathVariable UUID course,
       @PathVariable Optional<UUID> assignment,
       Requester requester,
@@ -80,19 +72,16 @@ final class AssignmentPages {
     AssignmentForm form = AssignmentForm.of(fields(exchange));
     try {
       var _ = assignments.save(teacher, existing, form);
-      return FormPageResponder.redirect("/" + language + "/courses/" + course);
+      return Page.redirect("courses/" + course);
     } catch (RequestRefusedException e) {
-      return pages.refuse(
-          TEMPLATE,
-          views.model(teacher.course(), existing, form, RequestLanguageResolver.named(language)),
-          e,
-          exchange);
+      return Page.form(TEMPLATE, views.model(teacher.course(), existing, form, language))
+          .refused(e);
     }
   }
 
   @PostMapping(ONE + "/extensions")
-  ResponseEntity<byte[]> extend(
-      @PathVariable String language,
+  Page extend(
+      Language language,
       @PathVariable UUID course,
       @PathVariable UUID assignment,
       Requester requester,
@@ -108,31 +97,20 @@ final class AssignmentPages {
           learner,
           Objects.requireNonNullElse(fields.getFirst("due"), ""),
           fields.getFirst("extraMinutes"));
-      return FormPageResponder.redirect(
-          "/" + language + "/courses/" + course + "/assignments/" + assignment + "#extensions");
+      return Page.redirect("courses/" + course + "/assignments/" + assignment + "#extensions");
     } catch (RequestRefusedException e) {
       AssignmentForm form = AssignmentForm.of(extended, teacher.course().zone());
-      return pages.refuse(
-          TEMPLATE,
-          views.model(
-              teacher.course(),
-              Optional.of(extended),
-              form,
-              RequestLanguageResolver.named(language)),
-          e,
-          exchange);
+      return Page.form(
+              TEMPLATE, views.model(teacher.course(), Optional.of(extended), form, language))
+          .refused(e);
     }
   }
 
   @PostMapping(ONE + "/deletion")
-  ResponseEntity<byte[]> delete(
-      @PathVariable String language,
-      @PathVariable UUID course,
-      @PathVariable UUID assignment,
-      Requester requester) {
+  Page delete(@PathVariable UUID course, @PathVariable UUID assignment, Requester requester) {
     CourseAccess.Membership teacher = access.instructor(course, requester);
     assignments.delete(teacher, assignments.find(teacher.course(), assignment));
-    return FormPageResponder.redirect("/" + language + "/courses/" + course);
+    return Page.redirect("courses/" + course);
   }
 
   private static MultiValueMap<String, String> fields(ServerWebExchange exchange) {

@@ -8,13 +8,12 @@ import dev.faultline.course.CourseTable;
 import dev.faultline.course.roster.RosterMatchService;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -30,33 +29,26 @@ final class CourseJoinPages {
   private final CourseMemberTable members;
   private final RosterMatchService matches;
   private final ExternalIdentityTable identities;
-  private final FormPageResponder pages;
 
   CourseJoinPages(
       CourseTable courses,
       CourseMemberTable members,
       RosterMatchService matches,
-      ExternalIdentityTable identities,
-      FormPageResponder pages) {
+      ExternalIdentityTable identities) {
     this.courses = courses;
     this.members = members;
     this.matches = matches;
     this.identities = identities;
-    this.pages = pages;
   }
 
   @GetMapping("/{language:zh|en}/join/{code}")
-  ResponseEntity<byte[]> ask(
-      @PathVariable String language,
-      @PathVariable String code,
-      Requester requester,
-      ServerWebExchange exchange) {
+  Page ask(@PathVariable String code, Requester requester) {
     Course course = course(code);
     Optional<CourseMember> member = members.withAccount(course.id(), requester.signedIn().id());
     Optional<String> claim = member.flatMap(matches::openClaim);
     return member.isPresent() && claim.isEmpty()
-        ? FormPageResponder.redirect("/" + language + "/courses/" + course.id())
-        : pages.show(
+        ? Page.redirect("courses/" + course.id())
+        : Page.form(
             "course/join",
             Map.of(
                 "course",
@@ -64,16 +56,11 @@ final class CourseJoinPages {
                 "account",
                 identities.withoutUnverifiedEmail(requester.signedIn()),
                 "claim",
-                claim),
-            exchange);
+                claim));
   }
 
   @PostMapping("/{language:zh|en}/join/{code}")
-  ResponseEntity<byte[]> join(
-      @PathVariable String language,
-      @PathVariable String code,
-      Requester requester,
-      ServerWebExchange exchange) {
+  Page join(@PathVariable String code, Requester requester, ServerWebExchange exchange) {
     Course course = course(code);
     Account account = identities.withoutUnverifiedEmail(requester.signedIn());
     String email = account.email();
@@ -90,7 +77,7 @@ final class CourseJoinPages {
         member.orElseThrow(
             () -> RequestRefusedException.of(HttpStatus.CONFLICT, "roster-entry-taken", email)),
         identifier);
-    return FormPageResponder.redirect("/" + language + "/courses/" + course.id());
+    return Page.redirect("courses/" + course.id());
   }
 
   private Course course(String code) {

@@ -1,10 +1,10 @@
 package dev.faultline.course.regrade;
 
+import dev.faultline.content.model.Language;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseMember;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.HashMap;
 import java.util.List;
@@ -12,13 +12,11 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// Starts a dry run, shows what it would change, and applies it.
 @RestController
@@ -29,7 +27,6 @@ final class RegradePages {
   private final CourseAccess access;
   private final RegradeRunner runner;
   private final RegradeService regrades;
-  private final FormPageResponder pages;
   private final QuizRegradeService quizzes;
 
   /// @param run the id of the dry run that the instructor has seen
@@ -39,25 +36,18 @@ final class RegradePages {
       CourseAccess access,
       RegradeRunner runner,
       RegradeService regrades,
-      FormPageResponder pages,
       QuizRegradeService quizzes) {
     this.access = access;
     this.runner = runner;
     this.regrades = regrades;
-    this.pages = pages;
     this.quizzes = quizzes;
   }
 
   @GetMapping(PATH)
-  ResponseEntity<byte[]> show(
-      @PathVariable String language,
-      @PathVariable UUID course,
-      Requester requester,
-      ServerWebExchange exchange) {
+  Page show(Language language, @PathVariable UUID course, Requester requester) {
     Map<String, Object> model =
         new HashMap<>(Map.of("course", access.instructor(course, requester).course()));
-    List<QuizRegradeService.AnswerChange> answers =
-        quizzes.changes(course, RequestLanguageResolver.named(language));
+    List<QuizRegradeService.AnswerChange> answers = quizzes.changes(course, language);
     model.putAll(
         Map.of("answers", answers, "answersSeen", QuizRegradeService.fingerprint(answers)));
     RegradeDryRun run = runner.dryRun(course).orElse(null);
@@ -75,42 +65,34 @@ final class RegradePages {
               "failed",
               run.total() - run.verdicts().size(),
               "changes",
-              regrades.changes(course, run, RequestLanguageResolver.named(language))));
+              regrades.changes(course, run, language)));
     }
-    return pages.show("course/regrade", model, exchange);
+    return Page.form("course/regrade", model);
   }
 
   @PostMapping(PATH)
-  ResponseEntity<byte[]> start(
-      @PathVariable String language, @PathVariable UUID course, Requester requester) {
+  Page start(@PathVariable UUID course, Requester requester) {
     var _ = access.instructor(course, requester);
     runner.start(course);
-    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/regrade");
+    return Page.redirect("courses/" + course + "/regrade");
   }
 
   @PostMapping(PATH + "/application")
-  ResponseEntity<byte[]> apply(
-      @PathVariable String language,
-      @PathVariable UUID course,
-      @ModelAttribute RegradeForm form,
-      Requester requester) {
+  Page apply(@PathVariable UUID course, @ModelAttribute RegradeForm form, Requester requester) {
     CourseMember teacher = access.instructor(course, requester).member();
     if (!runner.apply(teacher, String.valueOf(form.run()))) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "dry-run-gone");
     }
 
-    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/audit");
+    return Page.redirect("courses/" + course + "/audit");
   }
 
   @PostMapping(PATH + "/quizzes")
-  ResponseEntity<byte[]> applyQuizKeys(
-      @PathVariable String language,
-      @PathVariable UUID course,
-      @ModelAttribute RegradeForm form,
-      Requester requester) {
+  Page applyQuizKeys(
+      @PathVariable UUID course, @ModelAttribute RegradeForm form, Requester requester) {
     if (!quizzes.apply(access.instructor(course, requester).member(), String.valueOf(form.run()))) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "dry-run-gone");
     }
-    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/audit");
+    return Page.redirect("courses/" + course + "/audit");
   }
 }

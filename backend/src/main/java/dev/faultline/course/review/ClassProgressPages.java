@@ -1,21 +1,19 @@
 package dev.faultline.course.review;
 
+import dev.faultline.content.model.Language;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.ItemCatalogue;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// The matrix of learners and items. The page reloads its table every few seconds.
 @RestController
@@ -25,34 +23,27 @@ final class ClassProgressPages {
   private final AssignedExercises assigned;
   private final ItemCatalogue items;
   private final ProgressMatrix matrix;
-  private final FormPageResponder pages;
 
   ClassProgressPages(
-      CourseAccess access,
-      AssignedExercises assigned,
-      ItemCatalogue items,
-      ProgressMatrix matrix,
-      FormPageResponder pages) {
+      CourseAccess access, AssignedExercises assigned, ItemCatalogue items, ProgressMatrix matrix) {
     this.access = access;
     this.assigned = assigned;
     this.items = items;
     this.matrix = matrix;
-    this.pages = pages;
   }
 
   @GetMapping("/{language:zh|en}/courses/{course}/progress")
-  ResponseEntity<byte[]> show(
-      @PathVariable String language,
+  Page show(
+      Language language,
       @PathVariable UUID course,
       @RequestParam Optional<UUID> assignment,
-      Requester requester,
-      ServerWebExchange exchange) {
+      Requester requester) {
     CourseAccess.Membership viewer = access.staff(course, requester);
     AssignedExercises.AssignmentChoice choice = assigned.choose(course, assignment);
     List<ItemCatalogue.ItemLabel> columns =
         choice.chosen().stream()
             .flatMap(it -> it.items().stream())
-            .map(it -> items.label(it, RequestLanguageResolver.named(language)))
+            .map(it -> items.label(it, language))
             .toList();
     List<ProgressMatrix.ProgressRow> rows =
         choice.chosen().map(it -> matrix.rows(it, choice.exercises())).orElse(List.of());
@@ -61,9 +52,8 @@ final class ClassProgressPages {
             .mapToObj(
                 i -> rows.stream().filter(it -> it.cells().get(i).state().equals("passed")).count())
             .toList();
-    return pages.show(
+    return Page.form(
         "course/progress",
-        viewer.model(Map.of("choice", choice, "columns", columns, "rows", rows, "passed", passed)),
-        exchange);
+        viewer.model(Map.of("choice", choice, "columns", columns, "rows", rows, "passed", passed)));
   }
 }

@@ -1,9 +1,9 @@
 package dev.faultline.course.review;
 
+import dev.faultline.content.model.Language;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.Map;
 import java.util.Objects;
@@ -25,7 +25,6 @@ import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// A learner's code with its verdict and comments, and all counted code as a zip file for JPlag.
 @RestController
@@ -36,54 +35,41 @@ final class SubmissionReviewPages {
 
   private final CourseAccess access;
   private final JplagExport jplag;
-  private final FormPageResponder pages;
   private final SubmissionReviewService reviews;
 
-  SubmissionReviewPages(
-      CourseAccess access,
-      JplagExport jplag,
-      FormPageResponder pages,
-      SubmissionReviewService reviews) {
+  SubmissionReviewPages(CourseAccess access, JplagExport jplag, SubmissionReviewService reviews) {
     this.access = access;
     this.jplag = jplag;
-    this.pages = pages;
     this.reviews = reviews;
   }
 
   record CommentForm(@Nullable String comment) {}
 
   @GetMapping(COURSE + "/submissions/{submission}")
-  ResponseEntity<byte[]> code(
-      @PathVariable String language,
+  Page code(
+      Language language,
       @PathVariable UUID course,
       @PathVariable UUID submission,
-      Requester requester,
-      ServerWebExchange exchange) {
-    return pages.show(
-        "course/code",
-        reviews.model(
-            access.staff(course, requester), submission, RequestLanguageResolver.named(language)),
-        exchange);
+      Requester requester) {
+    return Page.form(
+        "course/code", reviews.model(access.staff(course, requester), submission, language));
   }
 
   @PostMapping(COURSE + "/submissions/{submission}/comments")
-  ResponseEntity<byte[]> comment(
-      @PathVariable String language,
+  Page comment(
+      Language language,
       @PathVariable UUID course,
       @PathVariable UUID submission,
       @ModelAttribute CommentForm form,
-      Requester requester,
-      ServerWebExchange exchange) {
+      Requester requester) {
     CourseAccess.Membership author = access.staff(course, requester);
     try {
       reviews.comment(author.member(), submission, Objects.requireNonNullElse(form.comment(), ""));
-      return FormPageResponder.redirect(
-          "/" + language + "/courses/" + course + "/submissions/" + submission + "#comments");
+      return Page.redirect("courses/" + course + "/submissions/" + submission + "#comments");
     } catch (RequestRefusedException e) {
-      Map<String, Object> model =
-          reviews.model(author, submission, RequestLanguageResolver.named(language));
+      Map<String, Object> model = reviews.model(author, submission, language);
       model.put("form", form);
-      return pages.refuse("course/code", model, e, exchange);
+      return Page.form("course/code", model).refused(e);
     }
   }
 

@@ -8,8 +8,7 @@ import dev.faultline.grader.Verdict;
 import dev.faultline.sim.Sentence;
 import dev.faultline.submission.VerdictLocalizedText;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -21,12 +20,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// For each exercise, the rules that most learners have violated, each with a run to show in class.
 @RestController
@@ -35,7 +32,6 @@ final class ViolationPages {
   private final CourseAccess access;
   private final AssignedExercises assigned;
   private final ClassSubmissionReader submissions;
-  private final FormPageResponder pages;
 
   /// @param attempted how many learners have a verdict
   record ExerciseViolations(String title, long attempted, List<RuleViolations> rules) {}
@@ -52,34 +48,25 @@ final class ViolationPages {
       String run) {}
 
   ViolationPages(
-      CourseAccess access,
-      AssignedExercises assigned,
-      ClassSubmissionReader submissions,
-      FormPageResponder pages) {
+      CourseAccess access, AssignedExercises assigned, ClassSubmissionReader submissions) {
     this.access = access;
     this.assigned = assigned;
     this.submissions = submissions;
-    this.pages = pages;
   }
 
   @GetMapping("/{language:zh|en}/courses/{course}/violations")
-  ResponseEntity<byte[]> show(
-      @PathVariable String language,
+  Page show(
+      Language language,
       @PathVariable UUID course,
       @RequestParam Optional<UUID> assignment,
-      Requester requester,
-      ServerWebExchange exchange) {
+      Requester requester) {
     CourseAccess.Membership viewer = access.staff(course, requester);
     AssignedExercises.AssignmentChoice choice = assigned.choose(course, assignment);
     List<CourseMember> learners = assigned.learners(course);
     List<ExerciseViolations> exercises =
-        choice.exercises().stream()
-            .map(it -> violations(it, learners, RequestLanguageResolver.named(language)))
-            .toList();
-    return pages.show(
-        "course/violations",
-        viewer.model(Map.of("choice", choice, "exercises", exercises)),
-        exchange);
+        choice.exercises().stream().map(it -> violations(it, learners, language)).toList();
+    return Page.form(
+        "course/violations", viewer.model(Map.of("choice", choice, "exercises", exercises)));
   }
 
   private ExerciseViolations violations(

@@ -3,7 +3,7 @@ package dev.faultline.course.roster;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.roster.sheet.Worksheet;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.ResponseEntity;
 import org.springframework.http.codec.multipart.Part;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -36,63 +35,49 @@ final class RosterImportPages {
   private final RosterImportService imports;
   private final RosterUploadTable uploads;
   private final MembersViewFactory views;
-  private final FormPageResponder pages;
 
   RosterImportPages(
       CourseAccess access,
       RosterImportService imports,
       RosterUploadTable uploads,
-      MembersViewFactory views,
-      FormPageResponder pages) {
+      MembersViewFactory views) {
     this.access = access;
     this.imports = imports;
     this.uploads = uploads;
     this.views = views;
-    this.pages = pages;
   }
 
   /// Imports an unambiguous file immediately, unless the form has the part `preview`.
   @PostMapping(COURSE + "/members")
-  ResponseEntity<byte[]> upload(
-      @PathVariable String language,
-      @PathVariable UUID course,
-      Requester requester,
-      ServerWebExchange exchange) {
+  Page upload(@PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
     CourseAccess.Membership teacher = access.instructor(course, requester);
     MultiValueMap<String, Part> parts = exchange.getMultipartData().blockOptional().orElseThrow();
     byte[] file = bytes(parts.getFirst("file"));
     if (parts.containsKey("preview")) {
-      return FormPageResponder.redirect(
-          "/"
-              + language
-              + "/courses/"
-              + course
-              + "/class-lists/"
-              + uploads.save(teacher.member(), file));
+      return Page.redirect(
+          "courses/" + course + "/class-lists/" + uploads.save(teacher.member(), file));
     }
     return orMembersPage(
         teacher,
-        exchange,
         () -> {
           RosterImportService.RosterImport result =
               imports.importIf(
                   teacher.member(), file, RosterChoices.NONE, it -> it.questions().isEmpty());
           return result.isApplied()
-              ? imported(teacher, Map.of("plan", result.plan()), exchange)
-              : pages.refuse(
-                  TEMPLATE,
-                  model(
-                      teacher,
-                      uploads.save(teacher.member(), file),
-                      result.plan(),
-                      RosterChoices.NONE),
-                  RequestRefusedException.field("file", "roster-ambiguous"),
-                  exchange);
+              ? imported(teacher, Map.of("plan", result.plan()))
+              : Page.form(
+                      TEMPLATE,
+                      model(
+                          teacher,
+                          uploads.save(teacher.member(), file),
+                          result.plan(),
+                          RosterChoices.NONE))
+                  .refused(RequestRefusedException.field("file", "roster-ambiguous"));
         });
   }
 
   @GetMapping(PREVIEW)
-  ResponseEntity<byte[]> preview(
+  Page preview(
       @PathVariable UUID course,
       @PathVariable UUID upload,
       Requester requester,
@@ -102,17 +87,16 @@ final class RosterImportPages {
         new RosterChoices(exchange.getRequest().getQueryParams().toSingleValueMap());
     return orMembersPage(
         teacher,
-        exchange,
         () -> {
           RosterPlan plan =
               imports.preview(course, uploads.file(teacher.member(), upload), choices);
-          return pages.show(TEMPLATE, model(teacher, upload, plan, choices), exchange);
+          return Page.form(TEMPLATE, model(teacher, upload, plan, choices));
         });
   }
 
   /// Applies the changes whose digest is in `apply`. Without it, only updates the preview.
   @PostMapping(PREVIEW)
-  ResponseEntity<byte[]> submit(
+  Page submit(
       @PathVariable UUID course,
       @PathVariable UUID upload,
       Requester requester,
@@ -122,12 +106,10 @@ final class RosterImportPages {
         exchange.getFormData().blockOptional().orElseThrow().toSingleValueMap();
     RosterChoices choices = new RosterChoices(form);
     if (!form.containsKey("apply")) {
-      return FormPageResponder.redirect(
-          exchange.getRequest().getPath().value() + "?" + choices.query());
+      return Page.redirect(exchange.getRequest().getPath().value() + "?" + choices.query());
     }
     return orMembersPage(
         teacher,
-        exchange,
         () -> {
           RosterImportService.RosterImport result =
               imports.importIf(
@@ -136,31 +118,24 @@ final class RosterImportPages {
                   choices,
                   it -> choices.isOmitValid() && it.digest().equals(form.get("apply")));
           return result.isApplied()
-              ? imported(teacher, Map.of("plan", result.plan(), "upload", upload), exchange)
-              : pages.refuse(
-                  TEMPLATE,
-                  model(teacher, upload, result.plan(), choices),
-                  RequestRefusedException.of(HttpStatus.CONFLICT, "roster-changed"),
-                  exchange);
+              ? imported(teacher, Map.of("plan", result.plan(), "upload", upload))
+              : Page.form(TEMPLATE, model(teacher, upload, result.plan(), choices))
+                  .refused(RequestRefusedException.of(HttpStatus.CONFLICT, "roster-changed"));
         });
   }
 
-  private ResponseEntity<byte[]> orMembersPage(
-      CourseAccess.Membership teacher,
-      ServerWebExchange exchange,
-      Supplier<ResponseEntity<byte[]>> page) {
+  private Page orMembersPage(CourseAccess.Membership teacher, Supplier<Page> page) {
     try {
       return page.get();
     } catch (RequestRefusedException e) {
-      return pages.refuse(MembersViewFactory.TEMPLATE, views.model(teacher), e, exchange);
+      return Page.form(MembersViewFactory.TEMPLATE, views.model(teacher)).refused(e);
     }
   }
 
-  private ResponseEntity<byte[]> imported(
-      CourseAccess.Membership teacher, Map<String, ?> result, ServerWebExchange exchange) {
+  private Page imported(CourseAccess.Membership teacher, Map<String, ?> result) {
     Map<String, Object> model = new HashMap<>(views.model(teacher));
     model.putAll(result);
-    return pages.show(MembersViewFactory.TEMPLATE, model, exchange);
+    return Page.form(MembersViewFactory.TEMPLATE, model);
   }
 
   private static Map<String, Object> model(

@@ -2,13 +2,12 @@ package dev.faultline.course.roster;
 
 import dev.faultline.course.CourseAccess;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.ResponseEntity;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -23,33 +22,22 @@ final class RosterPages {
   private final CourseAccess access;
   private final RosterMatchService matches;
   private final MembersViewFactory views;
-  private final FormPageResponder pages;
 
-  RosterPages(
-      CourseAccess access,
-      RosterMatchService matches,
-      MembersViewFactory views,
-      FormPageResponder pages) {
+  RosterPages(CourseAccess access, RosterMatchService matches, MembersViewFactory views) {
     this.access = access;
     this.matches = matches;
     this.views = views;
-    this.pages = pages;
   }
 
   @GetMapping("/{language:zh|en}/courses/{course}/members")
-  ResponseEntity<byte[]> list(
-      @PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
-    return pages.show(
-        MembersViewFactory.TEMPLATE, views.model(access.instructor(course, requester)), exchange);
+  Page list(@PathVariable UUID course, Requester requester) {
+    return Page.form(
+        MembersViewFactory.TEMPLATE, views.model(access.instructor(course, requester)));
   }
 
   /// The form has `reject`, or `member` and `entry`, or any number of `match=MEMBER:ENTRY`.
   @PostMapping("/{language:zh|en}/courses/{course}/matches")
-  ResponseEntity<byte[]> decide(
-      @PathVariable String language,
-      @PathVariable UUID course,
-      Requester requester,
-      ServerWebExchange exchange) {
+  Page decide(@PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
     CourseAccess.Membership teacher = access.instructor(course, requester);
     MultiValueMap<String, String> form = exchange.getFormData().blockOptional().orElseThrow();
     try {
@@ -59,9 +47,9 @@ final class RosterPages {
         matches.confirm(teacher.member(), pairs(form));
       }
     } catch (RequestRefusedException e) {
-      return pages.refuse(MembersViewFactory.TEMPLATE, views.model(teacher), e, exchange);
+      return Page.form(MembersViewFactory.TEMPLATE, views.model(teacher)).refused(e);
     }
-    return FormPageResponder.redirect("/" + language + "/courses/" + course + "/members");
+    return Page.redirect("courses/" + course + "/members");
   }
 
   private static List<Map.Entry<UUID, UUID>> pairs(MultiValueMap<String, String> form) {

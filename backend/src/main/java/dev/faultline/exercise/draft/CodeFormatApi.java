@@ -1,8 +1,8 @@
 package dev.faultline.exercise.draft;
 
+import dev.faultline.content.model.Language;
 import dev.faultline.layout.FormatResult;
 import dev.faultline.layout.SourceFormatter;
-import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.SubmittedSourceLimits;
 import java.util.Locale;
@@ -13,7 +13,6 @@ import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// The HTTP API that formats source code; it stores nothing.
 @RestController
@@ -40,15 +39,13 @@ final class CodeFormatApi {
   record FormatResponse(@Nullable String source, @Nullable SyntaxProblem unreadable) {}
 
   @PostMapping(path = "/api/layout", consumes = MediaType.APPLICATION_JSON_VALUE)
-  FormatResponse format(@RequestBody FormatRequest request, ServerWebExchange exchange)
+  FormatResponse format(Language language, @RequestBody FormatRequest request)
       throws InterruptedException {
     String source = SubmittedSourceLimits.checked(request.source(), "source");
     return switch (formatter.format(source)) {
       case FormatResult.Formatted(String formatted) -> new FormatResponse(formatted, null);
       case FormatResult.SyntaxError error ->
-          new FormatResponse(
-              null,
-              unreadable(error, RequestLanguageResolver.preferred(exchange.getRequest()).locale()));
+          new FormatResponse(null, unreadable(error, language.locale()));
       case FormatResult.TooLarge() ->
           throw RequestRefusedException.of(HttpStatus.UNPROCESSABLE_CONTENT, "layout-large");
       case FormatResult.Failed() ->

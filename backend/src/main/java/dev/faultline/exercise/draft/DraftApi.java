@@ -1,6 +1,8 @@
 package dev.faultline.exercise.draft;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.faultline.access.ContentAccess;
+import dev.faultline.access.ContentAction;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.exercise.draft.DraftTable.CurrentDraft;
 import dev.faultline.visitor.Requester;
@@ -33,12 +35,17 @@ final class DraftApi {
   private final ContentSnapshotHolder contentHolder;
   private final DraftService drafts;
   private final ApplicationEventPublisher events;
+  private final ContentAccess access;
 
   DraftApi(
-      ContentSnapshotHolder contentHolder, DraftService drafts, ApplicationEventPublisher events) {
+      ContentSnapshotHolder contentHolder,
+      DraftService drafts,
+      ApplicationEventPublisher events,
+      ContentAccess access) {
     this.contentHolder = contentHolder;
     this.drafts = drafts;
     this.events = events;
+    this.access = access;
   }
 
   /// A save request. Tabs of the first release send only the source.
@@ -71,7 +78,7 @@ final class DraftApi {
       @PathVariable String exercise,
       Requester requester,
       ServerWebExchange exchange) {
-    Exercise opened = requireExercise(lesson, exercise);
+    Exercise opened = access.exercise(requester, lesson + "/" + exercise, ContentAction.VIEW);
     CsrfTokens.token(exchange);
     if (contentHolder.current().isOpen(opened)) {
       events.publishEvent(new ExerciseOpenedEvent(opened));
@@ -91,7 +98,7 @@ final class DraftApi {
       @PathVariable String exercise,
       @RequestBody SaveRequest request,
       Requester requester) {
-    String id = requireExercise(lesson, exercise).id();
+    String id = access.exercise(requester, lesson + "/" + exercise, ContentAction.VIEW).id();
     String source = SubmittedSourceLimits.checked(request.source(), "source");
     if (request.version() == null) {
       drafts.writeUnversioned(requester.idOrNew(), id, source);
@@ -119,13 +126,5 @@ final class DraftApi {
     } catch (IllegalArgumentException e) {
       throw RequestRefusedException.field(field, "draft-version", field);
     }
-  }
-
-  private Exercise requireExercise(String lesson, String exercise) {
-    return contentHolder
-        .current()
-        .catalogue()
-        .exercise(lesson + "/" + exercise)
-        .orElseThrow(RequestRefusedException::notFound);
   }
 }

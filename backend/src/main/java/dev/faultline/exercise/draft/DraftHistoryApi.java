@@ -1,9 +1,10 @@
 package dev.faultline.exercise.draft;
 
+import dev.faultline.access.ContentAccess;
+import dev.faultline.access.ContentAction;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.SubmittedSourceLimits;
-import dev.faultline.web.content.ContentSnapshotHolder;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -21,12 +22,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class DraftHistoryApi {
 
-  private final ContentSnapshotHolder contentHolder;
   private final DraftService drafts;
+  private final ContentAccess access;
 
-  DraftHistoryApi(ContentSnapshotHolder contentHolder, DraftService drafts) {
-    this.contentHolder = contentHolder;
+  DraftHistoryApi(DraftService drafts, ContentAccess access) {
     this.drafts = drafts;
+    this.access = access;
   }
 
   /// A history entry.
@@ -43,7 +44,7 @@ final class DraftHistoryApi {
   @GetMapping("/drafts/{lesson}/{exercise}/earlier")
   List<HistoryItem> list(
       @PathVariable String lesson, @PathVariable String exercise, Requester requester) {
-    String id = requireExercise(lesson, exercise);
+    String id = access.exercise(requester, lesson + "/" + exercise, ContentAction.VIEW).id();
     return requester.id().map(visitor -> list(visitor, id)).orElse(List.of());
   }
 
@@ -53,7 +54,7 @@ final class DraftHistoryApi {
       @PathVariable String exercise,
       @PathVariable String version,
       Requester requester) {
-    String id = requireExercise(lesson, exercise);
+    String id = access.exercise(requester, lesson + "/" + exercise, ContentAction.VIEW).id();
     DraftVersion parsed = DraftApi.version(version, "version");
     return requester
         .id()
@@ -73,7 +74,7 @@ final class DraftHistoryApi {
       @PathVariable String version,
       @RequestBody DraftSource request,
       Requester requester) {
-    String id = requireExercise(lesson, exercise);
+    String id = access.exercise(requester, lesson + "/" + exercise, ContentAction.VIEW).id();
     DraftVersion parsed = DraftApi.version(version, "version");
     String source = SubmittedSourceLimits.checked(request.source(), "source");
     drafts.archive(requester.idOrNew(), id, source, parsed);
@@ -95,14 +96,5 @@ final class DraftHistoryApi {
               lines.countNotIn(earlierLines));
         })
         .toList();
-  }
-
-  private String requireExercise(String lesson, String exercise) {
-    return contentHolder
-        .current()
-        .catalogue()
-        .exercise(lesson + "/" + exercise)
-        .orElseThrow(RequestRefusedException::notFound)
-        .id();
   }
 }

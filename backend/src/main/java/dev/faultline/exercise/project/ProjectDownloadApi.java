@@ -1,5 +1,7 @@
 package dev.faultline.exercise.project;
 
+import dev.faultline.access.ContentAccess;
+import dev.faultline.access.ContentAction;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.exercise.draft.DraftTable;
@@ -11,17 +13,14 @@ import dev.faultline.visitor.Requester;
 import dev.faultline.web.CachedResponseBody;
 import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
-import dev.faultline.web.content.ContentSnapshotHolder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
@@ -33,35 +32,33 @@ final class ProjectDownloadApi {
   private static final MediaType JAVA =
       MediaType.parseMediaType("text/x-java-source;charset=UTF-8");
 
-  private final ContentSnapshotHolder contentHolder;
   private final ProjectDownloadService projects;
   private final DraftTable drafts;
   private final FailingRunTable runs;
+  private final ContentAccess access;
 
   ProjectDownloadApi(
-      ContentSnapshotHolder contentHolder,
       ProjectDownloadService projects,
       DraftTable drafts,
-      FailingRunTable runs) {
-    this.contentHolder = contentHolder;
+      FailingRunTable runs,
+      ContentAccess access) {
     this.projects = projects;
     this.drafts = drafts;
     this.runs = runs;
+    this.access = access;
   }
 
   /// The parameter `mine`, with or without a value, asks for the visitor's draft instead of the
   /// starter.
-  ///
-  /// @param lang `zh` or `en`; defaults to `Accept-Language`
   @GetMapping("/api/exercises/{lesson}/{exercise}/project.zip")
   ResponseEntity<byte[]> project(
       @PathVariable String lesson,
       @PathVariable String exercise,
-      @RequestParam(required = false) @Nullable String lang,
+      @RequestLanguageResolver.FromQuery Language language,
       Requester requester,
       ServerWebExchange exchange) {
-    Exercise found = downloadable(lesson, exercise);
-    Language language = language(lang, exchange);
+    Exercise found = downloadable(requester, lesson, exercise);
+
     String fileName = "faultline-" + lesson + "-" + exercise + ".zip";
     if (!exchange.getRequest().getQueryParams().containsKey("mine")) {
       return projects
@@ -80,9 +77,9 @@ final class ProjectDownloadApi {
       @PathVariable String lesson,
       @PathVariable String exercise,
       @PathVariable String hash,
-      @RequestParam(required = false) @Nullable String lang,
-      ServerWebExchange exchange) {
-    Exercise found = downloadable(lesson, exercise);
+      @RequestLanguageResolver.FromQuery Language language,
+      Requester requester) {
+    Exercise found = downloadable(requester, lesson, exercise);
     StoredFailingRun stored =
         Optional.of(hash)
             .filter(it -> it.matches("[0-9a-f]{32}"))
@@ -94,23 +91,14 @@ final class ProjectDownloadApi {
             .flatMap(trace ->
                 DownloadableRun.of(found, hash, trace, TraceJsonReader.replay(stored.json())))
             .orElseThrow(() -> RequestRefusedException.of(HttpStatus.GONE, "run-test", found.id()));
-    String source = projects.failingRunTest(run, language(lang, exchange));
+    String source = projects.failingRunTest(run, language);
     return new CachedResponseBody(source.getBytes(StandardCharsets.UTF_8))
         .download(JAVA, CacheControl.noCache().cachePrivate(), run.className() + ".java");
   }
 
-  private Exercise downloadable(String lesson, String exercise) {
-    return contentHolder
-        .current()
-        .catalogue()
-        .exercise(lesson + "/" + exercise)
+  private Exercise downloadable(Requester requester, String lesson, String exercise) {
+    return Optional.of(access.exercise(requester, lesson + "/" + exercise, ContentAction.VIEW))
         .filter(Exercise::isDownloadable)
         .orElseThrow(RequestRefusedException::notFound);
-  }
-
-  private static Language language(@Nullable String lang, ServerWebExchange exchange) {
-    return lang == null
-        ? RequestLanguageResolver.preferred(exchange.getRequest())
-        : Language.of(lang).orElseThrow(() -> RequestRefusedException.field("lang", "lang"));
   }
 }

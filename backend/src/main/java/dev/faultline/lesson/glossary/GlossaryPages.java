@@ -6,66 +6,45 @@ import dev.faultline.content.model.GlossaryTerm;
 import dev.faultline.content.model.Language;
 import dev.faultline.lesson.RenderedPageCache;
 import dev.faultline.web.HtmlTemplateRenderer;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.content.ContentSnapshot;
 import dev.faultline.web.content.ContentSnapshotHolder;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.springframework.context.MessageSource;
-import org.springframework.http.CacheControl;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// The glossary, which is the same for everybody.
 @RestController
 final class GlossaryPages {
 
-  private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
-  private static final CacheControl REVALIDATED = CacheControl.noCache().cachePublic();
-
   private final ContentSnapshotHolder contentHolder;
   private final RenderedPageCache pages;
   private final HtmlTemplateRenderer renderer;
-  private final MessageSource messages;
 
   GlossaryPages(
-      ContentSnapshotHolder contentHolder,
-      RenderedPageCache pages,
-      HtmlTemplateRenderer renderer,
-      MessageSource messages) {
+      ContentSnapshotHolder contentHolder, RenderedPageCache pages, HtmlTemplateRenderer renderer) {
     this.contentHolder = contentHolder;
     this.pages = pages;
     this.renderer = renderer;
-    this.messages = messages;
   }
 
   @GetMapping("/{language:zh|en}/glossary")
-  ResponseEntity<byte[]> page(@PathVariable String language, ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
+  Page page(Language language) {
     ContentSnapshot snapshot = contentHolder.current();
-    String path = "/" + chosen.code() + "/glossary";
-    return pages
-        .get(snapshot, path, () -> render(snapshot, chosen, path))
-        .respond(exchange.getRequest(), PAGE, REVALIDATED);
+    String path = "/" + language.code() + "/glossary";
+    return Page.rendered(pages.get(snapshot, path, () -> render(snapshot, language, path)));
   }
 
   private byte[] render(ContentSnapshot snapshot, Language language, String path) {
-    return renderer.page(
-        "glossary",
-        language,
-        path,
-        messages.getMessage("glossary.title", null, language.locale()),
+    Map<String, Object> model =
         Map.of(
             "snapshotNumber",
             snapshot.number(),
             "letters",
-            letters(snapshot.catalogue(), language)));
+            letters(snapshot.catalogue(), language));
+    return renderer.render(Page.of("glossary", model).at(path), language);
   }
 
   /// The terms by initial letter, in the order of the page.

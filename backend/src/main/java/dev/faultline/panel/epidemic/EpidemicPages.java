@@ -2,21 +2,12 @@ package dev.faultline.panel.epidemic;
 
 import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.model.Language;
-import dev.faultline.web.CachedResponseBody;
-import dev.faultline.web.HtmlTemplateRenderer;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.content.ContentSnapshotHolder;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import org.springframework.context.MessageSource;
-import org.springframework.http.CacheControl;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
-import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -24,47 +15,28 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class EpidemicPages {
 
-  private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
-  private static final CacheControl REVALIDATED = CacheControl.noCache().cachePublic();
-
   private final ContentSnapshotHolder contentHolder;
-  private final HtmlTemplateRenderer renderer;
-  private final MessageSource messages;
 
-  EpidemicPages(
-      ContentSnapshotHolder contentHolder, HtmlTemplateRenderer renderer, MessageSource messages) {
+  EpidemicPages(ContentSnapshotHolder contentHolder) {
     this.contentHolder = contentHolder;
-    this.renderer = renderer;
-    this.messages = messages;
   }
 
   @GetMapping("/{language:zh|en}/epidemic")
-  ResponseEntity<byte[]> page(
-      @PathVariable String language,
-      @RequestParam MultiValueMap<String, String> query,
-      ServerHttpRequest request) {
-    Language chosen = RequestLanguageResolver.named(language);
+  Page page(Language language, @RequestParam MultiValueMap<String, String> query) {
     EpidemicPanelSettings settings = EpidemicPanelSettings.of(query);
-    EpidemicView view = EpidemicViewFactory.of(settings, chosen);
-    String title = messages.getMessage("epidemic.title", null, chosen.locale());
+    EpidemicView view = EpidemicViewFactory.of(settings, language);
+
     List<LessonBacklinks.Backlink> backlinks =
-        new LessonBacklinks(contentHolder.current().catalogue(), chosen)
+        new LessonBacklinks(contentHolder.current().catalogue(), language)
             .fromEpidemic(settings.config());
     Map<String, Object> model = Map.of("epidemic", view, "backlinks", backlinks);
-    byte[] page = renderer.page("epidemic", chosen, view.url(), title, model);
-    return new CachedResponseBody(page).respond(request, PAGE, REVALIDATED);
+    return Page.of("epidemic", model).at(view.url()).cached(Page.PUBLIC);
   }
 
   @GetMapping("/{language:zh|en}/epidemic/part")
-  ResponseEntity<byte[]> fragment(
-      @PathVariable String language,
-      @RequestParam MultiValueMap<String, String> query,
-      ServerHttpRequest request) {
-    Language chosen = RequestLanguageResolver.named(language);
+  Page fragment(Language language, @RequestParam MultiValueMap<String, String> query) {
     Map<String, Object> model =
-        Map.of("epidemic", EpidemicViewFactory.of(EpidemicPanelSettings.of(query), chosen));
-    String fragment = renderer.fragment("fragments/epidemic", "epidemic", chosen, model);
-    return new CachedResponseBody(fragment.getBytes(StandardCharsets.UTF_8))
-        .respond(request, PAGE, REVALIDATED);
+        Map.of("epidemic", EpidemicViewFactory.of(EpidemicPanelSettings.of(query), language));
+    return Page.fragment("fragments/epidemic", "epidemic", model).cached(Page.PUBLIC);
   }
 }

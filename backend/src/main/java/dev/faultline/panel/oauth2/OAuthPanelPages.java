@@ -1,5 +1,6 @@
 package dev.faultline.panel.oauth2;
 
+import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.model.Language;
 import dev.faultline.oauth2.OptionalOAuthCheck;
 import dev.faultline.oauth2.walk.BadWalkthroughRequestException;
@@ -12,20 +13,19 @@ import dev.faultline.oauth2.walk.WalkthroughSessions;
 import dev.faultline.oauth2.walk.WalkthroughTopic;
 import dev.faultline.visitor.Requester;
 import dev.faultline.visitor.VisitorService;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
-import java.net.URI;
+import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -39,17 +39,17 @@ final class OAuthPanelPages {
   private final WalkthroughSessions sessions;
   private final OAuthTransport transport;
   private final RealmCreationRateLimiter rateLimiter;
-  private final OAuthPanelResponses responses;
+  private final ContentSnapshotHolder contentHolder;
 
   OAuthPanelPages(
       WalkthroughSessions sessions,
       OAuthTransport transport,
       RealmCreationRateLimiter rateLimiter,
-      OAuthPanelResponses responses) {
+      ContentSnapshotHolder contentHolder) {
     this.sessions = sessions;
     this.transport = transport;
     this.rateLimiter = rateLimiter;
-    this.responses = responses;
+    this.contentHolder = contentHolder;
   }
 
   /// The form that starts a walkthrough, optionally with one server check disabled.
@@ -73,32 +73,29 @@ final class OAuthPanelPages {
 
   /// @param again index of an exchange whose request is to be edited and sent once more
   @GetMapping("/{language:zh|en}/oauth2")
-  ResponseEntity<byte[]> panel(
-      @PathVariable String language,
+  Page panel(
+      Language language,
       @RequestParam(defaultValue = "-1") int again,
       @RequestParam(required = false) @Nullable String topic,
-      Requester requester,
-      ServerWebExchange exchange) {
-    OAuthPanelViewFactory views =
-        new OAuthPanelViewFactory(RequestLanguageResolver.named(language), topic(topic));
+      Requester requester) {
+    OAuthPanelViewFactory views = new OAuthPanelViewFactory(language, topic(topic));
     OAuthPanelView view =
         session(requester)
             .filter(
                 session -> OAuthWalkthroughCatalogue.topicOf(session.walkthrough()) == topic(topic))
             .map(session -> views.of(session, draftOf(session, again)))
             .orElseGet(() -> views.initial(false));
-    return responses.respond(view, RequestLanguageResolver.named(language), exchange);
+    return page(view, language);
   }
 
   @PostMapping(
       path = "/{language:zh|en}/oauth2/begin",
       consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-  ResponseEntity<byte[]> begin(
-      @PathVariable String language,
+  Page begin(
+      Language language,
       @ModelAttribute StartForm form,
       Requester requester,
       ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
     OAuthWalkthrough walkthrough =
         OAuthWalkthroughCatalogue.named(String.valueOf(form.walk()))
             .orElseThrow(() -> RequestRefusedException.field("walk", "malformed"));
@@ -108,22 +105,20 @@ final class OAuthPanelPages {
     }
     UUID visitor = requester.idOrNew();
     return respondAfterChange(
-        sessions.begin(visitor, walkthrough, check(form.without())), chosen, exchange);
+        sessions.begin(visitor, walkthrough, check(form.without())), language, exchange);
   }
 
   @PostMapping(
       path = "/{language:zh|en}/oauth2/send",
       consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-  ResponseEntity<byte[]> send(
-      @PathVariable String language,
+  Page send(
+      Language language,
       @ModelAttribute SendForm form,
       Requester requester,
       ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
     WalkthroughSession session = session(requester).orElse(null);
     if (session == null) {
-      return responses.respond(
-          new OAuthPanelViewFactory(chosen, topic(form.topic())).initial(true), chosen, exchange);
+      return page(new OAuthPanelViewFactory(language, topic(form.topic())).initial(true), language);
     }
     int step = form.step() == null ? 0 : form.step();
     String text = form.text() == null ? "" : form.text();
@@ -132,12 +127,12 @@ final class OAuthPanelPages {
       if (form.all() != null) {
         sendRest(session);
       }
-      return respondAfterChange(session, chosen, exchange);
+      return respondAfterChange(session, language, exchange);
     } catch (BadWalkthroughRequestException e) {
       boolean isStep = step >= 1 && step <= session.walkthrough().length();
       OAuthPanelViewFactory.Draft draft =
           isStep ? new OAuthPanelViewFactory.Draft(step, text, e.key()) : null;
-      return responses.respond(view(session, draft, chosen), chosen, exchange);
+      return page(view(session, draft, language), language);
     }
   }
 
@@ -155,17 +150,23 @@ final class OAuthPanelPages {
     return requester.id().flatMap(sessions::of);
   }
 
-  private ResponseEntity<byte[]> respondAfterChange(
+  private Page respondAfterChange(
       WalkthroughSession session, Language language, ServerWebExchange exchange) {
     OAuthPanelView view = view(session, null, language);
-    if (OAuthPanelResponses.isHtmx(exchange)) {
-      return responses.respond(view, language, exchange);
+    if (Page.isForHtmx(exchange)) {
+      return page(view, language);
     }
     // Start at the introduction, and later scroll to the next step.
     String anchor = session.exchanges().isEmpty() ? "" : "#live-now";
-    return ResponseEntity.status(HttpStatus.SEE_OTHER)
-        .location(URI.create(address(language, view.topic()) + anchor))
-        .build();
+    return Page.redirect(address(language, view.topic()) + anchor);
+  }
+
+  private Page page(OAuthPanelView view, Language language) {
+    LessonBacklinks links = new LessonBacklinks(contentHolder.current().catalogue(), language);
+    return Page.form("live", Map.of("live", view, "backlinks", links.fromOAuth(view.topic())))
+        .orFragment("fragments/live", "live")
+        .at(address(language, view.topic()))
+        .title(view.title());
   }
 
   private static OAuthPanelView view(

@@ -1,5 +1,6 @@
 package dev.faultline.panel.simulation;
 
+import dev.faultline.access.ContentAccess;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Puzzle;
 import dev.faultline.engine.web.http.HttpSyntaxException;
@@ -9,12 +10,8 @@ import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.flow.FlowEngine;
 import dev.faultline.sim.replay.ShareLinkToken;
-import dev.faultline.web.CachedResponseBody;
-import dev.faultline.web.CsrfTokens;
-import dev.faultline.web.HtmlTemplateRenderer;
-import dev.faultline.web.RequestLanguageResolver;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.Page;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,28 +20,22 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
-import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// Serves simulation panels. Every state has a URL, and an action leads to another one. Actions are
 /// plain GETs, since the server stores no state. With `part`, only the fragment is sent.
 @RestController
 final class SimulationPanelPages {
 
-  private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
-
   private final SimulationPanelService panels;
   private final TrafficPanelService flows;
   private final PanelRunLimiter limiter;
   private final PuzzleSolutionService solutions;
-  private final HtmlTemplateRenderer renderer;
+  private final ContentAccess access;
 
   /// How to display a run.
   ///
@@ -71,65 +62,64 @@ final class SimulationPanelPages {
       TrafficPanelService flows,
       PanelRunLimiter limiter,
       PuzzleSolutionService solutions,
-      HtmlTemplateRenderer renderer) {
+      ContentAccess access) {
     this.panels = panels;
     this.flows = flows;
     this.limiter = limiter;
     this.solutions = solutions;
-    this.renderer = renderer;
+    this.access = access;
   }
 
   @GetMapping("/{language:zh|en}/explore/{engine:[a-z]+}/{preset:[a-z][a-z0-9-]*}")
-  ResponseEntity<Void> preset(
-      @PathVariable String language, @PathVariable String engine, @PathVariable String preset) {
-    Language chosen = RequestLanguageResolver.named(language);
+  Page preset(Language language, @PathVariable String engine, @PathVariable String preset) {
     ShareLinkToken.Panel panel = SimulationPanelService.initialToken(engine, preset);
-    return seeOther(
+    return Page.redirect(
         flows
             .redirectTarget(panel)
-            .map(flow -> flow.address(chosen))
-            .orElseGet(() -> PanelUrl.of(panel, chosen)));
+            .map(flow -> flow.address(language))
+            .orElseGet(() -> PanelUrl.of(panel, language)));
   }
 
   @GetMapping("/{language:zh|en}/explore/{token}")
-  ResponseEntity<byte[]> panel(
-      @PathVariable String language,
+  Page panel(
+      Language language,
       @PathVariable String token,
       @RequestParam MultiValueMap<String, String> query,
-      ServerWebExchange exchange) {
+      Requester requester) {
+    ShareLinkToken.Panel panel = access.panel(requester, PanelUrl.read(token));
     return limiter.run(
-        exchange,
-        () -> toFlow(language, token).orElseGet(() -> show(language, token, query, exchange)));
+        requester.exchange(),
+        () -> toFlow(language, panel).orElseGet(() -> show(language, panel, query, requester)));
   }
 
   /// Performs the form's action after event `at`, and discards all later actions.
   @GetMapping("/{language:zh|en}/explore/{token}/do")
-  ResponseEntity<byte[]> act(
-      @PathVariable String language,
+  Page act(
+      Language language,
       @PathVariable String token,
       @RequestParam MultiValueMap<String, String> form,
-      ServerWebExchange exchange) {
+      Requester requester) {
+    ShareLinkToken.Panel panel = access.panel(requester, PanelUrl.read(token));
     return limiter.run(
-        exchange,
-        () -> toFlow(language, token).orElseGet(() -> perform(language, token, form, exchange)));
+        requester.exchange(),
+        () -> toFlow(language, panel).orElseGet(() -> perform(language, panel, form, requester)));
   }
 
   /// Traffic roles have their own panel. Only their puzzles are served here, since a solution is a
   /// token.
-  private Optional<ResponseEntity<byte[]>> toFlow(String language, String token) {
-    return Optional.of(PanelUrl.read(token))
-        .filter(panel -> !Engines.isCustom(panel.engine()))
+  private Optional<Page> toFlow(Language language, ShareLinkToken.Panel panel) {
+    return Optional.of(panel)
+        .filter(it -> !Engines.isCustom(it.engine()))
         .flatMap(flows::redirectTarget)
-        .map(flow -> seeOther(flow.address(RequestLanguageResolver.named(language))));
+        .map(flow -> Page.redirect(flow.address(language)));
   }
 
-  private ResponseEntity<byte[]> show(
-      String language,
-      String token,
+  private Page show(
+      Language language,
+      ShareLinkToken.Panel panel,
       MultiValueMap<String, String> query,
-      ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
-    SimulationPanelRun run = panels.run(PanelUrl.read(token));
+      Requester requester) {
+    SimulationPanelRun run = panels.run(panel);
     int at = number(query.getFirst("at")).orElse(run.initialCursor());
     boolean isExpanded = query.containsKey("all");
     ViewOptions options =
@@ -138,16 +128,15 @@ final class SimulationPanelPages {
             isExpanded,
             query.containsKey("part"),
             PanelActionRejection.fromQuery(query).orElse(null));
-    return respond(run, options, chosen, exchange);
+    return respond(run, options, language, requester);
   }
 
-  private ResponseEntity<byte[]> perform(
-      String language,
-      String token,
+  private Page perform(
+      Language language,
+      ShareLinkToken.Panel panel,
       MultiValueMap<String, String> form,
-      ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
-    SimulationPanelRun before = panels.run(PanelUrl.read(token));
+      Requester requester) {
+    SimulationPanelRun before = panels.run(panel);
     int at = before.actionEvent(number(form.getFirst("at")).orElse(before.initialCursor()));
     ManualAction action;
     try {
@@ -155,11 +144,11 @@ final class SimulationPanelPages {
       action = isTyped ? HttpRequestForm.of(form, "").send(at) : PanelAction.of(form, at);
     } catch (HttpSyntaxException e) {
       String error =
-          SentenceRenderer.of(before.engine().name(), chosen.locale()).render(e.sentence());
+          SentenceRenderer.of(before.engine().name(), language.locale()).render(e.sentence());
       ViewOptions options =
           new ViewOptions(
               at, false, form.containsKey("part"), null, HttpRequestForm.of(form, error));
-      return respond(before, options, chosen, exchange);
+      return respond(before, options, language, requester);
     }
     List<ManualAction> actions = new ArrayList<>();
     before.panel().actions().stream()
@@ -173,20 +162,20 @@ final class SimulationPanelPages {
     int cursor = isApplied ? shown.cursorAfter(action.atEvent()) : shown.cursor(at);
     PanelActionRejection rejection = isApplied ? null : PanelActionRejection.of(action, before, at);
     if (form.containsKey("part")) {
-      return respond(shown, new ViewOptions(cursor, false, true, rejection), chosen, exchange);
+      return respond(shown, new ViewOptions(cursor, false, true, rejection), language, requester);
     }
-    String address = PanelUrl.of(shown.panel(), cursor, chosen);
+    String address = PanelUrl.of(shown.panel(), cursor, language);
     if (rejection != null) {
-      return seeOther(address + "&" + rejection.inQuery());
+      return Page.redirect(address + "&" + rejection.inQuery());
     }
-    return seeOther(shown.isHttp() ? address + "#network-latest" : address);
+    return Page.redirect(shown.isHttp() ? address + "#network-latest" : address);
   }
 
-  private ResponseEntity<byte[]> respond(
-      SimulationPanelRun run, ViewOptions options, Language language, ServerWebExchange exchange) {
+  private Page respond(
+      SimulationPanelRun run, ViewOptions options, Language language, Requester requester) {
     SimulationPanelView view =
         SimulationPanelViewFactory.of(
-            run, options.at(), options.expanded(), language, best(run, exchange));
+            run, options.at(), options.expanded(), language, best(run, requester));
     Map<String, Object> model = new HashMap<>();
     model.put("panel", view);
     if (run.panel().strategy() instanceof ShareLinkToken.StrategyRef.Submission(String id)) {
@@ -201,36 +190,34 @@ final class SimulationPanelPages {
     if (!options.fragmentOnly()) {
       model.put("backlinks", panels.backlinks(run.panel(), language));
     }
-    run.setup().puzzle().ifPresent(puzzle -> model.putAll(puzzleModel(puzzle, language, exchange)));
+    run.setup()
+        .puzzle()
+        .ifPresent(puzzle -> model.putAll(puzzleModel(puzzle, language, requester)));
     boolean isFlow = FlowEngine.isFlow(run.engine(), run.setup().role());
     if (isFlow) {
       TrafficPanelQueryParser query =
-          new TrafficPanelQueryParser(exchange.getRequest().getQueryParams().toSingleValueMap());
+          new TrafficPanelQueryParser(
+              requester.exchange().getRequest().getQueryParams().toSingleValueMap());
       model.putAll(flows.puzzle(run, query.atMillis(), language));
     }
     String template = isFlow ? "flow" : "explore";
-    byte[] bytes =
+    Page page =
         options.fragmentOnly()
-            ? renderer
-                .fragment("fragments/" + template, template, language, model)
-                .getBytes(StandardCharsets.UTF_8)
-            : renderer.page(
-                template, language, view.url() + "?at=" + view.at(), view.title(), model);
-    CacheControl cache =
-        view.puzzle() == null ? CacheControl.noCache() : CacheControl.noCache().cachePrivate();
-    return (isFlow ? CachedResponseBody.singleUse(bytes) : new CachedResponseBody(bytes))
-        .respond(exchange.getRequest(), PAGE, cache);
+            ? Page.fragment("fragments/" + template, template, model)
+            : Page.of(template, model).at(view.url() + "?at=" + view.at()).title(view.title());
+    page = isFlow ? page.large() : page;
+    return view.puzzle() == null
+        ? page.cached(CacheControl.noCache())
+        : page.withForms().cached(Page.PRIVATE);
   }
 
   /// The parts of a puzzle's page that depend on the request.
-  private Map<String, Object> puzzleModel(
-      Puzzle puzzle, Language language, ServerWebExchange exchange) {
+  private Map<String, Object> puzzleModel(Puzzle puzzle, Language language, Requester requester) {
     Map<String, Object> model = new HashMap<>();
-    model.put("_csrf", CsrfTokens.token(exchange));
-    model.put("isReplay", exchange.getRequest().getQueryParams().containsKey("replay"));
-    model.put("isWithheld", solutions.isWithheld(exchange, puzzle));
+    model.put("isReplay", requester.exchange().getRequest().getQueryParams().containsKey("replay"));
+    model.put("isWithheld", solutions.isWithheld(requester, puzzle));
     solutions
-        .firstUnlocked(exchange, panels.puzzlesAfter(puzzle))
+        .firstUnlocked(requester, panels.puzzlesAfter(puzzle))
         .ifPresent(next -> {
           model.put("nextPuzzleId", next.id());
           model.put("nextPuzzleTitle", next.title().in(language));
@@ -239,12 +226,8 @@ final class SimulationPanelPages {
   }
 
   /// The requester's best result, if the run is a puzzle.
-  private Optional<Integer> best(SimulationPanelRun run, ServerWebExchange exchange) {
-    return run.setup().puzzle().flatMap(puzzle -> solutions.best(exchange, puzzle));
-  }
-
-  static <T> ResponseEntity<T> seeOther(String address) {
-    return ResponseEntity.status(HttpStatus.SEE_OTHER).location(URI.create(address)).build();
+  private Optional<Integer> best(SimulationPanelRun run, Requester requester) {
+    return run.setup().puzzle().flatMap(puzzle -> solutions.best(requester, puzzle));
   }
 
   /// Empty unless `text` is a number.

@@ -1,75 +1,64 @@
 package dev.faultline.panel.simulation;
 
+import dev.faultline.access.CodeExecutionPolicy;
 import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.model.Language;
 import dev.faultline.panel.flow.TrafficPanelQueryParser;
 import dev.faultline.panel.flow.TrafficPanelSettings;
 import dev.faultline.panel.flow.TrafficPanelView;
-import dev.faultline.web.CachedResponseBody;
-import dev.faultline.web.HtmlTemplateRenderer;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.Page;
 import dev.faultline.web.content.ContentSnapshotHolder;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.springframework.http.CacheControl;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// Serves the traffic panel as a page, or with `part` as a fragment.
 @RestController
 final class TrafficPanelPages {
 
-  private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
-
   private final TrafficPanelService flows;
   private final PanelRunLimiter limiter;
   private final ContentSnapshotHolder contentHolder;
-  private final HtmlTemplateRenderer renderer;
+  private final CodeExecutionPolicy execution;
 
   TrafficPanelPages(
       TrafficPanelService flows,
       PanelRunLimiter limiter,
       ContentSnapshotHolder contentHolder,
-      HtmlTemplateRenderer renderer) {
+      CodeExecutionPolicy execution) {
     this.flows = flows;
     this.limiter = limiter;
     this.contentHolder = contentHolder;
-    this.renderer = renderer;
+    this.execution = execution;
   }
 
   @GetMapping("/{language:zh|en}/flow")
-  ResponseEntity<byte[]> panel(
-      @PathVariable String language,
-      @RequestParam Map<String, String> fields,
-      ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
+  Page panel(Language language, @RequestParam Map<String, String> fields, Requester requester) {
     TrafficPanelQueryParser query = new TrafficPanelQueryParser(fields);
     TrafficPanelSettings settings =
-        query.applyTo(query.run().map(flows::ofFailingRun).orElseGet(query::initial), chosen);
+        query.applyTo(query.run().map(flows::ofFailingRun).orElseGet(query::initial), language);
     boolean isFragment = fields.containsKey("part");
     if (query.isForm() && !isFragment) {
-      return SimulationPanelPages.seeOther(settings.address(chosen));
+      return Page.redirect(settings.address(language));
     }
-    return limiter.run(
-        exchange,
-        () ->
-            CachedResponseBody.singleUse(render(settings, isFragment, chosen))
-                .respond(exchange.getRequest(), PAGE, CacheControl.noStore()));
+    if (!(settings.external() instanceof TrafficPanelSettings.ExternalPolicy.None)) {
+      execution.require(requester);
+    }
+    return limiter
+        .run(requester.exchange(), () -> page(settings, isFragment, language))
+        .cached(CacheControl.noStore())
+        .large();
   }
 
-  private byte[] render(TrafficPanelSettings settings, boolean isFragment, Language language) {
+  private Page page(TrafficPanelSettings settings, boolean isFragment, Language language) {
     TrafficPanelView flow = flows.view(settings, language);
     if (isFragment) {
-      return renderer
-          .fragment("fragments/flow", "flow", language, Map.of("flow", flow))
-          .getBytes(StandardCharsets.UTF_8);
+      return Page.fragment("fragments/flow", "flow", Map.of("flow", flow));
     }
     List<LessonBacklinks.Backlink> backlinks =
         new LessonBacklinks(contentHolder.current().catalogue(), language)
@@ -78,6 +67,6 @@ final class TrafficPanelPages {
     if (settings.external() instanceof TrafficPanelSettings.ExternalPolicy.Submitted(String id)) {
       model.put("debuggedSubmission", id);
     }
-    return renderer.page("flow", language, settings.address(language), flow.title(), model);
+    return Page.of("flow", model).at(settings.address(language)).title(flow.title());
   }
 }

@@ -1,5 +1,7 @@
 package dev.faultline.panel.sql;
 
+import dev.faultline.access.CodeExecutionPolicy;
+import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.model.Language;
 import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.sql.BadLinkException;
@@ -8,19 +10,19 @@ import dev.faultline.sql.H2IsolationLevel;
 import dev.faultline.sql.SqlScript;
 import dev.faultline.sql.SqlScriptPresets;
 import dev.faultline.sql.SqlScriptResult;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
-import java.net.URI;
+import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
@@ -35,42 +37,46 @@ final class SqlConsolePages {
 
   private final SqlScriptResultCache transcripts;
   private final PanelRunLimiter limiter;
-  private final SqlConsoleResponses responses;
+  private final ContentSnapshotHolder contentHolder;
+  private final CodeExecutionPolicy execution;
 
   SqlConsolePages(
-      SqlScriptResultCache transcripts, PanelRunLimiter limiter, SqlConsoleResponses responses) {
+      SqlScriptResultCache transcripts,
+      PanelRunLimiter limiter,
+      ContentSnapshotHolder contentHolder,
+      CodeExecutionPolicy execution) {
     this.transcripts = transcripts;
     this.limiter = limiter;
-    this.responses = responses;
+    this.contentHolder = contentHolder;
+    this.execution = execution;
   }
 
   /// @param levels of a preset's sessions, with commas between them
   /// @param at the number of the step whose locks are shown; 0 for the default
   @GetMapping("/{language:zh|en}/sql")
-  ResponseEntity<byte[]> panel(
-      @PathVariable String language,
+  Page panel(
+      Language language,
       @RequestParam(name = "script", required = false) @Nullable String link,
       @RequestParam(defaultValue = DEFAULT_PRESET) String preset,
       @RequestParam(defaultValue = "read-committed") String levels,
       @RequestParam(defaultValue = "0") int at,
+      Requester requester,
       ServerWebExchange exchange) {
+    if (link != null) {
+      execution.require(requester);
+    }
     SqlScript script = link == null ? preset(preset, levels) : script(link);
     if (at < 0 || at > script.steps().size()) {
       throw RequestRefusedException.field("at", "sql-at", script.steps().size());
     }
-    return respond(
-        script,
-        SqlConsoleFormState.empty(script),
-        at,
-        RequestLanguageResolver.named(language),
-        exchange);
+    return respond(script, SqlConsoleFormState.empty(script), at, language, exchange);
   }
 
   @PostMapping(
       path = "/{language:zh|en}/sql",
       consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
-  ResponseEntity<byte[]> change(@PathVariable String language, ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
+  Page change(Language language, Requester requester, ServerWebExchange exchange) {
+    execution.require(requester);
     var form = Objects.requireNonNull(exchange.getFormData().block());
     SqlScript before = script(Objects.requireNonNullElse(form.getFirst("script"), ""));
     SqlConsoleEdit edit = SqlConsoleEdit.of(before, form);
@@ -78,17 +84,17 @@ final class SqlConsolePages {
     String address;
     try {
       after = edit.apply();
-      address = SqlConsoleViewFactory.address(after, chosen);
+      address = SqlConsoleViewFactory.address(after, language);
     } catch (BadScriptException e) {
       String errorKey = e.reason().name().toLowerCase(Locale.ROOT);
-      return respond(before, edit.refused(errorKey), 0, chosen, exchange);
+      return respond(before, edit.refused(errorKey), 0, language, exchange);
     }
-    return SqlConsoleResponses.isHtmx(exchange)
-        ? respond(after, edit.remainingInput(after), 0, chosen, exchange)
-        : ResponseEntity.status(HttpStatus.SEE_OTHER).location(URI.create(address)).build();
+    return Page.isForHtmx(exchange)
+        ? respond(after, edit.remainingInput(after), 0, language, exchange)
+        : Page.redirect(address);
   }
 
-  private ResponseEntity<byte[]> respond(
+  private Page respond(
       SqlScript script,
       SqlConsoleFormState formState,
       int at,
@@ -98,7 +104,20 @@ final class SqlConsolePages {
         transcripts.cached(script).orElseGet(() -> limiter.run(exchange, () -> run(script)));
     SqlConsoleView view =
         new SqlConsoleViewFactory(script, transcript, language).view(formState, at);
-    return responses.respond(view, language, exchange);
+    boolean isStandalone = !Page.isForHtmx(exchange) || isOnOwnPage(exchange, language);
+    LessonBacklinks links = new LessonBacklinks(contentHolder.current().catalogue(), language);
+    Map<String, Object> model =
+        Map.of(
+            "panel", view, "standalone", isStandalone, "backlinks", links.fromSql(view.preset()));
+    Page page = Page.form("sql", model).orFragment("fragments/sql", "sql").at(view.url());
+    // The browser's URL follows the console on its own page, but not inside a lesson.
+    return isStandalone && view.error().isEmpty() ? page.header("HX-Push-Url", view.url()) : page;
+  }
+
+  private static boolean isOnOwnPage(ServerWebExchange exchange, Language language) {
+    String from = exchange.getRequest().getHeaders().getFirst("HX-Current-URL");
+    return from != null
+        && from.matches("[^?#]*" + SqlConsoleViewFactory.base(language) + "([?#].*)?");
   }
 
   private SqlScriptResult run(SqlScript script) {

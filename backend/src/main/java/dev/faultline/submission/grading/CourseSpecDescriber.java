@@ -14,11 +14,11 @@ import org.springframework.stereotype.Component;
 @Component
 public final class CourseSpecDescriber implements SpecDescriber {
   private final GraderGateway grader;
-  private final CodeExecutionPermissionFilter permission;
+  private final JailExecutionPolicy permission;
   private final MessageSource messages;
 
   CourseSpecDescriber(
-      GraderGateway grader, CodeExecutionPermissionFilter permission, MessageSource messages) {
+      GraderGateway grader, JailExecutionPolicy permission, MessageSource messages) {
     this.grader = grader;
     this.permission = permission;
     this.messages = messages;

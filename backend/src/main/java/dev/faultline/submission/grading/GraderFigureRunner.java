@@ -15,7 +15,7 @@ final class GraderFigureRunner implements FigureRunProvider {
 
   private final AuthorStrategyRunner runner;
 
-  GraderFigureRunner(GraderGateway grader, CodeExecutionPermissionFilter permission) {
+  GraderFigureRunner(GraderGateway grader, JailExecutionPolicy permission) {
     runner =
         new AuthorStrategyRunner(it ->
             permission.allowsStrategy(it.exercise().id())

@@ -30,7 +30,7 @@ class GradingConfiguration {
       NodeOptions node,
       GradingSettings settings,
       ContentSnapshotHolder contentHolder,
-      ObjectProvider<CodeExecutionPermissionFilter> permission,
+      ObjectProvider<JailExecutionPolicy> permission,
       @Value("${faultline.rehearse:true}") boolean mayWarmUp) {
     // A web-only node needs the grader only for panels.
     boolean warmsUp = mayWarmUp && node.grades();

@@ -40,7 +40,7 @@ public final class InteractiveRunnerPool
   private final ContentSnapshotHolder contentHolder;
   private final SubmissionTables tables;
   private final GraderGateway grader;
-  private final CodeExecutionPermissionFilter permission;
+  private final JailExecutionPolicy permission;
   private final RecentRunnerCache<Submission> submissionRunners =
       new RecentRunnerCache<>(MAX_SUBMISSION_RUNNERS);
   private final RecentRunnerCache<Submission> authorRunners =
@@ -50,7 +50,7 @@ public final class InteractiveRunnerPool
       ContentSnapshotHolder contentHolder,
       SubmissionTables tables,
       GraderGateway grader,
-      CodeExecutionPermissionFilter permission) {
+      JailExecutionPolicy permission) {
     this.contentHolder = contentHolder;
     this.tables = tables;
     this.grader = grader;

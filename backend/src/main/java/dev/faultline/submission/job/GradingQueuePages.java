@@ -1,16 +1,14 @@
 package dev.faultline.submission.job;
 
-import dev.faultline.web.FormPageResponder;
+import dev.faultline.web.Page;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// The administrator's view of the queue, with the jobs that were set aside.
 @RestController
@@ -20,20 +18,18 @@ final class GradingQueuePages {
 
   private final GradingQueueReader reader;
   private final GradingQueue queue;
-  private final FormPageResponder pages;
 
-  GradingQueuePages(GradingQueueReader reader, GradingQueue queue, FormPageResponder pages) {
+  GradingQueuePages(GradingQueueReader reader, GradingQueue queue) {
     this.reader = reader;
     this.queue = queue;
-    this.pages = pages;
   }
 
   @GetMapping("/{language:zh|en}/admin/queue")
-  ResponseEntity<byte[]> show(ServerWebExchange exchange) {
+  Page show() {
     Map<String, GradingQueueReader.QueueCounts> counts = new LinkedHashMap<>();
     Stream.of(GradingJobKind.values())
         .forEach(kind -> counts.put(kind.name(), reader.counts(kind)));
-    return pages.show(
+    return Page.form(
         "account/queue",
         Map.of(
             "counts",
@@ -41,13 +37,12 @@ final class GradingQueuePages {
             "jobs",
             reader.setAside(MAX_SHOWN),
             "attempts",
-            GradingJobLeases.MAX_ATTEMPTS),
-        exchange);
+            GradingJobLeases.MAX_ATTEMPTS));
   }
 
   @PostMapping("/{language:zh|en}/admin/queue/{job}/retry")
-  ResponseEntity<byte[]> retry(@PathVariable String language, @PathVariable UUID job) {
+  Page retry(@PathVariable UUID job) {
     queue.retry(job);
-    return FormPageResponder.redirect("/" + language + "/admin/queue");
+    return Page.redirect("admin/queue");
   }
 }

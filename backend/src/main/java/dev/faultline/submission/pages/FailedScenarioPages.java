@@ -1,5 +1,8 @@
 package dev.faultline.submission.pages;
 
+import dev.faultline.access.ContentAccess;
+import dev.faultline.access.ContentAction;
+import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.grader.Verdict;
 import dev.faultline.panel.simulation.PanelRunLimiter;
@@ -7,60 +10,53 @@ import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.submission.queue.SubmissionStatusService;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.CsrfTokens;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.springframework.http.CacheControl;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
-/// The controller that shows a verdict with one chosen failed scenario in place of the first.
+/// The controller that shows a verdict with one language failed scenario in place of the first.
 @RestController
 final class FailedScenarioPages {
 
   static final String PATH = "/{language:zh|en}/submissions/{id}/scenarios/{family}";
 
-  private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
-
   private final FailedScenarioService scenarios;
   private final SubmissionStatusService statusService;
   private final SubmissionHtmlRenderer renderer;
   private final PanelRunLimiter limiter;
+  private final ContentAccess access;
 
   FailedScenarioPages(
       FailedScenarioService scenarios,
       SubmissionStatusService statusService,
       SubmissionHtmlRenderer renderer,
-      PanelRunLimiter limiter) {
+      PanelRunLimiter limiter,
+      ContentAccess access) {
     this.scenarios = scenarios;
     this.statusService = statusService;
     this.renderer = renderer;
     this.limiter = limiter;
+    this.access = access;
   }
 
   @GetMapping(PATH)
-  ResponseEntity<byte[]> scenario(
-      @PathVariable String language,
+  Page scenario(
+      Language language,
       @PathVariable String id,
       @PathVariable String family,
       Requester requester,
       ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
     StoredSubmission submission = statusService.owned(SubmissionApi.id(id), requester.id());
+    Exercise exercise = access.exercise(requester, submission.exercise(), ContentAction.RUN);
     SubmissionStatus status = statusService.current(submission);
     Verdict verdict =
         Optional.ofNullable(status.verdict()).orElseThrow(RequestRefusedException::notFound);
-    Verdict shown = limiter.run(exchange, () -> scenarios.open(submission, verdict, family));
-    byte[] body =
-        exchange.getRequest().getHeaders().containsHeader("HX-Request")
-            ? renderer.fragment(submission, status, shown, chosen)
-            : renderer.page(submission, status, shown, CsrfTokens.token(exchange), chosen);
-    return ResponseEntity.ok().contentType(PAGE).cacheControl(CacheControl.noStore()).body(body);
+    Verdict shown =
+        limiter.run(exchange, () -> scenarios.open(exercise, submission, verdict, family));
+    return renderer.page(submission, status, shown, language);
   }
 }

@@ -8,7 +8,6 @@ import dev.faultline.grader.Verdict;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.grading.GraderGateway;
 import dev.faultline.web.RequestRefusedException;
-import dev.faultline.web.content.ContentSnapshotHolder;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
@@ -17,13 +16,10 @@ import org.springframework.stereotype.Component;
 @Component
 final class FailedScenarioService {
 
-  private final ContentSnapshotHolder contentHolder;
   private final GraderGateway grader;
   private final OpenedFailingRunTable runs;
 
-  FailedScenarioService(
-      ContentSnapshotHolder contentHolder, GraderGateway grader, OpenedFailingRunTable runs) {
-    this.contentHolder = contentHolder;
+  FailedScenarioService(GraderGateway grader, OpenedFailingRunTable runs) {
     this.grader = grader;
     this.runs = runs;
   }
@@ -41,19 +37,15 @@ final class FailedScenarioService {
   ///
   /// @param verdict the stored verdict of `submission`
   /// @throws RequestRefusedException if the family has no failure that can be opened
-  Verdict open(StoredSubmission submission, Verdict verdict, String family) {
+  Verdict open(Exercise exercise, StoredSubmission submission, Verdict verdict, String family) {
     if (StageResultViewFactory.firstFailure(verdict)
         .filter(it -> it.id().equals(family))
         .isPresent()) {
       return verdict;
     }
-    Exercise exercise =
-        contentHolder
-            .current()
-            .catalogue()
-            .exercise(submission.exercise())
-            .filter(it -> canRerun(it, verdict, family))
-            .orElseThrow(RequestRefusedException::notFound);
+    if (!canRerun(exercise, verdict, family)) {
+      throw RequestRefusedException.notFound();
+    }
     Verdict rerun =
         grader.grade(
             new Submission(exercise.spec().only(family), submission.files(), Submission.Mode.RUN),

@@ -1,5 +1,9 @@
 package dev.faultline.submission.pages;
 
+import dev.faultline.access.ContentAccess;
+import dev.faultline.access.ContentAction;
+import dev.faultline.content.model.Exercise;
+import dev.faultline.content.model.Language;
 import dev.faultline.exercise.draft.DraftService;
 import dev.faultline.exercise.upload.FilesToGrade;
 import dev.faultline.submission.StoredSubmission;
@@ -29,28 +33,15 @@ import org.springframework.web.server.ServerWebExchange;
 /// The API of a downloaded project's `Submit.java`: it submits with a personal token, and reads
 /// that submission's verdict as text.
 @RestController
-final class IdeSubmissionApi {
+record IdeSubmissionApi(
+    ContentAccess access,
+    SourceUploadService uploads,
+    SubmissionStatusService statusService,
+    SubmissionTextRenderer renderer,
+    DraftService drafts,
+    CookieSigningKey key) {
 
   private static final MediaType TEXT = new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8);
-
-  private final SourceUploadService uploads;
-  private final SubmissionStatusService statusService;
-  private final SubmissionTextRenderer renderer;
-  private final DraftService drafts;
-  private final CookieSigningKey key;
-
-  IdeSubmissionApi(
-      SourceUploadService uploads,
-      SubmissionStatusService statusService,
-      SubmissionTextRenderer renderer,
-      DraftService drafts,
-      CookieSigningKey key) {
-    this.uploads = uploads;
-    this.statusService = statusService;
-    this.renderer = renderer;
-    this.drafts = drafts;
-    this.key = key;
-  }
 
   @PostMapping(
       path = PersonalTokenRoutes.SUBMIT,
@@ -63,10 +54,11 @@ final class IdeSubmissionApi {
       @RequestBody(required = false) byte @Nullable [] bytes,
       Requester requester,
       ServerWebExchange exchange) {
-    String id = lesson + "/" + exercise;
-    FilesToGrade.Found upload = uploads.read(requester, id, name, bytes);
-    StoredSubmission submission = uploads.submit(requester, id, upload, SubmissionApi.mode(mode));
-    drafts.archiveSubmitted(submission.visitor(), id, upload.answer().text());
+    Exercise found = access.exercise(requester, lesson + "/" + exercise, ContentAction.RUN);
+    FilesToGrade.Found upload = uploads.read(requester, found, name, bytes);
+    StoredSubmission submission =
+        uploads.submit(requester, found, upload, SubmissionApi.mode(mode));
+    drafts.archiveSubmitted(submission.visitor(), found.id(), upload.answer().text());
     String path = PersonalTokenRoutes.VERDICT.replace("{id}", submission.id().toString());
     return ResponseEntity.accepted()
         .location(URI.create(path + "?receipt=" + receipt(submission.id(), exchange)))
@@ -76,6 +68,7 @@ final class IdeSubmissionApi {
   /// Responds with 202 and the progress until there is a verdict.
   @GetMapping(PersonalTokenRoutes.VERDICT)
   ResponseEntity<String> verdict(
+      Language language,
       @PathVariable String id,
       @RequestParam(defaultValue = "") String receipt,
       Requester requester,
@@ -92,10 +85,10 @@ final class IdeSubmissionApi {
     if (!status.isOver()) {
       return ResponseEntity.accepted()
           .contentType(TEXT)
-          .body(renderer.progress(shown, status, exchange));
+          .body(renderer.progress(shown, status, language));
     }
     SubmissionTextRenderer.TextVerdict verdict =
-        renderer.verdict(shown, status, requester, exchange);
+        renderer.verdict(shown, status, requester, language);
     return ResponseEntity.ok()
         .contentType(TEXT)
         .header("Faultline-Verdict", verdict.kind())

@@ -19,13 +19,10 @@ import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTables;
 import dev.faultline.submission.diff.SourceDiffView;
 import dev.faultline.submission.diff.SourceDiffViewFactory;
-import dev.faultline.submission.queue.SubmissionStatusService;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 
 /// Provides what a passed submission unlocks: the reference solution and the next step. Only a
@@ -35,19 +32,16 @@ import org.springframework.stereotype.Component;
 final class PassedSubmissionUnlockService {
 
   private final ContentSnapshotHolder contentHolder;
-  private final SubmissionStatusService statusService;
   private final SubmissionTables tables;
   private final ProgressService progress;
   private final AssignmentRules rules;
 
   PassedSubmissionUnlockService(
       ContentSnapshotHolder contentHolder,
-      SubmissionStatusService statusService,
       SubmissionTables tables,
       ProgressService progress,
       AssignmentRules rules) {
     this.contentHolder = contentHolder;
-    this.statusService = statusService;
     this.tables = tables;
     this.progress = progress;
     this.rules = rules;
@@ -109,27 +103,20 @@ final class PassedSubmissionUnlockService {
     return verdict.verdict() == Verdict.Kind.PASSED || verdict.verdict() == Verdict.Kind.FAILED;
   }
 
-  /// Compares the submission `id` with the reference.
+  /// Compares `submission` with the reference.
   ///
-  /// @throws RequestRefusedException the same error if the submission is missing, belongs to
-  ///   another visitor, did not pass, or ran only the visible scenarios
-  SourceDiffView comparison(UUID id, Optional<UUID> visitor, Language language) {
-    StoredSubmission submission = statusService.owned(id, visitor);
-    @Nullable Verdict verdict = tables.verdicts().latest(id).orElse(null);
-    Optional<Exercise> exercise =
-        contentHolder.current().catalogue().exercise(submission.exercise());
-    if (exercise.isEmpty() || !exercise.get().showsReference() || !unlocks(submission, verdict)) {
+  /// @throws RequestRefusedException with 404 if it did not pass, or ran only the visible scenarios
+  SourceDiffView comparison(Exercise exercise, StoredSubmission submission, Language language) {
+    if (!exercise.showsReference()
+        || !unlocks(submission, tables.verdicts().latest(submission.id()).orElse(null))) {
       throw RequestRefusedException.notFound();
     }
-    if (hidesSolutions(submission)) {
-      throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "solution-withheld");
-    }
-    String url = "/" + language.code() + "/submissions/" + id;
+    String url = "/" + language.code() + "/submissions/" + submission.id();
     return SourceDiffViewFactory.of(
-        exercise.get().title().in(language),
+        exercise.title().in(language),
         url,
         SourceDiffViewFactory.text(submission.files()),
-        exercise.get().reference().text(),
+        exercise.reference().text(),
         null);
   }
 

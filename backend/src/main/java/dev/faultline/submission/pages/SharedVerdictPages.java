@@ -1,19 +1,17 @@
 package dev.faultline.submission.pages;
 
+import dev.faultline.access.ContentAccess;
+import dev.faultline.access.ContentAction;
 import dev.faultline.content.model.Language;
+import dev.faultline.coursework.ItemKey;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTables;
 import dev.faultline.submission.VerdictShareTable;
 import dev.faultline.submission.queue.SubmissionStatusService;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import org.springframework.http.CacheControl;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.MediaType;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -25,46 +23,43 @@ import org.springframework.web.server.ServerWebExchange;
 @RestController
 final class SharedVerdictPages {
 
-  private static final MediaType PAGE = new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8);
   private static final String SHARE_PATH = "/{language:zh|en}/submissions/{id}/shared";
 
   private final VerdictShareTable shares;
   private final SubmissionTables tables;
   private final SubmissionStatusService statusService;
   private final SubmissionHtmlRenderer renderer;
+  private final ContentAccess access;
 
   SharedVerdictPages(
       VerdictShareTable shares,
       SubmissionTables tables,
       SubmissionStatusService statusService,
-      SubmissionHtmlRenderer renderer) {
+      SubmissionHtmlRenderer renderer,
+      ContentAccess access) {
     this.shares = shares;
     this.tables = tables;
     this.statusService = statusService;
     this.renderer = renderer;
+    this.access = access;
   }
 
   @GetMapping("/{language:zh|en}/shared/{token}")
-  ResponseEntity<byte[]> page(@PathVariable String language, @PathVariable String token) {
-    Language chosen = RequestLanguageResolver.named(language);
+  Page page(Language language, @PathVariable String token, Requester requester) {
     StoredSubmission submission =
         shares
             .submission(token)
             .flatMap(tables.submissions()::find)
             .orElseThrow(RequestRefusedException::notFound);
-    return ResponseEntity.ok()
-        .contentType(PAGE)
-        .cacheControl(CacheControl.noStore())
-        .header("X-Robots-Tag", "noindex")
-        .body(renderer.sharedPage(submission, statusService.current(submission), token, chosen));
+    access.require(requester, ItemKey.exercise(submission.exercise()), ContentAction.VIEW);
+    return renderer
+        .sharedPage(submission, statusService.current(submission), token, language)
+        .header("X-Robots-Tag", "noindex");
   }
 
   @PostMapping(SHARE_PATH)
-  ResponseEntity<byte[]> share(
-      @PathVariable String language,
-      @PathVariable String id,
-      Requester requester,
-      ServerWebExchange exchange) {
+  Page share(
+      Language language, @PathVariable String id, Requester requester, ServerWebExchange exchange) {
     StoredSubmission submission = owned(id, requester);
     if (statusService.current(submission).verdict() == null) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "not-judged");
@@ -74,32 +69,17 @@ final class SharedVerdictPages {
   }
 
   @PostMapping(SHARE_PATH + "/back")
-  ResponseEntity<byte[]> revoke(
-      @PathVariable String language,
-      @PathVariable String id,
-      Requester requester,
-      ServerWebExchange exchange) {
+  Page revoke(
+      Language language, @PathVariable String id, Requester requester, ServerWebExchange exchange) {
     StoredSubmission submission = owned(id, requester);
     shares.revoke(submission.id());
     return respond(submission, language, exchange);
   }
 
-  private ResponseEntity<byte[]> respond(
-      StoredSubmission submission, String language, ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
-    if (exchange.getRequest().getHeaders().containsHeader("HX-Request")) {
-      return ResponseEntity.ok().contentType(PAGE).body(renderer.sharing(submission, chosen));
-    }
-    return ResponseEntity.status(HttpStatus.SEE_OTHER)
-        .location(
-            URI.create(
-                "/"
-                    + chosen.code()
-                    + "/submissions/"
-                    + submission.id()
-                    + "#shared-"
-                    + submission.id()))
-        .build();
+  private Page respond(StoredSubmission submission, Language language, ServerWebExchange exchange) {
+    return Page.isForHtmx(exchange)
+        ? renderer.sharing(submission, language)
+        : Page.redirect("submissions/" + submission.id() + "#shared-" + submission.id());
   }
 
   private StoredSubmission owned(String id, Requester requester) {

@@ -1,12 +1,14 @@
 package dev.faultline.submission.pages;
 
+import dev.faultline.access.ContentAccess;
+import dev.faultline.access.ContentAction;
+import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.exercise.upload.FilesToGrade;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.queue.SubmissionStatusService;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.RequestLanguageResolver;
 import java.net.URI;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +19,6 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Accepts uploads of a Java file in any encoding, or of a zip file. They are read as on the
@@ -28,12 +29,17 @@ final class SourceFileUploadApi {
   private final SourceUploadService uploads;
   private final SubmissionStatusService statusService;
   private final SubmissionJson json;
+  private final ContentAccess access;
 
   SourceFileUploadApi(
-      SourceUploadService uploads, SubmissionStatusService statusService, SubmissionJson json) {
+      SourceUploadService uploads,
+      SubmissionStatusService statusService,
+      SubmissionJson json,
+      ContentAccess access) {
     this.uploads = uploads;
     this.statusService = statusService;
     this.json = json;
+    this.access = access;
   }
 
   /// The text of the solution file.
@@ -52,7 +58,8 @@ final class SourceFileUploadApi {
       @RequestParam(defaultValue = "") String name,
       @RequestBody(required = false) byte @Nullable [] bytes,
       Requester requester) {
-    FilesToGrade.Found upload = uploads.read(requester, lesson + "/" + exercise, name, bytes);
+    Exercise found = access.exercise(requester, lesson + "/" + exercise, ContentAction.VIEW);
+    FilesToGrade.Found upload = uploads.read(requester, found, name, bytes);
     SourceFile solution = upload.answer();
     return new SourceResponse(
         solution.name(),
@@ -67,17 +74,17 @@ final class SourceFileUploadApi {
       path = "/api/exercises/{lesson}/{exercise}/submissions",
       consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
   ResponseEntity<ObjectNode> submit(
+      Language language,
       @PathVariable String lesson,
       @PathVariable String exercise,
       @RequestParam(defaultValue = "") String name,
       @RequestParam(required = false) @Nullable String mode,
       @RequestBody(required = false) byte @Nullable [] bytes,
-      Requester requester,
-      ServerWebExchange exchange) {
-    String id = lesson + "/" + exercise;
-    FilesToGrade.Found upload = uploads.read(requester, id, name, bytes);
-    StoredSubmission submission = uploads.submit(requester, id, upload, SubmissionApi.mode(mode));
-    Language language = RequestLanguageResolver.preferred(exchange.getRequest());
+      Requester requester) {
+    Exercise found = access.exercise(requester, lesson + "/" + exercise, ContentAction.RUN);
+    FilesToGrade.Found upload = uploads.read(requester, found, name, bytes);
+    StoredSubmission submission =
+        uploads.submit(requester, found, upload, SubmissionApi.mode(mode));
     return ResponseEntity.accepted()
         .location(URI.create("/api/submissions/" + submission.id()))
         .body(json.of(submission, statusService.current(submission), language));

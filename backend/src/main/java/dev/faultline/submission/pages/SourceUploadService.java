@@ -11,7 +11,6 @@ import dev.faultline.submission.queue.SubmissionService;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.SubmittedSourceLimits;
-import dev.faultline.web.content.ContentSnapshotHolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -26,32 +25,23 @@ import org.springframework.stereotype.Component;
 @Component
 final class SourceUploadService {
 
-  private final ContentSnapshotHolder contentHolder;
   private final SubmissionService submissionService;
   private final UploadLimiter limiter = new UploadLimiter();
 
-  SourceUploadService(ContentSnapshotHolder contentHolder, SubmissionService submissionService) {
-    this.contentHolder = contentHolder;
+  SourceUploadService(SubmissionService submissionService) {
     this.submissionService = submissionService;
   }
 
-  /// Selects the solution to the exercise `id` from the file `name`.
-  FilesToGrade.Found read(Requester requester, String id, String name, byte @Nullable [] bytes) {
-    return limiter.run(requester.limitKey(), () -> readUpload(id, name, bytes));
+  /// Selects the solution to `exercise` from the file `name`.
+  FilesToGrade.Found read(
+      Requester requester, Exercise exercise, String name, byte @Nullable [] bytes) {
+    return limiter.run(requester.limitKey(), () -> readUpload(exercise, name, bytes));
   }
 
   StoredSubmission submit(
-      Requester requester, String id, FilesToGrade.Found upload, Submission.Mode mode) {
-    List<SourceFile> files = storable(upload, exercise(id));
-    return submissionService.submit(requester.idOrNew(), id, files, mode);
-  }
-
-  private Exercise exercise(String id) {
-    return contentHolder
-        .current()
-        .catalogue()
-        .exercise(id)
-        .orElseThrow(RequestRefusedException::notFound);
+      Requester requester, Exercise exercise, FilesToGrade.Found upload, Submission.Mode mode) {
+    List<SourceFile> files = storable(upload, exercise);
+    return submissionService.submit(requester.idOrNew(), exercise, files, mode);
   }
 
   /// The files under names that are distinct and safe to write, as the export of a visitor's work
@@ -80,8 +70,8 @@ final class SourceUploadService {
     return files;
   }
 
-  private FilesToGrade.Found readUpload(String id, String name, byte @Nullable [] bytes) {
-    Exercise exercise = exercise(id);
+  private FilesToGrade.Found readUpload(Exercise exercise, String name, byte @Nullable [] bytes) {
+
     String file = name.isBlank() ? exercise.spec().className() + ".java" : name;
     try {
       FilesToGrade upload =

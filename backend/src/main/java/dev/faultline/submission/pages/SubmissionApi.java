@@ -1,5 +1,8 @@
 package dev.faultline.submission.pages;
 
+import dev.faultline.access.ContentAccess;
+import dev.faultline.access.ContentAction;
+import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
@@ -9,7 +12,6 @@ import dev.faultline.submission.queue.SubmissionService;
 import dev.faultline.submission.queue.SubmissionStatusService;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.CsrfTokens;
-import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.SubmittedSourceLimits;
 import java.net.URI;
@@ -47,16 +49,19 @@ final class SubmissionApi {
   private final SubmissionStatusService statusService;
   private final SubmissionJson json;
   private final SubmissionStatusStream streams;
+  private final ContentAccess access;
 
   SubmissionApi(
       SubmissionService submissionService,
       SubmissionStatusService statusService,
       SubmissionJson json,
-      SubmissionStatusStream streams) {
+      SubmissionStatusStream streams,
+      ContentAccess access) {
     this.submissionService = submissionService;
     this.statusService = statusService;
     this.json = json;
     this.streams = streams;
+    this.access = access;
   }
 
   /// The request body: either one `source` or several `files`.
@@ -70,34 +75,32 @@ final class SubmissionApi {
       path = "/api/exercises/{lesson}/{exercise}/submissions",
       consumes = MediaType.APPLICATION_JSON_VALUE)
   ResponseEntity<ObjectNode> submit(
+      Language language,
       @PathVariable String lesson,
       @PathVariable String exercise,
       @RequestBody SubmitRequest request,
-      Requester requester,
-      ServerWebExchange exchange) {
+      Requester requester) {
+    Exercise found = access.exercise(requester, lesson + "/" + exercise, ContentAction.RUN);
     List<SourceFile> files = files(request);
     Submission.Mode mode = mode(request.mode());
-    StoredSubmission submission =
-        submissionService.submit(requester.idOrNew(), lesson + "/" + exercise, files, mode);
-    Language language = RequestLanguageResolver.preferred(exchange.getRequest());
+    StoredSubmission submission = submissionService.submit(requester.idOrNew(), found, files, mode);
     return ResponseEntity.accepted()
         .location(URI.create("/api/submissions/" + submission.id()))
         .body(json.of(submission, statusService.current(submission), language));
   }
 
   @GetMapping("/api/submissions/{id}")
-  ObjectNode submission(@PathVariable String id, Requester requester, ServerWebExchange exchange) {
+  ObjectNode submission(
+      Language language, @PathVariable String id, Requester requester, ServerWebExchange exchange) {
     StoredSubmission submission = statusService.owned(id(id), requester.id());
     CsrfTokens.token(exchange);
-    Language language = RequestLanguageResolver.preferred(exchange.getRequest());
     return json.of(submission, statusService.current(submission), language);
   }
 
   @GetMapping(path = "/api/submissions/{id}/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
   ResponseEntity<Flux<ServerSentEvent<String>>> events(
-      @PathVariable String id, Requester requester, ServerWebExchange exchange) {
+      Language language, @PathVariable String id, Requester requester) {
     StoredSubmission submission = statusService.owned(id(id), requester.id());
-    Language language = RequestLanguageResolver.preferred(exchange.getRequest());
     return ResponseEntity.ok(
         streams.of(
             statusService.updates(submission),

@@ -8,21 +8,16 @@ import dev.faultline.submission.diff.SourceDiffView;
 import dev.faultline.submission.diff.SourceDiffViewFactory;
 import dev.faultline.submission.queue.SubmissionStatusService;
 import dev.faultline.visitor.Requester;
-import dev.faultline.web.CsrfTokens;
-import dev.faultline.web.RequestLanguageResolver;
+import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
-import dev.faultline.web.UncachedPageResponder;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.server.ServerWebExchange;
 
 /// Serves the visitor's progress and submission history, and the diff of any two submissions.
 @RestController
@@ -31,53 +26,40 @@ final class SubmissionHistoryPages {
   private final SubmissionHistoryViewFactory views;
   private final SubmissionStatusService statusService;
   private final ProgressViewFactory progress;
-  private final UncachedPageResponder pages;
 
   SubmissionHistoryPages(
       SubmissionHistoryViewFactory views,
       SubmissionStatusService statusService,
-      ProgressViewFactory progress,
-      UncachedPageResponder pages) {
+      ProgressViewFactory progress) {
     this.views = views;
     this.statusService = statusService;
     this.progress = progress;
-    this.pages = pages;
   }
 
   @GetMapping("/{language:zh|en}/mine")
-  ResponseEntity<byte[]> progress(
-      @PathVariable String language, Requester requester, ServerWebExchange exchange) {
-    Language chosen = RequestLanguageResolver.named(language);
-    ProgressOutlineView outline = progress.outline(requester.id(), chosen);
+  Page progress(Language language, Requester requester) {
+    ProgressOutlineView outline = progress.outline(requester.id(), language);
     boolean hasWork =
         outline.isStarted() || requester.id().filter(views::hasSubmissions).isPresent();
-    Map<String, Object> model =
-        new HashMap<>(
-            Map.of("outline", outline, "hasWork", hasWork, "_csrf", CsrfTokens.token(exchange)));
-    requester
-        .account()
-        .ifPresent(account -> model.putAll(Map.of("account", account, "signedIn", account)));
-    return pages.page("work", chosen, "mine", model);
+    Map<String, Object> model = new HashMap<>(Map.of("outline", outline, "hasWork", hasWork));
+    requester.account().ifPresent(account -> model.put("account", account));
+    return Page.form("work", model);
   }
 
   @GetMapping("/{language:zh|en}/mine/history")
-  ResponseEntity<byte[]> history(@PathVariable String language, Requester requester) {
-    Language chosen = RequestLanguageResolver.named(language);
+  Page history(Language language, Requester requester) {
     SubmissionHistoryView history =
         requester
             .id()
-            .map(visitor -> views.of(visitor, chosen))
+            .map(visitor -> views.of(visitor, language))
             .orElseGet(() -> new SubmissionHistoryView(List.of(), false, false));
-    return pages.page("work-history", chosen, "mine/history", Map.of("work", history));
+    return Page.of("work-history", Map.of("work", history));
   }
 
   /// @param of the ids of two submissions, in any order
   @GetMapping("/{language:zh|en}/mine/comparison")
-  ResponseEntity<byte[]> comparison(
-      @PathVariable String language,
-      @RequestParam(defaultValue = "") List<String> of,
-      Requester requester) {
-    Language chosen = RequestLanguageResolver.named(language);
+  Page comparison(
+      Language language, @RequestParam(defaultValue = "") List<String> of, Requester requester) {
     if (of.size() != 2) {
       throw RequestRefusedException.field("of", "compare-two", of.size());
     }
@@ -87,9 +69,9 @@ final class SubmissionHistoryPages {
             .map(id -> statusService.owned(SubmissionApi.id(id), visitor))
             .sorted((a, b) -> a.createdAt().compareTo(b.createdAt()))
             .toList();
-    String path = "mine/comparison?of=" + of.getFirst() + "&of=" + of.getLast();
-    SourceDiffView comparison = view(both.getFirst(), both.getLast(), chosen);
-    return pages.page("work-comparison", chosen, path, Map.of("comparison", comparison));
+
+    SourceDiffView comparison = view(both.getFirst(), both.getLast(), language);
+    return Page.of("work-comparison", Map.of("comparison", comparison));
   }
 
   private SourceDiffView view(StoredSubmission older, StoredSubmission newer, Language language) {

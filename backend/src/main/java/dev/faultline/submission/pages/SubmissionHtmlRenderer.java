@@ -6,12 +6,11 @@ import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.submission.VerdictShareTable;
 import dev.faultline.web.HtmlTemplateRenderer;
+import dev.faultline.web.Page;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.MessageSource;
 import org.springframework.http.codec.ServerSentEvent;
-import org.springframework.security.web.server.csrf.CsrfToken;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 
@@ -25,104 +24,78 @@ final class SubmissionHtmlRenderer {
   private final SubmissionViewFactory views;
   private final HtmlTemplateRenderer renderer;
   private final SubmissionStatusStream streams;
-  private final MessageSource messages;
   private final SubmissionNoticeFactory notices;
 
   SubmissionHtmlRenderer(
       SubmissionViewFactory views,
       HtmlTemplateRenderer renderer,
       SubmissionStatusStream streams,
-      MessageSource messages,
       SubmissionNoticeFactory notices) {
     this.views = views;
     this.renderer = renderer;
     this.streams = streams;
-    this.messages = messages;
     this.notices = notices;
   }
 
-  /// @param csrf for the forms that work without JavaScript
-  byte[] page(
-      StoredSubmission submission, SubmissionStatus status, CsrfToken csrf, Language language) {
-    return page(submission, status, status.verdict(), csrf, language);
-  }
-
+  /// The whole page, or for htmx its fragment.
+  ///
   /// @param shown the verdict whose failure is displayed
-  byte[] page(
+  Page page(
       StoredSubmission submission,
       SubmissionStatus status,
       @Nullable Verdict shown,
-      CsrfToken csrf,
       Language language) {
     SubmissionView view = views.view(submission, status, shown, language);
-    String title = messages.getMessage("submission.title", null, language.locale());
     Map<String, Object> model =
         Map.of(
             "submission",
             view,
             "backlinks",
             views.backlinks(submission, language),
-            "_csrf",
-            csrf,
             "assignmentNotices",
             notices.of(submission, status, language));
-    return renderer.page("submission", language, view.url(), title, model);
+    return Page.form("submission", model).orFragment(TEMPLATE, FRAGMENT).at(view.url());
   }
 
   /// The public page for the share token `token`.
-  byte[] sharedPage(
+  Page sharedPage(
       StoredSubmission submission, SubmissionStatus status, String token, Language language) {
     String address = VerdictShareTable.address(token, language);
     SubmissionView view = views.view(submission, status, language).forSharedPage(token, address);
-    String title = messages.getMessage("submission.title", null, language.locale());
-    Map<String, Object> model = Map.of("submission", view, "exercise", submission.exercise());
-    return renderer.page("shared", language, address, title, model);
+    return Page.of("shared", Map.of("submission", view, "exercise", submission.exercise()))
+        .at(address);
   }
 
   /// The fragment with the owner's sharing controls.
-  byte[] sharing(StoredSubmission submission, Language language) {
-    Map<String, Object> model = Map.of("sharing", views.sharing(submission, language));
-    return renderer.fragment(TEMPLATE, "sharing", language, model).getBytes(StandardCharsets.UTF_8);
+  Page sharing(StoredSubmission submission, Language language) {
+    return Page.fragment(
+        TEMPLATE, "sharing", Map.of("sharing", views.sharing(submission, language)));
   }
 
-  byte[] fragment(StoredSubmission submission, SubmissionStatus status, Language language) {
-    return html(submission, status, language).getBytes(StandardCharsets.UTF_8);
-  }
-
-  /// @param shown the verdict whose failure is displayed
-  byte[] fragment(
-      StoredSubmission submission, SubmissionStatus status, Verdict shown, Language language) {
-    Map<String, Object> model =
-        Map.of(
-            "submission",
-            views.view(submission, status, shown, language),
-            "assignmentNotices",
-            notices.of(submission, status, language));
-    return renderer.fragment(TEMPLATE, FRAGMENT, language, model).getBytes(StandardCharsets.UTF_8);
-  }
-
-  /// The fragment with the status of the extended check.
-  byte[] extendedCheck(StoredSubmission submission, SubmissionStatus status, Language language) {
-    Map<String, Object> model = Map.of("submission", views.view(submission, status, language));
-    return renderer
-        .fragment(TEMPLATE, "extendedCheck", language, model)
-        .getBytes(StandardCharsets.UTF_8);
-  }
-
-  Flux<ServerSentEvent<String>> events(
-      StoredSubmission submission, Flux<SubmissionStatus> statuses, Language language) {
-    return streams.of(statuses, status -> html(submission, status, language));
-  }
-
-  private String html(StoredSubmission submission, SubmissionStatus status, Language language) {
-    return renderer.fragment(
+  Page fragment(StoredSubmission submission, SubmissionStatus status, Language language) {
+    return Page.fragment(
         TEMPLATE,
         FRAGMENT,
-        language,
         Map.of(
             "submission",
             views.view(submission, status, language),
             "assignmentNotices",
             notices.of(submission, status, language)));
+  }
+
+  /// The fragment with the status of the extended check.
+  Page extendedCheck(StoredSubmission submission, SubmissionStatus status, Language language) {
+    return Page.fragment(
+        TEMPLATE, "extendedCheck", Map.of("submission", views.view(submission, status, language)));
+  }
+
+  Flux<ServerSentEvent<String>> events(
+      StoredSubmission submission, Flux<SubmissionStatus> statuses, Language language) {
+    return streams.of(
+        statuses,
+        status ->
+            new String(
+                renderer.render(fragment(submission, status, language), language),
+                StandardCharsets.UTF_8));
   }
 }

@@ -7,7 +7,6 @@ import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.PublicUrl;
-import dev.faultline.web.RequestLanguageResolver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +15,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
-import org.springframework.web.server.ServerWebExchange;
 
 /// Renders a submission for a terminal. It uses the page's view model, so it reveals no more than
 /// the page does.
@@ -47,11 +45,10 @@ final class SubmissionTextRenderer {
   record TextVerdict(String kind, boolean isProvisional, String text) {}
 
   /// One line about a submission that is queued, compiling or running.
-  String progress(
-      StoredSubmission submission, SubmissionStatus status, ServerWebExchange exchange) {
+  String progress(StoredSubmission submission, SubmissionStatus status, Language language) {
     return text(
         "submission." + LowerCaseEnumNames.of(status.state()),
-        RequestLanguageResolver.preferred(exchange.getRequest()),
+        language,
         views.queuePosition(submission, status));
   }
 
@@ -60,8 +57,7 @@ final class SubmissionTextRenderer {
       StoredSubmission submission,
       SubmissionStatus status,
       Requester requester,
-      ServerWebExchange exchange) {
-    Language language = RequestLanguageResolver.preferred(exchange.getRequest());
+      Language language) {
     SubmissionView view = views.view(submission, status, language);
     VerdictView verdict = Objects.requireNonNull(view.verdict());
     List<String> counting =
@@ -69,10 +65,12 @@ final class SubmissionTextRenderer {
             ? notices.of(submission, status, language).stream().map(it -> it.text()).toList()
             : List.of(text("tokens.verdict.anonymous", language));
     List<String> links = new ArrayList<>();
-    links.add(text("work.verdict", language) + ": " + publicUrl.link(exchange, view.url()));
+    links.add(
+        text("work.verdict", language) + ": " + publicUrl.link(requester.exchange(), view.url()));
     CounterexampleView run = verdict.counterexample();
     if (run != null && !run.testUrl().isEmpty()) {
-      links.add(text("run.test", language) + ": " + publicUrl.link(exchange, run.testUrl()));
+      links.add(
+          text("run.test", language) + ": " + publicUrl.link(requester.exchange(), run.testUrl()));
     }
     String text =
         Stream.of(

@@ -5,7 +5,6 @@ import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.web.RequestRefusedException;
-import dev.faultline.web.content.ContentSnapshot;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.List;
 import java.util.UUID;
@@ -35,19 +34,16 @@ public final class SubmissionService {
   /// Submits `files` as the solution of `visitor` to an exercise.
   ///
   /// @param files an unnamed file is named after the exercise's class
-  /// @throws RequestRefusedException if the exercise is unknown or has not passed validation, or
-  ///   the queue is full
+  /// @throws RequestRefusedException if the exercise has not passed validation, or the queue is
+  ///   full
   public StoredSubmission submit(
-      UUID visitor, String exerciseId, List<SourceFile> files, Submission.Mode mode) {
-    ContentSnapshot snapshot = contentHolder.current();
-    Exercise exercise =
-        snapshot.catalogue().exercise(exerciseId).orElseThrow(RequestRefusedException::notFound);
-    if (!snapshot.isOpen(exercise)) {
+      UUID visitor, Exercise exercise, List<SourceFile> files, Submission.Mode mode) {
+    if (!contentHolder.current().isOpen(exercise)) {
       throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "exercise-closed");
     }
     String fileName = exercise.spec().className() + ".java";
     List<SourceFile> named = files.stream().map(file -> named(file, fileName)).toList();
-    StoredSubmission submission = ids.newSubmission(visitor, exerciseId, named, mode);
+    StoredSubmission submission = ids.newSubmission(visitor, exercise.id(), named, mode);
     admission.admit(submission).ifPresent(tracker::finish);
     return submission;
   }

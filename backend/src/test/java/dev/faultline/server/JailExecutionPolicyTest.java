@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.sql.H2IsolationLevel;
 import dev.faultline.sql.SqlScript;
 import dev.faultline.sql.SqlScriptPresets;
-import dev.faultline.submission.grading.CodeExecutionPermissionFilter;
+import dev.faultline.submission.grading.JailExecutionPolicy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Tests who may run code while a jail layer is missing.
 @Tag("slow")
-class CodeExecutionPermissionFilterTest {
+class JailExecutionPolicyTest {
 
   private static final String EXERCISE = "paxos/acceptor";
   private static final String API = "/api/exercises/" + EXERCISE + "/submissions";
@@ -45,7 +45,7 @@ class CodeExecutionPermissionFilterTest {
   @Test
   void completeJailAcceptsAnyVisitor() throws Exception {
     assertThat(submit(server.browser())).isEqualTo(303);
-    assertThat(filter().requiredToken(filter().jailStatus())).isEmpty();
+    assertThat(policy().requiredToken(policy().jailStatus())).isEmpty();
   }
 
   @Test
@@ -71,7 +71,7 @@ class CodeExecutionPermissionFilterTest {
     assertThat(client.post(EXERCISE, SOURCE).getResponseBody()).contains("FAULTLINE_SERVER_TOKEN");
     client
         .http()
-        .with("faultline-token", filter().requiredToken(filter().jailStatus()).orElseThrow());
+        .with("faultline-token", policy().requiredToken(policy().jailStatus()).orElseThrow());
     assertThat(client.status(EXERCISE)).isEqualTo(202);
   }
 
@@ -88,10 +88,10 @@ class CodeExecutionPermissionFilterTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/submission%73", "/%73ubmissions", "/submissions"})
-  void percentEncodedPathsAreFiltered(String end) {
+  void percentEncodedPathsNeedTheToken(String end) {
     grader.removeJailLayer("outer landlock");
     Browser visitor = server.browser();
-    visitor.get("/en/");
+    visitor.get("/api/lessons");
 
     EntityExchangeResult<String> response =
         post(visitor, "/api/exercises/" + EXERCISE + end, "Bearer 0000");
@@ -118,7 +118,8 @@ class CodeExecutionPermissionFilterTest {
 
     assertThat(visitor.get("/en/sql?preset=deadlock").getStatus().value()).isEqualTo(200);
     assertThat(visitor.get("/en/sql?script=" + script.toLink()).getStatus().value()).isEqualTo(403);
-    assertThat(post(visitor, "/en/sql", "Bearer 0000").getStatus().value()).isEqualTo(403);
+    assertThat(visitor.post("/en/sql", "script", script.toLink()).getStatus().value())
+        .isEqualTo(403);
   }
 
   @Test
@@ -184,11 +185,11 @@ class CodeExecutionPermissionFilterTest {
             .bodyValue("{\"source\": \"" + SOURCE + "\", \"mode\": \"submit\"}"));
   }
 
-  private static CodeExecutionPermissionFilter filter() {
-    return server.context().getBean(CodeExecutionPermissionFilter.class);
+  private static JailExecutionPolicy policy() {
+    return server.context().getBean(JailExecutionPolicy.class);
   }
 
   private static String token() throws InterruptedException {
-    return filter().requiredToken(filter().jailStatus()).orElseThrow();
+    return policy().requiredToken(policy().jailStatus()).orElseThrow();
   }
 }

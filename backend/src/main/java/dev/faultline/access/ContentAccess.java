@@ -1,0 +1,177 @@
+package dev.faultline.access;
+
+import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.model.Attachment;
+import dev.faultline.content.model.ContentNamespace;
+import dev.faultline.content.model.Exercise;
+import dev.faultline.content.model.Lesson;
+import dev.faultline.content.model.Puzzle;
+import dev.faultline.coursework.AssignmentRules;
+import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.ItemRules;
+import dev.faultline.sim.replay.ShareLinkToken;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.Page;
+import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.SignInRequirement;
+import dev.faultline.web.content.ContentSnapshot;
+import dev.faultline.web.content.ContentSnapshotHolder;
+import dev.faultline.web.content.CourseOfRequest;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.server.reactive.ServerHttpResponse;
+import org.springframework.stereotype.Service;
+import reactor.core.publisher.Mono;
+
+/// Loads content for a requester and an action, or throws a [RequestRefusedException]. Handlers get
+/// their content only here, so the decision does not depend on the route that led to it.
+///
+/// A course's content looks as if it did not exist to anybody outside the course.
+@Service
+public final class ContentAccess {
+
+  private final ContentSnapshotHolder content;
+  private final CourseReaders readers;
+  private final AssignmentRules rules;
+  private final CodeExecutionPolicy execution;
+  private final SignInRequirement signIn;
+
+  /// A lesson, and the snapshot whose catalogue lists it.
+  public record LessonInSnapshot(Lesson lesson, ContentSnapshot snapshot) {}
+
+  ContentAccess(
+      ContentSnapshotHolder content,
+      CourseReaders readers,
+      AssignmentRules rules,
+      CodeExecutionPolicy execution,
+      SignInRequirement signIn) {
+    this.content = content;
+    this.readers = readers;
+    this.rules = rules;
+    this.execution = execution;
+    this.signIn = signIn;
+  }
+
+  /// Its page must leave out the items that are locked for the requester.
+  public LessonInSnapshot lesson(Requester requester, String id) {
+    if (ContentNamespace.of(id).isPresent() && requester.account().isEmpty()) {
+      throw RequestRefusedException.signIn();
+    }
+    requireMembership(requester, id);
+    ContentSnapshot snapshot = content.current().containing(id);
+    return new LessonInSnapshot(found(snapshot.catalogue().lesson(id), id), snapshot);
+  }
+
+  public Exercise exercise(Requester requester, String id, ContentAction action) {
+    require(requester, ItemKey.exercise(id), action);
+    return found(catalogue().exercise(id), id);
+  }
+
+  public Puzzle puzzle(Requester requester, String id, ContentAction action) {
+    return findPuzzle(requester, id, action).orElseThrow(RequestRefusedException::notFound);
+  }
+
+  /// Empty if `id` is not a puzzle. Exercises and puzzles share their URLs.
+  public Optional<Puzzle> findPuzzle(Requester requester, String id, ContentAction action) {
+    require(requester, ItemKey.puzzle(id), action);
+    return catalogue().puzzle(id);
+  }
+
+  /// The lesson with the quiz `name`.
+  public Lesson lessonOfQuiz(Requester requester, String lesson, String name) {
+    require(requester, ItemKey.quiz(lesson + "/" + name), ContentAction.VIEW);
+    return found(catalogue().lesson(lesson), lesson);
+  }
+
+  public Attachment attachment(Requester requester, String id) {
+    requireMembership(requester, id);
+    return catalogue().attachment(id).orElseThrow(RequestRefusedException::notFound);
+  }
+
+  /// Returns `panel` if the requester may see its engine and run its strategy.
+  public ShareLinkToken.Panel panel(Requester requester, ShareLinkToken.Panel panel) {
+    requireMembership(requester, panel.engine());
+    boolean isPuzzle = false;
+    if (panel.strategy() instanceof ShareLinkToken.StrategyRef.Author(String id, _)) {
+      require(requester, ItemKey.exercise(id), ContentAction.VIEW);
+      isPuzzle = findPuzzle(requester, id, ContentAction.VIEW).isPresent();
+      content.checkLoaded(id);
+    }
+    // A puzzle is assigned separately from the exercise whose engine it uses.
+    if (!isPuzzle) {
+      requireEngine(requester, panel.engine());
+    }
+    content.checkLoaded(panel.engine());
+    if (panel.strategy() instanceof ShareLinkToken.StrategyRef.Submission) {
+      execution.require(requester);
+    }
+    return panel;
+  }
+
+  /// Checks access to the runs of `engine`. A custom engine stands for its exercise.
+  public void requireEngine(Requester requester, String engine) {
+    if (ContentNamespace.of(engine).isPresent()) {
+      requireMembership(requester, engine);
+      catalogue()
+          .customExercise(engine)
+          .ifPresent(it -> require(requester, ItemKey.exercise(it.id()), ContentAction.VIEW));
+    }
+  }
+
+  /// Checks access without loading `item`, which may have been removed.
+  public void require(Requester requester, ItemKey item, ContentAction action) {
+    requireMembership(requester, item.id());
+    if (ContentNamespace.of(item.id()).isPresent() && rulesOf(requester, item).isLocked()) {
+      throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "item-locked");
+    }
+    if (action != ContentAction.VIEW && signIn.isRequired() && requester.account().isEmpty()) {
+      throw RequestRefusedException.signIn();
+    }
+    if (action == ContentAction.RUN) {
+      execution.require(requester);
+    }
+    if (action == ContentAction.REVEAL && rulesOf(requester, item).hidesSolutions()) {
+      throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "solution-withheld");
+    }
+  }
+
+  /// How the requester's assignments restrict `item`.
+  public ItemRules rulesOf(Requester requester, ItemKey item) {
+    return requester.account().map(it -> rules.of(it.id(), item)).orElse(ItemRules.NONE);
+  }
+
+  private void requireMembership(Requester requester, String id) {
+    ContentNamespace namespace = ContentNamespace.of(id).orElse(null);
+    if (namespace == null) {
+      return;
+    }
+    UUID course =
+        requester
+            .account()
+            .flatMap(it -> readers.courseOf(namespace, it.id()))
+            .orElseThrow(RequestRefusedException::notFound);
+    new CourseOfRequest(course, namespace.isDraft()).attachTo(requester.exchange());
+    ServerHttpResponse response = requester.exchange().getResponse();
+    response.beforeCommit(
+        () -> Mono.fromRunnable(() -> keepOutOfSharedCaches(response.getHeaders())));
+  }
+
+  private static void keepOutOfSharedCaches(HttpHeaders headers) {
+    if (!String.valueOf(headers.getCacheControl()).contains("no-store")) {
+      headers.setCacheControl(Page.PRIVATE);
+    }
+  }
+
+  private <T> T found(Optional<T> item, String id) {
+    if (item.isEmpty()) {
+      content.checkLoaded(id);
+    }
+    return item.orElseThrow(RequestRefusedException::notFound);
+  }
+
+  private CourseCatalogue catalogue() {
+    return content.current().catalogue();
+  }
+}

@@ -1,0 +1,12 @@
+package dev.faultline.access;
+
+import dev.faultline.content.model.ContentNamespace;
+import java.util.Optional;
+import java.util.UUID;
+
+/// Who may read a course's own content. The package `authoring` implements it.
+public interface CourseReaders {
+
+  /// The course of `namespace`, if `account` is its member, or for a draft its instructor.
+  Optional<UUID> courseOf(ContentNamespace namespace, UUID account);
+}

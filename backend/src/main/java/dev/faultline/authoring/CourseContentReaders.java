@@ -1,0 +1,25 @@
+package dev.faultline.authoring;
+
+import dev.faultline.access.CourseReaders;
+import dev.faultline.authoring.store.CourseContentStore;
+import dev.faultline.content.model.ContentNamespace;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMemberTable;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+
+/// Members read a course's published content, and instructors also its draft.
+@Component
+record CourseContentReaders(CourseContentStore store, CourseMemberTable members)
+    implements CourseReaders {
+
+  @Override
+  public Optional<UUID> courseOf(ContentNamespace namespace, UUID account) {
+    return store
+        .head(namespace)
+        .flatMap(head -> members.withAccount(head.course(), account))
+        .filter(member -> member.isInstructor() || !namespace.isDraft())
+        .map(CourseMember::course);
+  }
+}
