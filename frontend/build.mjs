@@ -11,6 +11,7 @@ const out = path.resolve(process.argv[2] ?? path.join(here, "src/main/resources/
 /** Bounds in bytes as sent, compressed. */
 const BOUNDS = {
   "app.js": 27_000,
+  "session.js": 2_000,
   "workshop.js": 9_000,
   "workspace.js": 2_500,
   "workspace.css": 2_000,
@@ -52,6 +53,7 @@ const result = await build({
   absWorkingDir: here,
   entryPoints: [
     { in: "src/ts/app.ts", out: "app" },
+    { in: "src/ts/session.ts", out: "session" },
     { in: "src/ts/workshop.ts", out: "workshop" },
     { in: "src/ts/workspace.ts", out: "workspace" },
     { in: "src/css/workspace.css", out: "workspace" },

@@ -1,3 +1,4 @@
+import { accountHeader, reportStatus } from "./account";
 import { csrfToken, keep, recall } from "./store";
 import type { Version } from "./version";
 
@@ -54,12 +55,14 @@ export class Aside {
 /** Sends a text, also when the page closes meanwhile; undefined where nobody answered. */
 export async function put(url: string, source: string, more: object = {}): Promise<Response | undefined> {
   try {
-    return await fetch(url, {
+    const response = await fetch(url, {
       method: "PUT",
-      headers: { "Content-Type": "application/json", "X-XSRF-TOKEN": csrfToken() },
+      headers: { "Content-Type": "application/json", "X-XSRF-TOKEN": csrfToken(), ...accountHeader() },
       body: JSON.stringify({ source, ...more }),
       keepalive: source.length < 20_000,
     });
+    reportStatus(response.status);
+    return response;
   } catch {
     // Offline: the next change, the next visit or the network's return sends it.
     return undefined;

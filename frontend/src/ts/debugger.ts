@@ -1,3 +1,4 @@
+import { accountHeader, reportStatus } from "./account";
 import { markEditor } from "./debugger/source";
 import type { Timeline } from "./debugger/timeline";
 import { DebuggerView } from "./debugger/view";
@@ -100,9 +101,10 @@ class Session {
     this.isLoading = true;
     notice.textContent = loading;
     styles ??= loadStyles(href);
-    const headers = { "X-XSRF-TOKEN": csrfToken(), Accept: "text/html" };
+    const headers = { "X-XSRF-TOKEN": csrfToken(), Accept: "text/html", ...accountHeader() };
     const body = new URLSearchParams({ ...run, ...anchor });
     const response = await fetch(url, { method: "POST", headers, body, signal }).catch(() => undefined);
+    reportStatus(response?.status);
     const html = (await response?.text().catch(() => "")) ?? "";
     await styles;
     this.isLoading = false;

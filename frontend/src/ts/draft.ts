@@ -1,3 +1,4 @@
+import { accountHeader } from "./account";
 import { Aside, put } from "./aside";
 import { change } from "./change";
 import { keep, recall } from "./store";
@@ -54,6 +55,7 @@ export class Draft {
   ) {
     this.key = "draft:" + exercise;
     this.aside = new Aside("unsent:" + exercise, url);
+    addEventListener("schedule-changed", () => void this.send());
     addEventListener("online", () => void this.send());
     addEventListener("pageshow", (event) => event.persisted && void this.catchUp());
     addEventListener("storage", (event) => {
@@ -209,7 +211,7 @@ export class Draft {
 
   private async fetch(): Promise<Text | undefined> {
     try {
-      const response = await fetch(this.url, { headers: { Accept: "application/json" } });
+      const response = await fetch(this.url, { headers: { Accept: "application/json", ...accountHeader() } });
       return response.status === 200 ? (read(await response.json()) as Text) : undefined;
     } catch {
       return undefined;

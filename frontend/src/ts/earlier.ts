@@ -1,3 +1,4 @@
+import { accountHeader } from "./account";
 import { compare, type Line } from "./compare";
 
 interface Listed {
@@ -97,7 +98,7 @@ export class Earlier {
 
   private async get(path: string): Promise<unknown> {
     try {
-      const response = await fetch(`${this.url}/earlier${path}`, { headers: { Accept: "application/json" } });
+      const response = await fetch(`${this.url}/earlier${path}`, { headers: { Accept: "application/json", ...accountHeader() } });
       return response.ok ? await response.json() : undefined;
     } catch {
       return undefined;

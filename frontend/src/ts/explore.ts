@@ -124,7 +124,7 @@ async function replace(section: HTMLElement, url: URL): Promise<HTMLElement | un
   const part = new URL(url);
   part.searchParams.set("part", "");
   const answer = await fetch(part, { headers: { Accept: "text/html" } }).catch(() => undefined);
-  if (!answer?.ok) {
+  if (!answer?.ok || answer.url.includes("/sign-in?")) {
     // The page of the same address says what is wrong, and what to do.
     location.assign(url);
     return undefined;

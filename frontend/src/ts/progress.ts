@@ -1,3 +1,4 @@
+import { accountHeader } from "./account";
 import htmx from "htmx.org";
 
 /** What `/api/progress` says of the one who asks; what was never touched is not in it. */
@@ -105,8 +106,8 @@ function latestVerdicts(known: boolean): void {
 
 async function latestVerdict(panel: HTMLElement): Promise<void> {
   const url = `/${lang}/exercises/${panel.dataset.exercise}/latest`;
-  const response = await fetch(url).catch(() => undefined);
-  const html = response?.status === 200 ? await response.text() : "";
+  const response = await fetch(url, { headers: accountHeader() }).catch(() => undefined);
+  const html = response?.status === 200 && !response.redirected ? await response.text() : "";
   const place = panel.querySelector<HTMLElement>(".verdict");
   // Whoever has pressed a button meanwhile waits for another one.
   if (html !== "" && place?.querySelector(".empty") && !panel.querySelector(".htmx-request")) {

@@ -1,3 +1,5 @@
+import { accountHeader, reportStatus } from "./account";
+
 /**
  * Saves the solution if the learner's last action solved the puzzle under `root`.
  * If the request fails, the form stays, and the learner can send it by hand.
@@ -11,7 +13,8 @@ export async function saveSolvedPuzzle(root: ParentNode): Promise<void> {
   for (const [name, value] of new FormData(form)) {
     body.append(name, String(value));
   }
-  const response = await fetch(form.action, { method: "POST", body }).catch(() => undefined);
+  const response = await fetch(form.action, { method: "POST", body, headers: accountHeader() }).catch(() => undefined);
+  reportStatus(response?.status);
   if (!response?.ok) {
     return;
   }

@@ -147,6 +147,9 @@ public final class ContentAccess {
     if (namespace == null) {
       return;
     }
+    if (requester.hasEndedSession()) {
+      throw RequestRefusedException.signIn();
+    }
     UUID course =
         requester
             .account()

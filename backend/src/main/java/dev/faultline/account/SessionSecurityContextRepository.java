@@ -2,6 +2,7 @@ package dev.faultline.account;
 
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.AccountRole;
+import dev.faultline.visitor.Requester;
 import dev.faultline.web.PrivateCookie;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +23,7 @@ import reactor.core.scheduler.Scheduler;
 @Component
 final class SessionSecurityContextRepository implements ServerSecurityContextRepository {
 
-  static final PrivateCookie COOKIE = new PrivateCookie("session");
+  static final PrivateCookie COOKIE = Requester.SESSION_COOKIE;
 
   private static final String ATTRIBUTE = SessionSecurityContextRepository.class.getName();
 

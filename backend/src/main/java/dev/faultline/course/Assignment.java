@@ -1,5 +1,6 @@
 package dev.faultline.course;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,8 +29,8 @@ public record Assignment(
   }
 
   /// The points of all items.
-  public int points() {
-    return items.stream().mapToInt(AssignmentItem::points).sum();
+  public BigDecimal points() {
+    return GradeNumbers.plain(items.stream().mapToDouble(AssignmentItem::points).sum());
   }
 
   public boolean isAssessed() {

@@ -18,16 +18,19 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// The tables of assignments, their items, and individual extensions and timers.
+/// The tables of assignments and their items.
 @Repository
 public final class AssignmentTable {
 
   private final JdbcClient jdbc;
   private final TransactionOperations transactions;
+  private final IndividualRulesTable individual;
 
-  AssignmentTable(JdbcClient jdbc, TransactionOperations transactions) {
+  AssignmentTable(
+      JdbcClient jdbc, TransactionOperations transactions, IndividualRulesTable individual) {
     this.jdbc = jdbc;
     this.transactions = transactions;
+    this.individual = individual;
   }
 
   /// Inserts `assignment`, or replaces the one with its id. Extensions and overrides are kept.
@@ -84,7 +87,7 @@ public final class AssignmentTable {
                   new AssignmentItem(
                       ItemKind.valueOf(row.getString("kind")),
                       row.getString("item"),
-                      row.getInt("points")));
+                      row.getDouble("points")));
         });
     return jdbc.sql("select * from assignment where course = ? order by due_at, title, id")
         .param(course)
@@ -92,47 +95,8 @@ public final class AssignmentTable {
         .list();
   }
 
-  /// The individual deadlines in `course`.
-  public Map<MemberAssignment, Instant> extensions(UUID course) {
-    Map<MemberAssignment, Instant> extensions = new HashMap<>();
-    jdbc.sql(
-            "select e.* from assignment a join assignment_extension e on e.assignment = a.id where a.course = ?")
-        .param(course)
-        .query(row -> {
-          extensions.put(
-              new MemberAssignment(
-                  row.getObject("member", UUID.class), row.getObject("assignment", UUID.class)),
-              instant(row, "due_at"));
-        });
-    return extensions;
-  }
-
-  /// Sets or removes an individual deadline. Call it in a transaction.
-  public void setExtension(MemberAssignment cell, Optional<Instant> dueAt) {
-    jdbc.sql("delete from assignment_extension where assignment = ? and member = ?")
-        .params(cell.assignment(), cell.member())
-        .update();
-    dueAt.ifPresent(due ->
-        jdbc.sql(
-                "insert into assignment_extension (assignment, member, due_at) values (?, ?, ?) on conflict do nothing")
-            .params(cell.assignment(), cell.member(), due.atOffset(ZoneOffset.UTC))
-            .update());
-  }
-
   /// The schedule of the members in `scope`.
   public CourseSchedule schedule(MemberScope scope) {
-    Map<MemberAssignment, CourseSchedule.AssignmentTimer> timers = new HashMap<>();
-    scope
-        .select(jdbc, "assignment_timer")
-        .query(row -> {
-          timers.put(
-              new MemberAssignment(
-                  row.getObject("member", UUID.class), row.getObject("assignment", UUID.class)),
-              new CourseSchedule.AssignmentTimer(
-                  Optional.ofNullable(row.getObject("started_at", OffsetDateTime.class))
-                      .map(OffsetDateTime::toInstant),
-                  row.getInt("extra_minutes")));
-        });
     Map<MemberItem, Instant> frozen = new HashMap<>();
     scope
         .select(jdbc, "frozen_item")
@@ -144,8 +108,7 @@ public final class AssignmentTable {
             .param(scope.course())
             .query((row, _) -> row.getObject(1, UUID.class))
             .set();
-    return new CourseSchedule(
-        of(scope.course()), extensions(scope.course()), timers, frozen, released);
+    return new CourseSchedule(of(scope.course()), individual.of(scope), frozen, released);
   }
 
   /// Keeps the quiz results visible to those who have finished, until the deadline changes.
@@ -162,28 +125,9 @@ public final class AssignmentTable {
         .update();
   }
 
-  /// Starts a learner's timer, unless it has been started.
-  public void start(MemberAssignment cell, Instant now) {
-    updateTimer(cell, "started_at = coalesce(started_at, ?)", now.atOffset(ZoneOffset.UTC));
-  }
-
-  public void setExtraMinutes(MemberAssignment cell, int minutes) {
-    updateTimer(cell, "extra_minutes = ?", minutes);
-  }
-
   /// Deletes the assignment with its extensions, overrides and recorded attempts.
   public void delete(UUID id) {
     jdbc.sql("delete from assignment where id = ?").param(id).update();
-  }
-
-  private void updateTimer(MemberAssignment cell, String change, Object value) {
-    jdbc.sql(
-            "insert into assignment_timer (assignment, member, extra_minutes) values (?, ?, 0) on conflict do nothing")
-        .params(cell.assignment(), cell.member())
-        .update();
-    jdbc.sql("update assignment_timer set " + change + " where assignment = ? and member = ?")
-        .params(value, cell.assignment(), cell.member())
-        .update();
   }
 
   private JdbcClient.StatementSpec bind(String sql, Assignment assignment) {
@@ -229,7 +173,7 @@ public final class AssignmentTable {
             : Optional.empty());
   }
 
-  private static Instant instant(ResultSet row, String column) throws SQLException {
+  static Instant instant(ResultSet row, String column) throws SQLException {
     return row.getObject(column, OffsetDateTime.class).toInstant();
   }
 }

@@ -17,4 +17,11 @@ public record Course(UUID id, String title, ZoneId zone, String joinCode) {
   public String format(Instant time) {
     return TIME.format(time.atZone(zone));
   }
+
+  /// Like [#format], with seconds unless `end` is the end of a minute, as every deadline is.
+  public String formatEnd(Instant end) {
+    int second = end.atZone(zone).getSecond();
+    return format(end)
+        + (second == 59 && end.getNano() == 999_999_000 ? "" : ":%02d".formatted(second));
+  }
 }

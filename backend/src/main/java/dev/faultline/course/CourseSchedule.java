@@ -13,29 +13,39 @@ import org.jspecify.annotations.Nullable;
 public final class CourseSchedule {
 
   private final List<Assignment> assignments;
-  private final Map<MemberAssignment, Instant> extensions;
-  private final Map<MemberAssignment, AssignmentTimer> timers;
+  private final IndividualRules individual;
   private final Map<MemberItem, Instant> frozen;
   private final Set<UUID> released;
   private final Map<UUID, Instant> ends = new HashMap<>();
 
-  record AssignmentTimer(Optional<Instant> startedAt, int extraMinutes) {
-    static final AssignmentTimer NONE = new AssignmentTimer(Optional.empty(), 0);
+  /// @param timePercent the accommodation that was in force when the timer started
+  record AssignmentTimer(
+      Optional<Instant> startedAt, int timePercent, int extraMinutes, int extraAttempts) {
+
+    static final AssignmentTimer NONE = new AssignmentTimer(Optional.empty(), 100, 0, 0);
   }
+
+  /// What applies to single learners.
+  ///
+  /// @param accommodations the percentage of every time limit, by member
+  record IndividualRules(
+      Map<MemberAssignment, Instant> deadlines,
+      Map<MemberAssignment, AssignmentTimer> timers,
+      Map<UUID, Integer> accommodations) {}
 
   CourseSchedule(
       List<Assignment> assignments,
-      Map<MemberAssignment, Instant> extensions,
-      Map<MemberAssignment, AssignmentTimer> timers,
+      IndividualRules individual,
       Map<MemberItem, Instant> frozen,
       Set<UUID> released) {
     this.assignments = assignments;
-    this.extensions = extensions;
-    this.timers = timers;
+    this.individual = individual;
     this.frozen = frozen;
     this.released = released;
     Map<UUID, Instant> latest = new HashMap<>();
-    extensions.forEach((cell, due) -> latest.merge(cell.assignment(), due, CourseSchedule::later));
+    individual
+        .deadlines()
+        .forEach((cell, due) -> latest.merge(cell.assignment(), due, CourseSchedule::later));
     assignments.forEach(
         it -> ends.put(it.id(), it.latePolicy().closesAt(later(it.dueAt(), latest.get(it.id())))));
   }
@@ -46,26 +56,55 @@ public final class CourseSchedule {
   }
 
   public LearnerSchedule of(CourseMember learner, Assignment assignment) {
-    MemberAssignment cell = new MemberAssignment(learner.id(), assignment.id());
+    return with(learner, assignment, extension(learner, assignment));
+  }
+
+  /// The learner's schedule if they had `extension`.
+  public LearnerSchedule with(CourseMember learner, Assignment assignment, Extension extension) {
     // An extension never shortens the time, even if the course's deadline was moved past it.
-    Instant dueAt = later(assignment.dueAt(), extensions.get(cell));
+    Instant dueAt = later(assignment.dueAt(), extension.dueAt().orElse(null));
     Instant lateUntil = assignment.latePolicy().closesAt(dueAt);
-    AssignmentTimer timer = timers.getOrDefault(cell, AssignmentTimer.NONE);
-    int minutes = assignment.limits().minutes();
     Instant endsAt = later(lateUntil, ends.get(assignment.id()));
+    AssignmentTimer timer = timer(learner, assignment);
+    int timePercent = timer.startedAt().isPresent() ? timer.timePercent() : timePercent(learner);
+    AssessmentLimits limits = assignment.limits();
     return new LearnerSchedule(
+        assignment.opensAt(),
         dueAt,
         lateUntil,
         endsAt,
         released.contains(assignment.id()) ? lateUntil : endsAt,
-        minutes == 0 ? 0 : minutes + timer.extraMinutes(),
+        limits.minutes() == 0
+            ? 0
+            : Math.ceilDiv(limits.minutes() * timePercent, 100) + extension.minutes(),
+        limits.attempts() == 0 ? 0 : limits.attempts() + extension.attempts(),
         timer.startedAt());
+  }
+
+  public Extension extension(CourseMember learner, Assignment assignment) {
+    AssignmentTimer timer = timer(learner, assignment);
+    return new Extension(
+        Optional.ofNullable(
+            individual.deadlines().get(new MemberAssignment(learner.id(), assignment.id()))),
+        timer.extraMinutes(),
+        timer.extraAttempts());
+  }
+
+  /// The learner's accommodation: their time as a percentage of each limit.
+  public int timePercent(CourseMember learner) {
+    return individual.accommodations().getOrDefault(learner.id(), 100);
   }
 
   /// Whether the learner's account gained work on the item after `closesAt`. Then only recorded
   /// attempts count, until an extension moves that time.
   public boolean isFrozen(MemberItem cell, Instant closesAt) {
     return frozen.getOrDefault(cell, closesAt).isAfter(closesAt);
+  }
+
+  private AssignmentTimer timer(CourseMember learner, Assignment assignment) {
+    return individual
+        .timers()
+        .getOrDefault(new MemberAssignment(learner.id(), assignment.id()), AssignmentTimer.NONE);
   }
 
   private static Instant later(Instant time, @Nullable Instant other) {

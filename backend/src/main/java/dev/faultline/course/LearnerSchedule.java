@@ -2,39 +2,52 @@ package dev.faultline.course;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/// One learner's times for an assignment.
+/// One learner's times and limits for an assignment, with their extension and accommodation.
 ///
-/// @param dueAt includes their extension
 /// @param lateUntil the end of their last late day
 /// @param endsAt the end of the last late day of the whole class, extensions included
 /// @param resultsAt when their quiz results appear
 /// @param minutes their time limit; 0 if there is none
+/// @param attempts their limit for each item; 0 if there is none
 /// @param startedAt when they started the timer
 public record LearnerSchedule(
+    Instant opensAt,
     Instant dueAt,
     Instant lateUntil,
     Instant endsAt,
     Instant resultsAt,
     int minutes,
+    int attempts,
     Optional<Instant> startedAt) {
 
-  /// The last moment at which their work counts. Like a deadline, a timer includes its whole last
-  /// minute.
+  /// The last moment at which their work counts.
   public Instant closesAt() {
     return startedAt
         .filter(_ -> minutes > 0)
-        .map(it ->
-            it.truncatedTo(ChronoUnit.MINUTES)
-                .plus(Duration.ofMinutes(minutes + 1L))
-                .minus(1, ChronoUnit.MICROS))
+        .map(it -> it.plus(Duration.ofMinutes(minutes)))
         .filter(lateUntil::isAfter)
         .orElse(lateUntil);
   }
 
   public boolean awaitsStart() {
     return minutes > 0 && startedAt.isEmpty();
+  }
+
+  /// The latest start that leaves them all their minutes.
+  public Instant latestFullStart() {
+    return lateUntil.minus(Duration.ofMinutes(minutes));
+  }
+
+  /// The whole minutes from their start, or from the earliest possible one, until work closes.
+  public long usableMinutes(Instant now) {
+    Instant start = startedAt.orElse(now.isAfter(opensAt) ? now : opensAt);
+    return Math.clamp(Duration.between(start, lateUntil).toMinutes(), 0, minutes);
+  }
+
+  /// Whether the assignment is still to close, and will do so before their time is up.
+  public boolean isCutShort(Instant now) {
+    return !now.isAfter(lateUntil) && usableMinutes(now) < minutes;
   }
 }

@@ -34,8 +34,10 @@ public final class WorkRecorder {
   }
 
   /// Records an attempt at an assessed assignment.
-  public void addAssessed(MemberItem cell, NewAttempt attempt) {
-    insert(cell, attempt, /* isAssessed= */ true);
+  ///
+  /// @param isWaived whether it is exempt from the limit on attempts
+  public void addAssessed(MemberItem cell, NewAttempt attempt, boolean isWaived) {
+    insert(cell, attempt, /* isAssessed= */ true, isWaived);
   }
 
   /// Changes the score of a recorded quiz answer.
@@ -139,14 +141,14 @@ public final class WorkRecorder {
 
   private void copy(MemberItem cell, Map<ItemKey, List<NewAttempt>> work) {
     work.getOrDefault(cell.item(), List.of())
-        .forEach(it -> insert(cell, it, /* isAssessed= */ false));
+        .forEach(it -> insert(cell, it, /* isAssessed= */ false, /* isWaived= */ false));
   }
 
-  private void insert(MemberItem cell, NewAttempt attempt, boolean isAssessed) {
+  private void insert(MemberItem cell, NewAttempt attempt, boolean isAssessed, boolean isWaived) {
     jdbc.sql(
             """
-            insert into recorded_attempt (member, assignment, kind, item, received_at, is_assessed, score, answer, submission)
-            values (?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
+            insert into recorded_attempt (member, assignment, kind, item, received_at, is_assessed, score, answer, submission, is_waived)
+            values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
             """)
         .params(cell.columns())
         .params(
@@ -155,6 +157,7 @@ public final class WorkRecorder {
             attempt.score(),
             attempt.answer())
         .param(attempt.submission().orElse(null))
+        .param(isWaived)
         .update();
   }
 }

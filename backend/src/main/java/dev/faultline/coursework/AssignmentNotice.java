@@ -1,5 +1,7 @@
 package dev.faultline.coursework;
 
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -14,8 +16,8 @@ public record AssignmentNotice(
     AssignmentState state,
     boolean isAssessed,
     boolean withholds,
-    String due,
-    String closes,
+    Deadline due,
+    Deadline closes,
     int attemptsUsed,
     int maxAttempts,
     Optional<CountedAttempt> counted) {
@@ -23,5 +25,10 @@ public record AssignmentNotice(
   /// An attempt without its score.
   ///
   /// @param answer to an assessed quiz; otherwise empty
-  public record CountedAttempt(Optional<UUID> submission, String received, String answer) {}
+  /// @param awaitsVerdict whether it is code that has not been graded, and may not compile
+  public record CountedAttempt(
+      Optional<UUID> submission, String received, String answer, boolean awaitsVerdict) {}
+
+  /// @param text the time in `zone`, which it names
+  public record Deadline(Instant at, ZoneId zone, String text) {}
 }

@@ -6,6 +6,7 @@ import dev.faultline.course.CourseTable;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -80,6 +81,20 @@ final class LtiContextTable {
         .update();
     jdbc.sql("insert into lti_member (member, course, subject, has_launched) values (?, ?, ?, ?)")
         .params(link.member(), course, link.subject(), link.hasLaunched())
+        .update();
+  }
+
+  /// The members whom the platform's latest roster did not list.
+  Set<UUID> unlisted(UUID course) {
+    return jdbc.sql("select member from lti_member where course = ? and is_unlisted")
+        .param(course)
+        .query((row, _) -> row.getObject(1, UUID.class))
+        .set();
+  }
+
+  void setUnlisted(UUID member, boolean isUnlisted) {
+    jdbc.sql("update lti_member set is_unlisted = ? where member = ?")
+        .params(isUnlisted, member)
         .update();
   }
 }

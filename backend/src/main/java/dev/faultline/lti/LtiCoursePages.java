@@ -1,36 +1,45 @@
 package dev.faultline.lti;
 
 import dev.faultline.course.CourseAccess;
+import dev.faultline.course.CourseMember;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ServerWebExchange;
 
 /// An instructor's page about the platform: grades sent, failures and the roster.
 @RestController
 final class LtiCoursePages {
   private static final String PAGE = "/{language:zh|en}/courses/{course}/lti";
   private static final String TEMPLATE = "lti/course";
+  private static final List<String> DECISIONS = List.of("remove", "keep");
 
   private final CourseAccess access;
   private final LtiCourseViewFactory views;
   private final LtiRosterService roster;
   private final LtiScoreTable scores;
+  private final LtiUnlistedMembers unlisted;
 
   LtiCoursePages(
       CourseAccess access,
       LtiCourseViewFactory views,
       LtiRosterService roster,
-      LtiScoreTable scores) {
+      LtiScoreTable scores,
+      LtiUnlistedMembers unlisted) {
     this.access = access;
     this.views = views;
     this.roster = roster;
     this.scores = scores;
+    this.unlisted = unlisted;
   }
 
   @GetMapping(PAGE)
@@ -49,6 +58,19 @@ final class LtiCoursePages {
     } catch (RequestRefusedException e) {
       return Page.form(TEMPLATE, views.model(teacher.course())).refused(e);
     }
+  }
+
+  /// The form has any number of `member`, and the `decision` to `remove` or `keep` them.
+  @PostMapping(PAGE + "/unlisted")
+  Page decide(@PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
+    CourseMember teacher = access.instructor(course, requester).member();
+    MultiValueMap<String, String> form = exchange.getFormData().blockOptional().orElseThrow();
+    String decision = Objects.requireNonNullElse(form.getFirst("decision"), "");
+    if (!DECISIONS.contains(decision)) {
+      throw RequestRefusedException.choice("decision", decision, DECISIONS);
+    }
+    unlisted.decide(teacher, form.getOrDefault("member", List.of()), decision.equals("remove"));
+    return Page.redirect("courses/" + course + "/lti");
   }
 
   /// A platform does not report that an activity was deleted.

@@ -24,6 +24,7 @@ final class LtiCourseViewFactory {
   private final LtiScoreTable scores;
   private final AssignmentTable assignments;
   private final CourseMemberTable members;
+  private final LtiUnlistedMembers unlisted;
 
   record LinkedAssignmentView(Assignment assignment, List<LineItemView> lineItems) {}
 
@@ -36,15 +37,18 @@ final class LtiCourseViewFactory {
       LtiContextTable contexts,
       LtiScoreTable scores,
       AssignmentTable assignments,
-      CourseMemberTable members) {
+      CourseMemberTable members,
+      LtiUnlistedMembers unlisted) {
     this.contexts = contexts;
     this.scores = scores;
     this.assignments = assignments;
     this.members = members;
+    this.unlisted = unlisted;
   }
 
   Map<String, Object> model(Course course) {
-    Map<String, Object> model = new HashMap<>(Map.of("course", course));
+    Map<String, Object> model =
+        new HashMap<>(Map.of("course", course, "unlisted", unlisted.of(course.id())));
     contexts.find(course.id()).ifPresent(context -> model.put("issuer", context.issuer()));
     List<CourseMember> learners =
         members.of(course.id()).stream().filter(it -> !it.isStaff()).toList();

@@ -5,6 +5,7 @@ import dev.faultline.account.SecretTokens;
 import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.CourseTable;
 import dev.faultline.web.RequestRefusedException;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +47,7 @@ final class LtiDeepLinkResponseFactory {
                             "scoreMaximum",
                             launch.product().equals("canvas")
                                 ? it.points()
-                                : LtiServiceClient.MAX_SCORE,
+                                : BigDecimal.valueOf(LtiServiceClient.MAX_SCORE),
                             "resourceId",
                             it.id().toString()))))
         .toList();

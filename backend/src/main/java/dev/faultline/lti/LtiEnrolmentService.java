@@ -10,7 +10,9 @@ import dev.faultline.web.RequestRefusedException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 
@@ -93,8 +95,8 @@ final class LtiEnrolmentService {
   }
 
   /// Updates the members among `users`, adds entries for new learners and assistants, and returns
-  /// their number. Like a file import, it never removes members. A new entry has no account, and so
-  /// no submissions, until its user's first LTI launch.
+  /// their number. Like a file import, it never removes members, but it marks those who are
+  /// missing. A new entry has no account, and so no submissions, until its user's first LTI launch.
   int importRoster(CourseMember teacher, List<LtiUser> users) {
     return locks.inTransaction(LOCK, () -> importLocked(teacher, users));
   }
@@ -123,9 +125,21 @@ final class LtiEnrolmentService {
           .filter(CourseMember::isActive)
           .ifPresent(member -> synchronise(directory, teacher, member, user));
     }
+    markUnlisted(teacher.course(), users);
     int added = directory.size() - before;
     audit.append(teacher, Optional.empty(), "lti-roster", List.of(String.valueOf(added)));
     return added;
+  }
+
+  private void markUnlisted(UUID course, List<LtiUser> users) {
+    Set<String> listed = users.stream().map(LtiUser::subject).collect(Collectors.toSet());
+    Set<UUID> marked = contexts.unlisted(course);
+    for (LtiContextTable.LtiMember link : contexts.members(course)) {
+      boolean isUnlisted = !listed.contains(link.subject());
+      if (isUnlisted != marked.contains(link.member())) {
+        contexts.setUnlisted(link.member(), isUnlisted);
+      }
+    }
   }
 
   /// An account that entered through the join link may not be this platform user, and is left

@@ -1,8 +1,8 @@
 package dev.faultline.lti;
 
+import dev.faultline.course.GradeNumbers;
 import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.ItemAttempt;
-import dev.faultline.course.grade.ItemGrade;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -44,15 +44,13 @@ record LtiGrade(UUID assignment, LtiGradeKind kind, double percent) {
 
   /// The part of the grade that no outstanding verdict or extended check can take away.
   private static double settledPercent(AssignmentGrade grade) {
-    double points =
+    return grade.percentOf(
         grade.items().stream()
             .filter(it -> !it.isPending() || it.counted().filter(ItemAttempt::isPending).isEmpty())
-            .mapToDouble(ItemGrade::points)
-            .sum();
-    return 100 * points / Math.max(1, grade.assignment().points());
+            .toList());
   }
 
   private static LtiGrade graded(UUID assignment, double percent) {
-    return new LtiGrade(assignment, LtiGradeKind.GRADED, Math.round(percent * 100) / 100.0);
+    return new LtiGrade(assignment, LtiGradeKind.GRADED, GradeNumbers.percent(percent));
   }
 }

@@ -46,7 +46,9 @@ final class UserDataDeletionPages {
     }
     boolean isAccount = requester.account().isPresent();
     requester.id().ifPresent(userRecords::delete);
-    if (!isAccount) {
+    if (isAccount) {
+      Requester.SESSION_COOKIE.delete(exchange);
+    } else {
       visitors.forget(exchange);
     }
     return Page.of("work-deletion", Map.of("done", true, "isAccount", isAccount))

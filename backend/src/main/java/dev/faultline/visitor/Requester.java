@@ -1,8 +1,10 @@
 package dev.faultline.visitor;
 
+import dev.faultline.web.PrivateCookie;
 import dev.faultline.web.RequestRefusedException;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.http.HttpStatus;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.web.server.context.ServerSecurityContextRepository;
 import org.springframework.web.server.ServerWebExchange;
@@ -11,6 +13,16 @@ import org.springframework.web.server.ServerWebExchange;
 /// handler gets it by declaring a parameter of this type. The methods may block, so call them on a
 /// virtual thread.
 public final class Requester {
+
+  public static final PrivateCookie SESSION_COOKIE = new PrivateCookie("session");
+
+  /// The header and the form field in which a page names the account that it shows.
+  private static final String ACCOUNT_HEADER = "Faultline-Account";
+
+  private static final String ACCOUNT_FIELD = "_account";
+
+  /// Their value on a page that shows no account.
+  public static final String ANONYMOUS = "anonymous";
 
   private final ServerWebExchange exchange;
   private final ServerSecurityContextRepository sessions;
@@ -26,12 +38,25 @@ public final class Requester {
   }
 
   /// The signed-in account.
+  ///
+  /// @throws RequestRefusedException if the requesting page names another one
   public Optional<Account> account() {
-    return sessions
-        .load(exchange)
-        .blockOptional()
-        .map(SecurityContext::getAuthentication)
-        .map(authentication -> (Account) authentication.getPrincipal());
+    Optional<Account> account = sessionAccount();
+    String actual = account.map(it -> it.id().toString()).orElse(ANONYMOUS);
+    if (!accountOfPage().orElse(actual).equals(actual)) {
+      throw account.isEmpty()
+          ? sessionEnded()
+          : RequestRefusedException.of(
+              HttpStatus.CONFLICT, "account-changed", account.get().name());
+    }
+    return account;
+  }
+
+  /// Whether the browser sent a session that has expired or was revoked.
+  public boolean hasEndedSession() {
+    return PersonalToken.of(exchange).isEmpty()
+        && SESSION_COOKIE.read(exchange).filter(token -> !token.isEmpty()).isPresent()
+        && sessionAccount().isEmpty();
   }
 
   /// The signed-in account, on a route that requires one.
@@ -41,24 +66,55 @@ public final class Requester {
 
   /// The id under which the requester's work is stored.
   public Optional<UUID> id() {
-    return PersonalToken.of(exchange)
-        .map(PersonalToken::visitor)
-        .or(() -> account().map(Account::id))
-        .or(() -> visitors.anonymous(exchange));
+    return idOf(account());
   }
 
-  /// Like `id()`, but an unknown requester becomes a new visitor and gets a cookie.
+  /// The id under which to store new work. An unknown requester becomes a new visitor and gets a
+  /// cookie.
+  ///
+  /// @throws RequestRefusedException if the session has ended, unless the page says that it is
+  ///   anonymous
   public UUID idOrNew() {
+    if (hasEndedSession() && accountOfPage().isEmpty()) {
+      throw sessionEnded();
+    }
     return id().orElseGet(() -> visitors.createVisitor(exchange));
   }
 
   /// The key for limits per person: the id, or else the network address.
   public String limitKey() {
-    return id().map(UUID::toString)
+    return idOf(sessionAccount())
+        .map(UUID::toString)
         .orElseGet(() -> VisitorService.addressOf(exchange.getRequest()));
   }
 
   public ServerWebExchange exchange() {
     return exchange;
+  }
+
+  private Optional<UUID> idOf(Optional<Account> account) {
+    return PersonalToken.of(exchange)
+        .map(PersonalToken::visitor)
+        .or(() -> account.map(Account::id))
+        .or(() -> visitors.anonymous(exchange));
+  }
+
+  private Optional<Account> sessionAccount() {
+    return sessions
+        .load(exchange)
+        .blockOptional()
+        .map(SecurityContext::getAuthentication)
+        .map(authentication -> (Account) authentication.getPrincipal());
+  }
+
+  /// Empty for a program, and for a cached page that has not loaded its account yet.
+  private Optional<String> accountOfPage() {
+    return Optional.ofNullable(exchange.getRequest().getHeaders().getFirst(ACCOUNT_HEADER))
+        .or(() -> exchange.getFormData().blockOptional().map(form -> form.getFirst(ACCOUNT_FIELD)))
+        .filter(id -> !id.isEmpty());
+  }
+
+  private static RequestRefusedException sessionEnded() {
+    return RequestRefusedException.of(HttpStatus.UNAUTHORIZED, "session-ended");
   }
 }

@@ -17,6 +17,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpResponse;
 import org.springframework.stereotype.Component;
 import org.springframework.web.ErrorResponse;
@@ -63,6 +64,21 @@ final class HttpErrorHandler implements WebExceptionHandler {
 
   /// Ends `exchange` with `refusal`.
   Mono<Void> respond(ServerWebExchange exchange, RequestRefusedException refusal) {
+    // Without script, the error page replaces the editor, so it must give the code back.
+    boolean keepsSource =
+        refusal.status() == HttpStatus.UNAUTHORIZED || refusal.status() == HttpStatus.CONFLICT;
+    Mono<String> source =
+        keepsSource && !Page.isForHtmx(exchange)
+            ? exchange.getFormData().mapNotNull(form -> form.getFirst("source"))
+            : Mono.empty();
+    return source
+        .onErrorComplete()
+        .defaultIfEmpty("")
+        .flatMap(unsent -> respond(exchange, refusal, unsent));
+  }
+
+  private Mono<Void> respond(
+      ServerWebExchange exchange, RequestRefusedException refusal, String unsentSource) {
     ServerHttpResponse response = exchange.getResponse();
     Language language = RequestLanguageResolver.of(exchange.getRequest());
     byte[] body;
@@ -87,7 +103,7 @@ final class HttpErrorHandler implements WebExceptionHandler {
       body = problem(refusal, language);
     } else {
       response.getHeaders().setContentType(Page.HTML);
-      body = page(exchange, refusal, language);
+      body = page(exchange, refusal, unsentSource, language);
     }
     if (HttpMethod.HEAD.equals(exchange.getRequest().getMethod())) {
       return response.setComplete();
@@ -109,7 +125,10 @@ final class HttpErrorHandler implements WebExceptionHandler {
   }
 
   private byte[] page(
-      ServerWebExchange exchange, RequestRefusedException refusal, Language language) {
+      ServerWebExchange exchange,
+      RequestRefusedException refusal,
+      String unsentSource,
+      Language language) {
     String detail = renderer.message(refusal, "", language);
     Map<String, Object> model =
         Map.of(
@@ -118,13 +137,21 @@ final class HttpErrorHandler implements WebExceptionHandler {
             "detail",
             detail,
             "fix",
-            renderer.message(refusal, ".fix", language));
-    String path = exchange.getRequest().getPath().value();
+            renderer.message(refusal, ".fix", language),
+            "unsentSource",
+            unsentSource);
     return renderer.render(
-        Page.of("error", model)
-            .title(detail)
-            .at(RequestLanguageResolver.isPrefixed(path) ? path : ""),
-        language);
+        Page.of("error", model).title(detail).at(pageOf(exchange.getRequest())), language);
+  }
+
+  /// The page to return to: the requested one, or the one with the posted form.
+  private static String pageOf(ServerHttpRequest request) {
+    String path =
+        HttpMethod.POST.equals(request.getMethod())
+            ? String.valueOf(request.getHeaders().getFirst(HttpHeaders.REFERER))
+                .replaceFirst("^https?://[^/]*", "")
+            : request.getPath().value();
+    return RequestLanguageResolver.isPrefixed(path) ? path : "";
   }
 
   /// Whether the browser is opening a page, to which it can return after signing in.

@@ -94,7 +94,7 @@ final class PageResultHandler implements HandlerResultHandler, Ordered {
     if (page.hasForms) {
       page.model.put("_csrf", CsrfTokens.token(exchange));
       // A POST may have started or ended the session.
-      page.model.put("knowsAccount", isGet);
+      page.model.put("isPersonal", isGet);
       if (isGet) {
         sessions
             .load(exchange)

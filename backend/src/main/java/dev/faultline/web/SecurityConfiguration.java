@@ -119,6 +119,7 @@ class SecurityConfiguration {
     "/{language:zh|en}/mine",
     "/{language:zh|en}/account-link",
     "/{language:zh|en}/assigned",
+    "/{language:zh|en}/session",
     "/{language:zh|en}/mine/history",
     "/{language:zh|en}/mine/comparison",
     "/{language:zh|en}/mine/code",

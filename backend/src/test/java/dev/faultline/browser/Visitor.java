@@ -175,6 +175,11 @@ final class Visitor implements AutoCloseable {
             .setColorScheme(scheme));
   }
 
+  /// A visitor whose device is in the time zone `zone`.
+  Visitor inZone(String zone) {
+    return another(new Browser.NewContextOptions().setTimezoneId(zone));
+  }
+
   /// The number of console errors, exceptions and failed requests not yet taken.
   int errorCount() {
     return errors.size() + others.stream().mapToInt(Visitor::errorCount).sum();

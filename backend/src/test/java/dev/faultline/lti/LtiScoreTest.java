@@ -60,9 +60,10 @@ class LtiScoreTest {
     AssignmentGrade grade =
         new AssignmentGrade(
             assignment,
-            new LearnerSchedule(DUE, DUE, DUE, DUE, 0, Optional.empty()),
+            new LearnerSchedule(Instant.EPOCH, DUE, DUE, DUE, DUE, 0, 0, Optional.empty()),
             List.of(item(first), item(second)),
-            Optional.empty());
+            Optional.empty(),
+            DUE);
     LtiScore last = new LtiScore(new LtiGrade(ID, lastKind, lastPercent), DUE, 0, "", false);
 
     assertThat(LtiGrade.of(grade, Optional.of(last), DUE.plusSeconds(secondsLate)))

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.visitor.AccountRole;
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,9 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.reactive.server.WebTestClient.RequestBodySpec;
 import org.springframework.test.web.reactive.server.WebTestClient.RequestHeadersSpec;
-import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.reactive.HandlerMapping;
-import org.springframework.web.reactive.result.method.RequestMappingInfo;
 import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerMapping;
 
 /// Checks every route against every kind of caller.
@@ -187,7 +183,7 @@ class AccessTest {
   void everyRouteHasItsRow() throws IOException {
     Stream<String> others = RoleAccessTest.rows().stream().map(RoleAccessTest.RoleRow::route);
 
-    assertThat(routes())
+    assertThat(Routes.of(server))
         .containsExactlyInAnyOrderElementsOf(
             Stream.concat(TABLE.stream().map(Row::route), others).toList());
   }
@@ -310,23 +306,5 @@ class AccessTest {
         .replace("{token}", "AQMJY29uc2Vuc3VzAQEEZHVlbAAA")
         .replace("{name}", "none")
         .replace("{*name}", "site.css");
-  }
-
-  private static Set<String> routes() {
-    Set<String> routes = new TreeSet<>();
-    server.context().getBeansOfType(RequestMappingHandlerMapping.class).values().stream()
-        .flatMap(mapping -> mapping.getHandlerMethods().keySet().stream())
-        .forEach(route -> routes.addAll(routesOf(route)));
-    return routes;
-  }
-
-  private static List<String> routesOf(RequestMappingInfo route) {
-    Set<RequestMethod> methods = route.getMethodsCondition().getMethods();
-    return route.getPatternsCondition().getPatterns().stream()
-        .flatMap(pattern ->
-            methods.isEmpty()
-                ? Stream.of("ANY " + pattern)
-                : methods.stream().map(method -> method + " " + pattern))
-        .toList();
   }
 }

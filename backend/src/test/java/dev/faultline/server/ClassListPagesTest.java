@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
+import dev.faultline.course.Extension;
+import dev.faultline.course.IndividualRulesTable;
 import dev.faultline.course.MemberAssignment;
+import dev.faultline.course.MemberScope;
 import dev.faultline.visitor.AccountRole;
 import java.util.List;
 import java.util.Optional;
@@ -104,10 +107,14 @@ class ClassListPagesTest {
   void rosterRecordsTransferOnlyAfterConfirmation() {
     upload(REGISTRAR);
     override(rosterEntry(), "Oral exam");
+    Extension extension =
+        new Extension(Optional.of(course.assignment().dueAt().plusSeconds(60)), 0, 0);
     AssignmentTable assignments = server.context().getBean(AssignmentTable.class);
-    assignments.setExtension(
-        new MemberAssignment(rosterEntry().id(), course.assignment().id()),
-        Optional.of(course.assignment().dueAt().plusSeconds(60)));
+    server
+        .context()
+        .getBean(IndividualRulesTable.class)
+        .setExtension(
+            new MemberAssignment(rosterEntry().id(), course.assignment().id()), extension);
 
     learner.post(join, "studentId", " １２３ ");
 
@@ -122,8 +129,11 @@ class ClassListPagesTest {
     assertThat(rosterEntry().email()).isEqualTo(course.member().email());
     assertThat(all()).hasSize(2);
     assertThat(learner.body(page)).contains("Oral exam");
-    assertThat(assignments.extensions(course.course().id()))
-        .containsOnlyKeys(new MemberAssignment(course.member().id(), course.assignment().id()));
+    assertThat(
+            assignments
+                .schedule(MemberScope.only(course.member()))
+                .extension(course.member(), course.assignment()))
+        .isEqualTo(extension);
     assertThat(teacher.body(page + "/audit")).contains("Oral exam", "Matched the learner");
   }
 
@@ -171,11 +181,11 @@ class ClassListPagesTest {
   @Test
   void matchAddsExtraTimeToRunningTimer() {
     upload(REGISTRAR);
-    AssignmentTable assignments = server.context().getBean(AssignmentTable.class);
+    IndividualRulesTable rules = server.context().getBean(IndividualRulesTable.class);
     UUID exam = course.assignment().id();
-    assignments.setExtraMinutes(new MemberAssignment(rosterEntry().id(), exam), 30);
-    assignments.start(
-        new MemberAssignment(course.member().id(), exam), course.assignment().opensAt());
+    rules.setExtension(
+        new MemberAssignment(rosterEntry().id(), exam), new Extension(Optional.empty(), 30, 2));
+    rules.start(new MemberAssignment(course.member().id(), exam), course.assignment().opensAt());
 
     match();
 
@@ -183,7 +193,7 @@ class ClassListPagesTest {
     assertThat(
             jdbc()
                 .sql(
-                    "select extra_minutes from assignment_timer where member = ? and started_at is not null")
+                    "select extra_minutes from assignment_timer where member = ? and started_at is not null and extra_attempts = 2")
                 .param(course.member().id())
                 .query(Integer.class)
                 .single())

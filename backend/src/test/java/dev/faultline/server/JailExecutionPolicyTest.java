@@ -9,6 +9,7 @@ import dev.faultline.submission.grading.JailExecutionPolicy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import org.apiguardian.api.API;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -106,6 +107,19 @@ class JailExecutionPolicyTest {
 
     assertThat(server.browser().get("/en/exercises/" + EXERCISE).getStatus().value())
         .isEqualTo(200);
+  }
+
+  @Test
+  void panelsThatRerunASubmissionNeedTheToken() {
+    Browser visitor = server.browser();
+    UUID id = visitor.submitForId(EXERCISE, SOURCE);
+    grader.removeJailLayer("outer landlock");
+
+    assertThat(visitor.post("/en/submissions/" + id + "/debug").getStatus().value()).isEqualTo(403);
+    assertThat(visitor.get("/en/submissions/" + id + "/scenarios/calm").getStatus().value())
+        .isEqualTo(403);
+    assertThat(visitor.get("/en/race?guest=" + id.toString().replace("-", "")).getStatus().value())
+        .isEqualTo(403);
   }
 
   /// Custom SQL counts as untrusted code, but presets do not.

@@ -36,19 +36,22 @@ class RoleAccessTest extends WithServer {
     List<RoleRow> rows = new ArrayList<>();
     try (Stream<Path> files = Files.list(Path.of("src/test/resources/access"))) {
       for (Path file : files.sorted().toList()) {
-        for (String line : Files.readAllLines(file)) {
-          if (!line.isBlank() && !line.startsWith("#")) {
-            List<String> words = List.of(line.split(" +", -1));
-            rows.add(
-                new RoleRow(
-                    words.get(0),
-                    words.get(1).replace("/L/", "/{language:zh|en}/"),
-                    words.stream().skip(2).map(Integer::valueOf).toList()));
-          }
-        }
+        rows.addAll(rowsIn(file));
       }
     }
     return rows;
+  }
+
+  static List<RoleRow> rowsIn(Path file) throws IOException {
+    return Files.readAllLines(file).stream()
+        .filter(line -> !line.isBlank() && !line.startsWith("#"))
+        .map(line -> List.of(line.split(" +", -1)))
+        .map(words ->
+            new RoleRow(
+                words.get(0),
+                words.get(1).replace("/L/", "/{language:zh|en}/"),
+                words.stream().skip(2).map(Integer::valueOf).toList()))
+        .toList();
   }
 
   /// The administrator and the course's instructor come last, since they may delete something.

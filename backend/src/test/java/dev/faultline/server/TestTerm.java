@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.account.AccountTable;
 import dev.faultline.account.SignInService;
+import dev.faultline.course.grade.AssignmentGrade;
+import dev.faultline.course.grade.GradeService;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import dev.faultline.submission.queue.WithholdingService;
@@ -17,6 +19,7 @@ import org.springframework.http.HttpCookie;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.mock.web.server.MockServerWebExchange;
+import org.springframework.test.web.reactive.server.EntityExchangeResult;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -83,6 +86,39 @@ record TestTerm(TestServer server, TestCourse course) {
         .orElseThrow()
         .path("id")
         .asString();
+  }
+
+  /// Changes the first learner's extension, and returns the response.
+  EntityExchangeResult<String> extend(String assignment, String... fields) {
+    String[] form =
+        Stream.concat(Stream.of("member", course.member().id().toString()), Stream.of(fields))
+            .toArray(String[]::new);
+    return teacher().post(page() + "/assignments/" + assignment + "/extensions", form);
+  }
+
+  EntityExchangeResult<String> start(String assignment) {
+    return learner().post(page() + "/assignments/" + assignment + "/start");
+  }
+
+  /// The first learner's grade, with their schedule and attempts.
+  AssignmentGrade record(String assignment) {
+    return server
+        .context()
+        .getBean(GradeService.class)
+        .of(course.member())
+        .find(UUID.fromString(assignment))
+        .orElseThrow();
+  }
+
+  /// Ends all sessions of the first learner, whose browsers keep their cookies.
+  void endSessions() {
+    server
+        .context()
+        .getBean(JdbcClient.class)
+        .sql(
+            "delete from account_session where visitor in (select visitor from account where email = ?)")
+        .param(course.member().email())
+        .update();
   }
 
   /// The API's response to the instructor.

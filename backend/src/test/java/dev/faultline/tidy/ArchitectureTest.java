@@ -10,15 +10,19 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.library.dependencies.SliceRule;
+import dev.faultline.content.CourseCatalogue;
 import dev.faultline.tidy.sample.left.Left;
 import dev.faultline.tidy.sample.right.Right;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.springframework.context.ApplicationContext;
+import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Flux;
 
 /// Dependencies point one way, tests included.
@@ -91,6 +95,25 @@ class ArchitectureTest {
       assertThat(module.mayUse(imported(ApplicationContext.class), false)).isEqualTo(backend);
       assertThat(module.mayUse(imported(Flux.class), false)).isEqualTo(backend);
     }
+  }
+
+  /// The catalogue finds any course's items by id, without asking who wants them.
+  @Test
+  void handlersGetContentOnlyFromContentAccess() {
+    Set<String> lookups =
+        Set.of("lesson", "exercise", "puzzle", "attachment", "customExercise", "course");
+    List<JavaClass> handlers =
+        classes.stream().filter(type -> type.isAnnotatedWith(RestController.class)).toList();
+
+    assertThat(handlers).hasSizeGreaterThan(50);
+    assertThat(
+            handlers.stream()
+                .flatMap(type -> type.getAccessesFromSelf().stream())
+                .filter(it ->
+                    it.getTargetOwner().isEquivalentTo(CourseCatalogue.class)
+                        && lookups.contains(it.getName()))
+                .map(it -> it.getDescription()))
+        .isEmpty();
   }
 
   @Test

@@ -114,7 +114,7 @@ record AssignedItem(
 
   /// A puzzle is only submitted once it is solved, so it has no limit.
   private int maxAttempts() {
-    return key().kind() == ItemKind.PUZZLE ? 0 : grade.assignment().limits().attempts();
+    return key().kind() == ItemKind.PUZZLE ? 0 : grade.schedule().attempts();
   }
 
   private boolean hasAttemptsLeft() {
@@ -128,18 +128,25 @@ record AssignedItem(
         state(),
         grade.assignment().isAssessed(),
         withholds() && key().kind() == ItemKind.EXERCISE,
-        format(grade.dueAt().isBefore(grade.closesAt()) ? grade.dueAt() : grade.closesAt()),
-        format(grade.closesAt()),
+        deadline(grade.dueAt().isBefore(grade.closesAt()) ? grade.dueAt() : grade.closesAt()),
+        deadline(grade.closesAt()),
         item.attemptsUsed(),
         maxAttempts(),
         item.counted()
             .filter(it -> !it.receivedAt().isAfter(grade.closesAt()))
             .map(it ->
                 new AssignmentNotice.CountedAttempt(
-                    it.submission(), course.format(it.receivedAt()), item.lastAnswer())));
+                    it.submission(),
+                    course.format(it.receivedAt()),
+                    item.lastAnswer(),
+                    it.submission().isPresent() && it.isPending() && it.score() == 0)));
+  }
+
+  private AssignmentNotice.Deadline deadline(Instant time) {
+    return new AssignmentNotice.Deadline(time, course.zone(), format(time));
   }
 
   private String format(Instant time) {
-    return course.format(time) + " (" + course.zone() + ")";
+    return course.formatEnd(time) + " (" + course.zone() + ")";
   }
 }

@@ -110,16 +110,25 @@ final class CourseAssignmentRules implements AssignmentRules {
       List<AssignedItem> assessed =
           AssignedItem.assessments(
               items.of(visitor, attempt.receivedAt()).getOrDefault(attempt.item(), List.of()));
+      boolean isAccepted = false;
+      for (AssignedItem it : assessed) {
+        if (it.isRepeatedBy(attempt)) {
+          isAccepted = true;
+        } else if (it.grade().state(it.now()).acceptsWork()) {
+          // Repeated code is still recorded: where results are withheld, the last submission
+          // counts.
+          boolean isWaived = items.repeatsCode(it, attempt);
+          if (isWaived || it.state().acceptsWork()) {
+            recorder.addAssessed(it.cell(), attempt, isWaived);
+            isAccepted = true;
+          }
+        }
+      }
       Optional<RequestRefusedException> refusal =
           assessed.reversed().stream().flatMap(it -> it.refusal().stream()).findFirst();
-      if (refusal.isPresent()
-          && assessed.stream()
-              .noneMatch(it -> it.state().acceptsWork() || it.isRepeatedBy(attempt))) {
+      if (refusal.isPresent() && !isAccepted) {
         throw refusal.get();
       }
-      assessed.stream()
-          .filter(it -> it.state().acceptsWork() && !it.isRepeatedBy(attempt))
-          .forEach(it -> recorder.addAssessed(it.cell(), attempt));
     });
   }
 

@@ -1,31 +1,29 @@
 package dev.faultline.course.grade;
 
 import dev.faultline.course.Assignment;
+import dev.faultline.course.GradeNumbers;
 import dev.faultline.course.LearnerSchedule;
 import dev.faultline.coursework.AssignmentState;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/// A learner's grade for one assignment.
+/// A learner's grade for one assignment, as it stands at `computedAt`.
 public record AssignmentGrade(
     Assignment assignment,
     LearnerSchedule schedule,
     List<ItemGrade> items,
-    Optional<GradeOverride> override) {
+    Optional<GradeOverride> override,
+    Instant computedAt) {
 
   public AssignmentGrade {
     items = List.copyOf(items);
   }
 
-  /// A percentage with at most one decimal.
+  /// Such as `49.95` or `50`.
   public static String format(double percent) {
-    return BigDecimal.valueOf(percent)
-        .setScale(1, RoundingMode.HALF_UP)
-        .stripTrailingZeros()
-        .toPlainString();
+    return GradeNumbers.plain(GradeNumbers.percent(percent)).toPlainString();
   }
 
   /// The grade for a table's cell, with `*` if it is overridden and `…` if it is pending.
@@ -74,18 +72,38 @@ public record AssignmentGrade(
 
   /// From 0 to 100, without the override.
   public double computedPercent() {
-    return 100
-        * items.stream().mapToDouble(ItemGrade::points).sum()
-        / Math.max(1, assignment.points());
+    return GradeNumbers.percent(percentOf(items));
   }
 
-  /// From 0 to 100.
+  /// From 0 to 100, as every page and export shows it.
   public double percent() {
-    return override.map(GradeOverride::percent).orElseGet(this::computedPercent);
+    return GradeNumbers.percent(exactPercent());
+  }
+
+  /// The same grade in the assignment's points.
+  public BigDecimal points() {
+    return GradeNumbers.points(exactPercent(), assignment.points().doubleValue());
+  }
+
+  /// The unrounded percentage that `some` of its items earn.
+  public double percentOf(List<ItemGrade> some) {
+    double all = assignment.points().doubleValue();
+    return all == 0 ? 0 : 100 * some.stream().mapToDouble(ItemGrade::points).sum() / all;
+  }
+
+  /// Whether the learner has work that counts, or will once it is graded.
+  public boolean hasWork() {
+    return items.stream()
+        .flatMap(it -> it.counted().stream())
+        .anyMatch(it -> !it.receivedAt().isAfter(closesAt()));
   }
 
   /// Whether a verdict or an extended check that is still to come can change it.
   public boolean isPending() {
     return override.isEmpty() && items.stream().anyMatch(ItemGrade::isPending);
+  }
+
+  double exactPercent() {
+    return override.map(GradeOverride::percent).orElseGet(() -> percentOf(items));
   }
 }

@@ -54,7 +54,8 @@ record GradeCalculator(
               times,
               items,
               Optional.ofNullable(
-                  overrides.get(new MemberAssignment(learner.id(), assignment.id())))));
+                  overrides.get(new MemberAssignment(learner.id(), assignment.id()))),
+              now));
     }
     return new LearnerGrades(learner, grades);
   }
@@ -86,6 +87,6 @@ record GradeCalculator(
   }
 
   private static Stream<ItemAttempt> results(List<RecordedAttempt> attempts) {
-    return attempts.stream().filter(it -> !it.isSuperseded()).map(RecordedAttempt::result);
+    return attempts.stream().filter(RecordedAttempt::mayCount).map(RecordedAttempt::result);
   }
 }

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -67,7 +68,7 @@ final class ItemAttemptReader {
   Map<MemberItem, List<RecordedAttempt>> recorded(MemberScope scope, Map<UUID, Integer> scores) {
     Map<MemberItem, List<RecordedAttempt>> attempts = new HashMap<>();
     jdbc.sql(
-            "select r.*, coalesce(v.score, r.score) as result, s.superseded_by,"
+            "select r.*, coalesce(v.score, r.score) as result, s.superseded_by, v.kind as verdict_kind,"
                 + " coalesce(v.kind, '') not in ('rejected', 'inconclusive') and not r.is_waived as uses_attempt, "
                 + IS_PENDING
                 + " as is_pending from course_member m join recorded_attempt r on r.member = m.id"
@@ -78,6 +79,7 @@ final class ItemAttemptReader {
         .param(scope.id())
         .query(row -> {
           Optional<UUID> submission = Optional.ofNullable(row.getObject("submission", UUID.class));
+          String verdictKind = row.getString("verdict_kind");
           ItemAttempt result =
               new ItemAttempt(
                   submission,
@@ -91,7 +93,8 @@ final class ItemAttemptReader {
                       result,
                       row.getBoolean("is_assessed"),
                       row.getBoolean("uses_attempt"),
-                      row.getObject("superseded_by") != null,
+                      row.getObject("superseded_by") == null
+                          && submission.filter(id -> isRejected(id, verdictKind, scores)).isEmpty(),
                       row.getString("answer")));
         });
     attempts
@@ -174,23 +177,37 @@ final class ItemAttemptReader {
   }
 
   private List<ExerciseAttempt> submitted(UUID account, Instant from, Map<UUID, Integer> scores) {
-    return jdbc.sql(
+    return jdbc
+        .sql(
             "select s.exercise, s.id, s.created_at, v.score, "
                 + IS_PENDING
-                + " from submission s"
+                + ", v.kind from submission s"
                 + LATEST_VERDICT
                 + " where s.visitor = ? and s.created_at >= ? and s.mode = 'submit' and s.superseded_by is null order by s.created_at")
         .params(account, from.atOffset(ZoneOffset.UTC))
         .query((row, _) -> {
           UUID id = row.getObject(2, UUID.class);
-          return new ExerciseAttempt(
-              row.getString(1),
-              new ItemAttempt(
-                  Optional.of(id),
-                  row.getObject(3, OffsetDateTime.class).toInstant(),
-                  scores.getOrDefault(id, row.getInt(4)),
-                  row.getBoolean(5)));
+          if (isRejected(id, row.getString(6), scores)) {
+            return Optional.<ExerciseAttempt>empty();
+          }
+          return Optional.of(
+              new ExerciseAttempt(
+                  row.getString(1),
+                  new ItemAttempt(
+                      Optional.of(id),
+                      row.getObject(3, OffsetDateTime.class).toInstant(),
+                      scores.getOrDefault(id, row.getInt(4)),
+                      row.getBoolean(5))));
         })
-        .list();
+        .list()
+        .stream()
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /// Rejected code never counts, unless a regrade's dry run gives it a score.
+  private static boolean isRejected(
+      UUID submission, @Nullable String verdictKind, Map<UUID, Integer> scores) {
+    return "rejected".equals(verdictKind) && !scores.containsKey(submission);
   }
 }

@@ -1,7 +1,9 @@
 package dev.faultline.course.grade;
 
 import dev.faultline.course.AssignmentItem;
+import dev.faultline.course.GradeNumbers;
 import dev.faultline.course.LatePolicy;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +80,10 @@ public record ItemGrade(
 
   public double points() {
     return item.points() * percent() / 100;
+  }
+
+  public BigDecimal shownPoints() {
+    return GradeNumbers.points(percent(), item.points());
   }
 
   public int attemptsUsed() {

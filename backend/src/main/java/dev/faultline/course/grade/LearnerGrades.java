@@ -1,6 +1,7 @@
 package dev.faultline.course.grade;
 
 import dev.faultline.course.CourseMember;
+import dev.faultline.course.GradeNumbers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,11 +21,30 @@ public record LearnerGrades(CourseMember member, List<AssignmentGrade> assignmen
     List<AssignmentGrade> open =
         assignments.stream().filter(it -> !it.assignment().opensAt().isAfter(now)).toList();
     int weights = open.stream().mapToInt(it -> it.assignment().weight()).sum();
-    return open.stream().mapToDouble(it -> it.percent() * it.assignment().weight()).sum()
-        / Math.max(1, weights);
+    return GradeNumbers.percent(
+        open.stream().mapToDouble(it -> it.exactPercent() * it.assignment().weight()).sum()
+            / Math.max(1, weights));
   }
 
   public Optional<AssignmentGrade> find(UUID assignment) {
     return assignments.stream().filter(it -> it.assignment().id().equals(assignment)).findFirst();
+  }
+
+  /// False for a roster entry without an override. It may not even be a learner: Moodle's roster
+  /// lists non-editing teachers as learners.
+  public boolean has(AssignmentGrade grade) {
+    return !member.isUnclaimed() || grade.isOverridden();
+  }
+
+  public boolean hasAnyGrade() {
+    return !member.isUnclaimed() || assignments.stream().anyMatch(this::has);
+  }
+
+  /// Whether the learner has `grade`, and no item of it is 0 only because its verdict is still to
+  /// come.
+  public boolean isKnown(AssignmentGrade grade) {
+    return grade.override().isPresent()
+        || (has(grade)
+            && grade.items().stream().noneMatch(it -> it.isPending() && it.percent() == 0));
   }
 }

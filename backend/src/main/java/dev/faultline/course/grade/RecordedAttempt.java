@@ -3,12 +3,10 @@ package dev.faultline.course.grade;
 /// An attempt that belongs to a course.
 ///
 /// @param isAssessed false for a copy of practice work
-/// @param usesAttempt false for code that does not compile, or that the server once failed to grade
-/// @param isSuperseded whether a newer submission was graded in its place
+/// @param usesAttempt false for code that does not compile, that repeats an earlier attempt, or
+///   that the server once failed to grade
+/// @param mayCount false for code that does not compile, or if a newer submission was graded in its
+///   place
 /// @param answer to an assessed quiz; otherwise empty
 public record RecordedAttempt(
-    ItemAttempt result,
-    boolean isAssessed,
-    boolean usesAttempt,
-    boolean isSuperseded,
-    String answer) {}
+    ItemAttempt result, boolean isAssessed, boolean usesAttempt, boolean mayCount, String answer) {}

@@ -2,16 +2,17 @@ package dev.faultline.course.gradebook;
 
 import dev.faultline.course.Assignment;
 import dev.faultline.course.CourseMember;
+import dev.faultline.course.GradeNumbers;
 import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.LearnerGrades;
 import dev.faultline.visitor.UserDataExportZip;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
+import java.text.Normalizer;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -20,6 +21,12 @@ import java.util.stream.Stream;
 /// Writes a gradebook in the layouts that Moodle and Canvas import. No cell starts a formula.
 final class GradebookCsv {
 
+  private static final List<String> MOODLE_COLUMNS =
+      List.of("Email address", "ID number", "Full name");
+  private static final List<String> CANVAS_COLUMNS =
+      List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section");
+  private static final String TOTAL = "Total";
+
   private GradebookCsv() {}
 
   /// Percentages, for the learners whom Moodle can match.
@@ -27,15 +34,17 @@ final class GradebookCsv {
     List<List<?>> table = new ArrayList<>();
     table.add(
         row(
-            List.of("Email address", "ID number", "Full name"),
-            Stream.concat(titles(assignments), Stream.of("Total"))));
+            MOODLE_COLUMNS,
+            Stream.concat(
+                titles(assignments, row(MOODLE_COLUMNS, Stream.of(TOTAL))), Stream.of(TOTAL))));
     for (LearnerGrades it : MoodleCsvMatching.of(rows).included()) {
       CourseMember member = it.member();
-      boolean isComplete = grades(it, assignments).allMatch(grade -> isKnown(grade, member));
+      boolean isComplete = grades(it, assignments).allMatch(it::isKnown);
       Stream<Object> grades =
           Stream.concat(
-              grades(it, assignments).map(grade -> cell(grade, member, 100)),
-              Stream.of(isComplete ? rounded(it.total(now)) : ""));
+              grades(it, assignments)
+                  .map(grade -> cell(it.isKnown(grade), GradeNumbers.plain(grade.percent()))),
+              Stream.of(cell(isComplete, GradeNumbers.plain(it.total(now)))));
       // If the column that it matches by is empty, Moodle can grade the previous row's user.
       String email = member.hasEmail() ? member.email() : "none";
       table.add(row(List.of(email, member.rosterIds().studentId(), member.name()), grades));
@@ -47,10 +56,7 @@ final class GradebookCsv {
   /// unknown login.
   static String canvas(List<Assignment> assignments, List<LearnerGrades> rows) {
     List<List<?>> table = new ArrayList<>();
-    table.add(
-        row(
-            List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section"),
-            titles(assignments)));
+    table.add(row(CANVAS_COLUMNS, titles(assignments, CANVAS_COLUMNS)));
     table.add(
         row(
             List.of("    Points Possible", "", "", "", ""),
@@ -64,21 +70,39 @@ final class GradebookCsv {
       table.add(
           row(
               List.of(name, ids.lmsId(), ids.studentId(), login, ids.section()),
-              grades(it, assignments)
-                  .map(grade -> cell(grade, it.member(), grade.assignment().points()))));
+              grades(it, assignments).map(grade -> cell(it.isKnown(grade), grade.points()))));
     }
     return UserDataExportZip.csv(table);
   }
 
-  /// Both platforms identify a column by its title, so a repeated one is numbered.
-  private static Stream<String> titles(List<Assignment> assignments) {
-    Map<String, Integer> seen = new HashMap<>();
+  /// Both platforms identify a column by its title, so a repeated one gets a number that no other
+  /// has.
+  private static Stream<String> titles(List<Assignment> assignments, List<?> otherColumns) {
+    Set<String> used =
+        otherColumns.stream()
+            .map(it -> identity(it.toString()))
+            .collect(Collectors.toCollection(HashSet::new));
+    Set<String> original =
+        assignments.stream().map(it -> identity(it.title())).collect(Collectors.toSet());
     List<String> titles = new ArrayList<>();
     for (Assignment it : assignments) {
-      int count = seen.merge(it.title(), 1, Integer::sum);
-      titles.add(count == 1 ? it.title() : it.title() + " #" + count);
+      String title = it.title();
+      for (int number = 2;
+          used.contains(identity(title)) || (number > 2 && original.contains(identity(title)));
+          number++) {
+        title = it.title() + " #" + number;
+      }
+      used.add(identity(title));
+      titles.add(title);
     }
     return titles.stream();
+  }
+
+  /// Ignores case, width, spacing, and the apostrophe that keeps a cell from being a formula.
+  private static String identity(String title) {
+    return Normalizer.normalize(title, Normalizer.Form.NFKC)
+        .replaceAll("^'+|\\s", "")
+        .toLowerCase(Locale.ROOT);
   }
 
   private static Stream<AssignmentGrade> grades(LearnerGrades row, List<Assignment> assignments) {
@@ -87,19 +111,8 @@ final class GradebookCsv {
   }
 
   /// Empty if the grade is unknown, because a platform would record 0 as a real grade.
-  private static Object cell(AssignmentGrade grade, CourseMember member, int outOf) {
-    return isKnown(grade, member) ? rounded(grade.percent() * outOf / 100) : "";
-  }
-
-  private static boolean isKnown(AssignmentGrade grade, CourseMember member) {
-    boolean awaitsVerdict =
-        grade.items().stream().anyMatch(it -> it.isPending() && it.percent() == 0);
-    return grade.override().isPresent()
-        || ((!member.isUnclaimed() || grade.isOverridden()) && !awaitsVerdict);
-  }
-
-  private static BigDecimal rounded(double number) {
-    return BigDecimal.valueOf(number).setScale(2, RoundingMode.HALF_UP);
+  private static Object cell(boolean isKnown, BigDecimal grade) {
+    return isKnown ? grade.setScale(Math.max(2, grade.scale())) : "";
   }
 
   private static List<?> row(List<String> first, Stream<?> rest) {

@@ -15,7 +15,7 @@ import org.springframework.stereotype.Service;
 
 /// Changes roles, ends and restores memberships, and logs each change.
 @Service
-final class MembershipService {
+public final class MembershipService {
 
   private final CourseMemberTable members;
   private final CourseAuditLog audit;
@@ -55,7 +55,7 @@ final class MembershipService {
         });
   }
 
-  void remove(CourseMember teacher, UUID id) {
+  public void remove(CourseMember teacher, UUID id) {
     change(
         teacher,
         id,

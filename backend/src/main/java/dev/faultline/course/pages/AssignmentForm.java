@@ -68,7 +68,7 @@ record AssignmentForm(
         it.items().stream()
             .map(item ->
                 new AssignmentItemForm(
-                    item.kind().name(), item.id(), String.valueOf(item.points())))
+                    item.kind().name(), item.id(), item.shownPoints().toString()))
             .toList());
   }
 

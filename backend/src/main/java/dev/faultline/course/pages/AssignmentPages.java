@@ -4,7 +4,6 @@ import dev.faultline.content.model.Language;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
-import dev.faultline.course.CourseMember;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -19,7 +18,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
 
-/// The instructor's forms for an assignment and its extensions.
+/// The instructor's form for an assignment.
 @RestController
 final class AssignmentPages {
 
@@ -30,17 +29,11 @@ final class AssignmentPages {
   private final CourseAccess access;
   private final AssignmentService assignments;
   private final AssignmentViewFactory views;
-  private final ExtensionService extensions;
 
-  AssignmentPages(
-      CourseAccess access,
-      AssignmentService assignments,
-      AssignmentViewFactory views,
-      ExtensionService extensions) {
+  AssignmentPages(CourseAccess access, AssignmentService assignments, AssignmentViewFactory views) {
     this.access = access;
     this.assignments = assignments;
     this.views = views;
-    this.extensions = extensions;
   }
 
   @GetMapping({ALL + "/new", ONE})
@@ -75,33 +68,6 @@ final class AssignmentPages {
       return Page.redirect("courses/" + course);
     } catch (RequestRefusedException e) {
       return Page.form(TEMPLATE, views.model(teacher.course(), existing, form, language))
-          .refused(e);
-    }
-  }
-
-  @PostMapping(ONE + "/extensions")
-  Page extend(
-      Language language,
-      @PathVariable UUID course,
-      @PathVariable UUID assignment,
-      Requester requester,
-      ServerWebExchange exchange) {
-    CourseAccess.Membership teacher = access.instructor(course, requester);
-    Assignment extended = assignments.find(teacher.course(), assignment);
-    MultiValueMap<String, String> fields = fields(exchange);
-    CourseMember learner = extensions.learner(course, fields.getFirst("member"));
-    try {
-      extensions.extend(
-          teacher,
-          extended,
-          learner,
-          Objects.requireNonNullElse(fields.getFirst("due"), ""),
-          fields.getFirst("extraMinutes"));
-      return Page.redirect("courses/" + course + "/assignments/" + assignment + "#extensions");
-    } catch (RequestRefusedException e) {
-      AssignmentForm form = AssignmentForm.of(extended, teacher.course().zone());
-      return Page.form(
-              TEMPLATE, views.model(teacher.course(), Optional.of(extended), form, language))
           .refused(e);
     }
   }

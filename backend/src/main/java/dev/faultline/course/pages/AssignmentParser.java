@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
 final class AssignmentParser {
 
   static final int MAX_MINUTES = 10_080;
-  private static final int MAX_ATTEMPTS = 1000;
+  static final int MAX_ATTEMPTS = 1000;
   private static final int MAX_ITEMS = 100;
   private static final int MAX_POINTS = 1000;
   private static final int MAX_LATE_DAYS = 365;
@@ -180,6 +180,6 @@ final class AssignmentParser {
     return new AssignmentItem(
         kind,
         Objects.requireNonNullElse(typed.id(), ""),
-        CourseFields.number("points", typed.points(), defaultPoints(kind), MAX_POINTS));
+        CourseFields.decimal("points", typed.points(), defaultPoints(kind), 0, MAX_POINTS));
   }
 }

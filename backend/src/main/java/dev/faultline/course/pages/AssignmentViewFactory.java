@@ -8,11 +8,12 @@ import dev.faultline.course.Course;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
 import dev.faultline.course.CourseSchedule;
+import dev.faultline.course.Extension;
 import dev.faultline.course.ItemCatalogue;
-import dev.faultline.course.MemberAssignment;
+import dev.faultline.course.LearnerSchedule;
 import dev.faultline.course.MemberScope;
 import dev.faultline.coursework.ItemKey;
-import java.time.Instant;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,7 @@ final class AssignmentViewFactory {
   private final ItemCatalogue catalogue;
   private final AssignmentTable assignments;
   private final CourseMemberTable members;
+  private final Clock clock;
 
   /// @param key the value of its checkbox, and the name of its points field
   record ItemChoice(ItemCatalogue.ItemLabel label, String key, boolean isChosen, String points) {}
@@ -44,13 +46,18 @@ final class AssignmentViewFactory {
     }
   }
 
-  record ExtensionView(CourseMember learner, Instant dueAt, int minutes) {}
+  /// A learner with an extension, or with an accommodation that affects this assignment.
+  record ExtensionView(CourseMember learner, LearnerSchedule window, boolean isExtended) {}
 
   AssignmentViewFactory(
-      ItemCatalogue catalogue, AssignmentTable assignments, CourseMemberTable members) {
+      ItemCatalogue catalogue,
+      AssignmentTable assignments,
+      CourseMemberTable members,
+      Clock clock) {
     this.catalogue = catalogue;
     this.assignments = assignments;
     this.members = members;
+    this.clock = clock;
   }
 
   Map<String, Object> model(
@@ -99,16 +106,19 @@ final class AssignmentViewFactory {
     existing.ifPresent(assignment -> {
       List<CourseMember> learners =
           members.of(course.id()).stream().filter(it -> !it.isStaff()).toList();
-      Map<MemberAssignment, Instant> all = assignments.extensions(course.id());
+      model.put("now", clock.instant());
       model.put("assignment", assignment);
       model.put("learners", learners);
       model.put(
           "extensions",
           learners.stream()
-              .flatMap(it ->
-                  Optional.ofNullable(all.get(new MemberAssignment(it.id(), assignment.id())))
-                      .map(due -> new ExtensionView(it, due, schedule.of(it, assignment).minutes()))
-                      .stream())
+              .map(it ->
+                  new ExtensionView(
+                      it,
+                      schedule.of(it, assignment),
+                      !schedule.extension(it, assignment).equals(Extension.NONE)))
+              .filter(
+                  it -> it.isExtended() || it.window().minutes() != assignment.limits().minutes())
               .toList());
     });
     return model;

@@ -86,6 +86,26 @@ final class CourseFields {
     return Integer.parseInt(digits);
   }
 
+  /// A number from `min` to `max` with at most two decimals; `fallback` if the field is empty.
+  static double decimal(String field, @Nullable String typed, int fallback, int min, int max) {
+    String text = plain(typed).replace(',', '.').replace('。', '.');
+    if (text.isEmpty()) {
+      return fallback;
+    }
+    if (!text.matches("[0-9]{1,6}|[0-9]{0,6}\\.[0-9]{1,2}")
+        || Double.parseDouble(text) < min
+        || Double.parseDouble(text) > max) {
+      throw RequestRefusedException.field(
+          field,
+          "course-decimal",
+          field,
+          RequestRefusedException.abbreviate(plain(typed)),
+          min,
+          max);
+    }
+    return Double.parseDouble(text);
+  }
+
   private static ZonedDateTime minute(String field, @Nullable String typed, ZoneId zone) {
     String text = plain(typed);
     RequestRefusedException invalid =

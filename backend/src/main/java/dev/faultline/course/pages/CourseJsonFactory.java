@@ -8,6 +8,7 @@ import dev.faultline.course.CourseMember;
 import dev.faultline.course.grade.GradeService;
 import dev.faultline.course.grade.LearnerGrades;
 import dev.faultline.web.PublicUrl;
+import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
@@ -51,13 +52,14 @@ final class CourseJsonFactory {
       boolean keepsSolutionsClosed,
       List<AssignmentItemJson> items) {}
 
-  record AssignmentItemJson(String kind, String id, int points) {}
+  record AssignmentItemJson(String kind, String id, BigDecimal points) {}
 
   record LearnerGradesJson(
       String name,
       String email,
       String studentId,
       String status,
+      boolean joined,
       double total,
       List<AssignmentGradeJson> assignments) {}
 
@@ -89,7 +91,7 @@ final class CourseJsonFactory {
         it.items().stream()
             .map(item ->
                 new AssignmentItemJson(
-                    item.kind().name().toLowerCase(Locale.ROOT), item.id(), item.points()))
+                    item.kind().name().toLowerCase(Locale.ROOT), item.id(), item.shownPoints()))
             .toList());
   }
 
@@ -119,6 +121,7 @@ final class CourseJsonFactory {
                 row.member().email(),
                 row.member().rosterIds().studentId(),
                 row.member().status().name().toLowerCase(Locale.ROOT),
+                !row.member().isUnclaimed(),
                 row.total(clock.instant()),
                 row.assignments().stream()
                     .filter(it -> isVisible(it.assignment(), reader))

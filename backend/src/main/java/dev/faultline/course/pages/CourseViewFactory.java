@@ -6,35 +6,25 @@ import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.ItemCatalogue;
+import dev.faultline.course.grade.GradeService;
+import dev.faultline.course.grade.LearnerGrades;
 import dev.faultline.web.PublicUrl;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
 
 /// Builds the model of a course's front page for its staff.
 @Component
-final class CourseViewFactory {
-
-  private final AssignmentTable assignments;
-  private final ItemCatalogue items;
-  private final PublicUrl publicUrl;
-  private final Clock clock;
-  private final SpecFailureReader specFailures;
-
-  CourseViewFactory(
-      AssignmentTable assignments,
-      ItemCatalogue items,
-      PublicUrl publicUrl,
-      Clock clock,
-      SpecFailureReader specFailures) {
-    this.specFailures = specFailures;
-    this.assignments = assignments;
-    this.items = items;
-    this.publicUrl = publicUrl;
-    this.clock = clock;
-  }
+record CourseViewFactory(
+    AssignmentTable assignments,
+    GradeService grades,
+    ItemCatalogue items,
+    PublicUrl publicUrl,
+    Clock clock,
+    SpecFailureReader specFailures) {
 
   Map<String, Object> teaching(
       CourseAccess.Membership teacher, Language language, ServerWebExchange exchange) {
@@ -45,8 +35,13 @@ final class CourseViewFactory {
             .filter(it ->
                 it.items().stream().anyMatch(item -> items.label(item, language).url().isEmpty()))
             .toList();
+    List<LearnerGrades> gradebook = grades.gradebook(course.id());
     return teacher.model(
         Map.of(
+            "statistics",
+            all.stream()
+                .collect(
+                    Collectors.toMap(Assignment::id, it -> AssignmentStatistics.of(it, gradebook))),
             "incomplete",
             incomplete,
             "specFailures",

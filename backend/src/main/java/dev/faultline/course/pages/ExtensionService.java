@@ -2,95 +2,118 @@ package dev.faultline.course.pages;
 
 import dev.faultline.course.Assignment;
 import dev.faultline.course.AssignmentTable;
-import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseAuditLog;
 import dev.faultline.course.CourseMember;
-import dev.faultline.course.CourseMemberTable;
+import dev.faultline.course.CourseSchedule;
+import dev.faultline.course.Extension;
+import dev.faultline.course.GradeNumbers;
+import dev.faultline.course.IndividualRulesTable;
 import dev.faultline.course.MemberAssignment;
 import dev.faultline.course.MemberScope;
-import dev.faultline.web.RequestRefusedException;
+import dev.faultline.storage.NamedLocks;
 import java.time.Clock;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
-import org.springframework.transaction.support.TransactionOperations;
 
-/// Grants and removes extensions, and logs each.
+/// Changes extensions and accommodations, and logs each value that changes.
 @Service
 final class ExtensionService {
 
   private final AssignmentTable assignments;
-  private final CourseMemberTable members;
+  private final IndividualRulesTable individual;
   private final CourseAuditLog audit;
-  private final TransactionOperations transactions;
+  private final NamedLocks locks;
   private final Clock clock;
 
   ExtensionService(
       AssignmentTable assignments,
-      CourseMemberTable members,
+      IndividualRulesTable individual,
       CourseAuditLog audit,
-      TransactionOperations transactions,
+      NamedLocks locks,
       Clock clock) {
     this.assignments = assignments;
-    this.members = members;
+    this.individual = individual;
     this.audit = audit;
-    this.transactions = transactions;
+    this.locks = locks;
     this.clock = clock;
   }
 
-  CourseMember learner(UUID course, @Nullable String id) {
-    return members.of(course).stream()
-        .filter(it -> it.id().toString().equals(id))
-        .findFirst()
-        .orElseThrow(RequestRefusedException::notFound);
-  }
-
-  /// Gives `learner` a later deadline and more time on the timer. An empty value removes either.
   void extend(
       CourseAccess.Membership teacher,
       Assignment assignment,
       CourseMember learner,
-      String due,
-      @Nullable String extraMinutes) {
-    int minutes =
-        CourseFields.number("extraMinutes", extraMinutes, 0, AssignmentParser.MAX_MINUTES);
-    Course course = teacher.course();
-    Optional<Instant> dueAt =
-        due.isBlank()
-            ? Optional.empty()
-            : Optional.of(CourseFields.deadline("due", due, course.zone()));
-    if (dueAt.isPresent()
-        && (dueAt.get().isBefore(assignment.dueAt())
-            || (minutes == 0 && dueAt.get().equals(assignment.dueAt())))) {
-      throw RequestRefusedException.field(
-          "due", "extension-early", course.format(dueAt.get()), course.format(assignment.dueAt()));
-    }
-    transactions.executeWithoutResult(_ -> {
-      if (clock
-          .instant()
-          .isAfter(
-              assignments.schedule(MemberScope.only(learner)).of(learner, assignment).endsAt())) {
-        assignments.keepResultsReleased(assignment.id());
-      }
-      MemberAssignment cell = new MemberAssignment(learner.id(), assignment.id());
-      assignments.setExtension(cell, dueAt);
-      assignments.setExtraMinutes(cell, dueAt.isPresent() ? minutes : 0);
-      if (dueAt.isPresent() && minutes > 0) {
-        audit.append(
-            teacher.member(),
-            Optional.of(learner.id()),
-            "extra-minutes",
-            List.of(assignment.title(), String.valueOf(minutes)));
-      }
-      audit.append(
-          teacher.member(),
-          Optional.of(learner.id()),
-          dueAt.isPresent() ? "extension-set" : "extension-removed",
-          List.of(assignment.title(), dueAt.map(course::format).orElse("")));
-    });
+      ExtensionForm form) {
+    change(
+        learner,
+        schedule -> {
+          Extension before = schedule.extension(learner, assignment);
+          Extension after = form.applyTo(before, assignment, teacher.course());
+          if (clock.instant().isAfter(schedule.of(learner, assignment).endsAt())) {
+            assignments.keepResultsReleased(assignment.id());
+          }
+          individual.setExtension(new MemberAssignment(learner.id(), assignment.id()), after);
+          String title = assignment.title();
+          if (!after.dueAt().equals(before.dueAt())) {
+            log(
+                teacher,
+                learner,
+                after.dueAt().isPresent() ? "extension-set" : "extension-removed",
+                title,
+                after.dueAt().map(teacher.course()::format).orElse(""));
+          }
+          if (after.minutes() != before.minutes()) {
+            log(teacher, learner, "extra-minutes-set", title, before.minutes(), after.minutes());
+          }
+          if (after.attempts() != before.attempts()) {
+            log(teacher, learner, "extra-attempts-set", title, before.attempts(), after.attempts());
+          }
+        });
+  }
+
+  /// Sets the learner's time in every timed assessment, as a percentage of its limit. A timer that
+  /// has started is never shortened, and is lengthened only until its assignment closes.
+  void accommodate(CourseAccess.Membership teacher, CourseMember learner, int timePercent) {
+    change(
+        learner,
+        schedule -> {
+          int before = schedule.timePercent(learner);
+          if (before == timePercent) {
+            return;
+          }
+          individual.setAccommodation(learner.id(), timePercent);
+          schedule.assignments().stream()
+              .filter(it -> !clock.instant().isAfter(schedule.of(learner, it).lateUntil()))
+              .forEach(it ->
+                  individual.lengthenTimer(
+                      new MemberAssignment(learner.id(), it.id()), timePercent));
+          log(
+              teacher,
+              learner,
+              "accommodation-set",
+              GradeNumbers.plain(before / 100.0),
+              GradeNumbers.plain(timePercent / 100.0));
+        });
+  }
+
+  private void change(CourseMember learner, Consumer<CourseSchedule> change) {
+    var _ =
+        locks.inTransaction(
+            "extensions " + learner.id(),
+            () -> {
+              change.accept(assignments.schedule(MemberScope.only(learner)));
+              return learner;
+            });
+  }
+
+  private void log(
+      CourseAccess.Membership teacher, CourseMember learner, String action, Object... arguments) {
+    audit.append(
+        teacher.member(),
+        Optional.of(learner.id()),
+        action,
+        Stream.of(arguments).map(String::valueOf).toList());
   }
 }

@@ -13,6 +13,8 @@ import dev.faultline.course.grade.LearnerGrades;
 import dev.faultline.coursework.AssignmentState;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTable;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
@@ -71,6 +73,8 @@ final class LearningViewFactory {
             opened,
             "total",
             own.total(now),
+            "roughTotal",
+            rough(own.total(now)),
             "isPending",
             opened.stream().anyMatch(it -> it.grade().isPending()),
             "comments",
@@ -95,5 +99,13 @@ final class LearningViewFactory {
                     ? ""
                     : items.answerText(it.item(), it.lastAnswer(), language)))
         .toList();
+  }
+
+  /// The total with one decimal; empty if that adds nothing or reaches a whole number.
+  private static String rough(double total) {
+    BigDecimal rough = BigDecimal.valueOf(total).setScale(1, RoundingMode.HALF_UP);
+    return rough.doubleValue() == total || rough.stripTrailingZeros().scale() <= 0
+        ? ""
+        : rough.toString();
   }
 }

@@ -1,8 +1,11 @@
 package dev.faultline.course.review;
 
 import dev.faultline.content.model.Language;
+import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseMember;
+import dev.faultline.course.GradeNumbers;
+import dev.faultline.course.MemberScope;
 import dev.faultline.course.SubmissionCommentTable;
 import dev.faultline.course.gradebook.GradeOverrideService;
 import dev.faultline.visitor.Requester;
@@ -29,6 +32,7 @@ final class LearnerReviewPages {
   private final LearnerViewFactory views;
   private final GradeOverrideService overrides;
   private final SubmissionCommentTable comments;
+  private final AssignmentTable schedules;
 
   record OverrideForm(
       UUID course,
@@ -42,11 +46,13 @@ final class LearnerReviewPages {
       CourseAccess access,
       LearnerViewFactory views,
       GradeOverrideService overrides,
-      SubmissionCommentTable comments) {
+      SubmissionCommentTable comments,
+      AssignmentTable schedules) {
     this.access = access;
     this.views = views;
     this.overrides = overrides;
     this.comments = comments;
+    this.schedules = schedules;
   }
 
   @GetMapping(MEMBER)
@@ -95,6 +101,9 @@ final class LearnerReviewPages {
             "assignments",
             views.assignments(learner, language),
             "comments",
-            comments.of(learner)));
+            comments.of(learner),
+            "timeFactor",
+            GradeNumbers.plain(
+                schedules.schedule(MemberScope.only(learner)).timePercent(learner) / 100.0)));
   }
 }

@@ -51,14 +51,17 @@ final class MemberMerger {
     jdbc.update("delete from course_member where id = ?", entry.id());
   }
 
-  /// One row holds both the start of a timer and its extra time. An entry can have only the latter.
+  /// One row holds both the start of a timer and its extension. An entry can have only the latter.
   private void mergeTimers(CourseMember entry, CourseMember member) {
     jdbc.update(
         """
         update assignment_timer t set extra_minutes = (
-          select max(extra_minutes) from assignment_timer where assignment = t.assignment and member in (t.member, ?))
+          select max(extra_minutes) from assignment_timer where assignment = t.assignment and member in (t.member, ?)),
+          extra_attempts = (
+          select max(extra_attempts) from assignment_timer where assignment = t.assignment and member in (t.member, ?))
         where member = ?
         """,
+        entry.id(),
         entry.id(),
         member.id());
     jdbc.update(

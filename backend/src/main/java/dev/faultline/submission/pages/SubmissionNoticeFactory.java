@@ -77,11 +77,25 @@ final class SubmissionNoticeFactory {
     if (assignment.counted().isPresent() && other.isEmpty() && !isRejected) {
       return new SubmissionNotice(text("counts", language, assignment.title()), /* counts= */ true);
     }
+    if (assignment.isAssessed()
+        && assignment.state() != AssignmentState.CLOSED
+        && other.filter(it -> isSameCode(it, id)).isPresent()) {
+      return new SubmissionNotice(
+          text("same", language, assignment.title(), other.get().received()), /* counts= */ true);
+    }
     String key = assignment.state() == AssignmentState.CLOSED ? "closed" : "other";
     return new SubmissionNotice(
-        text(key, language, assignment.title(), assignment.closes())
+        text(key, language, assignment.title(), assignment.closes().text())
             + other.map(it -> " " + text("instead", language, it.received())).orElse(""),
         /* counts= */ false);
+  }
+
+  private boolean isSameCode(AssignmentNotice.CountedAttempt counted, UUID submission) {
+    return counted
+        .submission()
+        .flatMap(tables.submissions()::find)
+        .flatMap(earlier -> tables.submissions().find(submission).filter(earlier::hasSameCode))
+        .isPresent();
   }
 
   private String text(String key, Language language, Object... arguments) {

@@ -1,0 +1,118 @@
+package dev.faultline.course;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Repository;
+
+/// The tables of single learners' extensions, timers and accommodations.
+@Repository
+public final class IndividualRulesTable {
+
+  private final JdbcClient jdbc;
+
+  IndividualRulesTable(JdbcClient jdbc) {
+    this.jdbc = jdbc;
+  }
+
+  /// Call it in a transaction.
+  public void setExtension(MemberAssignment cell, Extension extension) {
+    jdbc.sql("delete from assignment_extension where assignment = ? and member = ?")
+        .params(cell.assignment(), cell.member())
+        .update();
+    extension
+        .dueAt()
+        .ifPresent(due ->
+            jdbc.sql(
+                    "insert into assignment_extension (assignment, member, due_at) values (?, ?, ?) on conflict do nothing")
+                .params(cell.assignment(), cell.member(), due.atOffset(ZoneOffset.UTC))
+                .update());
+    insertTimer(cell);
+    jdbc.sql(
+            "update assignment_timer set extra_minutes = ?, extra_attempts = ? where assignment = ? and member = ?")
+        .params(extension.minutes(), extension.attempts(), cell.assignment(), cell.member())
+        .update();
+  }
+
+  /// Starts a learner's timer with their present accommodation, unless it has been started.
+  public void start(MemberAssignment cell, Instant now) {
+    insertTimer(cell);
+    jdbc.sql(
+            """
+            update assignment_timer t set started_at = ?,
+              time_percent = coalesce((select time_percent from accommodation where member = t.member), 100)
+            where assignment = ? and member = ? and started_at is null
+            """)
+        .params(now.atOffset(ZoneOffset.UTC), cell.assignment(), cell.member())
+        .update();
+  }
+
+  /// Sets the accommodation for the timers that start later. Call it in a transaction.
+  public void setAccommodation(UUID member, int timePercent) {
+    jdbc.sql(
+            "insert into accommodation (member, time_percent) values (?, 100) on conflict do nothing")
+        .param(member)
+        .update();
+    jdbc.sql("update accommodation set time_percent = ? where member = ?")
+        .params(timePercent, member)
+        .update();
+  }
+
+  /// Gives a started timer at least `timePercent`. A shorter one could drop work that has counted.
+  public void lengthenTimer(MemberAssignment cell, int timePercent) {
+    jdbc.sql(
+            "update assignment_timer set time_percent = greatest(time_percent, ?) where assignment = ? and member = ?")
+        .params(timePercent, cell.assignment(), cell.member())
+        .update();
+  }
+
+  /// The deadlines are those of the whole course, since the latest one delays everybody's results.
+  CourseSchedule.IndividualRules of(MemberScope scope) {
+    Map<MemberAssignment, Instant> deadlines = new HashMap<>();
+    jdbc.sql(
+            "select e.* from assignment a join assignment_extension e on e.assignment = a.id where a.course = ?")
+        .param(scope.course())
+        .query(row -> {
+          deadlines.put(cell(row), AssignmentTable.instant(row, "due_at"));
+        });
+    Map<MemberAssignment, CourseSchedule.AssignmentTimer> timers = new HashMap<>();
+    scope
+        .select(jdbc, "assignment_timer")
+        .query(row -> {
+          timers.put(
+              cell(row),
+              new CourseSchedule.AssignmentTimer(
+                  Optional.ofNullable(row.getObject("started_at", OffsetDateTime.class))
+                      .map(OffsetDateTime::toInstant),
+                  row.getInt("time_percent"),
+                  row.getInt("extra_minutes"),
+                  row.getInt("extra_attempts")));
+        });
+    Map<UUID, Integer> accommodations = new HashMap<>();
+    scope
+        .select(jdbc, "accommodation")
+        .query(row -> {
+          accommodations.put(row.getObject("member", UUID.class), row.getInt("time_percent"));
+        });
+    return new CourseSchedule.IndividualRules(deadlines, timers, accommodations);
+  }
+
+  private void insertTimer(MemberAssignment cell) {
+    jdbc.sql(
+            "insert into assignment_timer (assignment, member, extra_minutes) values (?, ?, 0) on conflict do nothing")
+        .params(cell.assignment(), cell.member())
+        .update();
+  }
+
+  private static MemberAssignment cell(ResultSet row) throws SQLException {
+    return new MemberAssignment(
+        row.getObject("member", UUID.class), row.getObject("assignment", UUID.class));
+  }
+}

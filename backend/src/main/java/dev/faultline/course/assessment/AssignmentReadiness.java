@@ -1,0 +1,55 @@
+package dev.faultline.course.assessment;
+
+import dev.faultline.access.CodeExecutionPolicy;
+import dev.faultline.content.model.Language;
+import dev.faultline.course.Assignment;
+import dev.faultline.course.AssignmentItem;
+import dev.faultline.course.ItemCatalogue;
+import dev.faultline.coursework.ItemKind;
+import dev.faultline.submission.grading.GraderGateway;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.content.ContentSnapshotHolder;
+import java.util.List;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+
+/// Checks that a learner could open and submit every item of an assignment right now.
+@Component
+record AssignmentReadiness(
+    ItemCatalogue items,
+    ContentSnapshotHolder content,
+    GraderGateway grader,
+    CodeExecutionPolicy execution) {
+
+  /// The refusal names no item, since items are secret until the start.
+  void require(Assignment assignment, Requester requester) {
+    List<AssignmentItem> missing =
+        assignment.items().stream()
+            .filter(it -> items.label(it, Language.EN).url().isEmpty())
+            .toList();
+    if (!missing.isEmpty()) {
+      missing.forEach(it -> content.checkLoaded(it.id()));
+      throw RequestRefusedException.of(
+          HttpStatus.CONFLICT,
+          "start-unpublished",
+          assignment.title(),
+          missing.size(),
+          assignment.items().size());
+    }
+    List<String> exercises =
+        assignment.items().stream()
+            .filter(it -> it.kind() == ItemKind.EXERCISE)
+            .map(AssignmentItem::id)
+            .toList();
+    if (exercises.isEmpty()) {
+      return;
+    }
+    if (grader.outage().isPresent()
+        || exercises.stream().anyMatch(content.current().closed()::containsKey)) {
+      throw RequestRefusedException.of(
+          HttpStatus.SERVICE_UNAVAILABLE, "start-ungradable", assignment.title());
+    }
+    execution.require(requester);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.faultline.course.assessment;
+
+import dev.faultline.course.Assignment;
+import dev.faultline.course.AssignmentTable;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMemberTable;
+import dev.faultline.course.CourseSchedule;
+import dev.faultline.course.IndividualRulesTable;
+import dev.faultline.course.LearnerSchedule;
+import dev.faultline.course.MemberAssignment;
+import dev.faultline.course.MemberScope;
+import dev.faultline.visitor.Requester;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.stereotype.Service;
+
+/// Starts learners' timers, and lists those that are running.
+@Service
+public final class AssignmentTimerService {
+
+  /// How long a page still says that the time is up.
+  private static final Duration SHOWN_AFTER_END = Duration.ofMinutes(10);
+
+  private final CourseMemberTable members;
+  private final AssignmentTable assignments;
+  private final IndividualRulesTable individual;
+  private final AssignmentReadiness readiness;
+  private final Clock clock;
+
+  record RunningTimer(Assignment assignment, Instant endsAt) {}
+
+  AssignmentTimerService(
+      CourseMemberTable members,
+      AssignmentTable assignments,
+      IndividualRulesTable individual,
+      AssignmentReadiness readiness,
+      Clock clock) {
+    this.members = members;
+    this.assignments = assignments;
+    this.individual = individual;
+    this.readiness = readiness;
+    this.clock = clock;
+  }
+
+  /// Starts the timer, if the assignment has one that `learner` can start now.
+  ///
+  /// @throws RequestRefusedException if they could not work on every item
+  public void start(CourseMember learner, Assignment assignment, Requester requester) {
+    LearnerSchedule times = assignments.schedule(MemberScope.only(learner)).of(learner, assignment);
+    Instant now = clock.instant();
+    if (times.awaitsStart() && !now.isBefore(times.opensAt()) && !now.isAfter(times.lateUntil())) {
+      readiness.require(assignment, requester);
+      // That check may have waited for the grader, which must not cost the learner time.
+      individual.start(new MemberAssignment(learner.id(), assignment.id()), clock.instant());
+    }
+  }
+
+  /// The timers of `account` that are running or have just ended.
+  List<RunningTimer> running(UUID account) {
+    Instant oldest = clock.instant().minus(SHOWN_AFTER_END);
+    List<RunningTimer> timers = new ArrayList<>();
+    for (CourseMember learner : members.ofAccount(account)) {
+      if (learner.isActive() && !learner.isStaff()) {
+        CourseSchedule schedule = assignments.schedule(MemberScope.only(learner));
+        for (Assignment assignment : schedule.assignments()) {
+          LearnerSchedule times = schedule.of(learner, assignment);
+          if (times.minutes() > 0 && !times.awaitsStart() && times.closesAt().isAfter(oldest)) {
+            timers.add(new RunningTimer(assignment, times.closesAt()));
+          }
+        }
+      }
+    }
+    return timers;
+  }
+}

@@ -1,0 +1,40 @@
+package dev.faultline.course.pages;
+
+import dev.faultline.content.model.Language;
+import dev.faultline.course.Assignment;
+import dev.faultline.course.CourseAccess;
+import dev.faultline.course.assessment.AssignmentTimerService;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.Page;
+import dev.faultline.web.RequestRefusedException;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// The target of a learner's *Start* button.
+@RestController
+record AssignmentStartPages(
+    CourseAccess access,
+    AssignmentService assignments,
+    AssignmentTimerService timers,
+    LearningViewFactory learning) {
+
+  @PostMapping("/{language:zh|en}/courses/{course}/assignments/{assignment}/start")
+  Page start(
+      Language language,
+      @PathVariable UUID course,
+      @PathVariable UUID assignment,
+      Requester requester) {
+    CourseAccess.Membership learner = access.member(course, requester);
+    Assignment started = assignments.find(learner.course(), assignment);
+    try {
+      timers.start(learner.member(), started, requester);
+      return Page.redirect("courses/" + course + "#assignment-" + assignment);
+    } catch (RequestRefusedException e) {
+      return Page.form("course/learning", learning.model(learner, language))
+          .at("courses/" + course)
+          .refused(e);
+    }
+  }
+}

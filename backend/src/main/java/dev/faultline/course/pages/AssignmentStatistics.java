@@ -1,0 +1,41 @@
+package dev.faultline.course.pages;
+
+import dev.faultline.course.Assignment;
+import dev.faultline.course.GradeNumbers;
+import dev.faultline.course.grade.AssignmentGrade;
+import dev.faultline.course.grade.LearnerGrades;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.stream.DoubleStream;
+
+/// How the present learners are doing in one assignment.
+///
+/// @param learners those who have joined
+/// @param mean of the known grades of those who have work or an override
+/// @param cutShort how many would lose extra time to the deadline
+record AssignmentStatistics(int learners, int submitted, OptionalDouble mean, int cutShort) {
+
+  static AssignmentStatistics of(Assignment assignment, List<LearnerGrades> gradebook) {
+    int learners = 0;
+    int submitted = 0;
+    int cutShort = 0;
+    DoubleStream.Builder percents = DoubleStream.builder();
+    for (LearnerGrades row : gradebook) {
+      AssignmentGrade grade = row.find(assignment.id()).orElse(null);
+      if (grade != null && row.member().isActive()) {
+        learners += row.has(grade) ? 1 : 0;
+        submitted += grade.hasWork() ? 1 : 0;
+        boolean hasExtraTime = grade.schedule().minutes() > assignment.limits().minutes();
+        cutShort += hasExtraTime && grade.schedule().isCutShort(grade.computedAt()) ? 1 : 0;
+        if ((grade.hasWork() || grade.isOverridden()) && row.isKnown(grade)) {
+          percents.add(grade.percent());
+        }
+      }
+    }
+    return new AssignmentStatistics(
+        learners,
+        submitted,
+        percents.build().average().stream().map(GradeNumbers::percent).findFirst(),
+        cutShort);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.faultline.course.pages;
+
+import dev.faultline.course.Assignment;
+import dev.faultline.course.Course;
+import dev.faultline.course.Extension;
+import dev.faultline.web.RequestRefusedException;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// A change to one learner's extension. A field that is absent or empty keeps its value, and a form
+/// with only `member` removes the extension.
+///
+/// @param complete set by a form that shows the present values. An empty field then removes its
+///   value.
+/// @param preview set to show the result without saving it
+record ExtensionForm(
+    @Nullable String member,
+    @Nullable String due,
+    @Nullable String extraMinutes,
+    @Nullable String extraAttempts,
+    @Nullable String complete,
+    @Nullable String preview) {
+
+  static ExtensionForm of(Extension extension, Assignment assignment, Course course) {
+    Instant dueAt =
+        extension.dueAt().filter(assignment.dueAt()::isBefore).orElse(assignment.dueAt());
+    return new ExtensionForm(
+        null,
+        CourseFields.local(dueAt, course.zone()),
+        String.valueOf(extension.minutes()),
+        String.valueOf(extension.attempts()),
+        null,
+        null);
+  }
+
+  /// `current` with the changes of this form.
+  Extension applyTo(Extension current, Assignment assignment, Course course) {
+    if (isKept(due) && isKept(extraMinutes) && isKept(extraAttempts)) {
+      return Extension.NONE;
+    }
+    return new Extension(
+        due == null || isKept(due) ? current.dueAt() : deadline(due, current, assignment, course),
+        isKept(extraMinutes)
+            ? current.minutes()
+            : CourseFields.number("extraMinutes", extraMinutes, 0, AssignmentParser.MAX_MINUTES),
+        isKept(extraAttempts)
+            ? current.attempts()
+            : CourseFields.number(
+                "extraAttempts", extraAttempts, 0, AssignmentParser.MAX_ATTEMPTS));
+  }
+
+  /// The assignment's own deadline is not stored, so that the learner follows it when it moves.
+  private Optional<Instant> deadline(
+      String typed, Extension current, Assignment assignment, Course course) {
+    if (typed.isBlank()) {
+      return Optional.empty();
+    }
+    Instant dueAt = CourseFields.deadline("due", typed, course.zone());
+    boolean isUnchanged = course.format(dueAt).equals(course.format(assignment.dueAt()));
+    if (isUnchanged
+        ? isKept(extraMinutes) && isKept(extraAttempts) && complete == null
+        : dueAt.isBefore(assignment.dueAt())) {
+      throw RequestRefusedException.field(
+          "due", "extension-early", course.format(dueAt), course.format(assignment.dueAt()));
+    }
+    return isUnchanged ? current.dueAt().filter(_ -> complete == null) : Optional.of(dueAt);
+  }
+
+  private boolean isKept(@Nullable String field) {
+    return field == null || (field.isBlank() && complete == null);
+  }
+}

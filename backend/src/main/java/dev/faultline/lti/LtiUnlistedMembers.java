@@ -1,0 +1,45 @@
+package dev.faultline.lti;
+
+import dev.faultline.course.CourseAuditLog;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMemberTable;
+import dev.faultline.course.member.MembershipService;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// The learners and assistants whom the platform no longer lists, until an instructor decides.
+@Service
+record LtiUnlistedMembers(
+    LtiContextTable contexts,
+    CourseMemberTable members,
+    MembershipService memberships,
+    CourseAuditLog audit,
+    TransactionOperations transactions) {
+
+  List<CourseMember> of(UUID course) {
+    Set<UUID> marked = contexts.unlisted(course);
+    return members.of(course).stream()
+        .filter(it -> marked.contains(it.id()) && it.isActive() && !it.isInstructor())
+        .toList();
+  }
+
+  /// Removes or keeps those of `chosen` that are still marked.
+  void decide(CourseMember teacher, List<String> chosen, boolean remove) {
+    for (CourseMember member : of(teacher.course())) {
+      if (chosen.contains(member.id().toString())) {
+        transactions.executeWithoutResult(_ -> {
+          contexts.setUnlisted(member.id(), /* isUnlisted= */ false);
+          if (remove) {
+            memberships.remove(teacher, member.id());
+          } else {
+            audit.append(teacher, Optional.of(member.id()), "lti-kept", List.of());
+          }
+        });
+      }
+    }
+  }
+}

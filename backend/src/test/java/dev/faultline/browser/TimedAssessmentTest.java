@@ -1,0 +1,142 @@
+package dev.faultline.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.Cookie;
+import dev.faultline.server.SharedServers;
+import dev.faultline.server.TestAccounts;
+import dev.faultline.server.TestCourse;
+import dev.faultline.server.TestServer;
+import dev.faultline.visitor.Account;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// A learner sits a timed assessment in two tabs, in another time zone than the course's.
+@Tag("integration")
+@ExtendWith(InBrowser.class)
+class TimedAssessmentTest {
+
+  private final TestServer server = SharedServers.real();
+  private final TestCourse course = TestCourse.create(server);
+  private final String coursePage = "/en/courses/" + course.course().id();
+  private final String assignment = coursePage + "/assignments/" + course.assignment().id();
+
+  @BeforeEach
+  void makeAssessed() {
+    Assertions.assertThat(
+            course
+                .instructor()
+                .browser()
+                .post(
+                    assignment,
+                    "title",
+                    "Exam",
+                    "due",
+                    "2199-03-01T23:59",
+                    "item",
+                    "EXERCISE:paxos/acceptor",
+                    "assessed",
+                    "true",
+                    "limitMinutes",
+                    "4",
+                    "maxAttempts",
+                    "3")
+                .getStatus()
+                .value())
+        .isEqualTo(303);
+  }
+
+  @Test
+  void countdownUsesTheServersClockAndFollowsAnExtension(Visitor teacher) {
+    Visitor learner = signIn(teacher.inZone("America/Phoenix"), course.learner().account());
+    learner.page().clock().setSystemTime(0);
+    learner.open(coursePage);
+    assertThat(learner.page().locator("main"))
+        .containsText("Your time: 2199-03-01 08:59, America/Phoenix");
+    press(learner, "Start");
+    Visitor tab = learner.inAnotherTab();
+    tab.open("/en/lessons/paxos");
+    assertThat(learner.page().locator(".session"))
+        .containsText(Pattern.compile("Time left: [0-3]:\\d\\d\\s+Submit soon"));
+
+    signIn(teacher, course.instructor().account()).open(assignment);
+    press(teacher, "Grant an extension");
+    teacher.page().getByLabel("Extra minutes").fill("40");
+    assertThat(teacher.page().locator("#extension-window")).containsText("Time limit: 44 min");
+    Assertions.assertThat(AccessibilityScanner.violations(teacher)).isEmpty();
+    press(teacher, "Save extension");
+    assertThat(tab.page().locator(".session"))
+        .containsText(Pattern.compile("Time left: [34]\\d:\\d\\d\\s*$"));
+    assertThat(learner.page().locator("main")).containsText("Time limit: 44 min");
+
+    sql(
+        "update assignment_timer set started_at = started_at - interval '44' minute where member = ?",
+        course.member().id());
+    assertThat(tab.page().locator(".session")).containsText("Your time is up");
+    assertThat(tab.page().locator(".assigned:has(.assignment-notice)"))
+        .containsText("New work does not count");
+    Assertions.assertThat(AccessibilityScanner.violations(learner)).isEmpty();
+  }
+
+  @Test
+  void endedSessionRefusesTheSubmitAndKeepsTheDraft(Visitor learner) {
+    signIn(learner, course.learner().account()).open(coursePage);
+    press(learner, "Start");
+    AcceptorPanel panel = AcceptorPanel.open(learner, "en");
+    Page page = learner.page();
+    assertThat(page.locator(".session")).containsText("Time left");
+    sql("delete from account_session where visitor = ?", course.learner().account().id());
+    page.context().clearCookies(new BrowserContext.ClearCookiesOptions().setName("session"));
+    panel.write(AcceptorPanel.source("Reference"));
+
+    panel.submit();
+
+    assertThat(panel.find(".verdict")).containsText("Your session has ended");
+    assertThat(page.locator(".session")).containsText("You are signed out");
+    assertThat(page.locator(".account-link")).hasText("Sign in");
+    assertThat(panel.find(".draft-state")).hasText("Saved in this browser");
+
+    Visitor tab = signIn(learner.inAnotherTab(), course.learner().account());
+    assertThat(AcceptorPanel.open(tab, "en").find("textarea.source")).hasValue(panel.source());
+    assertThat(page.locator(".account-link")).hasText("Lea");
+    panel.submit();
+    assertThat(panel.find(".verdict")).containsText("This submission counts for “Exam”");
+    assertThat(page.locator(".assigned")).containsText("Attempts used: 1 of 3");
+    Assertions.assertThat(learner.takeErrors()).allMatch(it -> it.contains("401"));
+  }
+
+  @Test
+  void newCourseProposesTheBrowsersZone(Visitor visitor) {
+    Visitor teacher = signIn(visitor.inZone("Europe/Lisbon"), course.instructor().account());
+    teacher.open("/en/");
+
+    teacher.page().locator("header").getByText("Courses").click();
+
+    assertThat(teacher.page().getByLabel("Time zone")).hasValue("Europe/Lisbon");
+  }
+
+  private Visitor signIn(Visitor visitor, Account account) {
+    Cookie session = new Cookie("session", TestAccounts.browser(server, account).cookie("session"));
+    visitor.page().context().addCookies(List.of(session.setUrl(visitor.address().toString())));
+    return visitor;
+  }
+
+  private void sql(String statement, UUID id) {
+    server.context().getBean(JdbcClient.class).sql(statement).param(id).update();
+  }
+
+  private static void press(Visitor visitor, String button) {
+    visitor.page().getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)).click();
+    visitor.page().waitForLoadState();
+  }
+}

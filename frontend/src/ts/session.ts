@@ -1,0 +1,138 @@
+import { accountHeader, pageAccount, reportStatus } from "./account";
+import { countDown } from "./session/countdown";
+import { proposeZone, showLocalDeadlines } from "./session/zones";
+import { keep, recall } from "./store";
+
+const ANONYMOUS = "anonymous";
+
+/** While the bar is shown, a page asks this often, so that it follows an extension or a new sign-in. */
+const POLL_MILLIS = 10_000;
+
+const lang = document.documentElement.lang.slice(0, 2);
+
+/** The bar at the bottom of the window, and the HTML that the server sent for it. */
+let bar: HTMLElement | null = null;
+let barHtml = "";
+
+/** The server's time minus `performance.now()`. The device's own clock may be wrong. */
+let clockOffset = 0;
+let latestCheck = 0;
+let shownAccount = pageAccount();
+
+/** An anonymous page expects the account that last used this browser, if that never signed out. */
+function expectedAccount(): string {
+  const isSigningIn = document.querySelector("main form[action$='/sign-in'], main input[type=password]") !== null;
+  return pageAccount() !== ANONYMOUS || isSigningIn ? pageAccount() : (recall("account") ?? ANONYMOUS);
+}
+
+/** Asks the server who is signed in and which timers run. `isReturn` says that another tab may have changed more. */
+async function check(isReturn = false): Promise<void> {
+  if (pageAccount() === "") {
+    return;
+  }
+  const number = ++latestCheck;
+  const sentAt = performance.now();
+  const response = await fetch(`/${lang}/session?account=${expectedAccount()}`).catch(() => undefined);
+  const html = response?.ok ? await response.text().catch(() => "") : "";
+  const status = new DOMParser().parseFromString(html, "text/html").querySelector<HTMLElement>("[data-now]");
+  if (!status || number !== latestCheck) {
+    return;
+  }
+  clockOffset = Number(status.dataset.now) - sentAt;
+  const account = status.dataset.account ?? ANONYMOUS;
+  const isNewAccount = account !== shownAccount;
+  if (isNewAccount) {
+    shownAccount = account;
+    document.querySelector(".account-links")?.replaceWith(...status.querySelectorAll(".account-links"));
+  }
+  if (account !== ANONYMOUS) {
+    keep("account", account);
+    if (pageAccount() === ANONYMOUS) {
+      document.body.dataset.account = account;
+      return check(true);
+    }
+  }
+  const hasChanged = showBar(status.querySelector(".session"));
+  if (account === pageAccount() && account !== ANONYMOUS && (isReturn || (hasChanged && number > 1))) {
+    document.body.dispatchEvent(new Event("schedule-changed", { bubbles: true }));
+  }
+  for (const link of document.querySelectorAll<HTMLAnchorElement>(".session .sign-in, .account-link[href$='/sign-in']")) {
+    link.search = `?next=${location.pathname}`;
+  }
+}
+
+/** Replaces the bar only if it has changed, so that it keeps the focus and announces nothing twice. */
+function showBar(next: HTMLElement | null): boolean {
+  const hasChanged = (next?.outerHTML ?? "") !== barHtml;
+  if (hasChanged) {
+    barHtml = next?.outerHTML ?? "";
+    bar?.remove();
+    bar = next;
+    document.body.append(...(next ? [next] : []));
+    next?.querySelector("button")?.addEventListener("click", () => {
+      keep("account", null);
+      location.assign(location.pathname + location.search);
+    });
+  }
+  tick();
+  return hasChanged;
+}
+
+function tick(): void {
+  if (bar && countDown(bar, performance.now() + clockOffset)) {
+    // The countdown is rounded down, so the server's time ends up to a second later.
+    setTimeout(() => void check(true), 2000);
+  }
+  document.body.style.setProperty("--session-bar", `${bar?.offsetHeight ?? 0}px`);
+}
+
+/** Starts once the page knows its account. An anonymous visitor without a past session needs no request. */
+function begin(account: string): void {
+  document.body.dataset.account = shownAccount = account;
+  if (expectedAccount() !== ANONYMOUS) {
+    void check();
+  }
+}
+
+function watchRequests(): void {
+  document.addEventListener("htmx:configRequest", (event) => {
+    const { headers } = (event as CustomEvent<{ headers: Record<string, string> }>).detail;
+    if ((event.target as Element).closest("main")) {
+      Object.assign(headers, accountHeader());
+    }
+  });
+  document.addEventListener("submit", (event) => {
+    const field = (event.target as HTMLFormElement).elements.namedItem("_account");
+    if (field instanceof HTMLInputElement && pageAccount() !== "") {
+      field.value = pageAccount();
+    }
+  });
+  document.addEventListener("htmx:afterRequest", (event) => {
+    const { xhr } = (event as CustomEvent<{ xhr: XMLHttpRequest }>).detail;
+    reportStatus(xhr.status);
+    if (pageAccount() === "" && xhr.responseURL.endsWith("/account-link")) {
+      begin(document.querySelector<HTMLElement>(".account-links")?.dataset.account ?? ANONYMOUS);
+    }
+  });
+  document.addEventListener("request-refused", () => void check());
+}
+
+function onReturn(): void {
+  if (!document.hidden && (expectedAccount() !== ANONYMOUS || bar)) {
+    void check(true);
+  }
+}
+
+watchRequests();
+if (pageAccount() !== "") {
+  begin(pageAccount());
+}
+addEventListener("focus", onReturn);
+document.addEventListener("visibilitychange", onReturn);
+addEventListener("pageshow", (event) => event.persisted && onReturn());
+addEventListener("storage", (event) => (event.key ?? ":account").endsWith(":account") && onReturn());
+setInterval(() => bar && !document.hidden && void check(), POLL_MILLIS);
+setInterval(() => bar && tick(), 250);
+proposeZone();
+showLocalDeadlines();
+document.addEventListener("htmx:afterSettle", showLocalDeadlines);
