@@ -187,7 +187,7 @@ final class ClusterBenchmark {
     for (int job = 0; job < count; job++) {
       var _ =
           node.getBean(SubmissionService.class)
-              .submit(UUID.randomUUID(), exercise.id(), source(), Submission.Mode.RUN);
+              .submit(UUID.randomUUID(), exercise, source(), Submission.Mode.RUN);
     }
   }
 
