@@ -3,6 +3,7 @@ package dev.faultline.course;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 
 /// A class that is taught with this site.
@@ -20,8 +21,10 @@ public record Course(UUID id, String title, ZoneId zone, String joinCode) {
 
   /// Like [#format], with seconds unless `end` is the end of a minute, as every deadline is.
   public String formatEnd(Instant end) {
-    int second = end.atZone(zone).getSecond();
-    return format(end)
-        + (second == 59 && end.getNano() == 999_999_000 ? "" : ":%02d".formatted(second));
+    boolean endsMinute =
+        end.plus(1, ChronoUnit.MICROS).equals(end.truncatedTo(ChronoUnit.MINUTES).plusSeconds(60));
+    return endsMinute
+        ? format(end)
+        : "%s:%02d".formatted(format(end), end.atZone(zone).getSecond());
   }
 }

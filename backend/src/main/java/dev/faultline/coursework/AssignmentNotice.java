@@ -29,6 +29,8 @@ public record AssignmentNotice(
   public record CountedAttempt(
       Optional<UUID> submission, String received, String answer, boolean awaitsVerdict) {}
 
+  /// A moment in the course's time zone.
+  ///
   /// @param text the time in `zone`, which it names
   public record Deadline(Instant at, ZoneId zone, String text) {}
 }

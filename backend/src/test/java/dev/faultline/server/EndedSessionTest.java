@@ -78,26 +78,7 @@ class EndedSessionTest {
             term.joinLink(),
             TokenClient.PAGE,
             "/en/mine/deletion")) {
-      assertThat(
-              learner
-                  .post(
-                      path,
-                      "_account",
-                      account,
-                      "source",
-                      RIGHT,
-                      "mode",
-                      "submit",
-                      "answer",
-                      "2",
-                      "name",
-                      "Laptop",
-                      "sure",
-                      "yes")
-                  .getStatus()
-                  .value())
-          .as(path)
-          .isEqualTo(status);
+      assertThat(post(path)).as(path).isEqualTo(status);
     }
     assertThat(json("PUT", "/drafts/" + COFFEE)).isEqualTo(status);
     assertThat(json("POST", "/api/exercises/" + COFFEE + "/submissions")).isEqualTo(status);
@@ -165,6 +146,27 @@ class EndedSessionTest {
         RIGHT,
         "mode",
         "submit");
+  }
+
+  /// Posts fields that suit each of the forms.
+  private int post(String path) {
+    return learner
+        .post(
+            path,
+            "_account",
+            account,
+            "source",
+            RIGHT,
+            "mode",
+            "submit",
+            "answer",
+            "2",
+            "name",
+            "Laptop",
+            "sure",
+            "yes")
+        .getStatus()
+        .value();
   }
 
   private int json(String method, String path) {

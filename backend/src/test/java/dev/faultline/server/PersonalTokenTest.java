@@ -127,7 +127,7 @@ class PersonalTokenTest {
     assertThat(client.status(COFFEE)).isEqualTo(409);
     learner.post(term.page() + "/assignments/" + exam + "/start");
     assertThat(client.verdict(RIGHT)).contains("This submission counts for “Lab 1”");
-    assertThat(client.status(COFFEE)).isEqualTo(409);
+    assertThat(client.post(COFFEE, TestTerm.WRONG).getStatus().value()).isEqualTo(409);
     assertThat(term.grade(exam)).isEqualTo(100);
   }
 

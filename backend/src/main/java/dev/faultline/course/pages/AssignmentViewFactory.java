@@ -103,25 +103,31 @@ final class AssignmentViewFactory {
                 "usedIn",
                 usedIn));
     model.put("disclosures", catalogue.disclosures(course.id(), language));
-    existing.ifPresent(assignment -> {
-      List<CourseMember> learners =
-          members.of(course.id()).stream().filter(it -> !it.isStaff()).toList();
-      model.put("now", clock.instant());
-      model.put("assignment", assignment);
-      model.put("learners", learners);
-      model.put(
-          "extensions",
-          learners.stream()
-              .map(it ->
-                  new ExtensionView(
-                      it,
-                      schedule.of(it, assignment),
-                      !schedule.extension(it, assignment).equals(Extension.NONE)))
-              .filter(
-                  it -> it.isExtended() || it.window().minutes() != assignment.limits().minutes())
-              .toList());
-    });
+    existing.ifPresent(assignment -> model.putAll(extensions(assignment, schedule)));
     return model;
+  }
+
+  private Map<String, Object> extensions(Assignment assignment, CourseSchedule schedule) {
+    List<CourseMember> learners =
+        members.of(assignment.course()).stream().filter(it -> !it.isStaff()).toList();
+    List<ExtensionView> extensions =
+        learners.stream()
+            .map(it ->
+                new ExtensionView(
+                    it,
+                    schedule.of(it, assignment),
+                    !schedule.extension(it, assignment).equals(Extension.NONE)))
+            .filter(it -> it.isExtended() || it.window().minutes() != assignment.limits().minutes())
+            .toList();
+    return Map.of(
+        "assignment",
+        assignment,
+        "learners",
+        learners,
+        "extensions",
+        extensions,
+        "now",
+        clock.instant());
   }
 
   private static LessonChoices choices(
