@@ -14,3 +14,16 @@ export function reportStatus(status: number | undefined): void {
     document.dispatchEvent(new Event("request-refused"));
   }
 }
+
+/** Resolves once the page knows whose drafts it edits. A cached page has to ask the server first. */
+export function ownerKnown(): Promise<unknown> {
+  return new Promise((resolve) =>
+    document.body.dataset.owner ? resolve(undefined) : addEventListener("owner-known", resolve, { once: true }),
+  );
+}
+
+/** The storage key of the page's owner. Anonymous visitors share `key` itself. */
+export function ownKey(key: string): string {
+  const owner = document.body.dataset.owner ?? "anonymous";
+  return owner === "anonymous" ? key : `${owner}/${key}`;
+}

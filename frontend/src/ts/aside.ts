@@ -1,5 +1,5 @@
 import { accountHeader, reportStatus } from "./account";
-import { csrfToken, keep, recall } from "./store";
+import { csrfToken, keepOwn, recallOwn } from "./store";
 import type { Version } from "./version";
 
 interface Kept {
@@ -39,12 +39,12 @@ export class Aside {
   }
 
   private write(texts: Kept[]): void {
-    this.unkept = keep(this.key, texts.length > 0 ? JSON.stringify(texts) : null) ? [] : texts;
+    this.unkept = keepOwn(this.key, texts.length > 0 ? JSON.stringify(texts) : null) ? [] : texts;
   }
 
   private texts(): Kept[] {
     try {
-      const kept: unknown = JSON.parse(recall(this.key) ?? "[]");
+      const kept: unknown = JSON.parse(recallOwn(this.key) ?? "[]");
       return [...(Array.isArray(kept) ? (kept as Kept[]) : []), ...this.unkept];
     } catch {
       return this.unkept;

@@ -1,7 +1,7 @@
-import { accountHeader } from "./account";
+import { accountHeader, ownerKnown, ownKey } from "./account";
 import { Aside, put } from "./aside";
 import { change } from "./change";
-import { keep, recall } from "./store";
+import { keepOwn, recallOwn } from "./store";
 import { covers, joined, newTab, type Version } from "./version";
 
 /** A text, and what its writer had seen. */
@@ -59,7 +59,7 @@ export class Draft {
     addEventListener("online", () => void this.send());
     addEventListener("pageshow", (event) => event.persisted && void this.catchUp());
     addEventListener("storage", (event) => {
-      const kept = event.key?.endsWith(":" + this.key) ? this.kept() : null;
+      const kept = event.key?.endsWith(":" + ownKey(this.key)) ? this.kept() : null;
       if (kept) {
         this.meet(kept, "followed");
       }
@@ -80,7 +80,7 @@ export class Draft {
 
   /** Asks the server whether it has something newer. Its answer brings the token as well. */
   async catchUp(state: DraftState = "followed"): Promise<void> {
-    const there = await this.fetch();
+    const [there] = await Promise.all([this.fetch(), ownerKnown()]);
     const kept = this.kept();
     if (kept) {
       this.meet(kept, state);
@@ -220,7 +220,7 @@ export class Draft {
 
   private kept(): Kept | null {
     try {
-      const kept = JSON.parse(recall(this.key) ?? "null") as Kept | null;
+      const kept = JSON.parse(recallOwn(this.key) ?? "null") as Kept | null;
       // The first release kept neither version nor what was seen.
       const version = kept?.version ?? this.tab + "-0";
       return kept && typeof kept.source === "string" ? { ...kept, version, seen: kept.seen ?? [] } : null;
@@ -230,7 +230,7 @@ export class Draft {
   }
 
   private keep(kept: Kept): boolean {
-    return keep(this.key, JSON.stringify(kept));
+    return keepOwn(this.key, JSON.stringify(kept));
   }
 }
 

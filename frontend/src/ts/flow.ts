@@ -2,7 +2,6 @@ import { copyButtons } from "./copy";
 import { showFigures } from "./film";
 import { mend } from "./mend";
 import { Projector } from "./projector";
-import { saveSolvedPuzzle } from "./puzzle";
 import { showTasks } from "./tasks";
 
 const PATIENCE_MILLIS = 30_000;
@@ -161,7 +160,7 @@ class FlowPanel {
     this.panel.dataset["url"] = fresh.dataset["url"];
     this.projector.reload(Number(fresh.dataset["millis"]));
     this.panel.querySelector(".hand-in")?.scrollIntoView({ block: "nearest" });
-    void saveSolvedPuzzle(this.panel);
+    this.panel.dispatchEvent(new Event("flow-shown", { bubbles: true }));
     this.followAddress();
   }
 

@@ -1,8 +1,10 @@
 import { accountHeader, reportStatus } from "./account";
+import { detail } from "./panel";
+import { csrfToken } from "./store";
 
 /**
  * Saves the solution if the learner's last action solved the puzzle under `root`.
- * If the request fails, the form stays, and the learner can send it by hand.
+ * If the request fails, the form stays with the reason, and its button tries again.
  */
 export async function saveSolvedPuzzle(root: ParentNode): Promise<void> {
   const form = root.querySelector<HTMLFormElement>("form.hand-in");
@@ -13,11 +15,18 @@ export async function saveSolvedPuzzle(root: ParentNode): Promise<void> {
   for (const [name, value] of new FormData(form)) {
     body.append(name, String(value));
   }
+  body.set("_csrf", csrfToken());
+  form.onsubmit = (event) => {
+    event.preventDefault();
+    void saveSolvedPuzzle(root);
+  };
   const response = await fetch(form.action, { method: "POST", body, headers: accountHeader() }).catch(() => undefined);
   reportStatus(response?.status);
   if (!response?.ok) {
+    form.querySelector("[role=alert]")?.replaceChildren(detail((await response?.text()) ?? "") ?? "");
     return;
   }
+  document.body.dispatchEvent(new Event("judged"));
   const page = new DOMParser().parseFromString(await response.text(), "text/html");
   const score = page.querySelector(".puzzle-score");
   const solved = page.querySelector(".puzzle .solved");

@@ -10,7 +10,9 @@ export function quizStatus(): void {
   for (const name of ["htmx:responseError", "htmx:sendError"]) {
     document.addEventListener(name, (event) => {
       const { xhr } = (event as CustomEvent<{ xhr: XMLHttpRequest }>).detail;
-      showUnsent(event, detail(xhr.responseText));
+      if ((event.target as Element).closest("form")) {
+        showUnsent(event, detail(xhr.responseText));
+      }
     });
   }
 }

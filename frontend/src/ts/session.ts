@@ -5,8 +5,9 @@ import { keep, recall } from "./store";
 
 const ANONYMOUS = "anonymous";
 
-/** While the bar is shown, a page asks this often, so that it follows an extension or a new sign-in. */
+/** A page that shows the bar or an assessment asks this often, to follow an extension or a new sign-in. */
 const POLL_MILLIS = 10_000;
+const WATCHED = ".session, #assignments, .assignment-notice[data-assessed]";
 
 const lang = document.documentElement.lang.slice(0, 2);
 
@@ -17,12 +18,12 @@ let barHtml = "";
 /** The server's time minus `performance.now()`. The device's own clock may be wrong. */
 let clockOffset = 0;
 let latestCheck = 0;
+let scheduleVersion: string | undefined;
 let shownAccount = pageAccount();
 
-/** An anonymous page expects the account that last used this browser, if that never signed out. */
-function expectedAccount(): string {
-  const isSigningIn = document.querySelector("main form[action$='/sign-in'], main input[type=password]") !== null;
-  return pageAccount() !== ANONYMOUS || isSigningIn ? pageAccount() : (recall("account") ?? ANONYMOUS);
+/** The account that the page expects to be signed in, and whose drafts it edits. */
+function owner(): string {
+  return document.body.dataset.owner ?? ANONYMOUS;
 }
 
 /** Asks the server who is signed in and which timers run. `isReturn` says that another tab may have changed more. */
@@ -32,7 +33,7 @@ async function check(isReturn = false): Promise<void> {
   }
   const number = ++latestCheck;
   const sentAt = performance.now();
-  const response = await fetch(`/${lang}/session?account=${expectedAccount()}`).catch(() => undefined);
+  const response = await fetch(`/${lang}/session?account=${owner()}`).catch(() => undefined);
   const html = response?.ok ? await response.text().catch(() => "") : "";
   const status = new DOMParser().parseFromString(html, "text/html").querySelector<HTMLElement>("[data-now]");
   if (!status || number !== latestCheck) {
@@ -47,13 +48,15 @@ async function check(isReturn = false): Promise<void> {
   }
   if (account !== ANONYMOUS) {
     keep("account", account);
-    if (pageAccount() === ANONYMOUS) {
-      document.body.dataset.account = account;
+    if (pageAccount() === ANONYMOUS && [ANONYMOUS, account].includes(owner())) {
+      document.body.dataset.account = document.body.dataset.owner = account;
       return check(true);
     }
   }
   const hasChanged = showBar(status.querySelector(".session"));
-  if (account === pageAccount() && account !== ANONYMOUS && (isReturn || (hasChanged && number > 1))) {
+  const isRescheduled = scheduleVersion !== undefined && (hasChanged || scheduleVersion !== status.dataset.version);
+  scheduleVersion = status.dataset.version;
+  if (account === pageAccount() && account !== ANONYMOUS && (isReturn || isRescheduled)) {
     document.body.dispatchEvent(new Event("schedule-changed", { bubbles: true }));
   }
   for (const link of document.querySelectorAll<HTMLAnchorElement>(".session .sign-in, .account-link[href$='/sign-in']")) {
@@ -66,6 +69,10 @@ function showBar(next: HTMLElement | null): boolean {
   const hasChanged = (next?.outerHTML ?? "") !== barHtml;
   if (hasChanged) {
     barHtml = next?.outerHTML ?? "";
+    if (next?.querySelector(".sign-in")) {
+      // The timers run on while the learner is signed out, but the server cannot list them.
+      next.append(...(bar?.querySelectorAll("[data-ends]") ?? []));
+    }
     bar?.remove();
     bar = next;
     document.body.append(...(next ? [next] : []));
@@ -86,10 +93,16 @@ function tick(): void {
   document.body.style.setProperty("--session-bar", `${bar?.offsetHeight ?? 0}px`);
 }
 
-/** Starts once the page knows its account. An anonymous visitor without a past session needs no request. */
+/**
+ * Starts once the page knows its account. An anonymous page belongs to the account that last used this browser, if that
+ * never signed out. An anonymous visitor without a past session needs no request.
+ */
 function begin(account: string): void {
+  const isSigningIn = document.querySelector("main form[action$='/sign-in'], main input[type=password]") !== null;
   document.body.dataset.account = shownAccount = account;
-  if (expectedAccount() !== ANONYMOUS) {
+  document.body.dataset.owner = account !== ANONYMOUS || isSigningIn ? account : (recall("account") ?? ANONYMOUS);
+  dispatchEvent(new Event("owner-known"));
+  if (owner() !== ANONYMOUS) {
     void check();
   }
 }
@@ -108,9 +121,9 @@ function watchRequests(): void {
     }
   });
   document.addEventListener("htmx:afterRequest", (event) => {
-    const { xhr } = (event as CustomEvent<{ xhr: XMLHttpRequest }>).detail;
+    const { xhr, pathInfo } = (event as CustomEvent<{ xhr: XMLHttpRequest; pathInfo: { requestPath: string } }>).detail;
     reportStatus(xhr.status);
-    if (pageAccount() === "" && xhr.responseURL.endsWith("/account-link")) {
+    if (pageAccount() === "" && pathInfo.requestPath.endsWith("/account-link")) {
       begin(document.querySelector<HTMLElement>(".account-links")?.dataset.account ?? ANONYMOUS);
     }
   });
@@ -118,7 +131,7 @@ function watchRequests(): void {
 }
 
 function onReturn(): void {
-  if (!document.hidden && (expectedAccount() !== ANONYMOUS || bar)) {
+  if (!document.hidden && (recall("account") !== null || owner() !== ANONYMOUS || bar)) {
     void check(true);
   }
 }
@@ -131,7 +144,7 @@ addEventListener("focus", onReturn);
 document.addEventListener("visibilitychange", onReturn);
 addEventListener("pageshow", (event) => event.persisted && onReturn());
 addEventListener("storage", (event) => (event.key ?? ":account").endsWith(":account") && onReturn());
-setInterval(() => bar && !document.hidden && void check(), POLL_MILLIS);
+setInterval(() => !document.hidden && document.querySelector(WATCHED) && void check(), POLL_MILLIS);
 setInterval(() => bar && tick(), 250);
 proposeZone();
 showLocalDeadlines();

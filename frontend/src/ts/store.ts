@@ -1,3 +1,5 @@
+import { ownKey } from "./account";
+
 /** A value kept in this browser; null where there is none or storage is refused. */
 export function recall(key: string): string | null {
   try {
@@ -19,6 +21,17 @@ export function keep(key: string, value: string | null): boolean {
   } catch {
     return false;
   }
+}
+
+/** Reads the value of the page's owner, or else the one that was written without an account. */
+export function recallOwn(key: string): string | null {
+  return recall(ownKey(key)) ?? recall(key);
+}
+
+/** Writes a value that other accounts in this browser do not read. It replaces what `recallOwn` returned. */
+export function keepOwn(key: string, value: string | null): boolean {
+  const wasShared = ownKey(key) !== key && recall(ownKey(key)) === null;
+  return keep(ownKey(key), value) && (!wasShared || keep(key, null));
 }
 
 /** Forgets all that is kept in this browser. */

@@ -32,7 +32,8 @@ import org.springframework.web.server.ServerWebExchange;
 /// nothing. The response to a correct answer has a second form with a token, which saves it. htmx
 /// submits that form as soon as it arrives; without script it is a button.
 ///
-/// An assessed quiz is never checked: a GET shows its form, and a POST records the answer.
+/// An assessed quiz is never checked: a GET shows its form, and a POST records the answer. A lesson
+/// loads that form with `?ifAssessed`, which gets 204 for any other quiz.
 @RestController
 final class QuizPages {
   private static final String PATH = "/{language:zh|en}/quizzes/{lesson}/{name}";
@@ -76,6 +77,9 @@ final class QuizPages {
               ? assessed.view(rules)
               : assessed.view(assessed.parse(fields), "unsent"));
       return respond(found, quiz, language, model, assessed.parse(fields).values());
+    }
+    if (exchange.getRequest().getQueryParams().containsKey("ifAssessed")) {
+      return Page.noContent();
     }
     QuizAnswer answer = QuizAnswer.parse(quiz, fields);
     model.put("quiz", QuizView.checked(answer, language));

@@ -26,11 +26,7 @@ class PuzzleTest {
     visitor.page().locator(CARD + " .open-puzzle").click();
     assertThat(visitor.page().locator(".puzzle-record")).hasText("shortest known: 2 actions");
 
-    for (int dropped = 1; dropped <= 2; dropped++) {
-      stepUntilAReply(visitor, Locator::click);
-      visitor.page().locator(REPLY + " button[value^=drop]").first().click();
-      assertThat(visitor.page().locator(".puzzle-score")).containsText(dropped + " action");
-    }
+    solve(visitor);
 
     assertThat(visitor.page().locator(".puzzle .solved")).containsText("Your best is 2 actions.");
     assertThat(visitor.page().locator(".puzzle-fix")).containsText("Fix: keep a reply");
@@ -99,5 +95,14 @@ class PuzzleTest {
       visitor.stepForward(press);
     }
     assertThat(visitor.page().locator(REPLY)).hasCount(1);
+  }
+
+  /// Solves `hello-fault/told-twice`, which must be open.
+  static void solve(Visitor visitor) {
+    for (int dropped = 1; dropped <= 2; dropped++) {
+      stepUntilAReply(visitor, Locator::click);
+      visitor.page().locator(REPLY + " button[value^=drop]").first().click();
+      assertThat(visitor.page().locator(".puzzle-score")).containsText(dropped + " action");
+    }
   }
 }

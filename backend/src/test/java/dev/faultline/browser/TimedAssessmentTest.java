@@ -3,6 +3,7 @@ package dev.faultline.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Cookie;
@@ -32,7 +33,11 @@ class TimedAssessmentTest {
   private final String assignment = coursePage + "/assignments/" + course.assignment().id();
 
   @BeforeEach
-  void makeAssessed() {
+  void assessExercise() {
+    assess("EXERCISE:paxos/acceptor");
+  }
+
+  private void assess(String item) {
     Assertions.assertThat(
             course
                 .instructor()
@@ -44,7 +49,7 @@ class TimedAssessmentTest {
                     "due",
                     "2199-03-01T23:59",
                     "item",
-                    "EXERCISE:paxos/acceptor",
+                    item,
                     "assessed",
                     "true",
                     "limitMinutes",
@@ -104,6 +109,8 @@ class TimedAssessmentTest {
     assertThat(panel.find(".verdict")).containsText("Your session has ended");
     assertThat(page.locator(".session")).containsText("You are signed out");
     assertThat(page.locator(".account-link")).hasText("Sign in");
+    assertThat(page.locator(".session")).containsText("Time left");
+    assertThat(page.locator(".assigned .assignment-notice")).isHidden();
     assertThat(panel.find(".draft-state")).hasText("Saved in this browser");
 
     Visitor tab = signIn(learner.inAnotherTab(), course.learner().account());
@@ -113,6 +120,62 @@ class TimedAssessmentTest {
     assertThat(panel.find(".verdict")).containsText("This submission counts for “Exam”");
     assertThat(page.locator(".assigned")).containsText("Attempts used: 1 of 3");
     Assertions.assertThat(learner.takeErrors()).allMatch(it -> it.contains("401"));
+  }
+
+  @Test
+  void draftStaysWithItsAccountWhenAnotherSignsIn(Visitor lea) {
+    AcceptorPanel hers = AcceptorPanel.open(signIn(lea, course.learner().account()), "en");
+    hers.type("// before");
+    assertThat(hers.find(".draft-state")).hasText("Saved");
+    Visitor ida = signIn(lea.inAnotherTab(), course.instructor().account());
+    ida.open("/en/lessons/paxos");
+    assertThat(lea.page().locator(".session")).containsText("now signed in as Ida");
+
+    hers.type("// after");
+
+    AcceptorPanel other = AcceptorPanel.open(ida, "en");
+    other.type("// Ida");
+    assertThat(other.find(".draft-state")).hasText("Saved");
+    Assertions.assertThat(other.source()).doesNotContain("// before", "// after");
+    Visitor back = signIn(lea.inAnotherTab(), course.learner().account());
+    back.open("/en/lessons/paxos");
+    assertThat(back.page().locator("#exercise-paxos-acceptor textarea.source"))
+        .hasValue(Pattern.compile("// before// after$"));
+    Assertions.assertThat(lea.takeErrors()).allMatch(it -> it.contains("409"));
+    Assertions.assertThat(ida.takeErrors()).allMatch(it -> it.contains("409"));
+  }
+
+  @Test
+  void quizInACachedLessonBecomesAssessedAndOpensAfterStart(Visitor learner) {
+    assess("QUIZ:hello-fault/duplicate-request");
+    signIn(learner, course.learner().account()).open("/en/lessons/hello-fault");
+    Locator quiz = learner.page().locator(".quiz:has(.assignment-notice)");
+    assertThat(quiz).containsText("Start it on the course page first");
+    assertThat(quiz.locator("button")).isDisabled();
+
+    course.learner().browser().post(assignment + "/start");
+
+    quiz.locator("input[name=answer]").first().check();
+    quiz.locator("button").click();
+    assertThat(quiz).containsText("Attempts used: 1 of 3");
+  }
+
+  @Test
+  void puzzleSaysWhetherItsSolutionCounts(Visitor learner) {
+    assess("PUZZLE:hello-fault/told-twice");
+    signIn(learner, course.learner().account()).open("/en/exercises/hello-fault/told-twice");
+    Page page = learner.page();
+    PuzzleTest.solve(learner);
+    assertThat(page.locator(".assigned")).containsText("No work is recorded");
+    assertThat(page.locator(".hand-in")).containsText("Not saved yet");
+    assertThat(page.locator(".hand-in [role=alert]")).containsText("Exam");
+
+    course.learner().browser().post(assignment + "/start");
+    press(learner, "Save this solution");
+
+    assertThat(page.locator(".puzzle .solved")).isVisible();
+    assertThat(page.locator(".assigned")).containsText("Your work from");
+    Assertions.assertThat(learner.takeErrors()).hasSize(1);
   }
 
   @Test

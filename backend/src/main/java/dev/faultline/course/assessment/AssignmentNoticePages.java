@@ -22,9 +22,15 @@ final class AssignmentNoticePages {
     this.access = access;
   }
 
+  /// @param locked whether the page hides the item, and must be reloaded once it has opened
   @GetMapping("/{language:zh|en}/assigned")
-  Page notices(@RequestParam ItemKind kind, @RequestParam String id, Requester requester) {
+  Page notices(
+      @RequestParam ItemKind kind,
+      @RequestParam String id,
+      @RequestParam(defaultValue = "false") boolean locked,
+      Requester requester) {
     ItemRules found = access.rulesOf(requester, new ItemKey(kind, id));
-    return Page.fragment("fragments/assigned", "notices", Map.of("rules", found));
+    Page notices = Page.fragment("fragments/assigned", "notices", Map.of("rules", found));
+    return locked && !found.isLocked() ? notices.header("HX-Refresh", "true") : notices;
   }
 }

@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 
 /// Starts learners' timers, and lists those that are running.
@@ -32,6 +34,12 @@ public final class AssignmentTimerService {
   private final Clock clock;
 
   record RunningTimer(Assignment assignment, Instant endsAt) {}
+
+  /// @param timers those that are running or have just ended
+  /// @param version changes with any of the learner's times or limits, and when a time passes
+  record Status(List<RunningTimer> timers, int version) {
+    static final Status NONE = new Status(List.of(), 0);
+  }
 
   AssignmentTimerService(
       CourseMemberTable members,
@@ -59,10 +67,12 @@ public final class AssignmentTimerService {
     }
   }
 
-  /// The timers of `account` that are running or have just ended.
-  List<RunningTimer> running(UUID account) {
-    Instant oldest = clock.instant().minus(SHOWN_AFTER_END);
+  /// The present timers and schedules of `account`.
+  Status status(UUID account) {
+    Instant now = clock.instant();
+    Instant oldest = now.minus(SHOWN_AFTER_END);
     List<RunningTimer> timers = new ArrayList<>();
+    int version = 0;
     for (CourseMember learner : members.ofAccount(account)) {
       if (learner.isActive() && !learner.isStaff()) {
         CourseSchedule schedule = assignments.schedule(MemberScope.only(learner));
@@ -71,9 +81,16 @@ public final class AssignmentTimerService {
           if (times.minutes() > 0 && !times.awaitsStart() && times.closesAt().isAfter(oldest)) {
             timers.add(new RunningTimer(assignment, times.closesAt()));
           }
+          version +=
+              Objects.hash(
+                  assignment.id(),
+                  times,
+                  Stream.of(times.opensAt(), times.dueAt(), times.closesAt())
+                      .filter(now::isAfter)
+                      .count());
         }
       }
     }
-    return timers;
+    return new Status(timers, version);
   }
 }

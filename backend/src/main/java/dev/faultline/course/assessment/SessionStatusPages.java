@@ -5,7 +5,6 @@ import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import java.time.Clock;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -36,9 +35,13 @@ final class SessionStatusPages {
     Map<String, Object> model = new HashMap<>();
     current.ifPresent(it -> model.put("signedIn", it));
     model.put("isLost", isLost);
-    model.put(
-        "timers",
-        current.filter(_ -> !isLost).map(it -> timers.running(it.id())).orElse(List.of()));
+    AssignmentTimerService.Status status =
+        current
+            .filter(_ -> !isLost)
+            .map(it -> timers.status(it.id()))
+            .orElse(AssignmentTimerService.Status.NONE);
+    model.put("timers", status.timers());
+    model.put("version", status.version());
     model.put("now", clock.instant());
     return Page.fragment("fragments/session", "session", model);
   }

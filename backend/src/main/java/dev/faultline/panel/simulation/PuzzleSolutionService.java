@@ -3,7 +3,9 @@ package dev.faultline.panel.simulation;
 import dev.faultline.access.ContentAccess;
 import dev.faultline.content.model.Puzzle;
 import dev.faultline.coursework.AssignmentRules;
+import dev.faultline.coursework.AssignmentState;
 import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.ItemRules;
 import dev.faultline.coursework.NewAttempt;
 import dev.faultline.coursework.SolutionRevealTable;
 import dev.faultline.sim.replay.ShareLinkToken;
@@ -43,26 +45,24 @@ final class PuzzleSolutionService {
     return requester
         .id()
         .filter(visitor ->
-            rules.of(visitor, ItemKey.puzzle(puzzle.id())).openAssessments().stream()
+            rules.of(visitor, ItemKey.puzzle(puzzle.id())).notices().stream()
+                .filter(it -> it.isAssessed() && it.state() != AssignmentState.CLOSED)
                 .allMatch(it -> it.counted().isPresent()))
         .flatMap(visitor -> table.best(visitor, puzzle));
   }
 
-  /// Whether an assignment closes the recorded solution of `puzzle` to the requester.
-  boolean isWithheld(Requester requester, Puzzle puzzle) {
-    return access.rulesOf(requester, ItemKey.puzzle(puzzle.id())).hidesSolutions();
+  /// How the requester's assignments restrict `puzzle`.
+  ItemRules rulesOf(Requester requester, Puzzle puzzle) {
+    return access.rulesOf(requester, ItemKey.puzzle(puzzle.id()));
   }
 
   /// The first of `puzzles` that the requester may open.
   Optional<Puzzle> firstUnlocked(Requester requester, List<Puzzle> puzzles) {
-    return puzzles.stream()
-        .filter(it -> !access.rulesOf(requester, ItemKey.puzzle(it.id())).isLocked())
-        .findFirst();
+    return puzzles.stream().filter(it -> !rulesOf(requester, it).isLocked()).findFirst();
   }
 
   /// Records that the requester reveals the recorded solution. That does not solve the puzzle.
   void reveal(Requester requester, Puzzle puzzle) {
-
     reveals.add(requester.idOrNew(), puzzle.id(), SolutionRevealTable.PUZZLE_STAGE);
   }
 

@@ -215,7 +215,7 @@ final class SimulationPanelPages {
   private Map<String, Object> puzzleModel(Puzzle puzzle, Language language, Requester requester) {
     Map<String, Object> model = new HashMap<>();
     model.put("isReplay", requester.exchange().getRequest().getQueryParams().containsKey("replay"));
-    model.put("isWithheld", solutions.isWithheld(requester, puzzle));
+    model.put("puzzleRules", solutions.rulesOf(requester, puzzle));
     solutions
         .firstUnlocked(requester, panels.puzzlesAfter(puzzle))
         .ifPresent(next -> {
