@@ -15,15 +15,14 @@ export function reportStatus(status: number | undefined): void {
   }
 }
 
-/** Resolves once the page knows whose drafts it edits. A cached page has to ask the server first. */
-export function ownerKnown(): Promise<unknown> {
+/** Resolves once the page knows its account. A cached page has to ask the server first. */
+export function accountKnown(): Promise<unknown> {
   return new Promise((resolve) =>
-    document.body.dataset.owner ? resolve(undefined) : addEventListener("owner-known", resolve, { once: true }),
+    pageAccount() ? resolve(undefined) : addEventListener("account-known", resolve, { once: true }),
   );
 }
 
-/** The storage key of the page's owner. Anonymous visitors share `key` itself. */
+/** The storage key for the page's account. Anonymous visitors share `key` itself. */
 export function ownKey(key: string): string {
-  const owner = document.body.dataset.owner ?? "anonymous";
-  return owner === "anonymous" ? key : `${owner}/${key}`;
+  return ["", "anonymous"].includes(pageAccount()) ? key : `${pageAccount()}/${key}`;
 }

@@ -1,4 +1,4 @@
-import { accountHeader, ownerKnown, ownKey } from "./account";
+import { accountHeader, accountKnown, ownKey } from "./account";
 import { Aside, put } from "./aside";
 import { change } from "./change";
 import { keepOwn, recallOwn } from "./store";
@@ -55,7 +55,7 @@ export class Draft {
   ) {
     this.key = "draft:" + exercise;
     this.aside = new Aside("unsent:" + exercise, url);
-    addEventListener("schedule-changed", () => void this.send());
+    addEventListener("schedule-changed", () => void this.catchUp());
     addEventListener("online", () => void this.send());
     addEventListener("pageshow", (event) => event.persisted && void this.catchUp());
     addEventListener("storage", (event) => {
@@ -80,7 +80,7 @@ export class Draft {
 
   /** Asks the server whether it has something newer. Its answer brings the token as well. */
   async catchUp(state: DraftState = "followed"): Promise<void> {
-    const [there] = await Promise.all([this.fetch(), ownerKnown()]);
+    const [there] = await Promise.all([this.fetch(), accountKnown()]);
     const kept = this.kept();
     if (kept) {
       this.meet(kept, state);

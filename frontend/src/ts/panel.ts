@@ -24,6 +24,10 @@ export function notSent(panel: HTMLElement, status: number, body: string, contro
   const line = document.createElement("p");
   line.className = "unsent";
   line.textContent = detail(body) ?? (words ?? "").replace("{0}", String(status));
+  if (status === 401 || status === 409) {
+    // The reason no longer holds once the page's account is back.
+    addEventListener("schedule-changed", () => line.replaceChildren(verdict.dataset.again ?? ""), { once: true });
+  }
   if (control) {
     verdict.querySelector(".unsent")?.remove();
     control.after(line);

@@ -23,7 +23,9 @@ export async function saveSolvedPuzzle(root: ParentNode): Promise<void> {
   const response = await fetch(form.action, { method: "POST", body, headers: accountHeader() }).catch(() => undefined);
   reportStatus(response?.status);
   if (!response?.ok) {
-    form.querySelector("[role=alert]")?.replaceChildren(detail((await response?.text()) ?? "") ?? "");
+    const reason = form.querySelector("[role=alert]");
+    reason?.replaceChildren(detail((await response?.text()) ?? "") ?? "");
+    addEventListener("schedule-changed", () => reason?.replaceChildren(), { once: true });
     return;
   }
   document.body.dispatchEvent(new Event("judged"));

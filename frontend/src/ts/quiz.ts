@@ -4,25 +4,27 @@ import { detail } from "./panel";
 export function quizStatus(): void {
   document.addEventListener("change", (event) => {
     if ((event.target as Element).closest(".quiz [method=post]")) {
-      showUnsent(event);
+      showUnsent(event.target as Element);
+    }
+  });
+  // The reason for a refusal may no longer hold.
+  addEventListener("schedule-changed", () => {
+    for (const status of document.querySelectorAll(".quiz [data-result=unsent]")) {
+      showUnsent(status);
     }
   });
   for (const name of ["htmx:responseError", "htmx:sendError"]) {
     document.addEventListener(name, (event) => {
       const { xhr } = (event as CustomEvent<{ xhr: XMLHttpRequest }>).detail;
       if ((event.target as Element).closest("form")) {
-        showUnsent(event, detail(xhr.responseText));
+        showUnsent(event.target as Element, detail(xhr.responseText));
       }
     });
   }
 }
 
-function statusOf(event: Event): HTMLElement | null | undefined {
-  return (event.target as Element).closest(".quiz")?.querySelector<HTMLElement>("[role=status]");
-}
-
-function showUnsent(event: Event, reason?: string): void {
-  const status = statusOf(event);
+function showUnsent(part: Element, reason?: string): void {
+  const status = part.closest(".quiz")?.querySelector<HTMLElement>("[role=status]");
   if (status) {
     status.dataset.result = "unsent";
     status.textContent = reason ?? status.closest<HTMLElement>(".quiz")?.dataset.unsent ?? "";

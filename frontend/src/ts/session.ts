@@ -21,10 +21,8 @@ let latestCheck = 0;
 let scheduleVersion: string | undefined;
 let shownAccount = pageAccount();
 
-/** The account that the page expects to be signed in, and whose drafts it edits. */
-function owner(): string {
-  return document.body.dataset.owner ?? ANONYMOUS;
-}
+/** The account that the page expects to be signed in. */
+let expected = ANONYMOUS;
 
 /** Asks the server who is signed in and which timers run. `isReturn` says that another tab may have changed more. */
 async function check(isReturn = false): Promise<void> {
@@ -33,7 +31,7 @@ async function check(isReturn = false): Promise<void> {
   }
   const number = ++latestCheck;
   const sentAt = performance.now();
-  const response = await fetch(`/${lang}/session?account=${owner()}`).catch(() => undefined);
+  const response = await fetch(`/${lang}/session?account=${expected}`).catch(() => undefined);
   const html = response?.ok ? await response.text().catch(() => "") : "";
   const status = new DOMParser().parseFromString(html, "text/html").querySelector<HTMLElement>("[data-now]");
   if (!status || number !== latestCheck) {
@@ -48,8 +46,8 @@ async function check(isReturn = false): Promise<void> {
   }
   if (account !== ANONYMOUS) {
     keep("account", account);
-    if (pageAccount() === ANONYMOUS && [ANONYMOUS, account].includes(owner())) {
-      document.body.dataset.account = document.body.dataset.owner = account;
+    if (pageAccount() === ANONYMOUS && [ANONYMOUS, account].includes(expected)) {
+      document.body.dataset.account = expected = account;
       return check(true);
     }
   }
@@ -70,8 +68,11 @@ function showBar(next: HTMLElement | null): boolean {
   if (hasChanged) {
     barHtml = next?.outerHTML ?? "";
     if (next?.querySelector(".sign-in")) {
-      // The timers run on while the learner is signed out, but the server cannot list them.
-      next.append(...(bar?.querySelectorAll("[data-ends]") ?? []));
+      // The timers run on while the learner is signed out, but the server cannot say whether they were extended.
+      for (const timer of bar?.querySelectorAll<HTMLElement>("[data-ends]") ?? []) {
+        timer.dataset.ended = timer.dataset.warning = next.dataset.unconfirmed;
+        next.append(timer);
+      }
     }
     bar?.remove();
     bar = next;
@@ -94,15 +95,18 @@ function tick(): void {
 }
 
 /**
- * Starts once the page knows its account. An anonymous page belongs to the account that last used this browser, if that
+ * Starts once the page knows its account. An anonymous page expects the account that last used this browser, if that
  * never signed out. An anonymous visitor without a past session needs no request.
  */
 function begin(account: string): void {
   const isSigningIn = document.querySelector("main form[action$='/sign-in'], main input[type=password]") !== null;
   document.body.dataset.account = shownAccount = account;
-  document.body.dataset.owner = account !== ANONYMOUS || isSigningIn ? account : (recall("account") ?? ANONYMOUS);
-  dispatchEvent(new Event("owner-known"));
-  if (owner() !== ANONYMOUS) {
+  expected = account !== ANONYMOUS || isSigningIn ? account : (recall("account") ?? ANONYMOUS);
+  if (account !== ANONYMOUS) {
+    keep("account", account);
+  }
+  dispatchEvent(new Event("account-known"));
+  if (expected !== ANONYMOUS) {
     void check();
   }
 }
@@ -131,7 +135,7 @@ function watchRequests(): void {
 }
 
 function onReturn(): void {
-  if (!document.hidden && (recall("account") !== null || owner() !== ANONYMOUS || bar)) {
+  if (!document.hidden && (recall("account") !== null || expected !== ANONYMOUS || bar)) {
     void check(true);
   }
 }

@@ -23,7 +23,7 @@ export function keep(key: string, value: string | null): boolean {
   }
 }
 
-/** Reads the value of the page's owner, or else the one that was written without an account. */
+/** Reads the value of the page's account, or else the one that was written without an account. */
 export function recallOwn(key: string): string | null {
   return recall(ownKey(key)) ?? recall(key);
 }
@@ -34,10 +34,12 @@ export function keepOwn(key: string, value: string | null): boolean {
   return keep(ownKey(key), value) && (!wasShared || keep(key, null));
 }
 
-/** Forgets all that is kept in this browser. */
+/** Forgets all that is kept in this browser, except other accounts' drafts, which the server may not have. */
 export function forgetAll(): void {
   try {
-    const keys = Object.keys(localStorage).filter((key) => key.startsWith("faultline:"));
+    const keys = Object.keys(localStorage).filter(
+      (key) => /^faultline:(?![\da-f-]{36}\/)/.test(key) || key.startsWith(`faultline:${recall("account")}/`),
+    );
     keys.forEach((key) => localStorage.removeItem(key));
   } catch {
     // Where storage is refused, nothing was kept.

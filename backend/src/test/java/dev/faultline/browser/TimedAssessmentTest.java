@@ -109,13 +109,15 @@ class TimedAssessmentTest {
     assertThat(panel.find(".verdict")).containsText("Your session has ended");
     assertThat(page.locator(".session")).containsText("You are signed out");
     assertThat(page.locator(".account-link")).hasText("Sign in");
-    assertThat(page.locator(".session")).containsText("Time left");
+    assertThat(page.locator(".session"))
+        .containsText(Pattern.compile("Time left: \\S+\\s+Sign in to see your real time"));
     assertThat(page.locator(".assigned .assignment-notice")).isHidden();
     assertThat(panel.find(".draft-state")).hasText("Saved in this browser");
 
     Visitor tab = signIn(learner.inAnotherTab(), course.learner().account());
     assertThat(AcceptorPanel.open(tab, "en").find("textarea.source")).hasValue(panel.source());
     assertThat(page.locator(".account-link")).hasText("Lea");
+    assertThat(panel.find(".verdict")).containsText("Try it again");
     panel.submit();
     assertThat(panel.find(".verdict")).containsText("This submission counts for “Exam”");
     assertThat(page.locator(".assigned")).containsText("Attempts used: 1 of 3");
@@ -143,6 +145,30 @@ class TimedAssessmentTest {
         .hasValue(Pattern.compile("// before// after$"));
     Assertions.assertThat(lea.takeErrors()).allMatch(it -> it.contains("409"));
     Assertions.assertThat(ida.takeErrors()).allMatch(it -> it.contains("409"));
+  }
+
+  @Test
+  void unsentDraftIsHiddenFromOthersAndSurvivesTheirSignOut(Visitor lea) {
+    AcceptorPanel hers = AcceptorPanel.open(signIn(lea, course.learner().account()), "en");
+    lea.page().context().clearCookies(new BrowserContext.ClearCookiesOptions().setName("session"));
+    hers.type("// unsent");
+    assertThat(lea.page().locator(".session")).containsText("You are signed out");
+
+    AcceptorPanel anonymous = AcceptorPanel.open(lea, "en");
+    anonymous.type("// guest");
+    assertThat(anonymous.find(".draft-state")).hasText("Saved");
+    Assertions.assertThat(anonymous.source()).doesNotContain("// unsent");
+    signIn(lea, course.instructor().account()).open("/en/account");
+    lea.page().getByLabel("Account").getByText("Sign out").click();
+    lea.page().waitForSelector("[data-forget]");
+    lea.page().waitForLoadState();
+
+    hers = AcceptorPanel.open(signIn(lea, course.learner().account()), "en");
+    assertThat(hers.find("textarea.source")).hasValue(Pattern.compile("// unsent$"));
+    lea.open("/en/account");
+    lea.page().getByLabel("Account").getByText("Sign out").click();
+    lea.page().waitForFunction("localStorage.length == 0");
+    Assertions.assertThat(lea.takeErrors()).allMatch(it -> it.contains("401"));
   }
 
   @Test
