@@ -92,10 +92,10 @@ class CourseTest {
     assertThat(page.locator("#exercise-hello-fault-coffee .assigned"))
         .containsText("New work counts");
     Locator quiz = page.locator("#page-quiz-duplicate-request");
-    quiz.locator("[value='2']").check();
-    quiz.locator("button").click();
-    assertThat(quiz).containsText("Not submitted yet");
+    assertThat(quiz).containsText("Attempts used: 0 of 1");
     assertThat(page.locator(".htmx-settling")).hasCount(0);
+    quiz.locator("[value='2']").check();
+    assertThat(quiz).containsText("This answer has not been submitted");
     press(learner, "Submit answer");
     assertThat(quiz).containsText("Your answer is recorded");
     assertThat(quiz.locator("button")).isDisabled();
