@@ -13,6 +13,7 @@ import dev.faultline.grader.process.ProcessEnvironment;
 import dev.faultline.grader.process.ProcessJail;
 import dev.faultline.grader.process.ProcessTimeouts;
 import dev.faultline.grader.process.RunnerPool;
+import dev.faultline.grader.process.RunnerUsage;
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.CompiledSpec;
 import dev.faultline.runner.DebugRequest;
@@ -55,7 +56,9 @@ public final class Judge implements AutoCloseable {
     Path meteredJdk = ChildProcessClassPath.meteredJdk(options.cacheFolder());
     this.compilers = new CompilerPool(environment, meteredJdk, options.compilers(), limits);
     this.compileStage = new CompileStage(compilers, options.compileLimit());
-    this.runners = new RunnerPool(environment, meteredJdk, options.prestartedRunners(), limits);
+    this.runners =
+        new RunnerPool(
+            environment, meteredJdk, options.prestartedRunners(), options.maxIdleRunners(), limits);
     this.lowPriority = new LowPriorityRunners(environment, meteredJdk, limits, runners.warmups());
     this.runStage = new SubmissionRunStage(new GradingJobExecutor(runners), options.runLimit());
   }
@@ -187,6 +190,10 @@ public final class Judge implements AutoCloseable {
     return runners.outage().or(compilers::outage);
   }
 
+  public RunnerUsage runnerUsage() {
+    return runners.usage();
+  }
+
   /// Whether `verdict` is inconclusive because a process failed, so that a prompt retry may
   /// succeed.
   public static boolean isProcessFailure(Verdict verdict) {
@@ -211,7 +218,7 @@ public final class Judge implements AutoCloseable {
 
   /// Each compilation consumes the state that the compiler had preloaded.
   private void schedulePreload() {
-    compilers.schedulePreload(runners.warmups()::isQuiet);
+    compilers.schedulePreload(runners.warmups()::hasSpareTime);
   }
 
   /// Compiles a submission.
@@ -238,9 +245,11 @@ public final class Judge implements AutoCloseable {
       builders.forEach(VerdictBuilder::compiled);
       return switch (reply) {
         case CompileReply.Invalid(List<SourceDiagnostic> diagnostics) ->
-            rejected(builders, Verdict.Reason.COMPILE, diagnostics);
+            builders.stream().map(it -> it.rejected(Verdict.Reason.COMPILE, diagnostics)).toList();
         case CompileReply.Forbidden(List<SourceDiagnostic> diagnostics) ->
-            rejected(builders, Verdict.Reason.FORBIDDEN, diagnostics);
+            builders.stream()
+                .map(it -> it.rejected(Verdict.Reason.FORBIDDEN, diagnostics))
+                .toList();
         case CompileReply.InternalFailure _ -> inconclusive(builders, "grader.ours.compiler");
         case CompileReply.Compiled(
                 List<CompiledClassFile> classes,
@@ -262,11 +271,6 @@ public final class Judge implements AutoCloseable {
       Thread.currentThread().interrupt();
       return inconclusive(builders, "grader.ours.runner");
     }
-  }
-
-  private static List<Verdict> rejected(
-      List<VerdictBuilder> builders, Verdict.Reason reason, List<SourceDiagnostic> diagnostics) {
-    return builders.stream().map(builder -> builder.rejected(reason, diagnostics)).toList();
   }
 
   private static List<Verdict> inconclusive(List<VerdictBuilder> builders, String key) {

@@ -16,13 +16,15 @@ import java.util.Optional;
 /// @param compileLimit processor time for compiling one submission
 /// @param runLimit processor time for all runs of one submission
 /// @param cacheFolder the folder for startup caches, if any
+/// @param maxIdleRunners the maximum number of runners that are kept for learners, if memory allows
 public record JudgeOptions(
     int prestartedRunners,
     int compilers,
     Duration startLimit,
     Duration compileLimit,
     Duration runLimit,
-    Optional<Path> cacheFolder) {
+    Optional<Path> cacheFolder,
+    int maxIdleRunners) {
 
   public JudgeOptions {
     if (prestartedRunners < 1 || compilers < 1) {
@@ -32,6 +34,24 @@ public record JudgeOptions(
               + " and "
               + compilers);
     }
+  }
+
+  /// Options under which only the machine limits the idle runners.
+  public JudgeOptions(
+      int prestartedRunners,
+      int compilers,
+      Duration startLimit,
+      Duration compileLimit,
+      Duration runLimit,
+      Optional<Path> cacheFolder) {
+    this(
+        prestartedRunners,
+        compilers,
+        startLimit,
+        compileLimit,
+        runLimit,
+        cacheFolder,
+        Integer.MAX_VALUE);
   }
 
   /// For this machine: a runner for each core, two compilers, and the user's cache folder if it is
@@ -54,24 +74,32 @@ public record JudgeOptions(
 
   /// A copy with `count` pre-started runners.
   public JudgeOptions withPrestartedRunners(int count) {
-    return new JudgeOptions(count, compilers, startLimit, compileLimit, runLimit, cacheFolder);
+    return new JudgeOptions(
+        count, compilers, startLimit, compileLimit, runLimit, cacheFolder, maxIdleRunners);
+  }
+
+  /// A copy that keeps at most `count` idle runners.
+  public JudgeOptions withMaxIdleRunners(int count) {
+    return new JudgeOptions(
+        prestartedRunners, compilers, startLimit, compileLimit, runLimit, cacheFolder, count);
   }
 
   /// A copy with `count` compilers.
   public JudgeOptions withCompilers(int count) {
     return new JudgeOptions(
-        prestartedRunners, count, startLimit, compileLimit, runLimit, cacheFolder);
+        prestartedRunners, count, startLimit, compileLimit, runLimit, cacheFolder, maxIdleRunners);
   }
 
   /// A copy with this CPU time limit for compiling one submission.
   public JudgeOptions withCompileLimit(Duration limit) {
-    return new JudgeOptions(prestartedRunners, compilers, startLimit, limit, runLimit, cacheFolder);
+    return new JudgeOptions(
+        prestartedRunners, compilers, startLimit, limit, runLimit, cacheFolder, maxIdleRunners);
   }
 
   /// A copy with this CPU time limit for all runs of one submission.
   public JudgeOptions withRunLimit(Duration limit) {
     return new JudgeOptions(
-        prestartedRunners, compilers, startLimit, compileLimit, limit, cacheFolder);
+        prestartedRunners, compilers, startLimit, compileLimit, limit, cacheFolder, maxIdleRunners);
   }
 
   /// False, for example, for a service account without a home directory.

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +61,7 @@ public final class ChildProcess implements AutoCloseable {
       throws ChildProcessException {
     try {
       ChildProcess child = new ChildProcess(launcher.process(), clock);
+      child.raiseOomScore();
       // A platform thread: the pipe read would pin a virtual thread's carrier forever.
       Thread.ofPlatform().daemon().name("child-monitor").start(child::watch);
       return child;
@@ -77,10 +80,8 @@ public final class ChildProcess implements AutoCloseable {
     return ProcessActivity.of(process.pid()) == ProcessActivity.STOPPED;
   }
 
-  /// Whether it is sleeping. True if unknown.
-  boolean isIdle() {
-    ProcessActivity activity = ProcessActivity.of(process.pid());
-    return activity == ProcessActivity.IDLE || activity == ProcessActivity.UNKNOWN;
+  long pid() {
+    return process.pid();
   }
 
   /// An exchange of frames with the process.
@@ -158,6 +159,16 @@ public final class ChildProcess implements AutoCloseable {
           ChildProcessException.Kind.TOO_SLOW, "does not end within " + limit);
     } catch (ExecutionException e) {
       throw new IllegalStateException("the exit code is unavailable", e);
+    }
+  }
+
+  /// Makes Linux's out-of-memory killer choose this process, whose job is retried, before the
+  /// server.
+  private void raiseOomScore() {
+    try {
+      Files.writeString(Path.of("/proc", String.valueOf(pid()), "oom_score_adj"), "1000");
+    } catch (IOException _) {
+      // This is not Linux, or the process has ended.
     }
   }
 

@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,8 @@ public final class RunnerPool implements AutoCloseable {
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("job").factory());
 
   private final RunnerWarmups warmups;
+  private final AtomicLong reusedCount = new AtomicLong();
+  private final AtomicLong freshCount = new AtomicLong();
 
   /// Receives the reports of a job.
   public interface Listener {
@@ -71,12 +74,17 @@ public final class RunnerPool implements AutoCloseable {
 
   /// @param meteredJdk the jar of the metered JDK
   /// @param count the number of pre-started runners
+  /// @param maxIdle the maximum number of runners that are kept for learners
   public RunnerPool(
-      ProcessEnvironment environment, Path meteredJdk, int count, ProcessTimeouts limits) {
+      ProcessEnvironment environment,
+      Path meteredJdk,
+      int count,
+      int maxIdle,
+      ProcessTimeouts limits) {
 
     this.limits = limits;
     this.count = count;
-    this.warmups = new RunnerWarmups(limits.start());
+    this.warmups = new RunnerWarmups(limits.start(), count);
     this.command =
         new JvmCommand(
             "runner",
@@ -92,7 +100,7 @@ public final class RunnerPool implements AutoCloseable {
             environment.clock());
     this.warm =
         new WarmRunnerCache(
-            WarmRunnerCache.Bounds.forPoolSize(count),
+            WarmRunnerCache.Bounds.of(maxIdle, count),
             limits.start(),
             environment.clock(),
             threads);
@@ -148,9 +156,16 @@ public final class RunnerPool implements AutoCloseable {
     return spares.ready();
   }
 
-  /// The number of runners available to `learner`, at most the pool size.
+  /// The number of runners available to `learner`, at most the pool size. Under load a job gets
+  /// only one, because sharing it costs more processor time in total.
   public int ready(UUID learner) {
-    return Math.min(count, warm.readyOrResetting(learner) + spares.ready());
+    return warmups.isUnderLoad()
+        ? 1
+        : Math.min(count, warm.readyOrResetting(learner) + spares.ready());
+  }
+
+  public RunnerUsage usage() {
+    return new RunnerUsage(reusedCount.get(), freshCount.get(), warm.size());
   }
 
   /// The number of runners retained for `learner`.
@@ -276,6 +291,9 @@ public final class RunnerPool implements AutoCloseable {
       ChildProcess.Exchange<T> exchange)
       throws ChildProcessException, InterruptedException {
     ChildProcess child = reused.isPresent() ? reused.get() : spares.take();
+    if (learner.isPresent()) {
+      (reused.isPresent() ? reusedCount : freshCount).incrementAndGet();
+    }
     boolean isHealthy = false;
     try {
       T result = child.within(limits.run().multipliedBy(timeFactor), exchange);

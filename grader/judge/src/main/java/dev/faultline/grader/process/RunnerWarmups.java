@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Warms up newly started runners. A warm-up costs more CPU than it saves, so it pauses while a
-/// verdict is awaited, and ends as soon as the runner is needed.
+/// verdict is awaited, and ends as soon as the runner is needed. Under load there is none.
 public final class RunnerWarmups {
 
   static final IpcFrame NONE = new IpcFrame(IpcFrame.Type.WARM_UP, new byte[0]);
@@ -30,31 +30,42 @@ public final class RunnerWarmups {
 
   private static final Duration MAX_CHANGE_DELAY = Duration.ofMinutes(5);
 
+  /// How long the grader counts as under load after all its slots were busy.
+  static final Duration LOAD_WINDOW = Duration.ofSeconds(10);
+
   private final AtomicInteger pendingVerdicts = new AtomicInteger();
   private final AtomicInteger jobVersion = new AtomicInteger();
   private final Duration limit;
+  private final int saturation;
   private final LongSupplier nanos;
   private final LongConsumer parkNanos;
   private volatile @Nullable GradingJob job;
   private volatile long pausedUntilNanos;
+  private volatile long loadedUntilNanos;
 
   /// @param limit the timeout between two messages from a runner
-  RunnerWarmups(Duration limit) {
-    this(limit, System::nanoTime, LockSupport::parkNanos);
+  /// @param slots how many submissions are graded concurrently
+  RunnerWarmups(Duration limit, int slots) {
+    this(limit, slots, System::nanoTime, LockSupport::parkNanos);
   }
 
   /// @param nanos the clock that measures pauses
   /// @param parkNanos waits for a time on that clock
-  RunnerWarmups(Duration limit, LongSupplier nanos, LongConsumer parkNanos) {
+  RunnerWarmups(Duration limit, int slots, LongSupplier nanos, LongConsumer parkNanos) {
     this.limit = limit;
     this.nanos = nanos;
     this.parkNanos = parkNanos;
     this.pausedUntilNanos = nanos.getAsLong();
+    this.loadedUntilNanos = pausedUntilNanos;
+    // One learner alone is no load, even on one core.
+    this.saturation = Math.max(2, slots);
   }
 
   /// Runs the foreground `work` with warm-ups paused.
   public <T> T pausedFor(Supplier<T> work) {
-    pendingVerdicts.incrementAndGet();
+    if (pendingVerdicts.incrementAndGet() >= saturation) {
+      loadedUntilNanos = nanoTime() + LOAD_WINDOW.toNanos();
+    }
     try {
       return work.get();
     } finally {
@@ -73,9 +84,19 @@ public final class RunnerWarmups {
     return pendingVerdicts.get() == 0;
   }
 
+  /// Whether all slots were busy recently. A quiet moment is then too short for speculative work.
+  boolean isUnderLoad() {
+    return nanoTime() - loadedUntilNanos < 0;
+  }
+
+  /// Whether there is processor time for work that only makes a later verdict faster.
+  public boolean hasSpareTime() {
+    return isQuiet() && !isUnderLoad();
+  }
+
   /// Whether a runner that starts now is likely to get a warm-up.
   boolean isWarmupLikely() {
-    return job != null && isQuiet();
+    return job != null && hasSpareTime();
   }
 
   /// Delays a change of the warm-up exercise while there is a queue. The first one is not delayed,
@@ -99,7 +120,7 @@ public final class RunnerWarmups {
   Optional<IpcFrame> warmUp(ChildProcess child, BooleanSupplier isNeeded)
       throws ChildProcessException {
     int before = jobVersion.get();
-    GradingJob warmup = job != null && awaitIdle(isNeeded, MAX_PAUSE) ? job : null;
+    GradingJob warmup = job != null && mayContinue(isNeeded) ? job : null;
     IpcFrame response =
         call(child, warmup == null ? NONE : warmup.toFrame(IpcFrame.Type.PAUSABLE_WARM_UP));
     while (response.type() == IpcFrame.Type.INSTRUCTION) {
@@ -109,12 +130,14 @@ public final class RunnerWarmups {
       response =
           call(
               child,
-              (awaitIdle(isNeeded, MAX_PAUSE)
-                      ? NextRunnerInstruction.CONTINUE
-                      : NextRunnerInstruction.STOP)
+              (mayContinue(isNeeded) ? NextRunnerInstruction.CONTINUE : NextRunnerInstruction.STOP)
                   .toFrame());
     }
     return Optional.of(response);
+  }
+
+  private boolean mayContinue(BooleanSupplier isNeeded) {
+    return awaitIdle(() -> isUnderLoad() || isNeeded.getAsBoolean(), MAX_PAUSE);
   }
 
   /// Waits until no foreground work is active.

@@ -1,12 +1,9 @@
 package dev.faultline.grader.process;
 
 import com.sun.management.OperatingSystemMXBean;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// The memory of this machine, or of the container that this process runs in.
 final class SystemMemory {
@@ -14,6 +11,11 @@ final class SystemMemory {
   private static final int KIBIBYTE = 1024;
 
   private SystemMemory() {}
+
+  /// In a container, its limit.
+  static long totalBytes() {
+    return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
+  }
 
   /// How much there is for new processes, in bytes.
   static long availableBytes() {
@@ -27,7 +29,7 @@ final class SystemMemory {
   /// @param totalBytes as the JDK reports it: in a container, its limit
   /// @param freeBytes as the JDK reports it, which counts page cache as used
   static long availableBytes(Path root, long totalBytes, long freeBytes) {
-    List<String> machine = lines(root.resolve("proc/meminfo"));
+    List<String> machine = ControlGroups.lines(root.resolve("proc/meminfo"));
     long onMachine = value(machine, "MemAvailable:") * KIBIBYTE;
     boolean isContained = totalBytes < value(machine, "MemTotal:") * KIBIBYTE;
     return isContained
@@ -38,30 +40,20 @@ final class SystemMemory {
   /// The page cache of this process's cgroup, without files that running programs have mapped.
   /// These counters exclude tmpfs, which cannot be reclaimed without swap.
   private static long reclaimableBytes(Path root) {
-    List<String> v1 = statistics(root, "sys/fs/cgroup/memory", "\\d+:(.*,)?memory(,.*)?:/.*");
-    if (!v1.isEmpty()) {
-      return unmapped(v1, "total_inactive_file", "total_active_file", "total_mapped_file");
-    }
-    List<String> v2 = statistics(root, "sys/fs/cgroup", "0::/.*");
-    return unmapped(v2, "inactive_file", "active_file", "file_mapped");
+    List<String> statistics =
+        ControlGroups.of(root, "memory").stream()
+            .map(group -> ControlGroups.lines(group.resolve("memory.stat")))
+            .filter(lines -> !lines.isEmpty())
+            .findFirst()
+            .orElse(List.of());
+    boolean isVersion1 = statistics.stream().anyMatch(line -> line.startsWith("total_"));
+    return isVersion1
+        ? unmapped(statistics, "total_inactive_file", "total_active_file", "total_mapped_file")
+        : unmapped(statistics, "inactive_file", "active_file", "file_mapped");
   }
 
   private static long unmapped(List<String> lines, String inactive, String active, String mapped) {
     return Math.max(0, value(lines, inactive) + value(lines, active) - value(lines, mapped));
-  }
-
-  /// The lines of the cgroup's `memory.stat`. A container often has its own cgroup mounted as the
-  /// root of the hierarchy, whatever path `/proc/self/cgroup` gives.
-  private static List<String> statistics(Path root, String mount, String membership) {
-    Stream<String> own =
-        lines(root.resolve("proc/self/cgroup")).stream()
-            .filter(line -> line.matches(membership))
-            .map(line -> line.substring(line.indexOf(":/") + 2));
-    return Stream.concat(own, Stream.of(""))
-        .map(group -> lines(root.resolve(mount).resolve(group).resolve("memory.stat")))
-        .filter(lines -> !lines.isEmpty())
-        .findFirst()
-        .orElse(List.of());
   }
 
   /// The number after `name`; zero if no line starts with it.
@@ -71,14 +63,5 @@ final class SystemMemory {
         .map(line -> Long.parseLong(line.replaceAll("\\D", "")))
         .findFirst()
         .orElse(0L);
-  }
-
-  /// Empty where the system has no such file.
-  private static List<String> lines(Path file) {
-    try {
-      return Files.readAllLines(file);
-    } catch (IOException _) {
-      return List.of();
-    }
   }
 }

@@ -7,25 +7,24 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /// Retains a learner's runners for their next submission, because these have already JIT-compiled
 /// the simulator. A runner never executes another learner's code.
 ///
-/// Runners are evicted when idle for too long, when there are too many or memory is low (oldest
-/// first), and when they use CPU without a job.
+/// The cache grows while there is [RunnerHeadroom], and then follows the [RunnerEvictionPolicy].
+/// Runners are also evicted when idle for too long, when memory becomes short (oldest first), and
+/// when they use CPU without a job.
 final class WarmRunnerCache implements AutoCloseable {
 
   static final IpcFrame RESET = new IpcFrame(IpcFrame.Type.RESET, new byte[0]);
@@ -38,44 +37,41 @@ final class WarmRunnerCache implements AutoCloseable {
   /// How long to wait for a resetting runner; a fresh one would be slower.
   private static final Duration RESET_WAIT = Duration.ofMillis(400);
 
+  /// The fresh runners of a full cache come and go. Evicting the oldest for each would amount to
+  /// LRU.
+  private static final int TOLERATED_EXCESS = 3;
+
   /// The limits of the cache.
   ///
   /// @param total the maximum number of idle runners
   /// @param perLearner the maximum for one learner
   /// @param idle the maximum idle time
-  /// @param hasMemory whether enough memory remains for other processes
-  record Bounds(int total, int perLearner, Duration idle, BooleanSupplier hasMemory) {
+  /// @param headroom how many more runners fit; negative if some must go
+  record Bounds(int total, int perLearner, Duration idle, LongSupplier headroom) {
 
-    private static final int SIZE_FACTOR = 12;
-
-    /// Limits that leave enough memory for a shared pool of `runners` to grow.
-    static Bounds forPoolSize(int runners) {
-      return new Bounds(
-          SIZE_FACTOR * runners,
-          runners,
-          Duration.ofMinutes(5),
-          () -> SystemMemory.availableBytes() > ProcessPoolSizer.BYTES_PER_PROCESS * runners);
+    /// Limits that leave enough memory for `slots` busy runners.
+    static Bounds of(int total, int slots) {
+      return new Bounds(total, slots, Duration.ofMinutes(10), () -> RunnerHeadroom.measure(slots));
     }
   }
 
   /// A cached runner.
   ///
   /// @param sinceNanos when it became idle
-  private record IdleRunner(UUID learner, ChildProcess child, long sinceNanos) {}
+  private record IdleRunner(
+      UUID learner, ChildProcess child, long sinceNanos, IdleProcessMonitor monitor) {}
 
   private final Bounds bounds;
   private final Duration resetTimeout;
   private final ScheduledExecutorService clock;
   private final Executor threads;
+  private final RunnerEvictionPolicy policy = new RunnerEvictionPolicy();
 
   /// Oldest first.
   private final Deque<IdleRunner> waiting = new ArrayDeque<>();
 
   /// Runners that are being reset, and their learners.
   private final Map<ChildProcess, UUID> resetting = new HashMap<>();
-
-  /// Runners that were busy at the last sweep.
-  private final Set<ChildProcess> busy = new HashSet<>();
 
   private boolean isClosed;
 
@@ -103,13 +99,18 @@ final class WarmRunnerCache implements AutoCloseable {
       IdleRunner next = latestFirst.next();
       if (next.learner().equals(learner)) {
         latestFirst.remove();
-        busy.remove(next.child());
+
         if (next.child().isAlive()) {
           return Optional.of(next.child());
         }
       }
     }
     return Optional.empty();
+  }
+
+  /// The number of idle runners.
+  synchronized int size() {
+    return waiting.size();
   }
 
   /// The number of idle runners of `learner`.
@@ -129,8 +130,9 @@ final class WarmRunnerCache implements AutoCloseable {
       return;
     }
     resetting.put(child, learner);
+    policy.recordJob(learner);
     try {
-      threads.execute(() -> reset(child));
+      threads.execute(() -> reset(learner, child));
     } catch (RejectedExecutionException _) {
       discard(child);
     }
@@ -153,13 +155,25 @@ final class WarmRunnerCache implements AutoCloseable {
     List.copyOf(resetting.keySet()).forEach(this::discard);
   }
 
-  private void reset(ChildProcess child) {
+  private void reset(UUID learner, ChildProcess child) {
     LockSupport.parkNanos(RESPONSE_GRACE.toNanos());
-    if (bounds.hasMemory().getAsBoolean() && tryReset(child, resetTimeout)) {
+    if (makeRoom(learner, bounds.headroom().getAsLong()) && tryReset(child, resetTimeout)) {
       onReset(child);
     } else {
       discard(child);
     }
+  }
+
+  /// Returns whether a runner of `learner` may stay. Both `headroom` and `resetting` already count
+  /// it.
+  private synchronized boolean makeRoom(UUID learner, long headroom) {
+    if (headroom >= 0 && waiting.size() + resetting.size() <= bounds.total()) {
+      return true;
+    }
+    Optional<UUID> victim =
+        policy.victim(waiting.stream().map(IdleRunner::learner).toList(), learner);
+    victim.ifPresent(it -> evict(runnersOf(it).getFirst()));
+    return victim.isPresent();
   }
 
   /// Asks a runner to return to its state before its last job. If it cannot, it exits.
@@ -188,18 +202,11 @@ final class WarmRunnerCache implements AutoCloseable {
     if (learner == null) {
       return; // It was ended meanwhile.
     }
-    waiting.addLast(new IdleRunner(learner, child, System.nanoTime()));
+    waiting.addLast(
+        new IdleRunner(learner, child, System.nanoTime(), new IdleProcessMonitor(child)));
     notifyAll();
     if (runnersOf(learner).size() > bounds.perLearner()) {
       evict(runnersOf(learner).getFirst());
-    } else if (waiting.size() > bounds.total()) {
-      // The latest learner is the most likely to return, so first evict another learner's second
-      // runner.
-      evict(
-          waiting.stream()
-              .filter(runner -> !runner.learner().equals(learner) && ready(runner.learner()) > 1)
-              .findFirst()
-              .orElseGet(waiting::getFirst));
     }
   }
 
@@ -207,40 +214,42 @@ final class WarmRunnerCache implements AutoCloseable {
     return waiting.stream().filter(runner -> runner.learner().equals(learner)).toList();
   }
 
-  /// Evicts expired, dead and busy runners, and the oldest if memory is low.
-  private synchronized void sweep() {
+  /// Evicts expired, dead and busy runners, and the oldest while memory is short. It reads `/proc`
+  /// without the lock, for which jobs wait.
+  private void sweep() {
+    try {
+      List<IdleRunner> idle = idleRunners();
+      long excess = idle.isEmpty() ? 0 : -bounds.headroom().getAsLong() - TOLERATED_EXCESS;
+      for (IdleRunner runner : idle) {
+        boolean isExpired = System.nanoTime() - runner.sinceNanos() > bounds.idle().toNanos();
+        if (excess > 0
+            || isExpired
+            || !runner.child().isAlive()
+            || runner.monitor().isStillActive()) {
+          evict(runner);
+          excess--;
+        }
+      }
+    } finally {
+      scheduleSweep();
+    }
+  }
+
+  private synchronized List<IdleRunner> idleRunners() {
+    return List.copyOf(waiting);
+  }
+
+  /// Does nothing if a job has taken the runner in the meantime.
+  private synchronized void evict(IdleRunner runner) {
+    if (waiting.remove(runner)) {
+      runner.child().close();
+    }
+  }
+
+  private synchronized void scheduleSweep() {
     if (isClosed) {
       return;
     }
-    if (!waiting.isEmpty() && !bounds.hasMemory().getAsBoolean()) {
-      evict(waiting.getFirst());
-    }
-    long now = System.nanoTime();
-    for (IdleRunner runner : List.copyOf(waiting)) {
-      boolean isExpired = now - runner.sinceNanos() > bounds.idle().toNanos();
-      if (isExpired || !runner.child().isAlive() || isStillBusy(runner.child())) {
-        evict(runner);
-      }
-    }
-    scheduleSweep();
-  }
-
-  /// Whether it was busy or suspended at two consecutive sweeps.
-  private boolean isStillBusy(ChildProcess child) {
-    if (child.isIdle()) {
-      busy.remove(child);
-      return false;
-    }
-    return !busy.add(child);
-  }
-
-  private void evict(IdleRunner runner) {
-    waiting.remove(runner);
-    busy.remove(runner.child());
-    runner.child().close();
-  }
-
-  private void scheduleSweep() {
     try {
       var _ = clock.schedule(this::sweep, SWEEP_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException _) {

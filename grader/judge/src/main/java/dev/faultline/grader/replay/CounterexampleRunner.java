@@ -55,7 +55,7 @@ public final class CounterexampleRunner implements AutoCloseable {
             ProcessJail.system(), ProcessEnvironment.clock("replay-clock"), cacheFolder);
     compilers = new CompilerPool(environment, meteredJdk, 1, timeouts);
     compileStage = new CompileStage(compilers, timeout);
-    runners = new RunnerPool(environment, meteredJdk, 1, timeouts);
+    runners = new RunnerPool(environment, meteredJdk, 1, /* maxIdle= */ 12, timeouts);
   }
 
   /// Repeats `saved`; empty if the run passes, or the exercise no longer has its family.

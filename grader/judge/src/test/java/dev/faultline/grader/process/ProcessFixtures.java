@@ -46,7 +46,8 @@ public final class ProcessFixtures {
   }
 
   public static RunnerPool runners(ProcessJail jail, int count) {
-    return new RunnerPool(environment(jail), MeteredJdkFixture.FILE, count, TIMEOUTS);
+    return new RunnerPool(
+        environment(jail), MeteredJdkFixture.FILE, count, Integer.MAX_VALUE, TIMEOUTS);
   }
 
   public static CompilerPool compilers(ProcessJail jail, int count) {

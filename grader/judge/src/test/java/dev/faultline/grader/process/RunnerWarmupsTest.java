@@ -56,7 +56,7 @@ class RunnerWarmupsTest {
   private final AtomicLong pausedNanos = new AtomicLong();
 
   private final RunnerWarmups warmups =
-      new RunnerWarmups(HANG_TIMEOUT, pausedNanos::get, pausedNanos::addAndGet);
+      new RunnerWarmups(HANG_TIMEOUT, 2, pausedNanos::get, pausedNanos::addAndGet);
   private final AtomicInteger polls = new AtomicInteger();
   private ChildProcess runner;
 
@@ -84,6 +84,21 @@ class RunnerWarmupsTest {
             HANG_TIMEOUT,
             child -> RunnerPool.exchange(child, new RunnerPool.Work(JOB, 1, _ -> {})));
     assertThat(last).isEqualTo(new RunnerReport.Done());
+  }
+
+  @Test
+  void runnerGetsNoWarmupUntilTheLoadHasPassed() {
+    assertThat(warmups.pausedFor(warmups::isUnderLoad)).isFalse();
+    assertThat(warmups.pausedFor(() -> warmups.pausedFor(warmups::isUnderLoad))).isTrue();
+
+    assertThat(warmUp(() -> polls.incrementAndGet() < 0))
+        .map(IpcFrame::type)
+        .contains(IpcFrame.Type.READY);
+
+    assertThat(polls).hasValue(0);
+    assertThat(warmups.isWarmupLikely()).isFalse();
+    pausedNanos.addAndGet(RunnerWarmups.LOAD_WINDOW.toNanos());
+    assertThat(warmups.isWarmupLikely()).isTrue();
   }
 
   /// Only the timeout ends the pause.

@@ -10,14 +10,18 @@ import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.GradingJob;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.RunOutcome;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -71,6 +75,9 @@ class WarmRunnerCacheTest {
       await(() -> runners.warmCount(ANN) == 1);
 
       assertThat(runners.run(work, Optional.of(ANN))).isFalse();
+      assertThat(runners.usage())
+          .extracting(RunnerUsage::reused, RunnerUsage::fresh)
+          .containsExactly(1L, 1L);
     }
   }
 
@@ -116,26 +123,26 @@ class WarmRunnerCacheTest {
 
   @Test
   void enforcesTotalLimit() throws Exception {
-    try (WarmRunnerCache cache = cache(2, Duration.ofHours(1), () -> true)) {
+    try (WarmRunnerCache cache = cache(2, Duration.ofHours(1), () -> 99)) {
       List<ChildProcess> children = List.of(fakeRunner(), fakeRunner(), fakeRunner());
 
       cache.put(ANN, children.get(0));
       cache.put(BEN, children.get(1));
       cache.put(EVE, children.get(2));
 
-      await(() -> !children.get(0).isAlive());
-      assertThat(cache.take(ANN)).isEmpty();
+      await(() -> !children.get(2).isAlive());
+      assertThat(cache.take(EVE)).isEmpty();
       assertThat(cache.take(BEN)).containsSame(children.get(1));
       assertThat(cache.take(BEN)).isEmpty();
-      cache.evict(EVE);
-      await(() -> !children.get(2).isAlive());
+      cache.evict(ANN);
+      await(() -> !children.get(0).isAlive());
       children.get(1).close();
     }
   }
 
   @Test
   void fullCacheEvictsSecondRunnersFirst() throws Exception {
-    try (WarmRunnerCache cache = cache(3, Duration.ofHours(1), () -> true)) {
+    try (WarmRunnerCache cache = cache(3, Duration.ofHours(1), () -> 99)) {
       for (UUID learner : List.of(BEN, ANN, ANN, EVE)) {
         cache.put(learner, fakeRunner());
       }
@@ -145,9 +152,9 @@ class WarmRunnerCacheTest {
   }
 
   @Test
-  void latestLearnerKeepsBothRunners() throws Exception {
-    try (WarmRunnerCache cache = cache(3, Duration.ofHours(1), () -> true)) {
-      for (UUID learner : List.of(BEN, EVE, ANN, ANN)) {
+  void returningLearnerKeepsBothRunners() throws Exception {
+    try (WarmRunnerCache cache = cache(3, Duration.ofHours(1), () -> 99)) {
+      for (UUID learner : List.of(BEN, EVE, ANN, ANN, ANN)) {
         cache.put(learner, fakeRunner());
       }
 
@@ -157,7 +164,7 @@ class WarmRunnerCacheTest {
 
   @Test
   void enforcesPerLearnerLimit() throws Exception {
-    try (WarmRunnerCache cache = cache(9, Duration.ofHours(1), () -> true)) {
+    try (WarmRunnerCache cache = cache(9, Duration.ofHours(1), () -> 99)) {
       List<ChildProcess> children = List.of(fakeRunner(), fakeRunner(), fakeRunner(), fakeRunner());
 
       cache.put(BEN, children.get(0));
@@ -175,8 +182,8 @@ class WarmRunnerCacheTest {
   void evictsOnIdleTimeoutOrLowMemory() throws Exception {
     ChildProcess late = fakeRunner();
     ChildProcess large = fakeRunner();
-    try (WarmRunnerCache expiring = cache(9, Duration.ZERO, () -> true);
-        WarmRunnerCache full = cache(9, Duration.ofHours(1), () -> false)) {
+    try (WarmRunnerCache expiring = cache(9, Duration.ZERO, () -> 99);
+        WarmRunnerCache full = cache(9, Duration.ofHours(1), () -> -1)) {
       expiring.put(ANN, late);
       full.put(ANN, large);
       assertThat(full.readyOrResetting(ANN)).isZero();
@@ -187,10 +194,51 @@ class WarmRunnerCacheTest {
   }
 
   @Test
+  void growsWithMemoryAndShrinksInOneSweep() throws Exception {
+    AtomicLong headroom = new AtomicLong();
+    try (WarmRunnerCache cache = cache(999, Duration.ofHours(1), () -> headroom.getAndSet(0))) {
+      for (int i = 0; i < 30; i++) {
+        cache.put(new UUID(1, i), fakeRunner());
+      }
+      assertThat(cache.size()).isEqualTo(30);
+
+      headroom.set(-23);
+
+      await(() -> cache.size() == 10);
+      assertThat(cache.ready(new UUID(1, 29))).isOne();
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void evictsBusyAndSuspendedRunners() throws Exception {
+    try (WarmRunnerCache cache = cache(9, Duration.ofHours(1), () -> 99)) {
+      cache.put(ANN, fakeRunner());
+      cache.put(BEN, fakeRunner("while :; do :; done"));
+      cache.put(EVE, fakeRunner("kill -STOP $$"));
+
+      await(() -> cache.ready(BEN) + cache.ready(EVE) == 0);
+
+      assertThat(cache.ready(ANN)).isOne();
+    }
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void kernelKillsARunnerBeforeTheServer() throws Exception {
+    try (RunnerPool runners = runners()) {
+      await(() -> runners.ready() == 1);
+
+      assertThat(Path.of("/proc/" + jail.alive("runner").getFirst().pid(), "oom_score_adj"))
+          .hasContent("1000");
+    }
+  }
+
+  @Test
   void closeStopsAllRunners() throws Exception {
     ChildProcess before = fakeRunner();
     ChildProcess after = fakeRunner();
-    WarmRunnerCache cache = cache(9, Duration.ofHours(1), () -> true);
+    WarmRunnerCache cache = cache(9, Duration.ofHours(1), () -> 99);
     cache.put(ANN, before);
 
     cache.close();
@@ -203,14 +251,18 @@ class WarmRunnerCacheTest {
     return ProcessFixtures.runners(jail, 1);
   }
 
-  private static WarmRunnerCache cache(int total, Duration idle, BooleanSupplier hasMemory) {
-    WarmRunnerCache.Bounds bounds = new WarmRunnerCache.Bounds(total, 2, idle, hasMemory);
+  private static WarmRunnerCache cache(int total, Duration idle, LongSupplier headroom) {
+    WarmRunnerCache.Bounds bounds = new WarmRunnerCache.Bounds(total, 2, idle, headroom);
     return new WarmRunnerCache(bounds, HANG_TIMEOUT, ProcessFixtures.CLOCK, Runnable::run);
   }
 
   /// Sends READY with no jail layers, then sleeps.
   private static ChildProcess fakeRunner() throws ChildProcessException {
-    String ready = "printf '\\001\\003\\000\\000\\000\\004\\000\\000\\000\\000'; exec sleep 600";
+    return fakeRunner("exec sleep 600");
+  }
+
+  private static ChildProcess fakeRunner(String afterReady) throws ChildProcessException {
+    String ready = "printf '\\001\\003\\000\\000\\000\\004\\000\\000\\000\\000'; " + afterReady;
     return ChildProcess.start(
         () -> new ProcessBuilder("sh", "-c", ready).start(), ProcessFixtures.CLOCK);
   }
