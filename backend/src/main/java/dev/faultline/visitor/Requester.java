@@ -83,9 +83,12 @@ public final class Requester {
 
   /// The key for limits per person: the id, or else the network address.
   public String limitKey() {
-    return idOf(sessionAccount())
-        .map(UUID::toString)
-        .orElseGet(() -> VisitorService.addressOf(exchange.getRequest()));
+    return idOf(sessionAccount()).map(UUID::toString).orElseGet(this::address);
+  }
+
+  /// The network address; for IPv6, its prefix.
+  public String address() {
+    return VisitorService.addressOf(exchange.getRequest());
   }
 
   public ServerWebExchange exchange() {

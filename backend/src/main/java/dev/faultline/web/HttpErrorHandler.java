@@ -40,8 +40,10 @@ final class HttpErrorHandler implements WebExceptionHandler {
 
   private final HtmlTemplateRenderer renderer;
   private final JsonMapper json;
+  private final HttpMetrics metrics;
 
-  HttpErrorHandler(HtmlTemplateRenderer renderer, JsonMapper json) {
+  HttpErrorHandler(HtmlTemplateRenderer renderer, JsonMapper json, HttpMetrics metrics) {
+    this.metrics = metrics;
     this.renderer = renderer;
     this.json = json;
   }
@@ -64,6 +66,7 @@ final class HttpErrorHandler implements WebExceptionHandler {
 
   /// Ends `exchange` with `refusal`.
   Mono<Void> respond(ServerWebExchange exchange, RequestRefusedException refusal) {
+    metrics.recordRefusal(exchange.getRequest(), refusal);
     // Without script, the error page replaces the editor, so it must give the code back.
     boolean keepsSource =
         refusal.status() == HttpStatus.UNAUTHORIZED || refusal.status() == HttpStatus.CONFLICT;

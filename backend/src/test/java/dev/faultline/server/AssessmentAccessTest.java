@@ -193,6 +193,7 @@ class AssessmentAccessTest {
           bean(SubmissionService.class)
               .submit(
                   user.account().id(),
+                  "127.0.0.1",
                   exercise,
                   List.of(new SourceFile("", starter)),
                   Submission.Mode.SUBMIT);

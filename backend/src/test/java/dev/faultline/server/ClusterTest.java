@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Two web nodes behind a round-robin proxy, on real PostgreSQL and Redis. Each test starts the
@@ -97,6 +99,45 @@ class ClusterTest {
     assertThat(submissionCount()).isEqualTo(stored);
     assertThat(status(waiting, waiting.submitForId(EXERCISE, "class C {}")))
         .contains("\"place\":1");
+  }
+
+  @Test
+  void gradedSubmitIsStoredInAFullQueue() {
+    IntStream.range(0, QUEUE_LIMIT)
+        .forEach(_ -> proxy.browser().submitForId(EXERCISE, "class A {}"));
+    Browser member = TestCourse.create(first).learner().browser();
+
+    assertThat(status(member, member.submitForId(EXERCISE, "class B {}"))).contains("\"place\":1,");
+  }
+
+  @Test
+  void webNodeEstimatesTheWaitAndStaysUpWhenTheLastWorkerVanishes() {
+    HealthIndicator health = first.context().getBean("grader", HealthIndicator.class);
+    try (TestServer _ = worker(ScriptedGrader.immediate())) {
+      await(() ->
+          Objects.equals(
+              Objects.requireNonNull(health.health()).getDetails().get("liveWorkers"), 1));
+    }
+    Browser learner = first.browser();
+    UUID id = learner.submitForId(EXERCISE, "class A {}");
+    cluster
+        .jdbc()
+        .sql(
+            "insert into grading_worker values (?, 'slow', 2, 360000, current_timestamp + interval '1' hour)")
+        .param(UUID.randomUUID())
+        .update();
+    await(() -> status(learner, id).contains("\"delayed\":false,\"estimatedWaitSeconds\":180"));
+    assertThat(learner.body("/en/submissions/" + id)).contains("The estimated wait is 3 minutes");
+
+    cluster.jdbc().sql("update grading_worker set live_until = current_timestamp").update();
+
+    await(() -> status(learner, id).contains("\"delayed\":true"));
+    assertThat(Objects.requireNonNull(health.health()).getStatus().getCode()).isEqualTo("UP");
+    assertThat(Objects.requireNonNull(health.health()).getDetails())
+        .containsEntry("liveWorkers", 0)
+        .extractingByKey("todo")
+        .asString()
+        .contains("No worker is live");
   }
 
   @Test

@@ -187,7 +187,12 @@ final class ClusterBenchmark {
     for (int job = 0; job < count; job++) {
       var _ =
           node.getBean(SubmissionService.class)
-              .submit(UUID.randomUUID(), exercise, source(), Submission.Mode.RUN);
+              .submit(
+                  UUID.randomUUID(),
+                  /* address= */ UUID.randomUUID().toString(),
+                  exercise,
+                  source(),
+                  Submission.Mode.RUN);
     }
   }
 

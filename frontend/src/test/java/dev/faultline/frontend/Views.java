@@ -150,7 +150,13 @@ final class Views {
     public String extendedCheckKey() {
       return "secondLook." + extendedCheck;
     }
+
+    public QueueEstimate queue() {
+      return new QueueEstimate(queuePosition, false, "");
+    }
   }
+
+  record QueueEstimate(int position, boolean isDelayed, String noticeKey) {}
 
   record StageResult(int number, String title, String state, List<FamilyProgress> families) {}
 

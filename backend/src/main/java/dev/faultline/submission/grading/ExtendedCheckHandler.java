@@ -10,6 +10,7 @@ import dev.faultline.submission.SpecFailures;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTables;
 import dev.faultline.submission.job.GradingJobKind;
+import dev.faultline.submission.queue.GradingProgressTracker;
 import dev.faultline.web.content.ContentSnapshot;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.time.Duration;
@@ -28,9 +29,14 @@ final class ExtendedCheckHandler implements GradingJobHandler {
   private final SubmissionTables tables;
   private final ContentSnapshotHolder content;
   private final GraderGateway grader;
+  private final GradingProgressTracker tracker;
 
   ExtendedCheckHandler(
-      SubmissionTables tables, ContentSnapshotHolder content, GraderGateway grader) {
+      SubmissionTables tables,
+      ContentSnapshotHolder content,
+      GraderGateway grader,
+      GradingProgressTracker tracker) {
+    this.tracker = tracker;
     this.tables = tables;
     this.content = content;
     this.grader = grader;
@@ -63,6 +69,11 @@ final class ExtendedCheckHandler implements GradingJobHandler {
     return isDue && first.isPresent() && exercise.isPresent()
         ? check(stored, submission(stored, exercise.get()), first.get())
         : Optional.of(skipCheck(stored));
+  }
+
+  @Override
+  public void onStored(StoredSubmission submission) {
+    tracker.finish(submission.id());
   }
 
   private Runnable gradeAgain(StoredSubmission stored, Optional<Exercise> exercise) {

@@ -13,6 +13,7 @@ import dev.faultline.grader.Verdict;
 import dev.faultline.grader.compile.SourceDiagnostic;
 import dev.faultline.grader.process.ChildProcessException;
 import dev.faultline.grader.process.JailStatus;
+import dev.faultline.grader.process.RunnerUsage;
 import dev.faultline.runner.DebugRequest;
 import java.time.Duration;
 import java.util.List;
@@ -45,6 +46,10 @@ public interface GraderGateway {
   /// Why the grader cannot start its processes; empty if it can. Never blocks.
   default Optional<String> outage() {
     return Optional.empty();
+  }
+
+  default RunnerUsage runnerUsage() {
+    return RunnerUsage.NONE;
   }
 
   /// Executes the spec of a custom exercise in a runner, and returns what it declares.

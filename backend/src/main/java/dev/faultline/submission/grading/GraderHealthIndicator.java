@@ -11,10 +11,14 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
 
-/// The grader on the health page: the queue length, which layers of the jail are active, and which
-/// are missing and why.
+/// The grader on the health page: the live workers, the queue length, which layers of the jail are
+/// active, and which are missing and why.
 @Component("grader")
 final class GraderHealthIndicator implements HealthIndicator {
+
+  /// The node stays up, because it still serves pages and saves submissions.
+  private static final String NO_WORKER =
+      "No worker is live, so submissions are saved but not graded. Start a worker, or read its health page.";
 
   private final StorageHealthIndicator storage;
   private final GraderGateway grader;
@@ -29,7 +33,7 @@ final class GraderHealthIndicator implements HealthIndicator {
   @Override
   public Health health() {
     JailStatus status = jailStatus();
-    var _ = storage.checkResponsive();
+    boolean hasNoWorker = storage.checkResponsive() && storage.workers().isEmpty();
     Optional<String> outage = grader.outage();
     return (outage.isPresent() && node.grades() ? Health.down() : Health.up())
         .withDetail(
@@ -38,7 +42,8 @@ final class GraderHealthIndicator implements HealthIndicator {
                 .map(it ->
                     it
                         + ". Check this node's memory, process limit and JDK. Jobs stay queued, and grading resumes automatically.")
-                .orElse(""))
+                .orElse(hasNoWorker ? NO_WORKER : ""))
+        .withDetail("liveWorkers", storage.workers().size())
         .withDetail("queueLength", storage.counts(GradingJobKind.VERDICT).waiting())
         .withDetail("secondLooks", storage.counts(GradingJobKind.EXTENDED_CHECK).waiting())
         .withDetail("jailWhole", status.isComplete())

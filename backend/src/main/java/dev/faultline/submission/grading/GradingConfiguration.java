@@ -39,6 +39,7 @@ class GradingConfiguration {
             Judge.start(
                 JudgeOptions.defaults()
                     .withPrestartedRunners(node.grades() ? settings.slots() : 1)
+                    .withMaxIdleRunners(settings.idleRunners())
                     .withCompilers(warmsUp ? 2 : 1)),
         keys.grading(),
         () -> contentHolder.current().catalogue().exercises().stream().findFirst(),

@@ -65,6 +65,7 @@ final class GradingDispatcher implements SmartLifecycle {
     if (!node.isClustered()) {
       logFailure(leases::expireAll);
     }
+    logFailure(() -> scheduler.renew(List.of()));
     isRunning = true;
     thread.start();
   }
@@ -139,7 +140,7 @@ final class GradingDispatcher implements SmartLifecycle {
 
   private void renewIfDue() {
     if (System.nanoTime() - renewedNanos >= scheduler.renewalInterval().toNanos()) {
-      claimed.keySet().forEach(scheduler::renew);
+      scheduler.renew(claimed.keySet());
       renewedNanos = System.nanoTime();
     }
   }
@@ -161,7 +162,10 @@ final class GradingDispatcher implements SmartLifecycle {
         worker.join(STORE_WAIT.toMillis());
       }
     }
-    logFailure(() -> claimed.keySet().forEach(it -> leases.release(it.job())));
+    logFailure(() -> {
+      claimed.keySet().forEach(it -> leases.release(it.job()));
+      scheduler.deregister();
+    });
   }
 
   /// A lasting failure is logged once, not at every poll. Starting a thread can fail for lack of

@@ -2,7 +2,13 @@ package dev.faultline.submission.grading;
 
 import dev.faultline.cluster.NodeOptions;
 import dev.faultline.submission.LowerCaseEnumNames;
+import dev.faultline.submission.job.GradingJobKind;
 import dev.faultline.submission.job.LeasedJob;
+import dev.faultline.submission.job.WorkerRegistry;
+import dev.faultline.web.HttpMetrics;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -11,23 +17,45 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// Records the times of finished jobs. A cluster node also logs them.
+/// Records the times of finished jobs, failures to store them, and the reuse of runners. A cluster
+/// node also logs each job.
 @Component
 final class GradingJobMetrics {
   private static final Logger LOG = LoggerFactory.getLogger(GradingJobProcessor.class);
 
   private final MeterRegistry metrics;
   private final NodeOptions node;
+  private final WorkerRegistry workers;
+  private final Counter failedSaves;
 
-  GradingJobMetrics(MeterRegistry metrics, NodeOptions node) {
+  GradingJobMetrics(
+      MeterRegistry metrics, NodeOptions node, WorkerRegistry workers, GraderGateway grader) {
     this.metrics = metrics;
     this.node = node;
+    this.workers = workers;
+    this.failedSaves = metrics.counter(HttpMetrics.FAILED_SAVES, "kind", "verdict");
+    FunctionCounter.builder(
+            "faultline.runner.uses", grader, it -> (double) it.runnerUsage().reused())
+        .tag("runner", "reused")
+        .register(metrics);
+    FunctionCounter.builder(
+            "faultline.runner.uses", grader, it -> (double) it.runnerUsage().fresh())
+        .tag("runner", "fresh")
+        .register(metrics);
+    Gauge.builder("faultline.runners.idle", () -> grader.runnerUsage().idle()).register(metrics);
+  }
+
+  void recordFailedSave() {
+    failedSaves.increment();
   }
 
   void record(LeasedJob job, Duration running) {
     String kind = LowerCaseEnumNames.of(job.kind());
     timer("faultline.job.running", kind).record(running);
     timer("faultline.job.total", kind).record(job.age().plus(running));
+    if (job.kind() == GradingJobKind.VERDICT) {
+      workers.recordJob(running);
+    }
     if (node.isClustered()) {
       LOG.atInfo()
           .addKeyValue("submission", job.submission())

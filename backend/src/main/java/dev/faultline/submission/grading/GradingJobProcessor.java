@@ -123,6 +123,7 @@ final class GradingJobProcessor {
                   return leases.complete(job, writes);
                 }));
       } catch (RuntimeException e) {
+        metrics.recordFailedSave();
         if (!DatabaseUnavailableException.isCauseOf(e) || !stopSignal.isRunningAfter(STORE_RETRY)) {
           throw e;
         }

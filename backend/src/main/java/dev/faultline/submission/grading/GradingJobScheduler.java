@@ -5,7 +5,9 @@ import dev.faultline.submission.job.GradingJobKind;
 import dev.faultline.submission.job.GradingJobLeases;
 import dev.faultline.submission.job.GradingSettings;
 import dev.faultline.submission.job.LeasedJob;
+import dev.faultline.submission.job.WorkerRegistry;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.stereotype.Component;
@@ -26,6 +28,7 @@ final class GradingJobScheduler {
   private final GradingSettings settings;
   private final GraderGateway grader;
   private final Optional<ClusterMembership> membership;
+  private final WorkerRegistry workers;
   private final int maxExtendedChecks;
 
   /// A job with the time of its claim.
@@ -40,7 +43,9 @@ final class GradingJobScheduler {
       GradingJobLeases leases,
       GradingSettings settings,
       GraderGateway grader,
-      Optional<ClusterMembership> membership) {
+      Optional<ClusterMembership> membership,
+      WorkerRegistry workers) {
+    this.workers = workers;
     this.leases = leases;
     this.settings = settings;
     this.grader = grader;
@@ -52,9 +57,7 @@ final class GradingJobScheduler {
   Optional<RunningJob> claim(List<RunningJob> running) {
     long overdue = running.stream().filter(this::isOverdueCheck).count();
     grader.setExtendedChecksUrgent(overdue > 0);
-    if (running.stream().anyMatch(RunningJob::isSuspect)
-        || grader.outage().isPresent()
-        || !membership.map(ClusterMembership::mayGrade).orElse(true)) {
+    if (running.stream().anyMatch(RunningJob::isSuspect) || !canGrade()) {
       return Optional.empty();
     }
     long checks = count(running, GradingJobKind.EXTENDED_CHECK);
@@ -75,8 +78,22 @@ final class GradingJobScheduler {
     return settings.lease().dividedBy(5);
   }
 
-  void renew(RunningJob running) {
-    leases.renew(running.job(), settings.lease());
+  /// Renews the leases of this node's jobs, and its own entry among the live workers.
+  void renew(Collection<RunningJob> running) {
+    running.forEach(it -> leases.renew(it.job(), settings.lease()));
+    if (canGrade()) {
+      workers.heartbeat();
+    } else {
+      deregister();
+    }
+  }
+
+  void deregister() {
+    workers.deregister();
+  }
+
+  private boolean canGrade() {
+    return grader.outage().isEmpty() && membership.map(ClusterMembership::mayGrade).orElse(true);
   }
 
   private Optional<LeasedJob> claim(GradingJobKind kind, Duration minAge) {

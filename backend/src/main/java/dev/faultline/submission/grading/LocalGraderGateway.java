@@ -20,6 +20,7 @@ import dev.faultline.grader.compile.CompileReply;
 import dev.faultline.grader.compile.SourceDiagnostic;
 import dev.faultline.grader.process.ChildProcessException;
 import dev.faultline.grader.process.JailStatus;
+import dev.faultline.grader.process.RunnerUsage;
 import dev.faultline.runner.DebugRequest;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.content.ExerciseOpenedEvent;
@@ -110,6 +111,11 @@ final class LocalGraderGateway implements GraderGateway, AutoCloseable {
   @Override
   public Optional<String> outage() {
     return grader.isDone() ? grader.join().outage() : Optional.empty();
+  }
+
+  @Override
+  public RunnerUsage runnerUsage() {
+    return grader.isDone() ? grader.join().runnerUsage() : RunnerUsage.NONE;
   }
 
   @Override

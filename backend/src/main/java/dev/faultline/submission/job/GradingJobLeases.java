@@ -20,38 +20,52 @@ public final class GradingJobLeases {
   public static final int MAX_ATTEMPTS = 5;
 
   private static final Logger LOG = LoggerFactory.getLogger(GradingJobLeases.class);
-  private static final String LATER =
+
+  /// How long a job whose turn has come waits for the worker with its learner's runner. A fresh
+  /// runner would cost about as much.
+  private static final Duration RESERVATION = Duration.ofSeconds(1);
+
+  /// A worker passes over at most this many jobs in one claim.
+  private static final int MAX_RESERVATIONS = 32;
+
+  static final String LATER =
       "current_timestamp + cast(:millis as bigint) * interval '0.001' second";
   private static final String HELD =
       " where submission = :submission and kind = :kind and lease = :lease";
 
   private final JdbcClient jdbc;
   private final TransactionOperations transactions;
+  private final RunnerAffinity affinity;
 
-  GradingJobLeases(JdbcClient jdbc, TransactionOperations transactions) {
+  /// A locked job.
+  ///
+  /// @param prefersOtherWorker false once its reservation has ended
+  private record Candidate(LeasedJob job, UUID visitor, boolean prefersOtherWorker) {}
+
+  GradingJobLeases(JdbcClient jdbc, TransactionOperations transactions, RunnerAffinity affinity) {
+    this.affinity = affinity;
     this.jdbc = jdbc;
     this.transactions = transactions;
   }
 
   /// Leases the next job of `kind` that has been queued for at least `minAge`.
   public Optional<LeasedJob> claim(GradingJobKind kind, Duration minAge, Duration lease) {
-    return Objects.requireNonNull(
-        transactions.execute(_ -> {
-          Optional<LeasedJob> next = lockNext(kind, minAge);
-          while (next.isPresent() && next.get().attempt() > MAX_ATTEMPTS) {
-            setAside(next.get());
-            next = lockNext(kind, minAge);
-          }
-          next.ifPresent(job ->
-              statement(
-                      "update grading_job set lease = :lease, attempts = attempts + 1, available_at = "
-                          + LATER
-                          + " where submission = :submission and kind = :kind",
-                      job)
-                  .param("millis", lease.toMillis())
-                  .update());
-          return next;
-        }));
+    Optional<Candidate> claimed =
+        Objects.requireNonNull(
+            transactions.execute(_ -> {
+              Optional<Candidate> next = lockClaimable(kind, minAge);
+              next.ifPresent(it ->
+                  updateLocked(
+                      it.job(),
+                      "lease = :lease, attempts = attempts + 1, preferred_worker = null, reserved_until = null, available_at = "
+                          + LATER,
+                      lease));
+              return next;
+            }));
+    if (kind == GradingJobKind.VERDICT) {
+      claimed.map(Candidate::visitor).ifPresent(affinity::assignToThisWorker);
+    }
+    return claimed.map(Candidate::job);
   }
 
   /// Extends the lease, unless another worker has taken the job. It never waits for a lock, which
@@ -100,45 +114,78 @@ public final class GradingJobLeases {
         .update();
   }
 
-  /// Ends all leases and pauses. Only a node that has the database to itself may call it.
+  /// Ends all leases, pauses and preferences. Only a node that has the database to itself may call
+  /// it.
   public void expireAll() {
+    jdbc.sql("update grading_job set preferred_worker = null where preferred_worker is not null")
+        .update();
     jdbc.sql(
             "update grading_job set available_at = current_timestamp, created_at = least(created_at, current_timestamp) where available_at > current_timestamp")
         .update();
   }
 
-  private Optional<LeasedJob> lockNext(GradingJobKind kind, Duration minAge) {
+  private Optional<Candidate> lockClaimable(GradingJobKind kind, Duration minAge) {
+    int reserved = 0;
+    for (var next = lockNext(kind, minAge); next.isPresent(); next = lockNext(kind, minAge)) {
+      LeasedJob job = next.get().job();
+      if (job.attempt() > MAX_ATTEMPTS) {
+        setAside(job);
+      } else if (next.get().prefersOtherWorker() && reserved < MAX_RESERVATIONS) {
+        updateLocked(job, "reserved_until = " + LATER, RESERVATION);
+        reserved++;
+      } else {
+        return next;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void updateLocked(LeasedJob job, String assignments, Duration later) {
+    statement(
+            "update grading_job set "
+                + assignments
+                + " where submission = :submission and kind = :kind",
+            job)
+        .param("millis", later.toMillis())
+        .update();
+  }
+
+  private Optional<Candidate> lockNext(GradingJobKind kind, Duration minAge) {
     return jdbc.sql(
             """
-            select submission, attempts, lease, created_at, current_timestamp as claimed_at
+            select submission, attempts, lease, created_at, current_timestamp as claimed_at,
+              (select visitor from submission s where s.id = grading_job.submission) as visitor,
+              (preferred_worker <> :worker and reserved_until is null) as prefers_other
             from grading_job
             where kind = :kind and not is_set_aside and available_at <= current_timestamp
               and (:anyAge or created_at <= %s)
+              and (reserved_until is null or reserved_until <= current_timestamp or preferred_worker = :worker)
             order by kind, priority, turn, created_at
             limit 1 for update skip locked
             """
                 .formatted(LATER))
         .param("kind", kind.name())
+        .param("worker", affinity.thisWorker())
         .param("anyAge", minAge.isZero())
         .param("millis", -minAge.toMillis())
         .query((row, _) ->
-            new LeasedJob(
-                row.getObject("submission", UUID.class),
-                kind,
-                UUID.randomUUID(),
-                row.getInt("attempts") + 1,
-                row.getObject("lease") != null,
-                Duration.between(
-                    row.getObject("created_at", OffsetDateTime.class),
-                    row.getObject("claimed_at", OffsetDateTime.class))))
+            new Candidate(
+                new LeasedJob(
+                    row.getObject("submission", UUID.class),
+                    kind,
+                    UUID.randomUUID(),
+                    row.getInt("attempts") + 1,
+                    row.getObject("lease") != null,
+                    Duration.between(
+                        row.getObject("created_at", OffsetDateTime.class),
+                        row.getObject("claimed_at", OffsetDateTime.class))),
+                row.getObject("visitor", UUID.class),
+                row.getBoolean("prefers_other")))
         .optional();
   }
 
   private void setAside(LeasedJob job) {
-    statement(
-            "update grading_job set is_set_aside = true, lease = null where submission = :submission and kind = :kind",
-            job)
-        .update();
+    updateLocked(job, "is_set_aside = true, lease = null", Duration.ZERO);
     LOG.error(
         "The {} job of submission {} failed {} times and was set aside; see /en/admin/queue",
         job.kind(),

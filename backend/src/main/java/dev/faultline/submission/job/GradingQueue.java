@@ -8,8 +8,7 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
-/// Adds jobs to the queue. Submissions that count for a grade go before the others, and within each
-/// class learners take turns.
+/// Adds jobs to the queue. Within each [JobPriority], learners take turns.
 ///
 /// A learner's first waiting job gets the turn after the one being served, and each further job a
 /// turn two later than that learner's last. So a burst waits behind other learners, and newcomers
@@ -19,15 +18,13 @@ public final class GradingQueue {
 
   static final String WAITING = "kind = 'VERDICT' and lease is null and not is_set_aside";
 
-  private static final int GRADED = 0;
-  private static final int PRACTICE = 1;
-
   private static final int DELAY_GROWTH = 4;
   private static final Duration MIN_DELAY = Duration.ofMinutes(1);
   private static final Duration MAX_DELAY = Duration.ofDays(7);
 
   private final JdbcClient jdbc;
   private final GradingJobSignal signal;
+  private final RunnerAffinity affinity;
 
   /// A submission that waits for its first verdict.
   public record WaitingJob(
@@ -35,15 +32,16 @@ public final class GradingQueue {
 
   /// A submission to be queued.
   ///
-  /// @param isGraded whether it may count for a grade; then no newer submission replaces it
-  public record NewJob(UUID submission, UUID visitor, boolean isGraded) {
+  /// @param address identifies a guest's network; empty for other jobs
+  public record NewJob(UUID submission, UUID visitor, JobPriority priority, String address) {
 
-    private int priority() {
-      return isGraded ? GRADED : PRACTICE;
+    public static NewJob graded(UUID submission, UUID visitor) {
+      return new NewJob(submission, visitor, JobPriority.GRADED, "");
     }
   }
 
-  GradingQueue(JdbcClient jdbc, GradingJobSignal signal) {
+  GradingQueue(JdbcClient jdbc, GradingJobSignal signal, RunnerAffinity affinity) {
+    this.affinity = affinity;
     this.jdbc = jdbc;
     this.signal = signal;
   }
@@ -68,17 +66,30 @@ public final class GradingQueue {
   public void add(NewJob job) {
     long turn =
         waitingOf(job.visitor()).stream()
-            .filter(it -> it.priority() == job.priority())
+            .filter(it -> it.priority() == job.priority().rank())
             .map(it -> it.turn() + 2)
             .max(Comparator.naturalOrder())
             .orElseGet(() ->
                 jdbc.sql(
                         "select coalesce(min(turn) + 1, 0) from grading_job where priority = ? and available_at <= current_timestamp and "
                             + WAITING)
-                    .param(job.priority())
+                    .param(job.priority().rank())
                     .query(Long.class)
                     .single());
-    insert(job.submission(), GradingJobKind.VERDICT, job.priority(), turn, !job.isGraded());
+    jdbc.sql(
+            """
+            insert into grading_job (submission, kind, priority, turn, is_replaceable, address, preferred_worker, created_at, available_at)
+            values (?, 'VERDICT', ?, ?, ?, ?, cast(? as uuid), current_timestamp, current_timestamp) on conflict do nothing
+            """)
+        .params(
+            job.submission(),
+            job.priority().rank(),
+            turn,
+            job.priority() != JobPriority.GRADED,
+            job.address())
+        .param(affinity.workerOf(job.visitor()).orElse(null))
+        .update();
+    signal.sendAfterCommit();
   }
 
   /// Queues an extended check or a regrade, unless it is queued already.
@@ -87,7 +98,14 @@ public final class GradingQueue {
             "delete from grading_job where submission = ? and kind = ? and (is_set_aside or lease is not null or available_at > current_timestamp)")
         .params(submission, kind.name())
         .update();
-    insert(submission, kind, PRACTICE, 0, /* isReplaceable= */ false);
+    jdbc.sql(
+            """
+            insert into grading_job (submission, kind, priority, turn, is_replaceable, created_at, available_at)
+            values (?, ?, ?, 0, false, current_timestamp, current_timestamp) on conflict do nothing
+            """)
+        .params(submission, kind.name(), JobPriority.MEMBER.rank())
+        .update();
+    signal.sendAfterCommit();
   }
 
   /// Queues another attempt at an inconclusive submission. The delay grows with the submission's
@@ -130,14 +148,15 @@ public final class GradingQueue {
     signal.sendAfterCommit();
   }
 
-  /// Gives `newer` the place of `older`, or a better one if only `newer` counts for a grade.
+  /// Gives `newer` the place of `older`, or a better one if `newer` has a higher priority.
   ///
   /// @return false if a worker has claimed `older` in the meantime
   public boolean replace(WaitingJob older, NewJob newer) {
     String where = " where submission = :older and " + WAITING;
+    boolean isPromoted = newer.priority().rank() < older.priority();
     boolean isReplaced =
         jdbc.sql(
-                    newer.isGraded()
+                    isPromoted
                         ? "delete from grading_job" + where
                         : "update grading_job set submission = :newer, attempts = 0, available_at = current_timestamp"
                             + where)
@@ -145,7 +164,7 @@ public final class GradingQueue {
                 .param("newer", newer.submission())
                 .update()
             == 1;
-    if (isReplaced && newer.isGraded()) {
+    if (isReplaced && isPromoted) {
       add(newer);
     }
     return isReplaced;
@@ -156,18 +175,6 @@ public final class GradingQueue {
     jdbc.sql(
             "update grading_job set is_set_aside = false, attempts = 0, available_at = current_timestamp where submission = ? and is_set_aside")
         .param(submission)
-        .update();
-    signal.sendAfterCommit();
-  }
-
-  private void insert(
-      UUID submission, GradingJobKind kind, int priority, long turn, boolean isReplaceable) {
-    jdbc.sql(
-            """
-            insert into grading_job (submission, kind, priority, turn, is_replaceable, created_at, available_at)
-            values (?, ?, ?, ?, ?, current_timestamp, current_timestamp) on conflict do nothing
-            """)
-        .params(submission, kind.name(), priority, turn, isReplaceable)
         .update();
     signal.sendAfterCommit();
   }

@@ -18,8 +18,10 @@ final class GradingQueuePages {
 
   private final GradingQueueReader reader;
   private final GradingQueue queue;
+  private final WorkerRegistry workers;
 
-  GradingQueuePages(GradingQueueReader reader, GradingQueue queue) {
+  GradingQueuePages(GradingQueueReader reader, GradingQueue queue, WorkerRegistry workers) {
+    this.workers = workers;
     this.reader = reader;
     this.queue = queue;
   }
@@ -34,6 +36,8 @@ final class GradingQueuePages {
         Map.of(
             "counts",
             counts,
+            "workers",
+            workers.live(),
             "jobs",
             reader.setAside(MAX_SHOWN),
             "attempts",

@@ -73,6 +73,16 @@ public final class GradingQueueReader {
         .single();
   }
 
+  /// The number of waiting submissions with `priority` or a higher one.
+  public int waitingAtOrAbove(JobPriority priority) {
+    return countWaiting("priority <= ?", priority.rank());
+  }
+
+  /// The number of guests' submissions from `address` that are waiting.
+  public int waitingFrom(String address) {
+    return countWaiting("address = ?", address);
+  }
+
   public QueueCounts counts(GradingJobKind kind) {
     return jdbc.sql(
             """
@@ -105,6 +115,14 @@ public final class GradingQueueReader {
                 row.getString(3),
                 row.getObject(4, OffsetDateTime.class).toInstant()))
         .list();
+  }
+
+  private int countWaiting(String condition, Object value) {
+    return jdbc.sql(
+            "select count(*) from grading_job where " + condition + " and " + GradingQueue.WAITING)
+        .param(value)
+        .query(Integer.class)
+        .single();
   }
 
   private Map<UUID, Integer> readOrder() {

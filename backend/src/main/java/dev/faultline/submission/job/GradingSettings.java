@@ -10,9 +10,17 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param slots how many submissions this node grades concurrently
 /// @param queueLimit how many submissions may wait, in the whole cluster
+/// @param addressLimit how many submissions of guests may wait for one network address
+/// @param idleRunners how many runners this node keeps for learners, if memory allows
 /// @param lease after this time without a renewal, another worker takes the job
 /// @param overdue an extended check that has waited this long goes ahead despite waiting learners
-public record GradingSettings(int slots, int queueLimit, Duration lease, Duration overdue) {
+public record GradingSettings(
+    int slots,
+    int queueLimit,
+    int addressLimit,
+    int idleRunners,
+    Duration lease,
+    Duration overdue) {
 
   /// Reads the settings.
   ///
@@ -26,6 +34,8 @@ public record GradingSettings(int slots, int queueLimit, Duration lease, Duratio
             Runtime.getRuntime().availableProcessors(),
             1_024),
         number(variables, "FAULTLINE_QUEUE_LIMIT", 1_000, 100_000),
+        number(variables, "FAULTLINE_ADDRESS_QUEUE_LIMIT", 500, 100_000),
+        number(variables, "FAULTLINE_IDLE_RUNNERS", 1_000, 10_000),
         Duration.ofSeconds(number(variables, "FAULTLINE_LEASE_SECONDS", 10, 600)),
         Duration.ofSeconds(number(variables, "FAULTLINE_EXTENDED_WAIT_SECONDS", 300, 86_400)));
   }

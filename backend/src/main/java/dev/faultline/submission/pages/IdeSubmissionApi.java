@@ -81,7 +81,7 @@ record IdeSubmissionApi(
     }
     StoredSubmission shown =
         statusService.displayed(statusService.owned(submitted, requester.id()));
-    SubmissionStatus status = statusService.current(shown);
+    SubmissionStatus status = statusService.poll(shown);
     if (!status.isOver()) {
       return ResponseEntity.accepted()
           .contentType(TEXT)

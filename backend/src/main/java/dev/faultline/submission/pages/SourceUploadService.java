@@ -1,6 +1,7 @@
 package dev.faultline.submission.pages;
 
 import dev.faultline.content.model.Exercise;
+import dev.faultline.coursework.AssignmentRules;
 import dev.faultline.exercise.upload.FilesToGrade;
 import dev.faultline.exercise.upload.SubmissionReader;
 import dev.faultline.exercise.upload.UploadReadFailure;
@@ -26,22 +27,30 @@ import org.springframework.stereotype.Component;
 final class SourceUploadService {
 
   private final SubmissionService submissionService;
-  private final UploadLimiter limiter = new UploadLimiter();
+  private final AssignmentRules rules;
+  private final UploadLimiter guests = new UploadLimiter();
 
-  SourceUploadService(SubmissionService submissionService) {
+  /// Separate, so that guests' uploads cannot keep out work that counts for a grade.
+  private final UploadLimiter members = new UploadLimiter();
+
+  SourceUploadService(SubmissionService submissionService, AssignmentRules rules) {
+    this.rules = rules;
     this.submissionService = submissionService;
   }
 
   /// Selects the solution to `exercise` from the file `name`.
   FilesToGrade.Found read(
       Requester requester, Exercise exercise, String name, byte @Nullable [] bytes) {
-    return limiter.run(requester.limitKey(), () -> readUpload(exercise, name, bytes));
+    boolean isMember = requester.id().filter(it -> !rules.courses(it).isEmpty()).isPresent();
+    return (isMember ? members : guests)
+        .run(requester.limitKey(), () -> readUpload(exercise, name, bytes));
   }
 
   StoredSubmission submit(
       Requester requester, Exercise exercise, FilesToGrade.Found upload, Submission.Mode mode) {
     List<SourceFile> files = storable(upload, exercise);
-    return submissionService.submit(requester.idOrNew(), exercise, files, mode);
+    return submissionService.submit(
+        requester.idOrNew(), requester.address(), exercise, files, mode);
   }
 
   /// The files under names that are distinct and safe to write, as the export of a visitor's work

@@ -83,7 +83,8 @@ final class SubmissionApi {
     Exercise found = access.exercise(requester, lesson + "/" + exercise, ContentAction.RUN);
     List<SourceFile> files = files(request);
     Submission.Mode mode = mode(request.mode());
-    StoredSubmission submission = submissionService.submit(requester.idOrNew(), found, files, mode);
+    StoredSubmission submission =
+        submissionService.submit(requester.idOrNew(), requester.address(), found, files, mode);
     return ResponseEntity.accepted()
         .location(URI.create("/api/submissions/" + submission.id()))
         .body(json.of(submission, statusService.current(submission), language));
@@ -94,7 +95,7 @@ final class SubmissionApi {
       Language language, @PathVariable String id, Requester requester, ServerWebExchange exchange) {
     StoredSubmission submission = statusService.owned(id(id), requester.id());
     CsrfTokens.token(exchange);
-    return json.of(submission, statusService.current(submission), language);
+    return json.of(submission, statusService.poll(submission), language);
   }
 
   @GetMapping(path = "/api/submissions/{id}/events", produces = MediaType.TEXT_EVENT_STREAM_VALUE)

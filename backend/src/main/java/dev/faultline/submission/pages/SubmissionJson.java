@@ -9,6 +9,7 @@ import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.submission.VerdictJson;
 import dev.faultline.submission.VerdictLocalizedText;
 import dev.faultline.submission.WithheldSubmissionTable;
+import dev.faultline.submission.job.QueueEstimate;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ArrayNode;
@@ -35,7 +36,12 @@ final class SubmissionJson {
     json.put("mode", LowerCaseEnumNames.of(submission.mode()));
     json.put("createdAt", submission.createdAt().toString());
     json.put("state", LowerCaseEnumNames.of(status.state()));
-    json.put("place", views.queuePosition(submission, status));
+    QueueEstimate estimate = views.estimate(submission, status);
+    json.put("place", estimate.position());
+    json.put("delayed", estimate.isDelayed());
+    if (estimate.seconds() > 0) {
+      json.put("estimatedWaitSeconds", estimate.seconds());
+    }
     withheld.previewOf(submission.id()).ifPresent(it -> json.put("preview", it.toString()));
     ArrayNode families = json.putArray("families");
     for (SubmissionStatus.Family family : status.families()) {

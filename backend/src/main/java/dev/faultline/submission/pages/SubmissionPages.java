@@ -73,7 +73,8 @@ final class SubmissionPages {
     UUID visitor = requester.idOrNew();
 
     StoredSubmission submission =
-        submissionService.submit(visitor, found, List.of(new SourceFile("", source)), mode);
+        submissionService.submit(
+            visitor, requester.address(), found, List.of(new SourceFile("", source)), mode);
     drafts.archiveSubmitted(visitor, found.id(), source);
     if (Page.isForHtmx(exchange)) {
       StoredSubmission shown = statusService.displayed(submission);

@@ -5,6 +5,7 @@ import dev.faultline.failingrun.CounterexampleView;
 import dev.faultline.submission.LowerCaseEnumNames;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionStatus;
+import dev.faultline.submission.job.QueueEstimate;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.PublicUrl;
 import java.util.ArrayList;
@@ -46,10 +47,14 @@ final class SubmissionTextRenderer {
 
   /// One line about a submission that is queued, compiling or running.
   String progress(StoredSubmission submission, SubmissionStatus status, Language language) {
-    return text(
-        "submission." + LowerCaseEnumNames.of(status.state()),
-        language,
-        views.queuePosition(submission, status));
+    QueueEstimate estimate = views.estimate(submission, status);
+    String state = estimate.isDelayed() ? "delayed" : LowerCaseEnumNames.of(status.state());
+    String line = text("submission." + state, language, estimate.position());
+    return estimate.noticeKey().isEmpty()
+        ? line
+        : line
+            + " · "
+            + text(estimate.noticeKey(), language, estimate.seconds(), estimate.minutes());
   }
 
   /// Renders a `status` that is final.

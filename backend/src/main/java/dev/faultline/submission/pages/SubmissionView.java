@@ -1,6 +1,7 @@
 package dev.faultline.submission.pages;
 
 import dev.faultline.sim.adversary.Fuzzer;
+import dev.faultline.submission.job.QueueEstimate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -8,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param url its page
 /// @param state `queued`, `compiling`, `running` or `done`
-/// @param queuePosition the queue position, from 1; 0 if not queued
 /// @param mode `run` or `submit`
 /// @param code the `String.hashCode` of its source, which the editor uses to detect changes; null
 ///   if there are several files
@@ -23,7 +23,7 @@ public record SubmissionView(
     String url,
     String eventsUrl,
     String state,
-    int queuePosition,
+    QueueEstimate queue,
     String mode,
     @Nullable Integer code,
     List<StageResultView> stages,
@@ -56,7 +56,7 @@ public record SubmissionView(
         address,
         "",
         state,
-        queuePosition,
+        queue,
         mode,
         null,
         stages.stream().map(StageResultView::withoutLinks).toList(),

@@ -20,7 +20,8 @@ import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.submission.UnexecutedLines;
 import dev.faultline.submission.VerdictLocalizedText;
 import dev.faultline.submission.VerdictShareTable;
-import dev.faultline.submission.job.GradingQueueReader;
+import dev.faultline.submission.job.QueueEstimate;
+import dev.faultline.submission.queue.QueueEstimator;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.List;
 import java.util.Optional;
@@ -32,14 +33,14 @@ import org.springframework.stereotype.Component;
 final class SubmissionViewFactory {
 
   private final ContentSnapshotHolder contentHolder;
-  private final GradingQueueReader queue;
+  private final QueueEstimator queue;
   private final PassedSubmissionUnlockService unlocks;
   private final PassedStageCount stages;
   private final VerdictShareTable shares;
 
   SubmissionViewFactory(
       ContentSnapshotHolder contentHolder,
-      GradingQueueReader queue,
+      QueueEstimator queue,
       PassedSubmissionUnlockService unlocks,
       PassedStageCount stages,
       VerdictShareTable shares) {
@@ -74,7 +75,7 @@ final class SubmissionViewFactory {
         url,
         url + "/events",
         status.isOver() ? "done" : LowerCaseEnumNames.of(status.state()),
-        queuePosition(submission, status),
+        estimate(submission, status),
         LowerCaseEnumNames.of(submission.mode()),
         sourceHash(submission),
         byStage.map(views -> views.stages(shown)).orElse(List.of()),
@@ -128,12 +129,8 @@ final class SubmissionViewFactory {
         : null;
   }
 
-  /// The position in the queue, from 1; 0 if not queued.
-  int queuePosition(StoredSubmission submission, SubmissionStatus status) {
-    return switch (status.state()) {
-      case QUEUED -> queue.ahead(submission.id()) + 1;
-      case COMPILING, RUNNING, DONE, SUPERSEDED, WITHHELD, SET_ASIDE -> 0;
-    };
+  QueueEstimate estimate(StoredSubmission submission, SubmissionStatus status) {
+    return queue.of(submission.id(), status);
   }
 
   VerdictLocalizedText texts(StoredSubmission submission, Language language) {

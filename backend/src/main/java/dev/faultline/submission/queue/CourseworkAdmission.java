@@ -6,7 +6,12 @@ import dev.faultline.coursework.NewAttempt;
 import dev.faultline.grader.Submission;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTables;
+import dev.faultline.submission.job.GradingQueue;
+import dev.faultline.submission.job.JobPriority;
+import dev.faultline.visitor.CookieSigningKey;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
@@ -20,12 +25,15 @@ final class CourseworkAdmission {
   private final AssignmentRules rules;
   private final SubmissionTables tables;
   private final SubmissionIdGenerator ids;
+  private final CookieSigningKey key;
 
   CourseworkAdmission(
       SubmissionAdmission admission,
       AssignmentRules rules,
       SubmissionTables tables,
-      SubmissionIdGenerator ids) {
+      SubmissionIdGenerator ids,
+      CookieSigningKey key) {
+    this.key = key;
     this.admission = admission;
     this.rules = rules;
     this.tables = tables;
@@ -33,14 +41,14 @@ final class CourseworkAdmission {
   }
 
   /// Returns the waiting submission that this one has replaced, if any.
-  Optional<UUID> admit(StoredSubmission submission) {
+  Optional<UUID> admit(StoredSubmission submission, String address) {
     UUID visitor = submission.visitor();
     int assignments =
         submission.mode() == Submission.Mode.SUBMIT
             ? rules.assignmentCount(visitor, submission.exercise())
             : 0;
     if (assignments == 0) {
-      return admission.admit(submission, /* isGraded= */ false, () -> {});
+      return admission.admit(submission, practiceJob(submission, address), () -> {});
     }
     NewAttempt attempt =
         new NewAttempt(
@@ -51,7 +59,9 @@ final class CourseworkAdmission {
             "");
     if (!rules.isWithheld(visitor, submission.exercise())) {
       return admission.admit(
-          submission, /* isGraded= */ true, () -> rules.record(visitor, attempt));
+          submission,
+          GradingQueue.NewJob.graded(submission.id(), visitor),
+          () -> rules.record(visitor, attempt));
     }
     // An older one may count for another assignment, or for a course that the learner has left.
     boolean replacesOlder =
@@ -59,12 +69,22 @@ final class CourseworkAdmission {
     StoredSubmission preview = previewOf(submission);
     return admission.admit(
         preview,
-        /* isGraded= */ true,
+        GradingQueue.NewJob.graded(preview.id(), visitor),
         () -> {
           tables.submissions().insert(submission);
           tables.withheld().add(submission.id(), preview.id(), replacesOlder);
           rules.record(visitor, attempt);
         });
+  }
+
+  /// An account alone gives no priority, because any visitor can create one.
+  private GradingQueue.NewJob practiceJob(StoredSubmission submission, String address) {
+    if (!rules.courses(submission.visitor()).isEmpty()) {
+      return new GradingQueue.NewJob(submission.id(), submission.visitor(), JobPriority.MEMBER, "");
+    }
+    byte[] hash = key.sign(("faultline address " + address).getBytes(StandardCharsets.UTF_8));
+    return new GradingQueue.NewJob(
+        submission.id(), submission.visitor(), JobPriority.GUEST, HexFormat.of().formatHex(hash));
   }
 
   /// It is dated just before the submission, which stays the learner's newest.

@@ -4,7 +4,9 @@ import dev.faultline.storage.DatabaseUnavailableException;
 import dev.faultline.storage.FreeDiskSpaceCheck;
 import dev.faultline.submission.job.GradingJobKind;
 import dev.faultline.submission.job.GradingQueueReader;
+import dev.faultline.submission.job.WorkerRegistry;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -34,11 +36,18 @@ public final class StorageHealthIndicator implements HealthIndicator {
   private final JdbcClient jdbc;
   private final FreeDiskSpaceCheck diskSpace;
   private final GradingQueueReader queue;
+  private final WorkerRegistry registry;
   private CompletableFuture<Boolean> probe = CompletableFuture.completedFuture(true);
   private volatile boolean isWritable = true;
   private volatile Map<GradingJobKind, GradingQueueReader.QueueCounts> counts = Map.of();
+  private volatile List<WorkerRegistry.LiveWorker> workers = List.of();
 
-  StorageHealthIndicator(JdbcClient jdbc, FreeDiskSpaceCheck diskSpace, GradingQueueReader queue) {
+  StorageHealthIndicator(
+      JdbcClient jdbc,
+      FreeDiskSpaceCheck diskSpace,
+      GradingQueueReader queue,
+      WorkerRegistry registry) {
+    this.registry = registry;
     this.jdbc = jdbc;
     this.diskSpace = diskSpace;
     this.queue = queue;
@@ -49,11 +58,21 @@ public final class StorageHealthIndicator implements HealthIndicator {
     return counts.getOrDefault(kind, new GradingQueueReader.QueueCounts(0, 0, 0, Duration.ZERO));
   }
 
+  /// The live workers when the database last responded.
+  public List<WorkerRegistry.LiveWorker> workers() {
+    return workers;
+  }
+
+  /// Whether the database accepted writes when it last responded, and the disk has space.
+  boolean hasRoomForWrites() {
+    return isWritable && diskSpace.isEnough();
+  }
+
   @Override
   public Health health() {
     boolean isResponsive = checkResponsive();
     Duration oldest = counts(GradingJobKind.VERDICT).oldest();
-    boolean canSave = isResponsive && isWritable && diskSpace.isEnough();
+    boolean canSave = isResponsive && hasRoomForWrites();
     Health.Builder health = canSave ? Health.up() : Health.outOfService();
     if (diskSpace != FreeDiskSpaceCheck.NONE) {
       health.withDetail("freeBytes", diskSpace.freeBytes());
@@ -106,6 +125,7 @@ public final class StorageHealthIndicator implements HealthIndicator {
                 counts =
                     Stream.of(GradingJobKind.values())
                         .collect(Collectors.toMap(it -> it, queue::counts));
+                workers = registry.live();
                 isWritable = acceptsWrites();
                 return jdbc.sql("select count(*) from draft").query(Long.class).single() >= 0;
               },

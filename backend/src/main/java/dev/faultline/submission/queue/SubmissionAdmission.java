@@ -4,10 +4,10 @@ import dev.faultline.cluster.ClusterMembership;
 import dev.faultline.storage.NamedLocks;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTables;
-import dev.faultline.submission.job.GradingJobKind;
 import dev.faultline.submission.job.GradingQueue;
 import dev.faultline.submission.job.GradingQueueReader;
 import dev.faultline.submission.job.GradingSettings;
+import dev.faultline.submission.job.JobPriority;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +28,7 @@ final class SubmissionAdmission {
   private final GradingQueueReader reader;
   private final NamedLocks locks;
   private final Optional<ClusterMembership> membership;
-  private final int maxWaiting;
+  private final GradingSettings settings;
   private final HttpStatus whenFull;
 
   SubmissionAdmission(
@@ -41,7 +41,7 @@ final class SubmissionAdmission {
     this.tables = tables;
     this.reader = reader;
     this.locks = locks;
-    this.maxWaiting = settings.queueLimit();
+    this.settings = settings;
     // Programs that were written for the embedded server expect 503.
     this.whenFull =
         membership.isPresent() ? HttpStatus.TOO_MANY_REQUESTS : HttpStatus.SERVICE_UNAVAILABLE;
@@ -49,18 +49,16 @@ final class SubmissionAdmission {
 
   /// Admits `submission`, and returns the waiting one that it has replaced, if any.
   ///
-  /// @param isGraded whether it may count for a grade
   /// @param alongside runs in the same transaction, once the submission is stored
   /// @throws RequestRefusedException if a limit is reached; then nothing is stored
-  Optional<UUID> admit(StoredSubmission submission, boolean isGraded, Runnable alongside) {
+  Optional<UUID> admit(StoredSubmission submission, GradingQueue.NewJob job, Runnable alongside) {
     // The workers may not have this node's version of the exercise.
     if (!membership.map(ClusterMembership::matches).orElse(true)) {
       throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "updating")
           .withRetryAfter(QUEUE_RETRY);
     }
     GradingQueue queue = tables.queue();
-    GradingQueue.NewJob job =
-        new GradingQueue.NewJob(submission.id(), submission.visitor(), isGraded);
+
     return locks.inTransaction(
         "queue " + submission.visitor(),
         () -> {
@@ -75,15 +73,31 @@ final class SubmissionAdmission {
               return Optional.of(older.submission());
             }
           }
-          if (waiting.size() >= MAX_WAITING_PER_VISITOR) {
-            throw RequestRefusedException.of(HttpStatus.TOO_MANY_REQUESTS, "too-many-waiting")
-                .withRetryAfter(VISITOR_RETRY);
-          }
-          if (reader.counts(GradingJobKind.VERDICT).waiting() >= maxWaiting) {
-            throw RequestRefusedException.of(whenFull, "busy").withRetryAfter(QUEUE_RETRY);
-          }
+          checkLimits(job, waiting);
           queue.add(job);
           return Optional.empty();
         });
+  }
+
+  /// Jobs with a lower priority do not count, so they cannot lock `job` out.
+  ///
+  /// @param own the waiting jobs of the same visitor
+  private void checkLimits(GradingQueue.NewJob job, List<GradingQueue.WaitingJob> own) {
+    JobPriority priority = job.priority();
+    if (own.stream().filter(it -> it.priority() <= priority.rank()).count()
+        >= MAX_WAITING_PER_VISITOR) {
+      throw RequestRefusedException.of(HttpStatus.TOO_MANY_REQUESTS, "too-many-waiting")
+          .withRetryAfter(VISITOR_RETRY);
+    }
+    if (priority != JobPriority.GRADED
+        && reader.waitingAtOrAbove(priority) >= settings.queueLimit()) {
+      throw RequestRefusedException.of(whenFull, "busy").withRetryAfter(QUEUE_RETRY);
+    }
+    if (priority == JobPriority.GUEST
+        && reader.waitingFrom(job.address()) >= settings.addressLimit()) {
+      throw RequestRefusedException.of(
+              HttpStatus.TOO_MANY_REQUESTS, "address-busy", settings.addressLimit())
+          .withRetryAfter(QUEUE_RETRY);
+    }
   }
 }

@@ -33,18 +33,23 @@ public final class SubmissionService {
 
   /// Submits `files` as the solution of `visitor` to an exercise.
   ///
+  /// @param address the visitor's network address
   /// @param files an unnamed file is named after the exercise's class
   /// @throws RequestRefusedException if the exercise has not passed validation, or the queue is
   ///   full
   public StoredSubmission submit(
-      UUID visitor, Exercise exercise, List<SourceFile> files, Submission.Mode mode) {
+      UUID visitor,
+      String address,
+      Exercise exercise,
+      List<SourceFile> files,
+      Submission.Mode mode) {
     if (!contentHolder.current().isOpen(exercise)) {
       throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "exercise-closed");
     }
     String fileName = exercise.spec().className() + ".java";
     List<SourceFile> named = files.stream().map(file -> named(file, fileName)).toList();
     StoredSubmission submission = ids.newSubmission(visitor, exercise.id(), named, mode);
-    admission.admit(submission).ifPresent(tracker::finish);
+    admission.admit(submission, address).ifPresent(tracker::finish);
     return submission;
   }
 

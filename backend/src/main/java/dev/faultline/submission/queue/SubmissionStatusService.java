@@ -11,6 +11,7 @@ import dev.faultline.web.content.ContentSnapshotHolder;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.stereotype.Component;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -24,11 +25,18 @@ public final class SubmissionStatusService {
   /// The place in the queue changes without an event, and events from other nodes can be lost.
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
+  /// A stream skips one poll for this many jobs ahead, so a long queue costs little more to show
+  /// than a short one.
+  private static final int JOBS_PER_SKIPPED_POLL = 10;
+
+  private static final int MAX_SKIPPED_POLLS = 9;
+
   private final ContentSnapshotHolder contentHolder;
   private final SubmissionTables tables;
   private final GradingProgressTracker tracker;
   private final Scheduler streams;
   private final GradingQueueReader queue;
+  private final StatusPollHolder polls;
 
   SubmissionStatusService(
       ContentSnapshotHolder contentHolder,
@@ -41,6 +49,7 @@ public final class SubmissionStatusService {
     this.tables = tables;
     this.tracker = tracker;
     this.streams = streams;
+    this.polls = new StatusPollHolder(tracker, tables.verdicts());
   }
 
   /// Returns the submission `id` if `visitor` owns it.
@@ -89,22 +98,37 @@ public final class SubmissionStatusService {
         .orElseGet(() -> withoutJob(submission.id(), queued));
   }
 
+  /// The status for a client that polls. A prompt repetition waits briefly for a change.
+  public SubmissionStatus poll(StoredSubmission submission) {
+    return polls.poll(submission.id(), () -> current(submission));
+  }
+
   /// The current status and each later one. It ends with a final status, unless the server stops
   /// first, and it stays open through an outage of the database.
   public Flux<SubmissionStatus> updates(StoredSubmission submission) {
+    AtomicInteger pollsToSkip = new AtomicInteger();
     Flux<SubmissionStatus> statuses =
         Flux.<Object>merge(
                 tracker.changesOf(submission.id()),
                 Flux.just(submission.id()),
-                Flux.interval(POLL_INTERVAL).onBackpressureDrop())
+                Flux.interval(POLL_INTERVAL)
+                    .filter(_ -> pollsToSkip.getAndDecrement() <= 0)
+                    .onBackpressureDrop())
             .takeUntilOther(tracker.closing())
             .onBackpressureLatest()
             .concatMap(_ ->
                 Mono.fromCallable(() -> current(submission))
+                    .doOnNext(status -> pollsToSkip.set(pollsToSkip(submission, status)))
                     .subscribeOn(streams)
                     .onErrorComplete(DatabaseUnavailableException::isCauseOf))
             .takeUntil(SubmissionStatus::isOver);
     return StatusThrottle.of(statuses);
+  }
+
+  private int pollsToSkip(StoredSubmission submission, SubmissionStatus status) {
+    return status.state() == SubmissionStatus.State.QUEUED
+        ? Math.min(MAX_SKIPPED_POLLS, queue.ahead(submission.id()) / JOBS_PER_SKIPPED_POLL)
+        : 0;
   }
 
   private SubmissionStatus withoutJob(UUID id, SubmissionStatus queued) {

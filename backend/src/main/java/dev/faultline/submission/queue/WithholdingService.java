@@ -41,9 +41,7 @@ public final class WithholdingService implements SmartLifecycle {
             .transactions()
             .executeWithoutResult(_ -> {
               if (tables.withheld().remove(it.id())) {
-                tables
-                    .queue()
-                    .add(new GradingQueue.NewJob(it.id(), it.visitor(), /* isGraded= */ true));
+                tables.queue().add(GradingQueue.NewJob.graded(it.id(), it.visitor()));
               }
             });
       }

@@ -3,6 +3,7 @@ package dev.faultline.submission.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.sharedstate.ExpiringMap;
 import dev.faultline.sharedstate.InMemoryState;
 import dev.faultline.storage.TestDatabase;
 import java.time.Duration;
@@ -33,15 +34,19 @@ class GradingQueueTest {
   private final GradingQueue queue;
   private final GradingQueueReader reader;
   private final GradingJobLeases leases;
+  private final GradingJobLeases otherWorker;
 
   GradingQueueTest() {
 
     DataSource source = database().emptySource();
     jdbc = JdbcClient.create(source);
-    queue = new GradingQueue(jdbc, new GradingJobSignal(new InMemoryState(InstantSource.system())));
+    InMemoryState shared = new InMemoryState(InstantSource.system());
+    ExpiringMap workers = shared.map("workers", LONG, 100);
+    TransactionTemplate transactions = new TransactionTemplate(new JdbcTransactionManager(source));
+    queue = new GradingQueue(jdbc, new GradingJobSignal(shared), new RunnerAffinity(workers));
     reader = new GradingQueueReader(jdbc);
-    leases =
-        new GradingJobLeases(jdbc, new TransactionTemplate(new JdbcTransactionManager(source)));
+    leases = new GradingJobLeases(jdbc, transactions, new RunnerAffinity(workers));
+    otherWorker = new GradingJobLeases(jdbc, transactions, new RunnerAffinity(workers));
   }
 
   TestDatabase database() {
@@ -110,6 +115,46 @@ class GradingQueueTest {
 
     assertThat(claimAll()).containsExactly(newer.submission(), other);
     assertThat(queue.replace(seen, submission(ANN, true))).isFalse();
+  }
+
+  @Test
+  void guestWhoJoinsACourseMovesAheadWithTheNextRun() {
+    UUID guest = practice(BEN);
+    practice(ANN);
+    GradingQueue.NewJob newer =
+        new GradingQueue.NewJob(insert(jdbc, ANN), ANN, JobPriority.MEMBER, "");
+
+    queue.replace(queue.waitingOf(ANN).getFirst(), newer);
+
+    assertThat(claimAll()).containsExactly(newer.submission(), guest);
+  }
+
+  @Test
+  void jobIsLeftToTheWorkerWithItsRunnerEvenAfterALongWait() {
+    practice(ANN);
+    claimAll();
+    UUID returning = practice(ANN);
+    UUID newcomer = practice(BEN);
+    jdbc.sql("update grading_job set created_at = created_at - interval '1' hour").update();
+
+    assertThat(claimElsewhere()).contains(newcomer);
+    assertThat(claimAll()).containsExactly(returning);
+  }
+
+  @Test
+  void otherWorkerTakesAReservedJobASecondLaterAndKeepsTheLearner() {
+    practice(ANN);
+    claimAll();
+    UUID returning = practice(ANN);
+    assertThat(claimElsewhere()).isEmpty();
+
+    jdbc.sql("update grading_job set reserved_until = reserved_until - interval '1' second")
+        .update();
+
+    assertThat(claimElsewhere()).contains(returning);
+    UUID next = practice(ANN);
+    assertThat(claim(LONG)).isEmpty();
+    assertThat(claimElsewhere()).contains(next);
   }
 
   @Test
@@ -224,7 +269,8 @@ class GradingQueueTest {
   }
 
   private GradingQueue.NewJob submission(UUID visitor, boolean isGraded) {
-    return new GradingQueue.NewJob(insert(jdbc, visitor), visitor, isGraded);
+    return new GradingQueue.NewJob(
+        insert(jdbc, visitor), visitor, isGraded ? JobPriority.GRADED : JobPriority.GUEST, "");
   }
 
   private static UUID insert(JdbcClient sql, UUID visitor) {
@@ -238,6 +284,12 @@ class GradingQueueTest {
 
   private Optional<LeasedJob> claim(Duration lease) {
     return leases.claim(GradingJobKind.VERDICT, Duration.ZERO, lease);
+  }
+
+  private Optional<UUID> claimElsewhere() {
+    return otherWorker
+        .claim(GradingJobKind.VERDICT, Duration.ZERO, LONG)
+        .map(LeasedJob::submission);
   }
 
   private List<UUID> claimAll() {

@@ -1,0 +1,30 @@
+package dev.faultline.submission.queue;
+
+import dev.faultline.submission.SubmissionStatus;
+import dev.faultline.submission.job.GradingQueueReader;
+import dev.faultline.submission.job.QueueEstimate;
+import dev.faultline.submission.job.WorkerRegistry;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+
+/// Estimates a submission's wait from its position and the live workers.
+@Component
+public final class QueueEstimator {
+
+  private final GradingQueueReader queue;
+  private final WorkerRegistry workers;
+
+  QueueEstimator(GradingQueueReader queue, WorkerRegistry workers) {
+    this.queue = queue;
+    this.workers = workers;
+  }
+
+  /// A running job is delayed too if its worker was the last one.
+  public QueueEstimate of(UUID submission, SubmissionStatus status) {
+    return switch (status.state()) {
+      case QUEUED -> QueueEstimate.of(queue.ahead(submission) + 1, workers.live());
+      case COMPILING, RUNNING -> QueueEstimate.of(0, workers.live());
+      case DONE, SUPERSEDED, WITHHELD, SET_ASIDE -> QueueEstimate.NONE;
+    };
+  }
+}
