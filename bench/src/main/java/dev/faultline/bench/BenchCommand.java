@@ -23,7 +23,7 @@ import java.util.Set;
 public final class BenchCommand {
 
   private static final CommandArguments.Options OPTIONS =
-      new CommandArguments.Options(Set.of("--only", "--baseline"), Set.of("--json"));
+      new CommandArguments.Options(Set.of("--only", "--baseline", "--learners"), Set.of("--json"));
 
   private final CommandOutput console;
 
@@ -71,6 +71,7 @@ public final class BenchCommand {
           "--only goes with 'bench exercises' alone, or with 'bench submit', 'bench debugger' or 'bench paired'");
     }
     Optional<Path> baseline = baseline(arguments, names);
+    int learners = learners(arguments, names);
     List<String> runnable = new ArrayList<>();
     for (String name : names) {
       BenchmarkRunner.missingRequirement(name)
@@ -91,7 +92,8 @@ public final class BenchCommand {
       throw new UsageException("--only %s names no coding exercise; name one".formatted(only));
     }
     BenchmarkRunner bench =
-        new BenchmarkRunner(InstallationPaths.folder(), catalogue.get(), chosen, baseline);
+        new BenchmarkRunner(
+            InstallationPaths.folder(), catalogue.get(), chosen, baseline, learners);
     try {
       boolean json = arguments.has("--json");
       String report = bench.run(runnable, json);
@@ -106,6 +108,16 @@ public final class BenchCommand {
     } catch (IOException | ReflectiveOperationException e) {
       throw new IllegalStateException("a benchmark could not be run", e);
     }
+  }
+
+  private static int learners(CommandArguments arguments, List<String> names)
+      throws UsageException {
+    Optional<String> text = arguments.value("--learners");
+    if (text.isPresent() && !(names.contains("lab") && text.get().matches("[1-9][0-9]{0,2}"))) {
+      throw new UsageException(
+          "--learners is '%s'; give 'bench lab' a number from 1 to 999".formatted(text.get()));
+    }
+    return text.map(Integer::parseInt).orElse(LabBenchmark.DEFAULT_LEARNERS);
   }
 
   private static Optional<Path> baseline(CommandArguments arguments, List<String> names)

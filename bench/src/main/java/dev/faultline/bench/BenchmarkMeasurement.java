@@ -14,7 +14,11 @@ record BenchmarkMeasurement(
     String name, String unit, int rounds, double median, double low, double high, Goal goal) {
 
   /// A lower or upper bound that a result should meet.
-  record Goal(double target, boolean higherIsBetter) {}
+  record Goal(double target, boolean higherIsBetter) {
+
+    /// For a figure that is only reported.
+    static final Goal NONE = new Goal(Double.POSITIVE_INFINITY, false);
+  }
 
   /// Summarises `samples`, which must not be empty.
   static BenchmarkMeasurement of(String name, String unit, double[] samples, Goal goal) {

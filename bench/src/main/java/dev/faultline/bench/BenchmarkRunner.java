@@ -44,7 +44,7 @@ final class BenchmarkRunner {
 
   /// Those that are run only when they are named: two with a synthetic job, an alias of
   /// `exercises`, its *Submit* half, the debugger, one that fills a large database, one that needs
-  /// servers, and one that needs another build.
+  /// servers, one that needs another build, and a lab class.
   static final List<String> OTHER_NAMES =
       List.of(
           "verdict",
@@ -54,8 +54,10 @@ final class BenchmarkRunner {
           "debugger",
           "gradebook",
           "cluster",
-          "paired");
+          "paired",
+          "lab");
 
+  private static final String RAFT = "multi-paxos-raft/replica";
   private static final String CHROMIUM = "FAULTLINE_CHROMIUM";
   private static final String PORCUPINE = "FAULTLINE_PORCUPINE";
   private static final String BEGIN = "<!-- bench:begin -->";
@@ -66,13 +68,20 @@ final class BenchmarkRunner {
   private final List<Exercise> chosen;
   private final BenchWorkload workload;
   private final Optional<Path> baseline;
+  private final int learners;
 
   /// @param home the folder of the launcher
   /// @param catalogue provides the workloads
   /// @param chosen those that `exercises` submits
   /// @param baseline the build that `paired` compares this one with
+  /// @param learners the size of the class in `lab`
   BenchmarkRunner(
-      Path home, CourseCatalogue catalogue, List<Exercise> chosen, Optional<Path> baseline) {
+      Path home,
+      CourseCatalogue catalogue,
+      List<Exercise> chosen,
+      Optional<Path> baseline,
+      int learners) {
+    this.learners = learners;
     this.baseline = baseline;
     this.chosen = List.copyOf(chosen);
     this.home = home;
@@ -95,7 +104,8 @@ final class BenchmarkRunner {
               + ClusterBenchmark.REDIS
               + " to their URLs");
     }
-    if (name.equals("paired") && !Files.exists(PairedGradingBenchmark.PROCESS_STATUS)) {
+    if (List.of("paired", "lab").contains(name)
+        && !Files.exists(PairedGradingBenchmark.PROCESS_STATUS)) {
       return Optional.of("Linux, which reports the processor time of child processes");
     }
     if (name.equals("linear") && pathFromEnv(PORCUPINE).isEmpty()) {
@@ -112,9 +122,7 @@ final class BenchmarkRunner {
     for (String name : names) {
       switch (name) {
         case "simulator" -> results.add(SimulatorBenchmark.paxos(workload));
-        case "raft" ->
-            results.add(
-                SimulatorBenchmark.raft(new BenchWorkload(exercise("multi-paxos-raft/replica"))));
+        case "raft" -> results.add(SimulatorBenchmark.raft(new BenchWorkload(exercise(RAFT))));
         case "debugger" -> results.addAll(new DebuggerBenchmark(home, chosen).run());
         case "traffic" -> results.addAll(new TrafficBenchmark().run());
         case "verdict" -> results.addAll(new VerdictLatencyBenchmark(workload).run());
@@ -125,6 +133,7 @@ final class BenchmarkRunner {
             results.addAll(new ExerciseGradingBenchmark(home, chosen).run(List.of("submit")));
         case "paired" ->
             results.addAll(new PairedGradingBenchmark(home, baseline.orElseThrow()).run(chosen));
+        case "lab" -> results.addAll(new LabBenchmark(home, exercise(RAFT), learners).run());
         case "gradebook" -> results.addAll(new GradebookBenchmark(home, catalogue).run());
         case "cluster" ->
             results.addAll(new ClusterBenchmark(home, exercise("paxos/acceptor")).run());
@@ -198,6 +207,7 @@ final class BenchmarkRunner {
     out.append("| name | median | 10 % to 90 % | unit | rounds | target | |\n");
     out.append("| --- | ---: | ---: | --- | ---: | ---: | --- |\n");
     for (BenchmarkMeasurement result : results) {
+      boolean hasGoal = !result.goal().equals(BenchmarkMeasurement.Goal.NONE);
       out.append(
           "| `%s` | %s | %s to %s | %s | %d | %s | %s |%n"
               .formatted(
@@ -207,8 +217,8 @@ final class BenchmarkRunner {
                   BenchmarkMeasurement.number(result.high()),
                   result.unit(),
                   result.rounds(),
-                  BenchmarkMeasurement.number(result.goal().target()),
-                  result.meetsTarget() ? "met" : "missed"));
+                  hasGoal ? BenchmarkMeasurement.number(result.goal().target()) : "",
+                  !hasGoal ? "" : result.meetsTarget() ? "met" : "missed"));
     }
     return out.toString();
   }

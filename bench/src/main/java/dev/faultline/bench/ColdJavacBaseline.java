@@ -1,8 +1,8 @@
 package dev.faultline.bench;
 
-import dev.faultline.bench.fixture.BenchWorkload;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.ScenarioFamilySpec;
+import dev.faultline.grader.SourceFile;
 import dev.faultline.sim.Engines;
 import java.io.File;
 import java.io.IOException;
@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /// The baseline of a typical online judge: a cold `javac` and `java` per submission, with the same
@@ -19,14 +20,17 @@ final class ColdJavacBaseline implements AutoCloseable {
 
   private final ExerciseSpec spec;
   private final Path folder;
+  private final ToIntFunction<ScenarioFamilySpec> runs;
   private final String classPath;
 
-  ColdJavacBaseline(BenchWorkload work, ExerciseSpec spec) throws IOException {
+  /// @param runs how often each simulated family runs
+  ColdJavacBaseline(SourceFile source, ExerciseSpec spec, ToIntFunction<ScenarioFamilySpec> runs)
+      throws IOException {
+    this.runs = runs;
     this.spec = spec;
     folder = Files.createTempDirectory("faultline-bench");
     classPath = locationOf(Engines.class) + File.pathSeparator + locationOf(ColdBaselineMain.class);
-    Files.writeString(
-        folder.resolve(spec.className() + ".java"), work.exercise().reference().text());
+    Files.writeString(folder.resolve(spec.className() + ".java"), source.text());
   }
 
   /// The wall-clock time to compile and run once.
@@ -51,7 +55,9 @@ final class ColdJavacBaseline implements AutoCloseable {
                     spec.engine(),
                     spec.role(),
                     spec.className()),
-                spec.families().stream().map(ColdJavacBaseline::argument))
+                spec.families().stream()
+                    .filter(it -> !it.isFuzzed() && !it.isModelChecked())
+                    .map(it -> it.id() + "=" + runs.applyAsInt(it)))
             .toList());
     return (System.nanoTime() - before) / 1e6;
   }
@@ -63,10 +69,6 @@ final class ColdJavacBaseline implements AutoCloseable {
         Files.delete(file);
       }
     }
-  }
-
-  private static String argument(ScenarioFamilySpec family) {
-    return family.id() + "=" + family.hiddenRuns();
   }
 
   private static void run(List<String> command) throws IOException, InterruptedException {

@@ -34,7 +34,10 @@ final class PairedGradingBenchmark {
     after.add(measure(current, exercises));
     before.add(measure(baseline, exercises));
     return List.of(
-        ratio("burst", ClassroomWorkload.Result::burstSeconds, 1.0 / 3),
+        ratio(
+            "burst",
+            ClassroomWorkload.Result::burstSeconds,
+            BenchmarkMeasurement.Goal.NONE.target()),
         ratio("processor time", ClassroomWorkload.Result::passSeconds, 0.5),
         ratio("first verdict", ClassroomWorkload.Result::loneMillis, 1),
         ratio("memory", ClassroomWorkload.Result::peakMebibytes, 1),

@@ -7,6 +7,7 @@ import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
+import dev.faultline.grader.ScenarioFamilySpec;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
@@ -38,7 +39,8 @@ final class VerdictLatencyBenchmark {
     double[] millis = new double[ROUNDS];
     double[] ratios = new double[ROUNDS];
     try (Judge judge = Judge.start(JudgeOptions.defaults());
-        ColdJavacBaseline baseline = new ColdJavacBaseline(workload, spec)) {
+        ColdJavacBaseline baseline =
+            new ColdJavacBaseline(exercise.reference(), spec, ScenarioFamilySpec::hiddenRuns)) {
       judge.warmUpFor(exercise.spec(), List.of(new SourceFile("Starter.java", exercise.starter())));
       for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
         Thread.sleep(SETTLE_MILLIS);

@@ -1,0 +1,71 @@
+package dev.faultline.bench;
+
+import dev.faultline.content.model.Exercise;
+import dev.faultline.grader.ScenarioFamilySpec;
+import java.io.IOException;
+// are timed before and after it.
+import java.nio.file.Path;
+import java.util.List;
+
+/// `lab`: the waits of a [LabWorkload] on a new server, relative to a cold `javac` and `java` that
+/// are timed before and after it.
+final class LabBenchmark {
+
+  /// The class that has targets.
+  static final int DEFAULT_LEARNERS = 100;
+
+  private static final int PAIRS_PER_SIDE = 3;
+  private static final BenchmarkMeasurement.Goal NONE = BenchmarkMeasurement.Goal.NONE;
+
+  private final Path home;
+  private final Exercise exercise;
+  private final int learners;
+
+  LabBenchmark(Path home, Exercise exercise, int learners) {
+    this.home = home;
+    this.exercise = exercise;
+    this.learners = learners;
+  }
+
+  List<BenchmarkMeasurement> run() throws IOException, InterruptedException {
+    double[] pairs = new double[2 * PAIRS_PER_SIDE];
+    LabWorkload.Result result;
+    try (ColdJavacBaseline baseline =
+        new ColdJavacBaseline(
+            exercise.reference(), exercise.spec(), ScenarioFamilySpec::visibleRuns)) {
+      for (int i = 0; i < PAIRS_PER_SIDE; i++) {
+        pairs[i] = baseline.millis();
+      }
+      try (LaunchedServer server = new LaunchedServer(home)) {
+        server.awaitIdle();
+        result = new LabWorkload(server, exercise).run(learners);
+      }
+      for (int i = PAIRS_PER_SIDE; i < pairs.length; i++) {
+        pairs[i] = baseline.millis();
+      }
+    }
+    BenchmarkMeasurement pair = row("cold pair", "ms", NONE, pairs);
+    double[] waits =
+        result.waitMillis().stream().mapToDouble(it -> it / pair.median()).sorted().toArray();
+    return List.of(
+        pair,
+        row("wait", "cold pairs", atMost(1), waits),
+        row(
+            "95th percentile",
+            "cold pairs",
+            atMost(3),
+            BenchmarkMeasurement.percentile(waits, 0.95)),
+        row("throughput", "verdicts/s", NONE, result.verdictsPerSecond()),
+        row("processor time", "s per verdict", NONE, result.secondsPerVerdict()),
+        row("peak memory", "MiB", NONE, result.peakMebibytes()));
+  }
+
+  private BenchmarkMeasurement.Goal atMost(double pairs) {
+    return learners == DEFAULT_LEARNERS ? new BenchmarkMeasurement.Goal(pairs, false) : NONE;
+  }
+
+  private BenchmarkMeasurement row(
+      String name, String unit, BenchmarkMeasurement.Goal goal, double... samples) {
+    return BenchmarkMeasurement.of("lab " + learners + ", " + name, unit, samples, goal);
+  }
+}
