@@ -91,6 +91,10 @@ public final class ClusterIdentity {
         .update();
   }
 
+  boolean hasCurrentSchema() {
+    return SchemaVersion.mismatch(jdbc).isEmpty();
+  }
+
   /// A clause for each of `fingerprints` that is not the cluster's, or one for a newer schema.
   List<String> differences(SortedMap<String, String> fingerprints) {
     Optional<String> schema = SchemaVersion.mismatch(jdbc);

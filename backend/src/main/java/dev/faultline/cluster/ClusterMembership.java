@@ -63,6 +63,11 @@ public final class ClusterMembership implements HealthIndicator {
     return mismatch.isEmpty();
   }
 
+  /// Whether this node can store a submission for other nodes to grade.
+  public boolean mayStore() {
+    return matches() || identity.hasCurrentSchema();
+  }
+
   /// A node works without Redis, so its failure is a warning.
   @Override
   public Health health() {

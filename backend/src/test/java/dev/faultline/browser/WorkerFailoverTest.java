@@ -52,6 +52,7 @@ class WorkerFailoverTest {
                   .query(Integer.class)
                   .single())
           .isOne();
+      page.getByText("Grading is delayed").first().waitFor();
       cluster.start(NodeOptions.NodeRole.WORKER, Optional.empty(), Map.of());
 
       page.locator("[data-kind=failed]").waitFor();

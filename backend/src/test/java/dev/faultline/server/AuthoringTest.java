@@ -178,6 +178,22 @@ class AuthoringTest {
   }
 
   @Test
+  void gradedSubmitIsStoredWhileItsExerciseIsValidated() throws InterruptedException {
+    lessons.withAcceptor("With an exercise.");
+    try (TestServer server = start()) {
+      Browser learner = TestCourse.create(server, EXERCISE).learner().browser();
+      learner.get("/api/lessons");
+      assertThat(learner.submit(EXERCISE, "class A {}", "run").getStatus().value()).isEqualTo(503);
+      UUID id = learner.submitForId(EXERCISE, "class A {}");
+
+      validate(server);
+
+      assertThat(learner.body("/en/submissions/" + id + "/events"))
+          .contains("data-kind=\"passed\"");
+    }
+  }
+
+  @Test
   void failedEditKeepsPreviousVersionOpen() throws InterruptedException {
     lessons.withAcceptor("With an exercise.");
     try (TestServer server = start()) {

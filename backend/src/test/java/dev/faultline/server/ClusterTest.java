@@ -158,10 +158,18 @@ class ClusterTest {
       String before = status(learner, id);
       await(() -> Stream.of(first, second).noneMatch(ClusterTest::matches));
       int refused = learner.submit(EXERCISE, "class B {}", "run").getStatus().value();
+      int graded =
+          TestCourse.create(first)
+              .learner()
+              .browser()
+              .submit(EXERCISE, "class C {}", "submit")
+              .getStatus()
+              .value();
       cluster.jdbc().sql(set).param(version).update();
 
       await(() -> Stream.of(first, second).allMatch(ClusterTest::matches));
       assertThat(refused).isEqualTo(503);
+      assertThat(graded).as("work for a grade is stored").isEqualTo(303);
       assertThat(health.getStatus().value()).isEqualTo(503);
       assertThat(health.getResponseBody())
           .contains("its grader version (" + version + ") is not the cluster's (999)");

@@ -31,6 +31,10 @@ public record TestCourse(
 
   /// Creates a new course with new accounts. Its assignment is due in a week.
   public static TestCourse create(TestServer server) {
+    return create(server, "paxos/acceptor");
+  }
+
+  static TestCourse create(TestServer server, String exercise) {
     Course course =
         new Course(
             UUID.randomUUID(),
@@ -57,7 +61,7 @@ public record TestCourse(
             new LatePolicy(2, 10, ZoneOffset.UTC),
             1,
             /* withholds= */ false,
-            List.of(new AssignmentItem(ItemKind.EXERCISE, "paxos/acceptor", 100)),
+            List.of(new AssignmentItem(ItemKind.EXERCISE, exercise, 100)),
             Optional.empty());
     server.context().getBean(AssignmentTable.class).save(assignment);
     return new TestCourse(course, instructor, learner, member, assignment);

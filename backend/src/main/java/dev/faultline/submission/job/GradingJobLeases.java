@@ -36,13 +36,19 @@ public final class GradingJobLeases {
   private final JdbcClient jdbc;
   private final TransactionOperations transactions;
   private final RunnerAffinity affinity;
+  private final GradingJobSignal signal;
 
   /// A locked job.
   ///
   /// @param prefersOtherWorker false once its reservation has ended
   private record Candidate(LeasedJob job, UUID visitor, boolean prefersOtherWorker) {}
 
-  GradingJobLeases(JdbcClient jdbc, TransactionOperations transactions, RunnerAffinity affinity) {
+  GradingJobLeases(
+      JdbcClient jdbc,
+      TransactionOperations transactions,
+      RunnerAffinity affinity,
+      GradingJobSignal signal) {
+    this.signal = signal;
     this.affinity = affinity;
     this.jdbc = jdbc;
     this.transactions = transactions;
@@ -132,7 +138,10 @@ public final class GradingJobLeases {
         setAside(job);
       } else if (next.get().prefersOtherWorker() && reserved < MAX_RESERVATIONS) {
         updateLocked(job, "reserved_until = " + LATER, RESERVATION);
-        reserved++;
+        if (reserved++ == 0) {
+          // The preferred worker may have skipped the row just now, because it is locked.
+          signal.sendAfterCommit();
+        }
       } else {
         return next;
       }

@@ -43,10 +43,7 @@ final class CourseworkAdmission {
   /// Returns the waiting submission that this one has replaced, if any.
   Optional<UUID> admit(StoredSubmission submission, String address) {
     UUID visitor = submission.visitor();
-    int assignments =
-        submission.mode() == Submission.Mode.SUBMIT
-            ? rules.assignmentCount(visitor, submission.exercise())
-            : 0;
+    int assignments = assignmentCount(visitor, submission.exercise(), submission.mode());
     if (assignments == 0) {
       return admission.admit(submission, practiceJob(submission, address), () -> {});
     }
@@ -75,6 +72,11 @@ final class CourseworkAdmission {
           tables.withheld().add(submission.id(), preview.id(), replacesOlder);
           rules.record(visitor, attempt);
         });
+  }
+
+  /// For how many assignments such a submission may count.
+  int assignmentCount(UUID visitor, String exercise, Submission.Mode mode) {
+    return mode == Submission.Mode.SUBMIT ? rules.assignmentCount(visitor, exercise) : 0;
   }
 
   /// An account alone gives no priority, because any visitor can create one.

@@ -52,8 +52,10 @@ final class SubmissionAdmission {
   /// @param alongside runs in the same transaction, once the submission is stored
   /// @throws RequestRefusedException if a limit is reached; then nothing is stored
   Optional<UUID> admit(StoredSubmission submission, GradingQueue.NewJob job, Runnable alongside) {
-    // The workers may not have this node's version of the exercise.
-    if (!membership.map(ClusterMembership::matches).orElse(true)) {
+    // The workers may not have this node's version of the exercise. Work for a grade cannot wait
+    // for that, because its time counts.
+    boolean isGraded = job.priority() == JobPriority.GRADED;
+    if (!membership.map(it -> isGraded ? it.mayStore() : it.matches()).orElse(true)) {
       throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "updating")
           .withRetryAfter(QUEUE_RETRY);
     }

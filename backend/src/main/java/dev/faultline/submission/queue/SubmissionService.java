@@ -36,14 +36,15 @@ public final class SubmissionService {
   /// @param address the visitor's network address
   /// @param files an unnamed file is named after the exercise's class
   /// @throws RequestRefusedException if the exercise has not passed validation, or the queue is
-  ///   full
+  ///   full. Neither applies to work that may count for a grade
   public StoredSubmission submit(
       UUID visitor,
       String address,
       Exercise exercise,
       List<SourceFile> files,
       Submission.Mode mode) {
-    if (!contentHolder.current().isOpen(exercise)) {
+    if (!contentHolder.current().isOpen(exercise)
+        && admission.assignmentCount(visitor, exercise.id(), mode) == 0) {
       throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "exercise-closed");
     }
     String fileName = exercise.spec().className() + ".java";

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.support.JdbcTransactionManager;
@@ -35,6 +36,8 @@ class GradingQueueTest {
   private final GradingQueueReader reader;
   private final GradingJobLeases leases;
   private final GradingJobLeases otherWorker;
+  private final GradingJobSignal workersSignal =
+      new GradingJobSignal(new InMemoryState(InstantSource.system()));
 
   GradingQueueTest() {
 
@@ -45,8 +48,9 @@ class GradingQueueTest {
     TransactionTemplate transactions = new TransactionTemplate(new JdbcTransactionManager(source));
     queue = new GradingQueue(jdbc, new GradingJobSignal(shared), new RunnerAffinity(workers));
     reader = new GradingQueueReader(jdbc);
-    leases = new GradingJobLeases(jdbc, transactions, new RunnerAffinity(workers));
-    otherWorker = new GradingJobLeases(jdbc, transactions, new RunnerAffinity(workers));
+    leases = new GradingJobLeases(jdbc, transactions, new RunnerAffinity(workers), workersSignal);
+    otherWorker =
+        new GradingJobLeases(jdbc, transactions, new RunnerAffinity(workers), workersSignal);
   }
 
   TestDatabase database() {
@@ -130,7 +134,8 @@ class GradingQueueTest {
   }
 
   @Test
-  void jobIsLeftToTheWorkerWithItsRunnerEvenAfterALongWait() {
+  @Timeout(120)
+  void jobIsLeftToTheWorkerWithItsRunnerEvenAfterALongWait() throws InterruptedException {
     practice(ANN);
     claimAll();
     UUID returning = practice(ANN);
@@ -138,6 +143,7 @@ class GradingQueueTest {
     jdbc.sql("update grading_job set created_at = created_at - interval '1' hour").update();
 
     assertThat(claimElsewhere()).contains(newcomer);
+    workersSignal.await(LONG);
     assertThat(claimAll()).containsExactly(returning);
   }
 
