@@ -37,6 +37,18 @@ prepare_browser() {
   has_chinese_fonts || say "note: no Chinese fonts (Debian: fonts-noto-cjk); the browser tests see boxes."
 }
 
+# Unpacks promtool from the system's package. Installing that would also start a Prometheus server.
+prepare_promtool() {
+  PATH=$PATH:$state/promtool/usr/bin
+  if [ -z "$may_install" ] || command -v promtool >/dev/null || ! command -v apt-get >/dev/null; then return 0; fi
+  say "Unpacking promtool for the tests of the alert rules …"
+  mkdir -p "$state/promtool"
+  (cd "$state/promtool" && { download_promtool || { apt-get update -q && download_promtool; }; } && dpkg-deb -x ./*.deb .) \
+    >"$state/promtool.log" 2>&1 </dev/null || say "note: that failed; see $state/promtool.log"
+}
+
+download_promtool() { apt-get download -q promtool || apt-get download -q prometheus; }
+
 # Installs the frontend's locked npm packages if they are missing or stale. Without them the frontend's
 # tests skip themselves, or fail in CI.
 prepare_frontend() {
@@ -191,6 +203,7 @@ run_tests() {
   not_run=
   case ,${modules:-backend} in *backend* | *bench*) [ "$mode" = --quick ] || prepare_browser ;; esac
   lock_build
+  case $mode,$classes in --integration,* | --full,* | *AlertRulesTest*) prepare_promtool ;; esac
   case ,${modules:-frontend} in *frontend* | *backend* | *bench*) prepare_frontend ;; esac
   make_scratch
   chmod 755 "$scratch" # Some tests look at what they leave there as other users.

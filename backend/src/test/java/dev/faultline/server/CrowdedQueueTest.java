@@ -3,8 +3,11 @@ package dev.faultline.server;
 import static dev.faultline.server.TestServer.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.tidy.Tree;
 import dev.faultline.visitor.AccountRole;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -12,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -99,7 +103,7 @@ class CrowdedQueueTest {
         .containsPattern("faultline_http_responses_total.status=.4xx.. [1-9]");
   }
 
-  /// The wait is a lower bound, so a slow machine cannot fail this.
+  /// A client that is never held gets over a hundred responses in that second.
   @Test
   void repeatedStatusRequestIsHeldUntilTheStatusChanges() {
     Browser learner = server.browser();
@@ -130,15 +134,14 @@ class CrowdedQueueTest {
     Browser learner = server.browser();
     Browser administrator =
         TestAccounts.signedIn(server, "Root", AccountRole.ADMINISTRATOR).browser();
-    await(() -> !metrics().contains("faultline_workers_live 1.0"));
+    await(() -> administrator.body("/en/admin/queue").contains("No worker is live"));
     UUID id = learner.submitForId(EXERCISE, "class A {}");
 
     assertThat(learner.body("/en/submissions/" + id))
         .contains("Your work is saved", "Grading is delayed")
         .doesNotContain("Next in the queue");
     assertThat(learner.body("/api/submissions/" + id)).contains("\"delayed\":true");
-    assertThat(administrator.body("/en/admin/queue")).contains("No worker is live");
-    assertThat(metrics()).contains("faultline_workers_live 0.0");
+    await(() -> metrics().contains("faultline_workers_live 0.0"));
 
     GRADER.setOutage(Optional.empty());
 
@@ -147,6 +150,33 @@ class CrowdedQueueTest {
     assertThat(administrator.body("/en/admin/queue"))
         .contains("2 slots")
         .doesNotContain("No worker is live", "??");
+  }
+
+  @Test
+  void failedSaveIsCounted() {
+    JdbcClient jdbc = server.context().getBean(JdbcClient.class);
+    jdbc.sql("alter table grading_job add constraint broken check (turn < 0)").update();
+
+    int status = submit(server.browser(), "run", "192.0.2.1").getStatus().value();
+    jdbc.sql("alter table grading_job drop constraint broken").update();
+
+    assertThat(status).isEqualTo(500);
+    assertThat(metrics())
+        .contains("faultline_saves_failed_total{kind=\"submission\"} 1.0")
+        .containsPattern("faultline_http_responses_total.status=.5xx.. [1-9]");
+  }
+
+  @Test
+  void everyMetricOfTheAlertRulesIsPublished() throws IOException {
+    String rules = Files.readString(Tree.root().resolve("docker/alerts.yaml"));
+
+    assertThat(metrics())
+        .contains(
+            Pattern.compile("faultline_\\w+")
+                .matcher(rules)
+                .results()
+                .map(it -> "# TYPE " + it.group() + " ")
+                .toList());
   }
 
   private static void fillWithGuests() {
