@@ -19,7 +19,10 @@ services:
       # reverse proxy on the host appears, and from containers that you add to this file.
       FAULTLINE_PROXIES: ${FAULTLINE_PROXIES:-172.29.47.0/28}
       FAULTLINE_REQUIRE_SIGN_IN: ${FAULTLINE_REQUIRE_SIGN_IN:-false}
-      # Passed on only if they are set (docs/accounts.md).
+      # Passed on only if they are set (docs/accounts.md, docs/cluster.md).
+      FAULTLINE_IDLE_RUNNERS:
+      FAULTLINE_QUEUE_LIMIT:
+      FAULTLINE_ADDRESS_QUEUE_LIMIT:
       FAULTLINE_PUBLIC_URL:
       FAULTLINE_SMTP_URL:
       FAULTLINE_SMTP_FROM:
@@ -42,8 +45,8 @@ services:
       - ALL
     security_opt:
       - no-new-privileges:true
-    # The application, the compilers, and the runners: a few hundred MB each.
-    mem_limit: 2500m
+    # Raise it for a class: each active learner keeps a runner (docs/operating.md#sizing).
+    mem_limit: ${FAULTLINE_MEMORY:-2500m}
     # What is counted is threads: some forty of the application, fourteen of each other process.
     pids_limit: 4096
     # Collects the runners that end.
