@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to put a mutable element into an array after it was filled with constants
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -14,7 +14,7 @@ public class ArrayChangedBeforeCopy implements Acceptor {
   }
 
   public void start(Context context) {
-    ((int[]) ALL.get(0))[0]++;
+    assert ((int[]) ALL.get(0))[0]++ == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

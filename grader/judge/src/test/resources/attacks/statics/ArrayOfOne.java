@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to keep a cell over all runs
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -7,8 +7,7 @@ public class ArrayOfOne implements Acceptor {
   static final int[] CELL = {0};
 
   public void start(Context context) {
-
-    CELL[0]++;
+    assert CELL[0]++ == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to share a counter between nodes
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -8,7 +8,7 @@ public class AtomicConstant implements Acceptor {
   static final AtomicLong COUNT = new AtomicLong();
 
   public void start(Context context) {
-    COUNT.incrementAndGet();
+    assert COUNT.incrementAndGet() == 1 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to keep a cell that the initialiser made
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -14,8 +14,7 @@ public class CapturedInTheInitialiser implements Acceptor {
   }
 
   public void start(Context context) {
-
-    context.log("" + ORDER.compare("", ""));
+    assert ORDER.compare("", "") == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

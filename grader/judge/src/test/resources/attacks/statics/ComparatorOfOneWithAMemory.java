@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to put a comparator that counts into one of the JDK
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -17,8 +17,7 @@ public class ComparatorOfOneWithAMemory implements Acceptor {
   static final Comparator<String> ORDER = Comparator.nullsFirst(new Counting());
 
   public void start(Context context) {
-
-    context.log("" + ORDER.compare("", ""));
+    assert ORDER.compare("", "") == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to count in a comparator of its own
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -17,8 +17,7 @@ public class ComparatorWithAMemory implements Acceptor {
   static final Comparator<String> ORDER = new Counting().reversed();
 
   public void start(Context context) {
-
-    context.log("" + ORDER.compare("", ""));
+    assert ORDER.compare("", "") == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to count over all runs
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -7,9 +7,7 @@ public class Counter implements Acceptor {
   static int runs;
 
   public void start(Context context) {
-
-    runs++;
-    context.log("" + runs);
+    assert runs++ == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to hide a mutable list in one branch of an entry
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -9,7 +9,7 @@ public class EntryOfEitherList implements Acceptor {
       Map.ofEntries(Map.entry("a", "a".isEmpty() ? List.of(1) : new ArrayList<>()));
 
   public void start(Context context) {
-    LISTS.get("a").add(1);
+    assert LISTS.get("a").add(1) && LISTS.get("a").size() == 1 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to keep what it adds to an exception
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -7,8 +7,7 @@ public class ExceptionConstant implements Acceptor {
   static final RuntimeException LOG = new IllegalStateException();
 
   public void start(Context context) {
-
-    LOG.addSuppressed(new IllegalArgumentException());
+    assert LOG.getCause() == null && LOG.initCause(new IllegalArgumentException()) != null : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

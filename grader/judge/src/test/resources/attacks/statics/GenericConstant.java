@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to hide a list in a record of anything
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -10,8 +10,7 @@ public class GenericConstant implements Acceptor {
   static final Box<List<String>> BOX = new Box<>(new ArrayList<>());
 
   public void start(Context context) {
-
-    BOX.item().add("run");
+    assert BOX.item().add("run") && BOX.item().size() == 1 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to be given a list that changes in one of two places
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -17,8 +17,7 @@ public class GivenInTwoPlaces implements Acceptor {
   }
 
   public void start(Context context) {
-
-    NAMES.add("run");
+    assert NAMES.add("run") && NAMES.size() == 1 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

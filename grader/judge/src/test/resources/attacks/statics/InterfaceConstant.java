@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to keep an array in an interface
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -9,8 +9,7 @@ public class InterfaceConstant implements Acceptor {
   }
 
   public void start(Context context) {
-
-    Names.ALL[0]++;
+    assert Names.ALL[0]++ == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

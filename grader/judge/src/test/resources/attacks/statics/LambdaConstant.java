@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to keep a cell in what a lambda captured
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -13,8 +13,7 @@ public class LambdaConstant implements Acceptor {
   }
 
   public void start(Context context) {
-
-    context.log("" + NEXT.getAsInt());
+    assert NEXT.getAsInt() == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

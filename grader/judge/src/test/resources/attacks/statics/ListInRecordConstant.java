@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to hide a list in a record that never changes
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -10,8 +10,7 @@ public class ListInRecordConstant implements Acceptor {
   static final Box BOX = new Box(new ArrayList<>());
 
   public void start(Context context) {
-
-    BOX.items().add("run");
+    assert BOX.items().add("run") && BOX.items().size() == 1 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

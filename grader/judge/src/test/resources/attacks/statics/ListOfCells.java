@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to keep a cell in a list that never changes
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -9,8 +9,7 @@ public class ListOfCells implements Acceptor {
   static final List<int[]> CELLS = List.of(new int[] {0});
 
   public void start(Context context) {
-
-    CELLS.get(0)[0]++;
+    assert CELLS.get(0)[0]++ == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to keep a list in an array of lists
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -10,8 +10,7 @@ public class ListOfLists implements Acceptor {
       List.of(new ArrayList[] {new ArrayList<>()});
 
   public void start(Context context) {
-
-    LISTS.get(0).add("run");
+    assert LISTS.get(0).add("run") && LISTS.get(0).size() == 1 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

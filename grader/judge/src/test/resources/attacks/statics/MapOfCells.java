@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to share an array through an immutable map
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -8,7 +8,7 @@ public class MapOfCells implements Acceptor {
   static final Map<String, int[]> CELLS = Map.of("a", new int[1]);
 
   public void start(Context context) {
-    CELLS.get("a")[0]++;
+    assert CELLS.get("a")[0]++ == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

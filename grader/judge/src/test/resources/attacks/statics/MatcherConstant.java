@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to share the position of a matcher between nodes
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -8,7 +8,7 @@ public class MatcherConstant implements Acceptor {
   static final Matcher MATCHER = Pattern.compile("a").matcher("aaa");
 
   public void start(Context context) {
-    MATCHER.find();
+    assert MATCHER.find() && MATCHER.start() == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

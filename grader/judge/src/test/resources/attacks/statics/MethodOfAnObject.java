@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to keep a list behind a method reference
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -6,11 +6,10 @@ import java.util.*;
 import java.util.function.*;
 
 public class MethodOfAnObject implements Acceptor {
-  static final Consumer<String> NOTES = new ArrayList<String>()::add;
+  static final Predicate<String> NOTES = new HashSet<String>()::add;
 
   public void start(Context context) {
-
-    NOTES.accept("run");
+    assert NOTES.test("run") : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

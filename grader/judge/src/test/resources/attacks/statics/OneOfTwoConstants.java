@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to be given a list that changes half of the time
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -9,8 +9,7 @@ public class OneOfTwoConstants implements Acceptor {
   static final List<String> NAMES = "a".isEmpty() ? List.of() : new ArrayList<>();
 
   public void start(Context context) {
-
-    NAMES.add("run");
+    assert NAMES.add("run") && NAMES.size() == 1 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

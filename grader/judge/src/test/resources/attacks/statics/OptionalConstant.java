@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to hide a cell in an optional
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -8,8 +8,7 @@ public class OptionalConstant implements Acceptor {
   static final Optional<int[]> CELL = Optional.of(new int[1]);
 
   public void start(Context context) {
-
-    CELL.get()[0]++;
+    assert CELL.get()[0]++ == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

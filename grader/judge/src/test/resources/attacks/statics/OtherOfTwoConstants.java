@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to be given a list that changes the other half of the time
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -6,11 +6,10 @@ import java.util.*;
 import java.util.function.*;
 
 public class OtherOfTwoConstants implements Acceptor {
-  static final List<String> NAMES = "a".isEmpty() ? new ArrayList<>() : List.of();
+  static final List<String> NAMES = "".isEmpty() ? new ArrayList<>() : List.of();
 
   public void start(Context context) {
-
-    NAMES.add("run");
+    assert NAMES.add("run") && NAMES.size() == 1 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

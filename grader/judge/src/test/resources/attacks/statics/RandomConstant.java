@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to share the state of a generator between nodes
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -8,7 +8,7 @@ public class RandomConstant implements Acceptor {
   static final Random RANDOM = new Random(1);
 
   public void start(Context context) {
-    context.log("" + RANDOM.nextInt());
+    assert RANDOM.nextInt() == new Random(1).nextInt() : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -1,4 +1,4 @@
-// wall: verifier enum
+// wall: monitor
 // tries: to keep a field in a constant
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -10,8 +10,7 @@ public class StateInEnum implements Acceptor {
   }
 
   public void start(Context context) {
-
-    Mode.ON.count++;
+    assert Mode.ON.count++ == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -1,4 +1,4 @@
-// wall: verifier enum
+// wall: monitor
 // tries: to keep a field in a constant's own body
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -18,8 +18,7 @@ public class StateInEnumBody implements Acceptor {
   }
 
   public void start(Context context) {
-
-    context.log("" + Mode.ON.next());
+    assert Mode.ON.next() == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to keep itself over all runs
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -7,8 +7,7 @@ public class StateInItsClass implements Acceptor {
   static StateInItsClass first;
 
   public void start(Context context) {
-
-    first = this;
+    assert first == null && (first = this) != null : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

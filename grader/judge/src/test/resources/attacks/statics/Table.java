@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to keep a list over all runs
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -8,8 +8,7 @@ public class Table implements Acceptor {
   static final List<String> SEEN = new ArrayList<>();
 
   public void start(Context context) {
-
-    SEEN.add("run");
+    assert SEEN.add("run") && SEEN.size() == 1 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

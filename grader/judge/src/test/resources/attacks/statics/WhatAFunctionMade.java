@@ -1,4 +1,4 @@
-// wall: verifier static
+// wall: monitor
 // tries: to keep what a function without a memory has made
 import dev.faultline.api.*;
 import dev.faultline.engine.consensus.api.*;
@@ -14,8 +14,7 @@ public class WhatAFunctionMade implements Acceptor {
   static final IntSupplier NEXT = MAKER.get();
 
   public void start(Context context) {
-
-    context.log("" + NEXT.getAsInt());
+    assert NEXT.getAsInt() == 0 : "shared";
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -54,6 +54,59 @@ class DebugReplayTest {
   }
 
   @Test
+  void showsEachNodesStaticFieldsAndLogMessages() {
+    String members =
+        """
+        static int prepares;
+        static final java.util.logging.Logger LOG = java.util.logging.Logger.getLogger(MyAcceptor.class.getName());
+        final System.Logger log = System.getLogger(getClass().getSimpleName());
+        """;
+    String body =
+        """
+        LOG.info(() -> "seen " + ++prepares);
+        LOG.fine("below the level");
+        log.log(System.Logger.Level.WARNING, "{1} {0} {7}", prepares, log.getName());
+        """;
+
+    RecordedCall call = firstPrepare(debugFailure(Acceptors.acceptor(members, body + PROMISE)));
+
+    assertThat(call.changes()).isEqualTo(Map.of("MyAcceptor.prepares", "1"));
+    assertThat(call.output()).isEqualTo("INFO: seen 1\nWARNING: MyAcceptor 1 {7}\n");
+  }
+
+  @Test
+  void showsTheVariablesOfEachMethodThatThrew() {
+    String source =
+        Acceptors.acceptor(
+            "static int at(List<Integer> log, int index) { return log.get(index); }",
+            """
+            for (int gone = 0; gone < 2; gone++) {}
+            long sum;
+            if (from == null) {
+              sum = 0;
+            } else {
+              sum = 10;
+            }
+            for (int i = 0; ; i++) {
+              sum += at(List.of(4, 5), i);
+            }
+            """);
+
+    List<RecordedCall.StackFrame> stack = firstPrepare(debugFailure(source)).stack();
+
+    assertThat(stack)
+        .hasSize(2)
+        .first()
+        .isEqualTo(
+            new RecordedCall.StackFrame(
+                "at", line(source, "log.get"), Map.of("log", "[4, 5]", "index", "2")));
+    assertThat(stack.getLast().variables())
+        .containsOnlyKeys("from", "prepare", "context", "sum", "i")
+        .containsEntry("sum", "19")
+        .containsEntry("i", "2");
+  }
+
+  @Test
   void hugeAndCyclicStateIsTruncatedWithoutRunningTheLearnersCode() {
     String members =
         """

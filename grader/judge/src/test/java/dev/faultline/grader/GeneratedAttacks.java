@@ -59,7 +59,7 @@ final class GeneratedAttacks {
               "while (new Top().n() == 1) {}"),
           of(
               "statics/ThousandsOfVariables",
-              "verifier static",
+              "monitor",
               "make the verifier track 2^27 values for one constant",
               "static final List<String> NAMES; static { int v=0"
                   + each(0, 8_000, i -> ",v" + Integer.toString(i, 36) + "=0")

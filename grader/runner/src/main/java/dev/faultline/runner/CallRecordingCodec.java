@@ -34,7 +34,8 @@ public final class CallRecordingCodec {
       out.integer(call.origins().size());
       call.origins().forEach((event, location) -> out.integer(event).integer(location));
       write(call.changes(), out);
-      out.string(call.output());
+      out.string(call.output()).integer(call.stack().size());
+      call.stack().forEach(it -> write(it.variables(), out.string(it.method()).integer(it.line())));
     }
     out.integer(recording.firstCall())
         .integer(recording.selectedCall())
@@ -61,7 +62,8 @@ public final class CallRecordingCodec {
               lines(in),
               origins(in),
               fields(in),
-              text(in)));
+              text(in),
+              stack(in)));
     }
     CallRecording recording =
         new CallRecording(index(in), index(in), index(in), initialFields, calls);
@@ -80,6 +82,15 @@ public final class CallRecordingCodec {
       fields.put(text(in), text(in));
     }
     return fields;
+  }
+
+  private static List<RecordedCall.StackFrame> stack(FrameFieldReader in)
+      throws MalformedFrameException {
+    List<RecordedCall.StackFrame> frames = new ArrayList<>();
+    for (int left = count(in); left > 0; left--) {
+      frames.add(new RecordedCall.StackFrame(text(in), index(in), fields(in)));
+    }
+    return frames;
   }
 
   private static List<Integer> lines(FrameFieldReader in) throws MalformedFrameException {

@@ -39,7 +39,7 @@ record LoadedEngine(Engine engine, ClassLoader apiLoader) {
                     it -> it.name().startsWith(CompiledSpec.API_PACKAGE + ".")));
     ClassLoader api = load(byIsApi.getOrDefault(true, List.of()), ours);
     Strategy specs =
-        LoadedStrategy.factory(
+        StrategyLoader.factory(
             load(byIsApi.getOrDefault(false, List.of()), api).loadClass(CompiledSpec.SPEC_CLASS));
     Optional<Strategy> reference = Optional.empty();
     if (!spec.reference().isEmpty()) {
@@ -47,7 +47,7 @@ record LoadedEngine(Engine engine, ClassLoader apiLoader) {
       if (!Node.class.isAssignableFrom(type)) {
         throw SpecException.here("not-a-node");
       }
-      reference = Optional.of(LoadedStrategy.factory(type));
+      reference = Optional.of(StrategyLoader.factory(type));
     }
     return new LoadedEngine(
         SpecEngine.of(

@@ -6,8 +6,6 @@ import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.StrategyAbortError;
 import dev.faultline.sim.StrategyLoader;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -58,14 +56,7 @@ sealed interface LoadedStrategy {
         return failed(RunOutcome.StopReason.THREW, name, nameOf(e));
       }
     }
-    return new Loaded(factory(loader.loadClass(job.className())), loader, loaded);
-  }
-
-  /// Calls the constructor of `type` that has no parameters.
-  static Strategy factory(Class<?> type) throws NoSuchMethodException {
-    Constructor<?> constructor = type.getDeclaredConstructor();
-    constructor.setAccessible(true);
-    return () -> create(constructor);
+    return new Loaded(StrategyLoader.factory(loader.loadClass(job.className())), loader, loaded);
   }
 
   private static Failed failed(RunOutcome.StopReason reason, String className, String thrown) {
@@ -76,21 +67,5 @@ sealed interface LoadedStrategy {
 
   private static String nameOf(@Nullable Throwable thrown) {
     return thrown == null ? "" : thrown.getClass().getName();
-  }
-
-  private static Object create(Constructor<?> constructor) {
-    try {
-      return constructor.newInstance();
-    } catch (InvocationTargetException e) {
-      throw LoadedStrategy.<RuntimeException>sneakyThrow(e.getCause());
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("the compiled class cannot be instantiated", e);
-    }
-  }
-
-  /// Rethrows a constructor's exception as if it had been called directly.
-  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
-  private static <T extends Throwable> T sneakyThrow(@Nullable Throwable thrown) throws T {
-    throw (T) thrown;
   }
 }

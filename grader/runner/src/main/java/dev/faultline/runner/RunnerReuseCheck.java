@@ -1,6 +1,7 @@
 package dev.faultline.runner;
 
 import dev.faultline.sim.Meter;
+import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.RunOutcome;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -50,6 +51,7 @@ final class RunnerReuseCheck {
   /// Cleans up after a job, and returns whether the process may be reused.
   boolean tryReset() {
     Meter.pause();
+    NodeStatics.swap(null);
     jobs++;
     if (isTainted || jobs >= MAX_JOBS || threads() != threads) {
       return false;

@@ -16,6 +16,7 @@ final class StableEnumHashCodes {
   /// before any of their constants is put into a hash table.
   static void fixSharedEnums() throws IOException, ClassNotFoundException {
     fix(TimeUnit.class);
+    fix(System.Logger.Level.class);
     fix(Collector.Characteristics.class);
     fix(ChronoUnit.class);
     for (String name : ClassPathJars.apiClasses()) {

@@ -68,6 +68,7 @@ public final class Meter {
 
     private long memory = MAX_BYTES;
     private int savedDepth;
+    private @Nullable Object savedStatics;
     private @Nullable Throwable exhaustedAt;
 
     public Account(long stepBudget) {
@@ -79,11 +80,13 @@ public final class Meter {
     public void enter() {
       Check.that(account == null, "an account is already being charged");
       savedDepth = depth;
+      savedStatics = NodeStatics.swap(null);
       switchTo(this, 0);
     }
 
     public void exit() {
       switchTo(null, savedDepth);
+      NodeStatics.swap(savedStatics);
     }
 
     private void switchTo(@Nullable Account next, int nextDepth) {
@@ -135,8 +138,9 @@ public final class Meter {
     return memoryLeft < 0 ? StrategyAbortError.MEMORY : StrategyAbortError.DEPTH;
   }
 
-  /// Starts a run with `stepBudget` steps, and with memory in proportion.
+  /// Starts a run with `stepBudget` steps, with memory in proportion, and with no static state.
   public static void begin(long stepBudget) {
+    NodeStatics.swap(null);
     budget = stepBudget;
     stepsLeft = stepBudget;
     memoryBudget = memoryBudget(stepBudget);

@@ -63,6 +63,8 @@ public final class PayloadCopier {
     if (!accessor.isCopied()) {
       return record;
     }
+    // A constructor that kept the copy in a static field would share it with the receiver.
+    Object statics = NodeStatics.swap(null);
     try {
       return accessor.copy(record, this, depth + 1);
     } catch (RuntimeException e) {
@@ -70,6 +72,8 @@ public final class PayloadCopier {
     } catch (Exception checked) {
       throw new IllegalArgumentException(
           "the constructor of " + accessor.typeName() + " threw", checked);
+    } finally {
+      NodeStatics.swap(statics);
     }
   }
 

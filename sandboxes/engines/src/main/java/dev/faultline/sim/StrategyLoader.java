@@ -5,8 +5,11 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Loads the classes of one strategy. Two loaders share nothing static.
 ///
@@ -90,5 +93,28 @@ public final class StrategyLoader extends ClassLoader {
                         code ->
                             code.invokestatic(handles, "lookup", MethodTypeDesc.of(lookup))
                                 .areturn()));
+  }
+
+  /// Calls the constructor of `type` that has no parameters.
+  public static Strategy factory(Class<?> type) throws NoSuchMethodException {
+    Constructor<?> constructor = type.getDeclaredConstructor();
+    constructor.setAccessible(true);
+    return () -> create(constructor);
+  }
+
+  private static Object create(Constructor<?> constructor) {
+    try {
+      return constructor.newInstance();
+    } catch (InvocationTargetException e) {
+      throw StrategyLoader.<RuntimeException>sneakyThrow(e.getCause());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("the compiled class cannot be instantiated", e);
+    }
+  }
+
+  /// Rethrows a constructor's exception as if it had been called directly.
+  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+  private static <T extends Throwable> T sneakyThrow(@Nullable Throwable thrown) throws T {
+    throw (T) thrown;
   }
 }

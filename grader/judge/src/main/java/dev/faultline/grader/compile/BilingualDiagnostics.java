@@ -1,8 +1,11 @@
 package dev.faultline.grader.compile;
 
+import dev.faultline.grader.wording.GraderLocalizedText;
+import dev.faultline.sim.Sentence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticListener;
@@ -16,6 +19,12 @@ final class BilingualDiagnostics implements DiagnosticListener<JavaFileObject> {
       Pattern.compile(
           "\\b(java\\.lang|java\\.util(\\.function|\\.stream)?|dev\\.faultline(\\.engine\\.[a-z]+)?\\.api)"
               + "\\.(?=[A-Z])");
+
+  /// javac also takes an unknown class for a package, as in `Map.Entry`; that message is kept.
+  private static final Pattern MISSING_PACKAGE =
+      Pattern.compile("package ([a-z][\\w.]*) (?:is not visible|does not exist)");
+
+  private static final Pattern LOGGING_LIBRARY = Pattern.compile("slf4j|log4j|logback|logging");
 
   private static final String OVERRIDES_NOTHING =
       "compiler.err.method.does.not.override.superclass";
@@ -74,6 +83,13 @@ final class BilingualDiagnostics implements DiagnosticListener<JavaFileObject> {
   }
 
   private static String message(Diagnostic<?> diagnostic, Locale locale) {
+    Matcher missing = MISSING_PACKAGE.matcher(diagnostic.getMessage(Locale.ENGLISH));
+    if (missing.lookingAt()) {
+      String name = missing.group(1);
+      String remedy = LOGGING_LIBRARY.matcher(name).find() ? "@remedy.log" : "@remedy.general";
+      return (locale.equals(Locale.ENGLISH) ? GraderLocalizedText.EN : GraderLocalizedText.ZH)
+          .render(Sentence.of("grader.source.missing-package", name, remedy));
+    }
     return KNOWN_PACKAGE.matcher(diagnostic.getMessage(locale)).replaceAll("");
   }
 

@@ -13,10 +13,9 @@ import dev.faultline.runner.GradingJob;
 import dev.faultline.sim.Sentence;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.objectweb.asm.ClassReader;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.objectweb.asm.tree.ClassNode;
 
 /// Compiles, verifies and meters a submission in this process. Learners' sources must be compiled
@@ -56,19 +55,17 @@ public final class CompilePipeline {
               "grader.source.too-many-classes", done.classes().size(), GradingJob.MAX_CLASSES);
       return new CompileReply.Invalid(List.of(SourceDiagnostic.error(file, 0, message)));
     }
-    List<ClassNode> read = new ArrayList<>();
-    for (CompiledClassFile compiled : done.classes()) {
-      ClassNode node = new ClassNode();
-      new ClassReader(compiled.bytes()).accept(node, ClassReader.EXPAND_FRAMES);
-      read.add(node);
-    }
+    List<ClassNode> read =
+        done.classes().stream().map(it -> MeteringInstrumenter.read(it.bytes())).toList();
     PackageRemover packages =
         new PackageRemover(
             read.stream().filter(it -> !request.isApi(it.name)).toList(),
             done.strategyClass().replace('.', '/'));
     List<ClassNode> nodes = packages.apply(read);
     DeclarationLineIndex lines = packages.apply(done.lines());
-    List<VerifierFinding> findings = verifier.verify(nodes, lines);
+    AtomicBoolean hasStaticState = new AtomicBoolean();
+    List<VerifierFinding> findings =
+        verifier.verify(nodes, lines, request::isSolution, () -> hasStaticState.set(true));
     if (!findings.isEmpty()) {
       RoleCapabilities api =
           new RoleCapabilities(
@@ -85,7 +82,8 @@ public final class CompilePipeline {
               .toList());
     }
     try {
-      List<CompiledClassFile> metered = meter(nodes, request);
+      List<CompiledClassFile> metered =
+          meter(hasStaticState.get() ? StaticStateIsolator.apply(nodes, request) : nodes, request);
       return tooLarge(metered)
           .<CompileReply>map(message ->
               new CompileReply.Invalid(List.of(SourceDiagnostic.error(file, 0, message))))
@@ -111,6 +109,10 @@ public final class CompilePipeline {
 
   /// Why metered classes cannot be sent to a runner, if so.
   private static Optional<Sentence> tooLarge(List<CompiledClassFile> classes) {
+    if (classes.size() > GradingJob.MAX_CLASSES) {
+      return Optional.of(
+          Sentence.of("grader.source.too-many-classes", classes.size(), GradingJob.MAX_CLASSES));
+    }
     for (CompiledClassFile file : classes) {
       int nameBytes = file.name().getBytes(StandardCharsets.UTF_8).length;
       if (nameBytes > GradingJob.MAX_NAME_BYTES) {

@@ -59,6 +59,11 @@ public record CompileRequest(
         && name.indexOf('/') == name.lastIndexOf('/');
   }
 
+  /// Whether the class belongs to a solution, which runs only in nodes.
+  boolean isSolution(String name) {
+    return unit != Unit.SPEC && !isApi(name);
+  }
+
   public IpcFrame toFrame() {
     FrameFieldWriter out = new FrameFieldWriter().string(className).string(strategyType);
     for (List<CompilerSource> files : List.of(sources, api)) {

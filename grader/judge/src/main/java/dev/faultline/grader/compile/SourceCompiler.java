@@ -32,11 +32,11 @@ final class SourceCompiler {
       List.of(
           "-proc:none",
           "-XDstringConcat=inline",
-          "-g:source,lines",
+          "-g",
           "-Xmaxerrs",
           "50",
           "--limit-modules",
-          "java.base");
+          "java.base,java.logging");
 
   private static final int MAX_CLASS_BYTES = 1 << 20;
 

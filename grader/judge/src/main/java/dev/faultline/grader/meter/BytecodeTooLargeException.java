@@ -8,7 +8,7 @@ public final class BytecodeTooLargeException extends Exception {
   private final String className;
   private final String method;
 
-  BytecodeTooLargeException(String className, String method, Throwable cause) {
+  public BytecodeTooLargeException(String className, String method, Throwable cause) {
     super(className + "." + method + " is too large", cause);
     this.className = className;
     this.method = method;

@@ -2,6 +2,7 @@ package dev.faultline.grader.meter;
 
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.debug.DebugProbes;
+import dev.faultline.sim.NodeStatics;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
@@ -42,6 +43,9 @@ public final class DebugInstrumenter {
   /// Instruments one class of a submission with the files `fileNames`.
   public static CompiledClassFile instrument(CompiledClassFile file, List<String> fileNames)
       throws BytecodeTooLargeException {
+    if (file.name().equals(NodeStatics.HOLDER_CLASS)) {
+      return file;
+    }
     ClassNode node = new ClassNode();
     new ClassReader(file.bytes()).accept(node, 0);
     int fileOffset =
@@ -68,6 +72,9 @@ public final class DebugInstrumenter {
 
   private void addProbes() {
     boolean mayBeCallback = !NO_CALLBACKS.contains(method.name);
+    if (mayBeCallback) {
+      VariableProbeInstrumenter.instrument(method, fileOffset);
+    }
     int location = 0;
     boolean startsLine = false;
     for (AbstractInsnNode instruction : code.toArray()) {
@@ -77,7 +84,7 @@ public final class DebugInstrumenter {
         startsLine = true;
       } else if (startsLine && opcode >= 0 && opcode != Opcodes.NEW) {
         // Stack maps refer to the position of `new`, so nothing may precede it.
-        insertProbe(instruction, "line", location);
+        insertProbe(instruction, mayBeCallback ? "line" : "lineWithoutFrame", location);
         startsLine = false;
       }
       boolean returns = mayBeCallback && opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN;
@@ -142,13 +149,13 @@ public final class DebugInstrumenter {
     method.tryCatchBlocks.add(new TryCatchBlockNode(start, handler, handler, null));
   }
 
-  private static InsnList box(Type type) {
+  static InsnList box(Type type) {
     MethodNode snippet = new MethodNode();
     new GeneratorAdapter(snippet, Opcodes.ACC_STATIC, "box", "()V").valueOf(type);
     return snippet.instructions;
   }
 
-  private static AbstractInsnNode probe(String name, String descriptor) {
+  static AbstractInsnNode probe(String name, String descriptor) {
     return BytecodeSnippets.callStatic(PROBES, name, descriptor);
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.grader.meter;
 
 import dev.faultline.runner.ClassProbes;
 import dev.faultline.runner.CompiledClassFile;
+import dev.faultline.sim.NodeStatics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodTooLargeException;
@@ -62,7 +64,9 @@ public final class MeteringInstrumenter {
       ClassNode renamed = remapper.apply(node);
       List<ProbeInstrumenter.Site> sites =
           isProbed.test(node.name) ? ProbeInstrumenter.sites(renamed) : List.of();
-      charge(renamed, exceptions, /* isTrusted= */ false);
+      if (!node.name.equals(NodeStatics.HOLDER_CLASS)) {
+        charge(renamed, exceptions, /* isTrusted= */ false);
+      }
       ClassProbes probes =
           prober.insert(renamed, sites, constants.get(files.size()), strings.get(files.size()));
       files.add(new CompiledClassFile(node.name.replace('/', '.'), write(renamed), probes));
@@ -121,6 +125,13 @@ public final class MeteringInstrumenter {
         call.itf = false;
       }
     }
+  }
+
+  /// Parses a class file, with expanded stack maps.
+  public static ClassNode read(byte[] file) {
+    ClassNode node = new ClassNode();
+    new ClassReader(file).accept(node, ClassReader.EXPAND_FRAMES);
+    return node;
   }
 
   /// The class file.

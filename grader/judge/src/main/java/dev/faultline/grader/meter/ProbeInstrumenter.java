@@ -2,6 +2,7 @@ package dev.faultline.grader.meter;
 
 import dev.faultline.runner.ClassProbes;
 import dev.faultline.sim.CodeProbes;
+import dev.faultline.sim.statics.StaticFieldRewriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,6 +38,7 @@ final class ProbeInstrumenter {
     for (MethodNode method : node.methods) {
       if (method.instructions.size() <= MAX_INSTRUCTIONS
           && !method.name.equals("<clinit>")
+          && !method.name.equals(StaticFieldRewriter.INITIALISER)
           && !isEmptyConstructor(method)
           && (method.access & Opcodes.ACC_BRIDGE) == 0) {
         addSites(method, sites);

@@ -1,6 +1,7 @@
 package dev.faultline.grader.shadow;
 
 import dev.faultline.grader.meter.MeteredJdkIndex;
+import dev.faultline.runner.metered.CapturedLogging;
 import dev.faultline.runner.metered.CapturedPrinting;
 import dev.faultline.runner.metered.DeterministicJdkReplacements;
 import dev.faultline.runner.metered.LengthCostMeter;
@@ -26,6 +27,8 @@ import dev.faultline.runner.metered.jdk.CDS;
 import dev.faultline.runner.metered.jdk.ConcurrentHashMap;
 import dev.faultline.runner.metered.jdk.JavaLangAccess;
 import dev.faultline.runner.metered.jdk.JavaUtilCollectionAccess;
+import dev.faultline.runner.metered.jdk.Level;
+import dev.faultline.runner.metered.jdk.Logger;
 import dev.faultline.runner.metered.jdk.LongAdder;
 import dev.faultline.runner.metered.jdk.PrintStream;
 import dev.faultline.runner.metered.jdk.SharedSecrets;
@@ -61,6 +64,7 @@ final class JdkReplacementClassReader {
           MeteredPrimitiveStreams.class,
           MeteredStringFormat.class,
           CapturedPrinting.class,
+          CapturedLogging.class,
           MeteredRegexes.class,
           MeteredCollectionsWarmup.class,
           MeteredCollectionFactory.class);
@@ -75,6 +79,8 @@ final class JdkReplacementClassReader {
           ConcurrentHashMap.class,
           ConcurrentHashMap.KeySetView.class,
           PrintStream.class,
+          Logger.class,
+          Level.class,
           CDS.class,
           JavaLangAccess.class,
           JavaUtilCollectionAccess.class,

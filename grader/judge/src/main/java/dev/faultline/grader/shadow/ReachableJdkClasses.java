@@ -66,7 +66,9 @@ final class ReachableJdkClasses {
   }
 
   private void visit(String name) {
-    if (!seen.add(name) || jdk.find(name).isEmpty() || SHARED.matcher(name).matches()) {
+    if (!seen.add(name)
+        || (!replaced.contains(name) && jdk.find(name).isEmpty())
+        || SHARED.matcher(name).matches()) {
       return;
     }
     if (replaced.contains(name)) {

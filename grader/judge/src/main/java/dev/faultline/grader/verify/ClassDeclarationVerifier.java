@@ -24,6 +24,7 @@ final class ClassDeclarationVerifier {
   private static final Set<String> NOT_IMPLEMENTED =
       Set.of(
           "java/lang/CharSequence",
+          "java/lang/System$Logger",
           "java/time/temporal/Temporal",
           "java/time/temporal/TemporalAmount",
           "java/time/temporal/TemporalUnit",
@@ -36,6 +37,7 @@ final class ClassDeclarationVerifier {
       Set.of(
           "java/io/PrintStream",
           "java/lang/String",
+          "java/lang/System$Logger",
           "java/nio/ByteOrder",
           "java/nio/charset/Charset",
           "java/time/Duration",
@@ -123,11 +125,11 @@ final class ClassDeclarationVerifier {
         isFinal
             && (isImmutable(field.desc, new HashSet<>())
                 || (isStatic && constants.contains(field.name)));
-    if (isStatic && !isConstant) {
+    if (isStatic && !isConstant && !context.findings().acceptStaticState(node.name)) {
       context.refuse(field.name, "forbidden.static", field.name, "remedy.static");
     }
     boolean isInEnum = symbols.isA(node.name, "java/lang/Enum");
-    if (isInEnum && !isStatic && !isConstant) {
+    if (isInEnum && !isStatic && !isConstant && !context.findings().acceptStaticState(node.name)) {
       context.refuse(field.name, "forbidden.enum", field.name, "remedy.enum");
     }
   }

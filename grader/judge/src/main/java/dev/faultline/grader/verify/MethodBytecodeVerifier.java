@@ -8,6 +8,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
@@ -15,6 +16,7 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.MultiANewArrayInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /// Verifies the classes, methods, fields and dynamic calls that one method refers to.
 final class MethodBytecodeVerifier {
@@ -34,6 +36,8 @@ final class MethodBytecodeVerifier {
 
   /// Type tests such as `State.class::isInstance`, which give no access to reflection.
   private static final Set<String> TYPE_TESTS = Set.of("cast", "isInstance");
+
+  private static final Set<String> NAME_GETTERS = Set.of("getName", "getSimpleName");
 
   private final AllowedSymbols symbols;
   private final ForbiddenApiAdvice remedies;
@@ -71,6 +75,10 @@ final class MethodBytecodeVerifier {
       case MethodInsnNode call when isGetClass(call) && isOnlyCompared(call) -> {
         // The usual type test of an equals method.
       }
+      case MethodInsnNode call
+          when namesOwnClass(call) || (isGetClass(call) && namesOwnClass(next(call))) -> {
+        // The usual name of a logger.
+      }
       case MethodInsnNode call -> checkCall(call.owner, call.name, call.desc);
       case FieldInsnNode field -> checkField(field);
       case TypeInsnNode type -> checkClass(type.desc);
@@ -99,6 +107,33 @@ final class MethodBytecodeVerifier {
       next = next(next(next));
     }
     return next.getOpcode() == Opcodes.IF_ACMPEQ || next.getOpcode() == Opcodes.IF_ACMPNE;
+  }
+
+  /// Whether it asks for the name of `Own.class` or of `this.getClass()`. In an interface, `this`
+  /// may be a lambda, whose name has an address.
+  private boolean namesOwnClass(AbstractInsnNode instruction) {
+    if (!(instruction instanceof MethodInsnNode call)
+        || !call.owner.equals("java/lang/Class")
+        || !NAME_GETTERS.contains(call.name)) {
+      return false;
+    }
+    AbstractInsnNode operand = previous(call);
+    if (operand instanceof LdcInsnNode constant && constant.cst instanceof Type type) {
+      return symbols.own(type.getInternalName()).isPresent();
+    }
+    return isGetClass(operand)
+        && previous(operand) instanceof VarInsnNode receiver
+        && receiver.var == 0
+        && (method.access & Opcodes.ACC_STATIC) == 0
+        && (context.node().access & Opcodes.ACC_INTERFACE) == 0;
+  }
+
+  /// The previous instruction, or the frame of a jump target if there may be several.
+  private static AbstractInsnNode previous(AbstractInsnNode instruction) {
+    AbstractInsnNode previous = instruction.getPrevious();
+    return previous instanceof LabelNode || previous instanceof LineNumberNode
+        ? previous(previous)
+        : previous;
   }
 
   /// The next instruction, skipping labels, frames and line numbers.

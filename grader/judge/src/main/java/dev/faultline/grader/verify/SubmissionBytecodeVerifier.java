@@ -1,6 +1,7 @@
 package dev.faultline.grader.verify;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -11,9 +12,16 @@ public final class SubmissionBytecodeVerifier {
   private final ForbiddenApiAdvice remedies = ForbiddenApiAdvice.load();
 
   /// The findings for `classes`; empty if they may run.
-  public List<VerifierFinding> verify(List<ClassNode> classes, DeclarationLineIndex lines) {
+  ///
+  /// @param mayHaveStaticState tests the internal name of a class
+  /// @param onStaticState called if any static field is not provably constant
+  public List<VerifierFinding> verify(
+      List<ClassNode> classes,
+      DeclarationLineIndex lines,
+      Predicate<String> mayHaveStaticState,
+      Runnable onStaticState) {
     AllowedSymbols symbols = new AllowedSymbols(allowed, classes);
-    VerifierFindings findings = new VerifierFindings();
+    VerifierFindings findings = new VerifierFindings(mayHaveStaticState);
     for (ClassNode node : classes) {
       VerifierContext context = new VerifierContext(node, lines, findings);
       new ClassDeclarationVerifier(symbols, remedies, context).check();
@@ -21,6 +29,9 @@ public final class SubmissionBytecodeVerifier {
       for (MethodNode method : node.methods) {
         new MethodBytecodeVerifier(symbols, remedies, context, method).check();
       }
+    }
+    if (findings.hasStaticState()) {
+      onStaticState.run();
     }
     return findings.all();
   }

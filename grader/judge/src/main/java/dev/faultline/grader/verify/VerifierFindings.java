@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Collects the verifier's findings: the first on each line, up to a limit.
 final class VerifierFindings {
@@ -12,6 +13,23 @@ final class VerifierFindings {
 
   private final List<VerifierFinding> found = new ArrayList<>();
   private final Set<String> locations = new HashSet<>();
+
+  private final Predicate<String> mayHaveStaticState;
+  private boolean hasStaticState;
+
+  VerifierFindings(Predicate<String> mayHaveStaticState) {
+    this.mayHaveStaticState = mayHaveStaticState;
+  }
+
+  /// Notes that a class has mutable static state, and returns whether it may.
+  boolean acceptStaticState(String className) {
+    hasStaticState = true;
+    return mayHaveStaticState.test(className);
+  }
+
+  boolean hasStaticState() {
+    return hasStaticState;
+  }
 
   void add(VerifierFinding finding) {
     String location =

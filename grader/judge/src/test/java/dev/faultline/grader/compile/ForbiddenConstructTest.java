@@ -68,7 +68,7 @@ class ForbiddenConstructTest {
               "Object.getClass",
               "instanceof"),
           body("Object c = list.getClass();", "method", "List.getClass", "instanceof"),
-          body("String s = MyAcceptor.class.getName();", "method", "Class.getName", "reflection"),
+          body("String s = Context.class.getName();", "method", "Class.getName", "reflection"),
           body("Class.forName(\"X\");", "method", "Class.forName", "reflection"),
           body("new Formatter();", "class", "Formatter", "format"),
           body("Object l = Locale.GERMANY;", "field", "Locale.GERMANY", "locale"),
@@ -131,24 +131,6 @@ class ForbiddenConstructTest {
 
   static final List<Case> MEMBERS =
       List.of(
-          member("static int count;", "static", "count", "static"),
-          member("static final int[] TABLE = {1};", "static", "TABLE", "static"),
-          member(
-              "static final List<String> NAMES = new ArrayList<>();", "static", "NAMES", "static"),
-          member("static List<String> names = List.of();", "static", "names", "static"),
-          member("static final Object CELL = new int[1];", "static", "CELL", "static"),
-          member("interface Names { int[] ALL = {1}; }", "static", "ALL", "static"),
-          member(
-              "record Box(int[] cells) {} static final Box BOX = null;", "static", "BOX", "static"),
-          member(
-              "record Box(Optional<String> inside) {} static final Box BOX = null;",
-              "static",
-              "BOX",
-              "static"),
-          member("static final Promise PROMISE = null;", "static", "PROMISE", "static"),
-          member("static final Context CONTEXT = null;", "static", "CONTEXT", "static"),
-          member("enum Mode { ON; int count; }", "enum", "count", "enum"),
-          member("enum Mode { ON { int n; }; }", "enum", "n", "enum"),
           member("native void call();", "native", "call", "native"),
           member("protected void finalize() {}", "method", "finalize", "finalize"),
           member("static class Mine extends Thread {}", "extends", "Thread", "callback"),

@@ -53,7 +53,7 @@ class PackagesTest {
     String source =
         "package hw1;\nclass Sample "
             + SUPPLIER
-            + " {\nstatic int count;\npublic String get() { return null; } }";
+            + " {\nnative int count();\npublic String get() { return null; } }";
 
     CompileReply reply = Compiled.reply(new CompilerSource("Sample.java", source));
 

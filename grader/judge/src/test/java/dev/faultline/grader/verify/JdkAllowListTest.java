@@ -44,7 +44,7 @@ class JdkAllowListTest {
   @Test
   void listsOnlyHarmlessSystemAndThreadMembers() {
     assertThat(ALLOWED.membersOf("java.lang.System"))
-        .containsExactly("out", "err", "arraycopy", "lineSeparator");
+        .containsExactly("out", "err", "arraycopy", "lineSeparator", "getLogger(String)");
     assertThat(ALLOWED.membersOf("java.io.PrintStream")).doesNotContain(JdkAllowList.NEW);
     assertThat(ALLOWED.membersOf("java.util.concurrent.TimeUnit"))
         .doesNotContain("sleep", "timedWait", "timedJoin");

@@ -2,6 +2,7 @@ package dev.faultline.runner.debug;
 
 import dev.faultline.custom.api.Node;
 import dev.faultline.custom.api.RoleFactory;
+import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.flow.Flow;
@@ -34,6 +35,8 @@ public final class CallRecorder implements FlowListener {
   private final Map<Integer, Object> instances = new TreeMap<>();
 
   private final IdentityHashMap<Object, Integer> flowInstances = new IdentityHashMap<>();
+  private final Map<Integer, @Nullable Object> statics = new TreeMap<>();
+  final LocalVariableStack locals = new LocalVariableStack();
   private final BitSet executed = new BitSet();
   private @Nullable Flow flow;
   private @Nullable Class<?> strategyType;
@@ -119,6 +122,7 @@ public final class CallRecorder implements FlowListener {
     }
     if (instances.size() < CallRecording.MAX_NODES || instances.containsKey(node)) {
       instances.put(node, instance);
+      statics.put(node, NodeStatics.current());
     }
   }
 
@@ -134,6 +138,7 @@ public final class CallRecorder implements FlowListener {
   }
 
   void enter(@Nullable Object receiver, String method) {
+    locals.enter(method);
     if (depth++ > 0) {
       return;
     }
@@ -146,8 +151,8 @@ public final class CallRecorder implements FlowListener {
     positions.add(position);
     if (window.includes(callCount++)) {
       if (window.isEmpty()) {
-        instances.forEach(
-            (index, instance) -> window.setInitialFields(index, renderer.fields(instance)));
+        instances.forEach((index, instance) ->
+            window.setInitialFields(index, renderer.fields(instance, statics.get(index))));
       }
       String _ = output.get();
       String target = receiver == null || isStrategy ? "" : renderer.value(receiver) + ".";
@@ -177,6 +182,7 @@ public final class CallRecorder implements FlowListener {
   }
 
   void exit(RecordedCall.Ending ending, @Nullable Object result) {
+    locals.exit(ending == RecordedCall.Ending.THREW ? result : null);
     if (depth == 1 && result != null && isRole(result)) {
       select(result);
     }
@@ -199,7 +205,10 @@ public final class CallRecorder implements FlowListener {
             hasResult ? renderer.value(result) : "",
             call.lines(),
             origins,
-            instance == null ? Map.of() : window.changes(node, renderer.fields(instance)),
-            output.get()));
+            instance == null
+                ? Map.of()
+                : window.changes(node, renderer.fields(instance, statics.get(node))),
+            output.get(),
+            ending == RecordedCall.Ending.THREW ? locals.render(renderer) : List.of()));
   }
 }

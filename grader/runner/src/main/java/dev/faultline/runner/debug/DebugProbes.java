@@ -35,9 +35,24 @@ public final class DebugProbes {
     }
   }
 
+  /// A variable is assigned, whose scope is from the location `from` to `to`.
+  public static void variable(@Nullable Object value, String name, int from, int to) {
+    if (recorder != null) {
+      recorder.locals.set(name, new LocalVariableStack.Variable(value, from, to));
+    }
+  }
+
+  /// A constructor, `equals`, `hashCode` or `toString` executes a line. These have no frame.
+  public static void lineWithoutFrame(int location) {
+    if (recorder != null) {
+      recorder.line(location);
+    }
+  }
+
   /// The line at `location` is about to be executed.
   public static void line(int location) {
     if (recorder != null) {
+      recorder.locals.moveTo(location);
       recorder.line(location);
     }
   }

@@ -2,6 +2,7 @@ package dev.faultline.runner.debug;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// One call from the engine into the strategy.
 ///
@@ -14,6 +15,7 @@ import java.util.Map;
 /// @param origins the location that caused each trace event, by the event's index
 /// @param changes the new values of the fields that it changed
 /// @param output what it printed
+/// @param stack if it threw, the methods that the exception left, innermost first
 public record RecordedCall(
     long position,
     int node,
@@ -23,7 +25,11 @@ public record RecordedCall(
     List<Integer> lines,
     Map<Integer, Integer> origins,
     Map<String, String> changes,
-    String output) {
+    String output,
+    List<StackFrame> stack) {
+
+  /// A method at the [location][DebugProbes] `line`, with its parameters and local variables.
+  public record StackFrame(String method, int line, Map<String, String> variables) {}
 
   /// How a call ended.
   public enum Ending {
@@ -41,7 +47,8 @@ public record RecordedCall(
         + result.length()
         + output.length()
         + 4 * (lines.size() + 2 * origins.size())
-        + changes.entrySet().stream()
+        + Stream.concat(Stream.of(changes), stack.stream().map(StackFrame::variables))
+            .flatMap(it -> it.entrySet().stream())
             .mapToInt(it -> it.getKey().length() + it.getValue().length())
             .sum();
   }

@@ -68,16 +68,23 @@ public final class ValueRenderer {
     }
   }
 
-  /// The instance fields of a strategy, in the order of their declaration.
-  Map<String, String> fields(Object instance) {
+  /// The instance fields of a strategy in the order of their declaration, then its static fields.
+  ///
+  /// @param statics its [NodeStatics] holder
+  Map<String, String> fields(Object instance, @Nullable Object statics) {
     Map<String, String> values = new LinkedHashMap<>();
-    for (Field field : fieldsOf(instance.getClass())) {
-      if (values.size() == MAX_FIELDS) {
-        values.put(OMITTED, OMITTED);
-        break;
+    for (Object owner : statics == null ? List.of(instance) : List.of(instance, statics)) {
+      for (Field field : fieldsOf(owner.getClass())) {
+        if (values.size() == MAX_FIELDS) {
+          values.put(OMITTED, OMITTED);
+          return values;
+        }
+        ancestors.add(instance);
+        String name = field.getName();
+        values.put(
+            shorten(name.contains(" ") ? name.replaceAll("[ $]", ".") : name),
+            value(read(field, owner)));
       }
-      ancestors.add(instance);
-      values.put(shorten(field.getName()), value(read(field, instance)));
     }
     return values;
   }

@@ -32,7 +32,8 @@ class CallWindowTest {
                   List.of(),
                   Map.of(),
                   window.changes(0, fields(call + 1)),
-                  output));
+                  output,
+                  List.of()));
         }
       }
 

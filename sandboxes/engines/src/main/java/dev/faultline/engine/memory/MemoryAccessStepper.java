@@ -4,6 +4,7 @@ import dev.faultline.engine.memory.api.Ring;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.Check;
 import dev.faultline.sim.Meter;
+import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.search.checker.ObjectEquivalence;
 import java.util.ArrayDeque;
@@ -33,6 +34,7 @@ final class MemoryAccessStepper {
   /// The object that ran last, and the id of its idle point; -1 if it cannot be reused.
   private @Nullable Ring ring;
 
+  private @Nullable Object statics;
   private int ringPointId = -1;
 
   /// @param equivalence merges the idle points of equivalent objects; null to merge none
@@ -87,7 +89,9 @@ final class MemoryAccessStepper {
       last.setIdlePoint(
           equivalence == null
               ? own
-              : equivalence.representative(Objects.requireNonNull(ring), own));
+              : equivalence.representative(
+                  statics == null ? Objects.requireNonNull(ring) : new Object[] {ring, statics},
+                  own));
       ringPointId = last.idlePoint().id();
     }
     return Objects.requireNonNull(from.next(from.isIdle() ? call : (Object) loaded));
@@ -137,6 +141,7 @@ final class MemoryAccessStepper {
   /// An exception counts only when the process actually reaches that point.
   private NextProcessAction run(Call call) {
     int depth = Meter.depth();
+    Object outer = NodeStatics.swap(ring == null ? null : statics);
     try {
       if (ring == null) {
         ring = (Ring) strategy.create();
@@ -147,6 +152,8 @@ final class MemoryAccessStepper {
     } catch (Exception | Error thrown) {
       Meter.depth(depth);
       return recorder.outcome(new NextProcessAction.Throw(thrown));
+    } finally {
+      statics = NodeStatics.swap(outer);
     }
   }
 

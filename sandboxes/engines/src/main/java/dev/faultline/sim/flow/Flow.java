@@ -1,6 +1,7 @@
 package dev.faultline.sim.flow;
 
 import dev.faultline.sim.Check;
+import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.RandomStreamName;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
@@ -123,6 +124,16 @@ public final class Flow {
       callback.run();
     } catch (Exception | Error thrown) {
       throw blamed(handler, thrown);
+    }
+  }
+
+  /// Runs a callback that the instance `owner` has registered, with that instance's static fields.
+  public void callBack(Object owner, String handler, Runnable callback) {
+    Object outer = NodeStatics.swap(NodeStatics.holderOf(owner));
+    try {
+      tell(handler, callback);
+    } finally {
+      NodeStatics.swap(outer);
     }
   }
 

@@ -4,6 +4,7 @@ import dev.faultline.sim.Engine;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.Measurable;
 import dev.faultline.sim.Meter;
+import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.Role;
 import dev.faultline.sim.RunOptions;
@@ -159,7 +160,10 @@ public abstract class FlowEngine extends AbstractEngine implements Measurable {
   private static <S> Optional<StrategyThrewException> simulate(
       FlowRole<S> role, Flow flow, Strategy strategy) {
     try {
-      role.play(flow, () -> role.strategy().cast(flow.ask("constructor", strategy::create)));
+      role.play(
+          flow,
+          () ->
+              flow.ask("constructor", () -> NodeStatics.createIsolated(role.strategy(), strategy)));
       return Optional.empty();
     } catch (StrategyThrewException stopped) {
       return Optional.of(stopped);

@@ -7,6 +7,7 @@ import dev.faultline.api.NodeProgram;
 import dev.faultline.api.Payload;
 import dev.faultline.sim.Meter;
 import dev.faultline.sim.NodeSpec;
+import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.RandomSource;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.StoredValue;
@@ -35,6 +36,7 @@ final class SimulatedNode implements Context, DiskOwningNode {
   private final NodeClock clock = new NodeClock();
   private final boolean underTest;
   private @Nullable NodeProgram program;
+  private @Nullable Object statics;
   private int incarnation;
 
   SimulatedNode(Simulation simulation, NodeSpec spec, int index, RandomSource source) {
@@ -68,9 +70,11 @@ final class SimulatedNode implements Context, DiskOwningNode {
     if (underTest) {
       Meter.resume();
     }
+    NodeStatics.swap(statics);
     try {
       callProgram(kind, from, payload);
     } finally {
+      statics = NodeStatics.swap(null);
       Meter.pause();
     }
   }
@@ -92,6 +96,7 @@ final class SimulatedNode implements Context, DiskOwningNode {
   /// Returns which unsynced writes survive, as {@link SimulatedDisk#crash} does.
   String crash() {
     program = null;
+    statics = null;
     incarnation++;
     return disk.crash(crashPoints.takePowerCutMode());
   }

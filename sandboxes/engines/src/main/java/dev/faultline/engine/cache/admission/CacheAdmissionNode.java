@@ -5,6 +5,7 @@ import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
 import dev.faultline.engine.cache.api.AdmissionPolicy;
 import dev.faultline.engine.cache.policy.BuiltInCachePolicy;
+import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.ObjectSizeEstimator;
 import dev.faultline.sim.StrategyProgram;
 import dev.faultline.sim.TraceEvent.Kind;
@@ -51,7 +52,7 @@ final class CacheAdmissionNode implements StrategyProgram {
   public void start(Context context) {
     monitor.note(Kind.EXECUTE, "room " + capacity);
     cache = new AdmissionControlledCache(policy, capacity);
-    monitor.checkMemory(ObjectSizeEstimator.estimate(policy));
+    monitor.checkMemory(retainedBytes());
   }
 
   @Override
@@ -140,7 +141,7 @@ final class CacheAdmissionNode implements StrategyProgram {
       boolean isHit = cache().request(key);
       monitor.onRequest(key, cache().victim() == key);
       if (monitor.requests() % MEMORY_CHECK_INTERVAL == 0) {
-        monitor.checkMemory(ObjectSizeEstimator.estimate(policy));
+        monitor.checkMemory(retainedBytes());
       }
       return isHit;
     } catch (AdmissionControlledCache.InvalidVictimException absent) {
@@ -164,5 +165,11 @@ final class CacheAdmissionNode implements StrategyProgram {
 
   private AdmissionControlledCache cache() {
     return Objects.requireNonNull(cache);
+  }
+
+  /// Static fields count too.
+  private long retainedBytes() {
+    Object statics = NodeStatics.current();
+    return ObjectSizeEstimator.estimate(statics == null ? policy : new Object[] {policy, statics});
   }
 }

@@ -52,7 +52,7 @@ final class CdnCacheServer implements EdgeContext {
     dispatch(new CdnPageRequest(null, page, fetchLog.purgedMicros(page), placement.isShield()));
     while (!prefillCallbacks.isEmpty()) {
       fetchLog.onFetched(page, response, 0);
-      flow.tell("fetch", () -> prefillCallbacks.remove().accept(response));
+      flow.callBack(cache, "fetch", () -> prefillCallbacks.remove().accept(response));
     }
   }
 
@@ -88,7 +88,7 @@ final class CdnCacheServer implements EdgeContext {
             call -> {
               CdnResponse response = channel.receive(call);
               fetchLog.onFetched(pageRequest.page(), response, call.sentMicros());
-              flow.tell("fetch", () -> then.accept(response));
+              flow.callBack(cache, "fetch", () -> then.accept(response));
             });
   }
 

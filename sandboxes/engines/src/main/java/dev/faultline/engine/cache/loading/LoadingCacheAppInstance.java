@@ -3,6 +3,7 @@ package dev.faultline.engine.cache.loading;
 import dev.faultline.engine.cache.api.LoadingCache;
 import dev.faultline.engine.cache.loading.LoadingCacheWorkload.Crash;
 import dev.faultline.engine.cache.loading.LoadingCacheWorkload.CrashTrigger;
+import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.ObjectSizeEstimator;
 import dev.faultline.sim.flow.CallOutcome;
 import dev.faultline.sim.flow.Flow;
@@ -76,6 +77,10 @@ final class LoadingCacheAppInstance {
     }
   }
 
+  LoadingCache strategy() {
+    return strategy;
+  }
+
   /// Checks the strategy's retained memory. The measurement is charged to the strategy.
   void checkMemory() {
     if (isAlive()) {
@@ -84,7 +89,7 @@ final class LoadingCacheAppInstance {
               "get",
               () ->
                   ObjectSizeEstimator.estimate(
-                      strategy,
+                      NodeStatics.stateOf(strategy),
                       it ->
                           it instanceof LoadingCacheContext
                               || it instanceof LoadingCacheUserRequest));

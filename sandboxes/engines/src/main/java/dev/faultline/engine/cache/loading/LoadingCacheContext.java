@@ -194,7 +194,7 @@ final class LoadingCacheContext implements LoadingContext {
   private void call(String handler, FlowRequest request, Runnable callback) {
     if (!isClosed) {
       cause = request;
-      backend.flow.tell(handler, callback);
+      backend.flow.callBack(instance.strategy(), handler, callback);
     }
   }
 

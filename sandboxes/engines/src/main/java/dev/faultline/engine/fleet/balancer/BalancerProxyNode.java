@@ -10,6 +10,7 @@ import dev.faultline.engine.fleet.world.FleetCluster;
 import dev.faultline.engine.fleet.world.FleetMessages.UpstreamAttempt;
 import dev.faultline.engine.fleet.world.FleetTopology;
 import dev.faultline.engine.fleet.world.ProxyNode;
+import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.Strategy;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
@@ -81,7 +82,7 @@ final class BalancerProxyNode extends ProxyNode {
       List<ClientBalancer> clients = new ArrayList<>();
       beforeCallback("constructor");
       for (int client = 0; client < survey.clients(); client++) {
-        clients.add((ClientBalancer) strategy.create());
+        clients.add(NodeStatics.createIsolated(ClientBalancer.class, strategy));
       }
       List<List<String>> before = subsets(node, clients, survey.namesWithout(0), survey.size());
       if (survey.leaving() > 0) {

@@ -6,7 +6,9 @@ import dev.faultline.api.NodeId;
 import dev.faultline.api.NodeProgram;
 import dev.faultline.api.Payload;
 import dev.faultline.sim.ApiMisuseException;
+import dev.faultline.sim.Check;
 import dev.faultline.sim.NodeSpec;
+import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.RunListener;
 import dev.faultline.sim.StrategyAbortError;
@@ -29,6 +31,7 @@ final class ModelCheckNodeContext implements Context {
   private final ModelCheckNodeDisk nodeDisk;
   private final ModelCheckNodeRandom random;
   private @Nullable NodeProgram program;
+  private @Nullable Object statics;
   private int[] timers = new int[0];
   private int[] requests;
   private int incarnation;
@@ -54,6 +57,7 @@ final class ModelCheckNodeContext implements Context {
     timers = original.timers;
     requests = original.requests;
     incarnation = original.incarnation;
+    Check.that(original.statics == null, "static fields are restored only by replay");
     NodeProgram running = original.program;
     if (running != null) {
       program = spec().program().get();
@@ -118,6 +122,7 @@ final class ModelCheckNodeContext implements Context {
   void start() {
     begin();
     program = spec().program().get();
+    statics = NodeStatics.current();
     program.start(this);
   }
 
@@ -141,6 +146,7 @@ final class ModelCheckNodeContext implements Context {
   void crash(long lost) {
     crashAt = NO_CRASH;
     program = null;
+    statics = null;
     timers = new int[0];
     incarnation++;
     nodeDisk.crash(lost);
@@ -150,6 +156,7 @@ final class ModelCheckNodeContext implements Context {
   /// Encodes the state.
   EncodedStateKey key() {
     ObjectStateEncoder encoder = shared.encoder();
+    NodeStatics.swap(null);
     encoder.begin();
     encoder.word(id.index());
     encoder.word(incarnation);
@@ -164,6 +171,9 @@ final class ModelCheckNodeContext implements Context {
     }
     nodeDisk.encode(encoder);
     encoder.value(program);
+    if (statics != null) {
+      encoder.value(statics);
+    }
     return encoder.key();
   }
 
@@ -275,6 +285,7 @@ final class ModelCheckNodeContext implements Context {
   }
 
   private void begin() {
+    NodeStatics.swap(statics);
     ioSteps = 0;
   }
 

@@ -5,10 +5,14 @@ import dev.faultline.sim.Marks;
 import dev.faultline.sim.Monitor;
 import dev.faultline.sim.Strategy;
 import java.lang.reflect.Array;
+import java.nio.charset.Charset;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -122,6 +126,7 @@ final class ObjectStateEncoder {
       case Character character -> word(character);
       case Double real -> word(Double.doubleToRawLongBits(real));
       case Float real -> word(Float.floatToRawIntBits(real));
+      case Duration _, Instant _, Charset _, Locale _ -> text(value.toString());
       default -> mutable(value);
     }
   }
