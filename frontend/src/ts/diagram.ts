@@ -295,7 +295,7 @@ function scrollInto(line: HTMLElement): void {
   const box = words.getBoundingClientRect();
   const row = line.getBoundingClientRect();
   if (row.top < box.top + box.height / 6 || row.bottom > box.bottom - box.height / 6) {
-    words.scrollTop += row.top + row.height / 2 - (box.top + box.height / 2);
+    words.scrollTop += row.top + Math.min(row.height, box.height) / 2 - (box.top + box.height / 2);
   }
 }
 

@@ -16,16 +16,21 @@ export function followStages(panel: HTMLElement): void {
   failureControls(panel);
 }
 
-/** Marks each stage whose families all passed, in the displayed verdict or in the best submission (`data-held`). */
+/** Marks each stage whose families all passed, in the displayed verdict or else in the best submission (`data-held`). */
 function markPassedStages(panel: HTMLElement): void {
   const passed = new Set(panel.dataset.held?.split(" "));
   for (const row of panel.querySelectorAll<HTMLElement>(".family[data-state=passed]")) {
     passed.add(row.dataset.family ?? "");
   }
+  for (const row of panel.querySelectorAll<HTMLElement>(".family[data-state=failed]")) {
+    passed.delete(row.dataset.family ?? "");
+  }
   for (const stage of panel.querySelectorAll<HTMLElement>(".stages > li")) {
     const families = [...stage.querySelectorAll<HTMLElement>("[data-family]")];
     const full = families.every((family) => passed.has(family.dataset.family ?? ""));
     stage.classList.toggle("filled", families.length > 0 && full);
+    const result = panel.querySelector<HTMLElement>(`.stage-result[data-number="${stage.dataset.number}"]`);
+    stage.querySelector(".regressed")?.replaceChildren(result?.dataset.regressed ?? "");
   }
 }
 

@@ -1,4 +1,5 @@
 import { copyButtons } from "./copy";
+import { followCauses } from "./causes";
 import { launchDebugger } from "./debugger/launcher";
 import { diagrams } from "./diagram";
 import { explorers, followAddress } from "./explore";
@@ -22,5 +23,6 @@ document.querySelectorAll<HTMLElement>(".panel").forEach(followStages);
 enliven(document);
 followAddress(enliven);
 launchDebugger(enliven);
+followCauses();
 document.addEventListener("flow-shown", (event) => void saveSolvedPuzzle(event.target as HTMLElement));
 document.addEventListener("htmx:afterSettle", () => enliven(document));

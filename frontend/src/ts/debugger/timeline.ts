@@ -51,6 +51,7 @@ export interface Call {
   readonly lines: readonly number[];
   readonly changes: Readonly<Record<string, string>>;
   readonly output: string;
+  readonly stack: readonly { readonly method: string; readonly line: number; readonly variables: Readonly<Record<string, string>> }[];
 }
 
 /** A location is a line number plus this many for each preceding file. */

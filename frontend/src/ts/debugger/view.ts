@@ -66,6 +66,8 @@ export class DebuggerView implements Navigation {
     run?.addEventListener("moment", (event) => this.follow((event as CustomEvent<number>).detail), { signal });
     run?.addEventListener("click", ({ target }) => this.onMessage(target as Element), { signal });
     this.offerOtherCalls();
+    const causes = this.root.querySelector(".debug-mentions");
+    causes?.scrollTo(0, causes.querySelector<HTMLElement>("[data-reason=last-progress]")?.offsetTop ?? causes.scrollHeight);
     const outline = (steps: readonly Step[]) => steps.map((it) => `${it.lastEvent} ${it.time}`).join();
     this.toStep(previous && outline(previous.steps) === outline(this.steps) ? previous.at : this.timeline.selected);
   }
@@ -193,7 +195,7 @@ export class DebuggerView implements Navigation {
     this.showStep(box, step);
     showNodes(nodes, this.timeline, index, this);
     required(this.root, ".debug-truncated").hidden = !/[…↺]/u.test(`${box.textContent}${nodes.textContent}`);
-    this.source.show(step.call?.lines ?? [], line ?? this.rarestLine(step.call) ?? step.events[0]?.line ?? 0, line !== undefined);
+    this.source.show(step.call?.lines ?? [], line ?? step.call?.stack[0]?.line ?? this.rarestLine(step.call) ?? step.events[0]?.line ?? 0, line !== undefined);
     if (focused && !focused.isConnected) {
       const same = [...this.root.querySelectorAll<HTMLElement>("[data-key]")].find((it) => it.dataset.key === focused.dataset.key);
       (same ?? box).focus();
@@ -213,6 +215,7 @@ export class DebuggerView implements Navigation {
       append(text, "b", "", `${this.timeline.nodes.find((it) => it.index === call.node)?.name ?? ""} `);
       text.append(call.text);
       append(text, "b", "", ` ${this.text(call.ending.toLowerCase(), call.result)}`);
+      this.showStack(box, call);
       this.showRanges(box, call.lines);
     } else {
       append(box, "p", "debug-ranges", this.text("noCall"));
@@ -226,6 +229,19 @@ export class DebuggerView implements Navigation {
       if (line > 0) {
         const label = this.text(cause < 0 ? "line" : "origin", line % LINES_PER_FILE);
         appendButton(row, label, label, () => (cause < 0 ? this.source.show(call?.lines ?? [], line) : this.toEvent(cause)));
+      }
+    }
+  }
+
+  /** The methods that an exception left, with their parameters and local variables. */
+  private showStack(box: HTMLElement, call: Call): void {
+    for (const { method, line, variables } of call.stack) {
+      const row = append(box, "p", "debug-call debug-frame");
+      const label = `${method}, ${this.text("line", line % LINES_PER_FILE)}`;
+      appendButton(row, label, label, () => this.source.show(call.lines, line));
+      for (const [name, value] of Object.entries(variables)) {
+        append(row, "b", "", ` ${name}`);
+        row.append(` = ${value};`);
       }
     }
   }

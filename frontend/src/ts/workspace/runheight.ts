@@ -1,13 +1,16 @@
 /** Below a very long verdict, the diagram keeps this share of the pane's height, and the pane scrolls. */
-const MIN_SHARE = 0.4;
+const MIN_SHARE = 0.51;
 
-/** Sets `--run-height` so that the failing run's diagram ends at the bottom of the result pane's first screen. */
+/** Left below the diagram where there is room, to show that the rule and the hints follow. */
+const FOLLOWING_PIXELS = 110;
+
+/** Sets `--run-height` so that the failing run's diagram ends near the bottom of the result pane's first screen. */
 export function fitFailingRun(pane: HTMLElement): void {
   const fit = (): void => {
     const diagram = pane.querySelector(".spacetime-area");
     if (diagram?.checkVisibility()) {
       const top = diagram.getBoundingClientRect().top - pane.getBoundingClientRect().top + pane.scrollTop;
-      const height = Math.max(pane.clientHeight - top, pane.clientHeight * MIN_SHARE);
+      const height = Math.max(pane.clientHeight - top - FOLLOWING_PIXELS, pane.clientHeight * MIN_SHARE);
       pane.style.setProperty("--run-height", `${Math.floor(height)}px`);
     }
   };

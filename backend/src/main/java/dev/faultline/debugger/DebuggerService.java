@@ -64,7 +64,7 @@ final class DebuggerService {
         new DebuggerViewFactory(submission, target.request(), isEdited, language);
     return switch (grader.debug(submission, target.request(), stored.visitor())) {
       case DebugResult.Refused refused -> views.refused(refused.diagnostics());
-      case DebugResult.Failed _ ->
+      case DebugResult.Failed _, DebugResult.Tallied _ ->
           throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "debug-failed");
       case DebugResult.SpecFailed(String file) ->
           throw RequestRefusedException.of(HttpStatus.UNPROCESSABLE_CONTENT, "panel-spec", file);

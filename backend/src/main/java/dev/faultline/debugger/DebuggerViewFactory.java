@@ -30,7 +30,7 @@ record DebuggerViewFactory(
                 new DebuggerView.Diagnostic(
                     it.line(), it.column(), language == Language.EN ? it.en() : it.zh()))
             .toList();
-    return new DebuggerView("rejected", isEdited, "", errors, List.of(), null, "");
+    return new DebuggerView("rejected", isEdited, "", "", errors, List.of(), null, "");
   }
 
   private record Outcome(String kind, int event, Optional<Sentence> message) {
@@ -48,39 +48,34 @@ record DebuggerViewFactory(
   DebuggerView replayed(
       DebugResult.Replayed replayed, Optional<Trace> recorded, boolean withDiagram) {
     Outcome outcome = Outcome.of(replayed.run().outcome());
-    String message =
-        outcome
-            .message()
-            .map(VerdictLocalizedText.of(submission.exercise(), language)::render)
-            .orElse("");
+    VerdictLocalizedText texts = VerdictLocalizedText.of(submission.exercise(), language);
+    String message = outcome.message().map(texts::render).orElse("");
+    String advice = texts.advice(replayed.run().outcome());
     if (recorded.isEmpty()) {
-      return new DebuggerView(outcome.kind(), isEdited, message, List.of(), List.of(), null, "");
+      return new DebuggerView(
+          outcome.kind(), isEdited, message, advice, List.of(), List.of(), null, "");
     }
     DescribedTrace run = DescribedTrace.of(recorded.get(), language);
     Optional<DebuggerTimeline> timeline =
         Optional.of(replayed.recording())
             .filter(it -> !it.calls().isEmpty())
             .map(it -> new DebuggerTimelineBuilder(run, it).build(submission.files()));
-    List<DebuggerView.Mention> mentions =
-        outcome
-            .message()
-            .filter(_ -> outcome.event() >= 0 && outcome.event() < run.view().rows().size())
-            .map(it -> new MentionedEvents(run, outcome.event()).find(it))
-            .orElse(List.of());
+    SequenceDiagram diagram =
+        SequenceDiagram.of(run.trace(), outcome.event(), language.locale()).inResultPane();
     int cursor =
         timeline.map(it -> it.steps().get(it.selected()).lastEvent()).orElse(SequenceDiagram.NONE);
     return new DebuggerView(
         outcome.kind(),
         isEdited,
         message,
+        advice,
         List.of(),
-        mentions,
-        withDiagram ? draw(run.trace(), outcome.event(), cursor) : null,
+        diagram.causes(),
+        withDiagram ? draw(diagram, cursor) : null,
         timeline.map(JsonMapper.shared()::writeValueAsString).orElse(""));
   }
 
-  private SequenceDiagram.Rendered draw(Trace trace, int violation, int cursor) {
-    SequenceDiagram diagram = SequenceDiagram.of(trace, violation, language.locale());
+  private SequenceDiagram.Rendered draw(SequenceDiagram diagram, int cursor) {
     request
         .run()
         .ifPresent(it -> diagram.withPartitionsOf(ReplayableRun.decode(it.replay()).plan()));

@@ -32,6 +32,7 @@ public record ExportedRun(
           "nodes",
           "events",
           "digest",
+          "evidence",
           "brokenAt",
           "says");
   private static final Pattern KEY = Pattern.compile("[a-z][A-Za-z0-9.-]{0,79}");

@@ -1,5 +1,6 @@
 package dev.faultline.failingrun;
 
+import dev.faultline.sim.Evidence;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.replay.ReplayableRun;
@@ -121,7 +122,30 @@ public final class TraceJsonReader {
         matching(root, "family", NAME),
         nodes,
         events,
-        HexFormat.fromHexDigitsToLong(matching(root, "digest", DIGEST)));
+        HexFormat.fromHexDigitsToLong(matching(root, "digest", DIGEST)),
+        evidence(root.path("evidence"), events.size(), nodes.size()));
+  }
+
+  private static Evidence evidence(JsonNode json, int events, int nodes)
+      throws InvalidTraceException {
+    if (json.isMissingNode()) {
+      return Evidence.NONE;
+    }
+    List<Integer> cited = new ArrayList<>();
+    for (JsonNode event : array(json, "events", Evidence.MAX_SIZE)) {
+      cited.add((int) number(event, "evidence: event", 0, events - 1L));
+    }
+    List<Evidence.ClientCall> calls = new ArrayList<>();
+    for (JsonNode call : array(json, "calls", Evidence.MAX_SIZE)) {
+      calls.add(
+          new Evidence.ClientCall(
+              (int) number(call.path(0), "evidence: node", 0, nodes - 1L),
+              text(call.path(1), "evidence: operation"),
+              (int) number(call.path(2), "evidence: request", 0, events - 1L),
+              (int) number(call.path(3), "evidence: response", -1, events - 1L),
+              call.path(4).asBoolean(false)));
+    }
+    return new Evidence(cited, calls, json.path("missedDeadline").asBoolean(false));
   }
 
   private static TraceEvent event(JsonNode event, int index, int nodes)

@@ -63,5 +63,37 @@ public record ProgressOutlineView(ProgressView.@Nullable NextLink next, List<Par
       String title,
       String url,
       String difficulty,
-      ProgressView.@Nullable StepView progress) {}
+      ProgressView.@Nullable StepView progress,
+      int passedStages,
+      int stages) {
+
+    boolean isDone() {
+      return progress != null && progress.state().equals("done");
+    }
+  }
+
+  /// The exercises with a passed stage, and the solved puzzles.
+  public List<StepRow> achieved() {
+    return parts.stream()
+        .flatMap(it -> it.lessons().stream())
+        .flatMap(it -> it.steps().stream())
+        .filter(it -> it.isDone() || it.passedStages() > 0)
+        .toList();
+  }
+
+  /// How many steps of the kind `exercise` or `puzzle` are done.
+  public long done(String kind) {
+    return achieved().stream().filter(it -> it.isDone() && it.kind().equals(kind)).count();
+  }
+
+  public int passedStages() {
+    return achieved().stream().mapToInt(StepRow::passedStages).sum();
+  }
+
+  public int solvedQuizzes() {
+    return parts.stream()
+        .flatMap(it -> it.lessons().stream())
+        .mapToInt(LessonRow::solvedQuizzes)
+        .sum();
+  }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -24,6 +25,8 @@ public final class PassedStageCount {
 
   /// Submissions are compared best first, so a higher limit would rarely change the result.
   private static final int MAX_COMPARED = 20;
+
+  private static final int FEW_COMPARED = 2;
 
   private final ContentSnapshotHolder contentHolder;
   private final SubmissionTables tables;
@@ -39,8 +42,7 @@ public final class PassedStageCount {
   ///
   /// @param done the number of stages in which all families passed
   /// @param next the title of the next stage
-  /// @param isNew whether no earlier submission of the visitor passed as many
-  public record StageProgress(int done, int total, String next, boolean isNew) {}
+  public record StageProgress(int done, int total, String next) {}
 
   /// The stage progress of `verdict`; empty if it passed no stage or all stages.
   public Optional<StageProgress> stageProgress(
@@ -55,13 +57,31 @@ public final class PassedStageCount {
     if (done == 0 || done == stages.size()) {
       return Optional.empty();
     }
-    boolean isNew =
-        bestEarlierSubmissions(submission).stream()
-            .flatMap(id -> tables.verdicts().latest(id).stream())
-            .allMatch(
-                before -> passedStages(exercise, submission.mode(), before.families()) < done);
+
     String next = stages.get(done).title().in(language);
-    return Optional.of(new StageProgress(done, stages.size(), next, isNew));
+    return Optional.of(new StageProgress(done, stages.size(), next));
+  }
+
+  /// Whether no earlier submission of the visitor passed as many stages.
+  public boolean isNew(StoredSubmission submission, StageProgress progress) {
+    return earlierCounts(submission, MAX_COMPARED).allMatch(it -> it < progress.done());
+  }
+
+  /// How many stages the visitor had passed before. Every failing verdict asks, so only the best
+  /// few submissions are read.
+  public int passedBefore(StoredSubmission submission) {
+    return earlierCounts(submission, FEW_COMPARED).max().orElse(0);
+  }
+
+  private IntStream earlierCounts(StoredSubmission submission, int limit) {
+    Exercise exercise =
+        contentHolder.current().catalogue().exercise(submission.exercise()).orElse(null);
+    return exercise == null
+        ? IntStream.empty()
+        : bestEarlierSubmissions(submission).stream()
+            .limit(limit)
+            .flatMap(id -> tables.verdicts().latest(id).stream())
+            .mapToInt(it -> passedStages(exercise, submission.mode(), it.families()));
   }
 
   /// How many stages, from the first on, `results` pass. A family that `mode` does not run, because

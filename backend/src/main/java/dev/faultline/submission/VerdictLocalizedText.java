@@ -8,6 +8,7 @@ import dev.faultline.grader.Verdict.FamilyResult;
 import dev.faultline.grader.VerdictMessageRenderer;
 import dev.faultline.grader.wording.GraderLocalizedText;
 import dev.faultline.sim.Measurement;
+import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Sentence;
 import java.text.MessageFormat;
 import java.util.List;
@@ -72,6 +73,31 @@ public final class VerdictLocalizedText {
     return isPurged
         ? MessageFormat.format(web.getString("explanation.let-go"), explainReason(verdict))
         : explainReason(verdict);
+  }
+
+  /// The explanation that a verdict with this outcome has; may be empty.
+  public String advice(RunOutcome outcome) {
+    return switch (outcome) {
+      case RunOutcome.Passed _, RunOutcome.Inconclusive _ -> "";
+      case RunOutcome.Broken it ->
+          asRule(render(Sentence.of("property." + it.property() + ".about")));
+      case RunOutcome.Stopped it ->
+          web.getString(
+              it.why() == RunOutcome.StopReason.THREW
+                  ? exceptionAdviceKey(it.says().arguments())
+                  : "explanation." + LowerCaseEnumNames.of(it.why()));
+    };
+  }
+
+  /// Labels a rule, which below its violation would otherwise read as a contradiction.
+  public String asRule(String rule) {
+    return rule.isEmpty() ? "" : MessageFormat.format(web.getString("explanation.rule"), rule);
+  }
+
+  /// Which stages passed, and which fails next.
+  public String stageHeadline(PassedStageCount.StageProgress progress) {
+    return MessageFormat.format(
+        web.getString("advance.headline"), progress.done(), progress.done() + 1, progress.next());
   }
 
   private String explainReason(Verdict verdict) {

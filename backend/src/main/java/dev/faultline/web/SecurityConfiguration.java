@@ -230,7 +230,7 @@ class SecurityConfiguration {
             ServerWebExchangeMatchers.pathMatchers(SIGNED_IN),
             ServerWebExchangeMatchers.pathMatchers(POSTS),
             ServerWebExchangeMatchers.pathMatchers(
-                "/{language:zh|en}/submissions/{id}/{page:comparison|scenarios|solution}/**",
+                "/{language:zh|en}/submissions/{id}/{page:comparison|scenarios|solution|summary}/**",
                 "/api/exercises/{lesson}/{exercise}/project.zip",
                 "/api/exercises/{lesson}/{exercise}/runs/{hash}/test.java",
                 PersonalTokenRoutes.VERDICT),

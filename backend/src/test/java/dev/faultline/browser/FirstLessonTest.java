@@ -45,11 +45,10 @@ class FirstLessonTest {
     panel.run();
 
     assertThat(panel.verdict()).containsText("Stage 1 passed");
-    assertThat(panel.find(".headline")).isHidden();
+    assertThat(panel.find(".headline")).isVisible();
     panel.find(".next-stage").click();
     assertThat(rules).containsText("a budget of 200 messages");
-    assertThat(panel.find(".family[data-state=failed]:visible")).hasCount(0);
-    panel.find(".next-failure > summary").click();
+
     assertThat(panel.find(".family[data-state=failed]:visible")).hasCount(1);
 
     Locator hints = panel.find(".failure-help .hints summary:visible");

@@ -94,7 +94,7 @@ class JourneyTest {
     exercise.submit();
     exercise.verdict();
 
-    exercise.find(".next-failure > summary").click();
+    exercise.find(".run-menu > summary").click();
     exercise.find(".run-panel").click();
 
     assertThat(visitor.page().locator(".explore-says")).isVisible();

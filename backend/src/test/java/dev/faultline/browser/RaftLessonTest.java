@@ -40,7 +40,7 @@ class RaftLessonTest {
 
     assertThat(panel.verdict()).hasAttribute("data-kind", "failed");
     assertThat(panel.find(".family[data-family=election][data-state=passed]").first()).isVisible();
-    panel.find(".next-failure > summary").click();
+
     assertThat(panel.find(".family[data-family=figure-8][data-state=failed]").first()).isVisible();
   }
 }

@@ -43,7 +43,7 @@ class SolvingTest {
     assertThat(panel.verdict()).hasAttribute("data-kind", "failed");
     assertThat(panel.verdict()).hasAttribute("data-reason", "property");
     assertThat(panel.find(".verdict .family[data-state=failed]")).not().hasCount(0);
-    panel.find(".next-failure > summary").click();
+
     assertThat(panel.find(".transcript .moment").first()).isVisible();
     assertThat(panel.find(".transcript .moment.broken")).hasCount(1);
   }
@@ -56,7 +56,7 @@ class SolvingTest {
     panel.submit();
     panel.verdict();
 
-    assertThat(panel.find(".run-panel")).isInViewport();
+    assertThat(panel.find("[data-debug=open]")).isInViewport();
     assertThat(panel.find(".drawing .row.now.broken:visible")).isInViewport();
     assertThat(panel.families().first()).not().isInViewport();
   }
@@ -142,7 +142,7 @@ class SolvingTest {
     panel.write(AcceptorPanel.source("ForgetsItsPromise"));
     panel.submit();
     panel.verdict();
-    panel.find(".next-failure > summary").click();
+
     Locator position = panel.find(".step-place");
     String initial = position.textContent();
 

@@ -89,6 +89,35 @@ class WorkspaceTest {
   }
 
   @Test
+  void failingRunGetsHalfThePaneAndTheStageListMarksARegression(Visitor visitor) {
+    AcceptorPanel panel = openOnLaptop(visitor, "en");
+    panel.write(AcceptorPanel.source("ForgetsItsPromise"));
+    panel.submit();
+    panel.verdict();
+    assertThat(panel.find(".stages > li").first()).containsClass("filled");
+    assertThat(panel.find(".stepper > :visible")).hasCount(4);
+    visitor
+        .page()
+        .waitForFunction(
+            """
+            () => {
+              const run = document.querySelector('.spacetime-area');
+              const pane = document.querySelector('.verdict-pane');
+              return run.clientHeight >= pane.clientHeight / 2 && run.scrollWidth <= run.clientWidth;
+            }
+            """);
+    String position = panel.find(".step-place").textContent();
+    panel.find(".cause-list a").first().click();
+    assertThat(panel.find(".step-place")).not().hasText(position);
+
+    panel.write(AcceptorPanel.source("Starter"));
+    panel.submit();
+
+    assertThat(panel.find(".stages > li").first()).containsText("Regression");
+    assertThat(panel.find(".stages > .filled")).hasCount(0);
+  }
+
+  @Test
   void phoneShowsOnePaneAtATime(Visitor visitor) {
     AcceptorPanel panel = AcceptorPanel.open(visitor.withPhone(ColorScheme.LIGHT), "en");
     assertThat(panel.find(".pane:visible")).hasAttribute("data-pane", "task");

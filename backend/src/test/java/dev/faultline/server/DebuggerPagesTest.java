@@ -97,6 +97,33 @@ class DebuggerPagesTest {
         .isEqualTo(last.get("totalCalls").asInt() - last.get("steps").size());
   }
 
+  @Test
+  void passSaysWhatItSurvivedBesideTheReferenceToItsOwnerOnly() {
+    Failure pass = Failure.of(COFFEE, "Reference");
+    Failure failure = Failure.of(COFFEE, "GivesUpAfterFive");
+
+    assertThat(pass.page()).contains(pass.url() + "/summary");
+    assertThat(pass.owner().body(pass.url() + "/summary"))
+        .contains("survived", "lost messages", "Reference")
+        .containsPattern("Mean latency</th>(<td>[0-9.,]+ ms</td>)\\1");
+    assertThat(failure.owner().get(pass.url() + "/summary").getStatus().value()).isEqualTo(404);
+    assertThat(failure.owner().get(failure.url() + "/summary").getResponseBody()).isBlank();
+    assertThat(pass.owner().body("/en/mine"))
+        .containsSubsequence("Stages passed: 5", "Exercises completed: 1", "5 of 5 stages passed");
+  }
+
+  @Test
+  void missedDeadlineOfACustomSpecOpensOnTheMessageThatRepeats() {
+    Failure failure = Failure.of("partitioned-log/consumer", "CommitsLastOffset");
+    String debugger = failure.debug("run", failure.run());
+    JsonNode timeline = timeline(debugger);
+
+    assertThat(failure.page()).containsPattern("Repeated since, by type: Commit");
+    assertThat(debugger).contains("Violated rule: ", "data-reason=\"last-progress\"");
+    assertThat(timeline.get("steps").get(timeline.get("selected").asInt()).toString())
+        .contains("Commit(");
+  }
+
   private static JsonNode timeline(String html) {
     return JsonMapper.shared()
         .readTree(HtmlUtils.htmlUnescape(find("data-timeline=\"([^\"]+)", html)));

@@ -52,7 +52,7 @@ class FailureHelpTest {
         .contains("data-stage=\"2\"", "<details class=\"later-stages\">")
         .containsSubsequence(
             "Stage 1 passed",
-            "<details class=\"next-failure\">",
+            "Stage 2 failed",
             "class=\"headline\"",
             "data-family=\"request-lost\"",
             "Later stages: 3",

@@ -30,20 +30,25 @@ class SharedVerdictTest {
   }
 
   @Test
-  void newlyPassedStageIsShownBeforeTheViolation() {
+  void sameCodeGetsTheSameHeadlineAndARegressionIsMarked() {
     Browser learner = server.browser();
 
     String noStage = page(learner, grade(learner, NO_STAGE));
     UUID first = grade(learner, ONE_STAGE);
     String again = page(learner, grade(learner, ONE_STAGE));
 
-    assertThat(noStage).contains("<b>Failed</b>").doesNotContain("advanced");
-    assertThat(page(learner, first))
-        .containsSubsequence(FIRST_SUCCESS, "class=\"headline\"")
-        .doesNotContain("<b>Failed</b>");
+    assertThat(noStage).contains("<b>Failed</b>").doesNotContain("Regression");
+    assertThat(List.of(page(learner, first), again))
+        .allSatisfy(it ->
+            assertThat(it)
+                .containsSubsequence(
+                    "<b>Stage 1 passed. Stage 2 failed: Unreliable network</b>",
+                    "class=\"headline\"")
+                .doesNotContain("Regression"));
     assertThat(learner.get("/api/submissions/" + first + "?lang=en").getResponseBody())
         .contains("\"says\":\"" + FIRST_SUCCESS + "\"", "\"verdict\":\"failed\"");
-    assertThat(again).contains("<b>Failed</b>").doesNotContain(FIRST_SUCCESS);
+    assertThat(page(learner, grade(learner, NO_STAGE)))
+        .contains("<b>Failed</b>", "data-number=\"1\" data-regressed=");
   }
 
   @Test

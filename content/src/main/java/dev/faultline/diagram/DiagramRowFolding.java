@@ -6,6 +6,9 @@ import dev.faultline.sim.trace.TraceEventGroups;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Decides which moments of a run are shown, and which uneventful ones, such as retries, are folded
 /// into one line.
@@ -24,6 +27,9 @@ record DiagramRowFolding(DiagramRowRange extent, List<Span> spans) {
   static final int MIN_FOLD = 5;
   static final int MAX_VISIBLE = 300;
 
+  private static final int SHORT_FAILURE = 40;
+  private static final int MIN_CHAIN_FOLD = 2;
+  private static final int FEW_LANES = 3;
   private static final int BEGINNING = 12;
   private static final int NEAR = 8;
   private static final int MAX_CAUSES = 6;
@@ -74,7 +80,7 @@ record DiagramRowFolding(DiagramRowRange extent, List<Span> spans) {
       }
     }
     return new DiagramRowFolding(
-        extent, spans(extent, notable.cardinality() > MAX_VISIBLE ? visible : notable));
+        extent, spans(extent, notable.cardinality() > MAX_VISIBLE ? visible : notable, MIN_FOLD));
   }
 
   /// Folds the whole run, however long it is, because the cause of a missed deadline is usually
@@ -100,12 +106,47 @@ record DiagramRowFolding(DiagramRowRange extent, List<Span> spans) {
         category.stream().skip(Math.max(0, category.cardinality() - PER_END)).forEach(visible::set);
       }
       DiagramRowRange all = new DiagramRowRange(0, moments.size() - 1, 0, 0);
-      DiagramRowFolding summary = new DiagramRowFolding(all, spans(all, visible));
+      DiagramRowFolding summary = new DiagramRowFolding(all, spans(all, visible, MIN_FOLD));
       if (summary.unfoldedEvents(moments) <= DiagramRowRange.MAX_EVENTS) {
         return summary;
       }
     }
     return of(view, moments, selector, window, cursor, violationAt);
+  }
+
+  /// Shows only the moments of `chain`; empty if the run is short, or they have too many events.
+  static Optional<DiagramRowFolding> around(BitSet chain, int cursor, TraceEventGroups moments) {
+    if (!chain.get(cursor)) {
+      chain.or(near(cursor, -1));
+    }
+    DiagramRowRange all = new DiagramRowRange(0, moments.size() - 1, 0, 0);
+    return Optional.of(new DiagramRowFolding(all, spans(all, chain, MIN_CHAIN_FOLD)))
+        .filter(it ->
+            moments.size() > SHORT_FAILURE
+                && it.unfoldedEvents(moments) <= DiagramRowRange.MAX_EVENTS);
+  }
+
+  /// The nodes that act in an unfolded moment, or sent what arrives in one. A few nodes are all
+  /// drawn.
+  List<Integer> involvedLanes(View view, TraceEventGroups moments) {
+    List<Integer> involved =
+        spans.stream()
+            .filter(it -> !it.folded())
+            .flatMap(it ->
+                view
+                    .rows()
+                    .subList(
+                        moments.all().get(it.first()).first(),
+                        moments.all().get(it.last()).last() + 1)
+                    .stream())
+            .flatMap(it -> Stream.of(it.lane(), it.kind() == Kind.SEND ? -1 : it.peer()))
+            .filter(it -> it >= 0)
+            .distinct()
+            .sorted()
+            .toList();
+    return isFolded() && view.lanes().size() > FEW_LANES && involved.size() > 1
+        ? involved
+        : IntStream.range(0, view.lanes().size()).boxed().toList();
   }
 
   private int unfoldedEvents(TraceEventGroups moments) {
@@ -153,13 +194,13 @@ record DiagramRowFolding(DiagramRowRange extent, List<Span> spans) {
     return at;
   }
 
-  private static List<Span> spans(DiagramRowRange extent, BitSet visible) {
+  private static List<Span> spans(DiagramRowRange extent, BitSet visible, int minFold) {
     List<Span> spans = new ArrayList<>();
     int open = extent.first();
     int at = extent.first();
     while (at <= extent.last()) {
       int end = Math.min(extent.last() + 1, nextOr(visible.nextSetBit(at), extent.last() + 1));
-      if (end - at >= MIN_FOLD) {
+      if (end - at >= minFold) {
         if (open < at) {
           spans.add(new Span(open, at - 1, false));
         }

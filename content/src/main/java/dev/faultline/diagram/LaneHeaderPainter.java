@@ -136,7 +136,7 @@ final class LaneHeaderPainter {
       lineY += SECOND_LINE;
     }
     String[] values = values(name);
-    for (int lane = 0; lane < values.length; lane++) {
+    for (int lane : run.lanes()) {
       String css = run.isSingleLane() ? "state" : "state mid";
       out.start("text").set("class", css).set("x", layout.x(lane)).set("y", y);
       out.set("data-lane", lane).set("data-cell", name);

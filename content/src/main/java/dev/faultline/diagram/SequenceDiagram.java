@@ -7,13 +7,14 @@ import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.View;
+import dev.faultline.sim.trace.CausalChain;
+import dev.faultline.sim.trace.Stall;
 import dev.faultline.sim.trace.TraceEventGroups;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.DoubleFunction;
 import java.util.stream.IntStream;
 
 /// A recorded run, ready to be drawn in one language.
@@ -36,9 +37,6 @@ public final class SequenceDiagram {
 
   private static final String PHONE = "-phone";
 
-  /// The lane widths that are tried for a counterexample, as multiples of those for a phone.
-  private static final double[] WIDENINGS = {1, 1.15, 1.35, 1.6, 1.9, 2.3, 2.8, 3.5};
-
   private final Trace trace;
   private final TraceEventGroups moments;
   private final View engineView;
@@ -48,6 +46,7 @@ public final class SequenceDiagram {
   private final int violation;
   private final NotableEventSelector selector;
   private List<Fault.Partition> partitions = List.of();
+  private boolean isInPane;
 
   /// Rendering options.
   ///
@@ -70,6 +69,9 @@ public final class SequenceDiagram {
   /// @param lanes names of the nodes
   /// @param steps the navigation targets
   /// @param folded whether some moments are not drawn
+  /// @param causes what led to the violation of a failing run; otherwise empty
+  /// @param stall for a missed deadline, when progress stopped and what repeats; otherwise empty
+  /// @param foldedLanes names of the nodes that are not drawn
   public record Rendered(
       String headsHtml,
       String pictureHtml,
@@ -78,10 +80,14 @@ public final class SequenceDiagram {
       String historyHtml,
       List<String> lanes,
       Steps steps,
-      boolean folded) {
-
+      boolean folded,
+      List<CauseLink> causes,
+      String stall,
+      List<String> foldedLanes) {
     public Rendered {
       lanes = List.copyOf(lanes);
+      causes = List.copyOf(causes);
+      foldedLanes = List.copyOf(foldedLanes);
     }
   }
 
@@ -132,6 +138,12 @@ public final class SequenceDiagram {
     return this;
   }
 
+  /// Limits the width of a failing run to that of the result pane, and returns this diagram.
+  public SequenceDiagram inResultPane() {
+    isInPane = true;
+    return this;
+  }
+
   public TraceEventGroups moments() {
     return moments;
   }
@@ -139,7 +151,8 @@ public final class SequenceDiagram {
   public Rendered draw(Options options) {
     if (moments.size() == 0) {
       Steps none = new Steps(0, 0, 0, 0, 0, 0, 0, 0, 0);
-      return new Rendered("", "", "", "", "", names(allLanes()), none, false);
+      return new Rendered(
+          "", "", "", "", "", names(allLanes()), none, false, List.of(), "", List.of());
     }
     TraceEventGroups.Moment cursor = moments.of(focus(options.cursor()));
     DiagramRowRange extent = DiagramRowRange.around(moments, cursor.index());
@@ -162,56 +175,90 @@ public final class SequenceDiagram {
         history(options.prefix()),
         names(allLanes()),
         steps(cursor),
-        folding.isFolded());
+        folding.isFolded(),
+        List.of(),
+        "",
+        List.of());
   }
 
-  /// Draws a failing run. Unlike [#draw], it makes one picture, whose lanes are as wide as their
-  /// labels need, and it summarizes a long run from its start: see [DiagramRowFolding#summary].
+  /// Draws a failing run. Unlike [#draw], its lanes are as wide as their labels need. It shows the
+  /// [CausalChain] of the violation, and folds the other steps and nodes.
   public Rendered drawCounterexample(Options options) {
     if (moments.size() == 0) {
       return draw(options);
     }
-    TraceEventGroups.Moment cursor = moments.of(focus(options.cursor()));
+    Optional<CausalChain> chain = chain();
+    int opening = chain.flatMap(CausalChain::stall).map(Stall::lastProgress).orElse(NONE);
+    TraceEventGroups.Moment cursor =
+        moments.of(focus(options.cursor() < 0 ? opening : options.cursor()));
     DiagramRowRange window = DiagramRowRange.around(moments, cursor.index());
     int violationMoment = violation == NONE ? NONE : moments.of(violation).index();
     DiagramRowFolding folding =
         options.whole()
             ? DiagramRowFolding.none(window)
-            : DiagramRowFolding.summary(
-                view, moments, selector, window, cursor.index(), violationMoment);
-    DiagramModel run = run(cursor.index(), SendReceiveMatcher.of(view, moments), allLanes());
-    Picture picture = narrowestReadable(run, folding, options.prefix());
+            : chain
+                .flatMap(it -> DiagramRowFolding.around(it.moments(), cursor.index(), moments))
+                .orElseGet(() ->
+                    DiagramRowFolding.summary(
+                        view, moments, selector, window, cursor.index(), violationMoment));
+    List<MessageTransit> transits = SendReceiveMatcher.of(view, moments);
+    List<Integer> lanes = folding.involvedLanes(view, moments);
+    DiagramModel run =
+        run(
+            cursor.index(),
+            transits.stream()
+                .filter(it -> lanes.contains(it.from()) && lanes.contains(it.to()))
+                .toList(),
+            lanes);
+    CounterexamplePicture picture =
+        fitted(
+            run,
+            folding,
+            isInPane ? CounterexamplePicture.WIDE_PANE_PIXELS : Double.MAX_VALUE,
+            options.prefix());
+    CounterexamplePicture narrow =
+        isInPane && picture.pixels() > CounterexamplePicture.NARROW_PANE_PIXELS
+            ? fitted(
+                run, folding, CounterexamplePicture.NARROW_PANE_PIXELS, options.prefix() + PHONE)
+            : picture;
     return new Rendered(
         picture.headers(),
         picture.body(),
-        "",
+        narrow.pixels() < picture.pixels() ? narrow.headers() + narrow.body() : "",
         new RunTranscriptWriter(run, messages, texts).write(options, folding, window),
         history(options.prefix()),
         names(allLanes()),
         steps(cursor),
-        folding.isFolded());
+        folding.isFolded(),
+        links(chain),
+        chain.flatMap(CausalChain::stall).map(it -> CauseLink.describe(it, view, texts)).orElse(""),
+        names(allLanes().stream().filter(it -> !lanes.contains(it)).toList()));
   }
 
-  private record Picture(String headers, String body) {
-
-    private long ellipses() {
-      return (headers + body).chars().filter(c -> c == '…').count();
-    }
+  private CounterexamplePicture fitted(
+      DiagramModel run, DiagramRowFolding folding, double maxPixels, String prefix) {
+    return CounterexamplePicture.of(
+        run,
+        folding,
+        maxPixels,
+        it ->
+            new CounterexamplePicture(
+                headers(run, it).draw(), picture(run, it, prefix), it.pixels(it.width())));
   }
 
-  /// The narrowest picture that truncates no more labels than the widest one does.
-  private Picture narrowestReadable(DiagramModel run, DiagramRowFolding folding, String prefix) {
-    DoubleFunction<Picture> draw =
-        widening -> {
-          DiagramLayout layout = DiagramLayout.of(run, folding, DiagramLayout.Size.PHONE, widening);
-          return new Picture(headers(run, layout).draw(), picture(run, layout, prefix));
-        };
-    long unavoidable = draw.apply(WIDENINGS[WIDENINGS.length - 1]).ellipses();
-    return Arrays.stream(WIDENINGS)
-        .mapToObj(draw)
-        .filter(picture -> picture.ellipses() <= unavoidable)
-        .findFirst()
-        .orElseThrow();
+  /// What led to the violation; empty if there is none.
+  public List<CauseLink> causes() {
+    return links(chain());
+  }
+
+  private List<CauseLink> links(Optional<CausalChain> chain) {
+    return chain.map(it -> CauseLink.of(it, view, messages, texts)).orElse(List.of());
+  }
+
+  private Optional<CausalChain> chain() {
+    return violation == NONE
+        ? Optional.empty()
+        : Optional.of(new CausalChain(trace, view, violation));
   }
 
   /// Draws the moments from that of event `from` to the last one, as a static figure without
@@ -241,7 +288,10 @@ public final class SequenceDiagram {
         history(prefix),
         names(run.lanes()),
         steps(moments.of(trace.events().size() - 1)),
-        false);
+        false,
+        List.of(),
+        "",
+        List.of());
   }
 
   /// The data of the state view, for the same steps as [#draw] shows around event `cursor`.

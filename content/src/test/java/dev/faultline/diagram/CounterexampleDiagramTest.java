@@ -2,6 +2,7 @@ package dev.faultline.diagram;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.sim.Evidence;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
@@ -43,12 +44,12 @@ class CounterexampleDiagramTest {
   }
 
   @Test
-  void longRunShowsItsStartItsCrashAndItsViolation() {
+  void longRunShowsItsCrashItsLastRequestsAndItsViolation() {
     Trace run = run(STEPS, i -> i == 3_000 ? Kind.CRASH : i % 10 == 0 ? Kind.CLIENT : Kind.TIMER);
 
     List<Integer> shown = steps(draw(run).pictureHtml(), "marks");
 
-    assertThat(shown).contains(0, 20, 3_000, STEPS - 1).hasSizeLessThan(60);
+    assertThat(shown).contains(3_000, STEPS - 10, STEPS - 1).hasSizeLessThan(20);
   }
 
   @Test
@@ -56,12 +57,12 @@ class CounterexampleDiagramTest {
     String transcript = draw(run(STEPS, _ -> Kind.TIMER), 4_000, Locale.ENGLISH).transcriptHtml();
 
     assertThat(steps(transcript, "moment"))
-        .contains(0, 3_000, 4_000, 4_500, STEPS - 1)
+        .contains(3_000, 4_000, 4_500, STEPS - 1)
         .doesNotHaveDuplicates()
         .isSorted()
         .hasSizeLessThan(DiagramRowRange.MAX_MOMENTS + 60);
-    assertThat(steps(transcript, "left-out")).containsExactly(12, 4_668);
-    assertThat(transcript).contains("href=\"/run?at=12#d-now\"");
+    assertThat(steps(transcript, "left-out")).containsExactly(0, 4_668);
+    assertThat(transcript).contains("href=\"/run?at=0#d-now\"");
   }
 
   @Test
@@ -70,10 +71,96 @@ class CounterexampleDiagramTest {
     for (int i = 0; i < DiagramRowRange.MAX_EVENTS; i++) {
       events.add(1, new TraceEvent(0, Kind.LOG, 0, -1, -1, "", "again"));
     }
+    events.set(0, new TraceEvent(0, Kind.CLIENT, 0, -1, -1, "", ""));
 
     SequenceDiagram.Rendered rendered = draw(Runs.synthetic(List.of("n0"), events));
 
     assertThat(steps(rendered.pictureHtml(), "marks")).contains(STEPS - 1).doesNotContain(0);
+  }
+
+  @Test
+  void heartbeatsAndUnrelatedNodesOfALargeRunAreFolded() {
+    List<TraceEvent> events = new ArrayList<>();
+    heartbeats(events, 125);
+    int lost = message(events, 0, 1, "Write", Kind.LOSE);
+    int cited = message(events, 0, 2, "Write", Kind.DELIVER);
+    heartbeats(events, 125);
+    int violation = message(events, 2, 1, "Read", Kind.DELIVER);
+
+    SequenceDiagram.Rendered rendered =
+        draw(onNineNodes(events, new Evidence(List.of(cited), List.of(), false)));
+
+    assertThat(rendered.steps().total()).isGreaterThan(500);
+    assertThat(steps(rendered.pictureHtml(), "marks")).hasSizeLessThan(10);
+    assertThat(rendered.foldedLanes()).hasSize(6);
+    assertThat(Drawing.read(rendered.pictureHtml()).outside()).isEmpty();
+    assertThat(rendered.causes())
+        .map(it -> it.event() + " " + it.reason())
+        .contains(lost + " lost", cited + " cited", violation + " violation");
+  }
+
+  @Test
+  void lostMessageIsListedAmongManyLostHeartbeats() {
+    List<TraceEvent> events = new ArrayList<>();
+    int lost = message(events, 0, 1, "Write", Kind.LOSE);
+    for (int i = 0; i < 100; i++) {
+      message(events, 2 + i % 7, 1, "Ping", Kind.LOSE);
+    }
+    message(events, 2, 1, "Read", Kind.DELIVER);
+
+    assertThat(draw(onNineNodes(events, Evidence.NONE)).causes())
+        .map(CauseLink::event)
+        .contains(lost)
+        .hasSizeLessThan(10);
+  }
+
+  @Test
+  void missedDeadlineOpensAtTheLastProgressAndSaysWhatRepeats() {
+    List<TraceEvent> events = new ArrayList<>();
+    heartbeats(events, 10);
+    int progress = events.size();
+    for (int i = 0; i < 20; i++) {
+      // A retry of the same request is not progress.
+      events.add(new TraceEvent(events.size(), Kind.CLIENT, 0, -1, -1, "", "order"));
+      message(events, 0, 1, "Commit", Kind.DELIVER);
+      heartbeats(events, 6);
+    }
+    events.add(new TraceEvent(events.size(), Kind.BREAK, 0, -1, -1, "", ""));
+
+    SequenceDiagram.Rendered rendered =
+        draw(onNineNodes(events, new Evidence(List.of(), List.of(), true)));
+
+    assertThat(rendered.steps().at()).isEqualTo(progress);
+    assertThat(rendered.stall()).containsSubsequence("Commit", "×20", "Ping");
+  }
+
+  private static void heartbeats(List<TraceEvent> events, int count) {
+    for (int i = 0; i < count; i++) {
+      message(events, 3, 4 + i % 5, "Ping", Kind.DELIVER);
+    }
+  }
+
+  /// Returns the index of the event `fate`.
+  private static int message(List<TraceEvent> events, int from, int to, String type, Kind fate) {
+    int at = events.size();
+    events.add(new TraceEvent(at, Kind.TIMER, from, -1, -1, "", ""));
+    events.add(new TraceEvent(at, Kind.SEND, from, to, -1, type, type + "()"));
+    events.add(new TraceEvent(at + 1L, fate, to, from, at + 1, type, type + "()"));
+    return at + 2;
+  }
+
+  private static Trace onNineNodes(List<TraceEvent> events, Evidence evidence) {
+    Trace it = Runs.synthetic(IntStream.range(0, 9).mapToObj(node -> "n" + node).toList(), events);
+    return new Trace(
+        it.format(),
+        it.engine(),
+        it.engineVersion(),
+        it.role(),
+        it.family(),
+        it.nodes(),
+        events,
+        0,
+        evidence);
   }
 
   private static Trace run(int steps, IntFunction<Kind> kind) {

@@ -83,7 +83,15 @@ final class Views {
 
   record Work(List<WorkPart> parts, boolean comparable, boolean truncated) {}
 
-  record Outline(ContinueLink next, List<?> parts) {}
+  record Outline(ContinueLink next, List<?> parts) {
+    public List<Object> achieved() {
+      return List.of();
+    }
+
+    public int solvedQuizzes() {
+      return 0;
+    }
+  }
 
   record ContinueLink(String url, String says) {}
 
@@ -158,7 +166,11 @@ final class Views {
 
   record QueueEstimate(int position, boolean isDelayed, String noticeKey) {}
 
-  record StageResult(int number, String title, String state, List<FamilyProgress> families) {}
+  record StageResult(int number, String title, String state, List<FamilyProgress> families) {
+    public boolean regressed() {
+      return false;
+    }
+  }
 
   record Failure(
       int stage,
@@ -251,7 +263,19 @@ final class Views {
       String historyHtml,
       List<String> lanes,
       Steps steps,
-      boolean folded) {}
+      boolean folded) {
+    public List<Object> causes() {
+      return List.of();
+    }
+
+    public String stall() {
+      return "";
+    }
+
+    public List<String> foldedLanes() {
+      return List.of();
+    }
+  }
 
   record Steps(
       int at,

@@ -7,9 +7,14 @@ import java.util.List;
 /// @param number from 1
 /// @param state `passed`; `failed` for the first stage with a failure, which is the learner's
 ///   current one; `later` after that; otherwise `pending`
+/// @param regressed whether it fails, and an earlier submission passed it
 /// @param families those that the submission runs
 public record StageResultView(
-    int number, String title, String state, List<SubmissionView.FamilyProgress> families) {
+    int number,
+    String title,
+    String state,
+    boolean regressed,
+    List<SubmissionView.FamilyProgress> families) {
 
   public StageResultView {
     families = List.copyOf(families);
@@ -21,6 +26,7 @@ public record StageResultView(
         number,
         title,
         state,
+        regressed,
         families.stream().map(SubmissionView.FamilyProgress::withoutLink).toList());
   }
 }

@@ -58,7 +58,8 @@ final class StageResultViewFactory {
   }
 
   /// @param shown the verdict whose failure is displayed; null while there is none
-  List<StageResultView> stages(@Nullable Verdict shown) {
+  /// @param passedBefore how many stages an earlier submission passed
+  List<StageResultView> stages(@Nullable Verdict shown, int passedBefore) {
     String shownFamily =
         Optional.ofNullable(shown)
             .flatMap(StageResultViewFactory::firstFailure)
@@ -76,6 +77,7 @@ final class StageResultViewFactory {
               views.size() + 1,
               stage.title().in(language),
               state,
+              views.size() < passedBefore && state(families).equals("failed"),
               families.stream().map(family -> family(family, shownFamily)).toList()));
     }
     return views;

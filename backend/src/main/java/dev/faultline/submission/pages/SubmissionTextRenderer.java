@@ -5,6 +5,7 @@ import dev.faultline.failingrun.CounterexampleView;
 import dev.faultline.submission.LowerCaseEnumNames;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionStatus;
+import dev.faultline.submission.VerdictLocalizedText;
 import dev.faultline.submission.job.QueueEstimate;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.PublicUrl;
@@ -126,7 +127,10 @@ final class SubmissionTextRenderer {
     lines.add(verdict.stagePassed());
     lines.add(
         hasPassed && !isSubmit ? text("submission.previewPassed", language) : verdict.headline());
-    lines.add(verdict.explanation());
+    lines.add(
+        verdict.reason().equals("property")
+            ? VerdictLocalizedText.of(null, language).asRule(verdict.explanation())
+            : verdict.explanation());
     for (VerdictView.CompileLine it : verdict.compile()) {
       String position = it.line() == 0 ? "" : ":" + it.line() + ":" + it.column();
       lines.add(it.file() + position + ": " + it.severity() + ": " + it.message());

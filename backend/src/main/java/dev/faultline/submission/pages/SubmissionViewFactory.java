@@ -70,6 +70,7 @@ final class SubmissionViewFactory {
             .catalogue()
             .exercise(submission.exercise())
             .map(exercise -> new StageResultViewFactory(exercise, status, url, texts, language));
+    boolean hasFailed = shown != null && shown.verdict() == Verdict.Kind.FAILED;
     return new SubmissionView(
         submission.id().toString(),
         url,
@@ -78,7 +79,9 @@ final class SubmissionViewFactory {
         estimate(submission, status),
         LowerCaseEnumNames.of(submission.mode()),
         sourceHash(submission),
-        byStage.map(views -> views.stages(shown)).orElse(List.of()),
+        byStage
+            .map(views -> views.stages(shown, hasFailed ? stages.passedBefore(submission) : 0))
+            .orElse(List.of()),
         verdict(submission, status, shown, texts, language),
         shown == null
             ? null
@@ -111,7 +114,7 @@ final class SubmissionViewFactory {
       StoredSubmission submission, @Nullable Verdict verdict, Language language) {
     return Optional.ofNullable(verdict)
         .flatMap(it -> stages.stageProgress(submission, it, language))
-        .filter(PassedStageCount.StageProgress::isNew)
+        .filter(it -> stages.isNew(submission, it))
         .filter(_ -> unlocks.extendedCheckState(submission).isEmpty());
   }
 
@@ -182,12 +185,11 @@ final class SubmissionViewFactory {
       Verdict shown,
       VerdictLocalizedText texts,
       Language language) {
-    // Omitted when the learner opens another scenario, because the message would collapse that
-    // failure.
     String stagePassed =
-        newlyPassedStage(submission, verdict, language)
-            .filter(_ -> shown.equals(verdict))
-            .map(texts::stagePassed)
+        stages
+            .stageProgress(submission, verdict, language)
+            .filter(_ -> StageResultViewFactory.firstFailure(verdict).isPresent())
+            .map(texts::stageHeadline)
             .orElse("");
     Verdict.Output output = shown.output();
     return new VerdictView(
@@ -227,7 +229,7 @@ final class SubmissionViewFactory {
     StoredFailingRun run = new StoredFailingRun(shown.traceJson(), shown.brokenAt(), shown.says());
     String url = "/" + language.code() + "/runs/" + run.hash();
     SequenceDiagram diagram =
-        SequenceDiagram.of(parsed.trace(), shown.brokenAt(), language.locale());
+        SequenceDiagram.of(parsed.trace(), shown.brokenAt(), language.locale()).inResultPane();
     Optional<ReplayableRun> replay = TraceJsonReader.replay(run.json());
     replay.map(ReplayableRun::plan).ifPresent(diagram::withPartitionsOf);
     return new CounterexampleView(

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param headline one sentence that reports the violation or the pass
 /// @param explanation what that means, and what to do next
 /// @param property the name of the violated property, or empty
-/// @param stagePassed announces a newly passed stage and the next one; may be empty
+/// @param stagePassed which stages passed and which failed next; empty unless there are both
 /// @param stepsUsed the most that one run used, of `stepsBudget`
 /// @param output what the strategy printed, if anything
 /// @param unexecuted the lines that a pass does not cover, if any

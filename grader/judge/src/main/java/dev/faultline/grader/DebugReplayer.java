@@ -10,10 +10,13 @@ import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.CompiledSpec;
 import dev.faultline.runner.DebugRequest;
 import dev.faultline.runner.GradingJob;
+import dev.faultline.runner.RunTally;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.Sentence;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -52,6 +55,9 @@ record DebugReplayer(CompileStage compileStage, RunnerPool runners) {
   private static GradingJob job(
       Submission submission, List<CompiledClassFile> classes, DebugRequest request)
       throws BytecodeTooLargeException {
+    if (request.equals(DebugRequest.TALLY)) {
+      return new GradingJobPlanner(submission, GradingSecret.PUBLIC).visibleScenariosJob(classes);
+    }
     List<String> names =
         submission.files().stream()
             .map(it -> it.name().substring(it.name().lastIndexOf('/') + 1))
@@ -80,6 +86,14 @@ record DebugReplayer(CompileStage compileStage, RunnerPool runners) {
   private static DebugResult result(RunnerPool.DebugReply reply) {
     if (reply.report() instanceof RunnerReport.RunCompleted run) {
       return new DebugResult.Replayed(run, reply.recording());
+    }
+    if (reply.report() instanceof RunnerReport.Measured(List<Long> values)) {
+      Map<RunTally.Count, Long> totals = new EnumMap<>(RunTally.Count.class);
+      RunTally.Count[] counts = RunTally.Count.values();
+      for (int i = 0; i < Math.min(values.size(), counts.length); i++) {
+        totals.put(counts[i], values.get(i));
+      }
+      return new DebugResult.Tallied(totals);
     }
     if (reply.report() instanceof RunnerReport.SpecFailed failed) {
       return new DebugResult.SpecFailed(failed.file());

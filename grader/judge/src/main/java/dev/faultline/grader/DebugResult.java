@@ -1,9 +1,11 @@
 package dev.faultline.grader;
 
 import dev.faultline.grader.compile.SourceDiagnostic;
+import dev.faultline.runner.RunTally;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.runner.debug.CallRecording;
 import java.util.List;
+import java.util.Map;
 
 /// The result of replaying a run for the debugger. It is never a verdict.
 public sealed interface DebugResult {
@@ -19,4 +21,7 @@ public sealed interface DebugResult {
 
   /// An internal error.
   record Failed() implements DebugResult {}
+
+  /// The totals of the visible runs; empty if one of them did not pass.
+  record Tallied(Map<RunTally.Count, Long> totals) implements DebugResult {}
 }

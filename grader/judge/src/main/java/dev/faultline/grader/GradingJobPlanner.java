@@ -44,6 +44,16 @@ final class GradingJobPlanner {
             .toList());
   }
 
+  /// The runs that are the same for every strategy: no fuzzing, no model checks and nothing hidden.
+  GradingJob visibleScenariosJob(List<CompiledClassFile> classes) {
+    return job(
+        classes,
+        exercise.families().stream()
+            .filter(it -> !it.isFuzzed() && it.visibleRuns() > 0)
+            .map(it -> family(it, seeds(GradingSecret.PUBLIC, it, it.visibleRuns()), List.of()))
+            .toList());
+  }
+
   /// A few public runs and states of every family, to warm up with.
   GradingJob warmupJob(List<CompiledClassFile> classes) {
     return job(

@@ -8,6 +8,8 @@ import dev.faultline.runner.ipc.FrameFieldReader;
 import dev.faultline.runner.ipc.IpcFrame;
 import dev.faultline.runner.ipc.MalformedFrameException;
 import dev.faultline.sim.Engine;
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.RandomSource;
 import dev.faultline.sim.RunListener;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
@@ -16,6 +18,7 @@ import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.flow.FlowEngine;
+import dev.faultline.sim.trace.Stall;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -60,9 +63,32 @@ final class DebugJobRunner {
       }
       case LoadedStrategy.Loaded loaded -> {
         reuseCheck.onLoaded(loaded.loader());
-        yield run(engine.engine(), loaded);
+        yield request.equals(DebugRequest.TALLY)
+            ? tally(engine.engine(), loaded.strategy())
+            : run(engine.engine(), loaded);
       }
     };
+  }
+
+  /// A run that does not pass leaves no totals: they would claim that the code survived it.
+  private RunnerReport tally(Engine engine, Strategy strategy) {
+    RunTally tally = new RunTally();
+    RunOptions options = new RunOptions(job.stepBudget(), false, Integer.MAX_VALUE, tally);
+    for (GradingJob.Family family : job.families()) {
+      for (long seed : family.visibleSeeds()) {
+        Plan plan = engine.plan(job.role(), family.id(), seed);
+        RunSpec spec = new RunSpec(job.role(), family.id(), plan, RandomSource.ofSeed(seed));
+        RunOutcome outcome =
+            AbortedRunClassifier.catching(() -> engine.runIfValid(spec, strategy, options))
+                .outcome();
+        reuseCheck.onOutcome(outcome);
+        if (!(outcome instanceof RunOutcome.Passed)) {
+          return new RunnerReport.Measured(List.of());
+        }
+        tally.endRun(plan);
+      }
+    }
+    return new RunnerReport.Measured(tally.totals());
   }
 
   private RunnerReport run(Engine engine, LoadedStrategy.Loaded loaded) throws IOException {
@@ -118,7 +144,11 @@ final class DebugJobRunner {
       return Math.clamp(request.position(), 0, positions.length - 1);
     }
     long failure =
-        outcome instanceof RunOutcome.Broken violation ? violation.brokenAt() : Long.MAX_VALUE;
+        outcome instanceof RunOutcome.Broken violation
+            ? Stall.of(trace, violation.brokenAt())
+                .map(Stall::firstRepeatOrProgress)
+                .orElse(violation.brokenAt())
+            : Long.MAX_VALUE;
     int event =
         Math.clamp(
             request.anchor() == DebugRequest.Anchor.EVENT ? request.position() : failure,

@@ -13,6 +13,10 @@ import java.util.Optional;
 public record DebugRequest(
     Optional<SingleRunRequest> run, String family, Anchor anchor, long position) {
 
+  /// Asks for the [RunTally] of the job's visible runs instead of a recording.
+  public static final DebugRequest TALLY =
+      new DebugRequest(Optional.empty(), "", Anchor.FAILURE, 0);
+
   /// What the recording is around.
   public enum Anchor {
     /// The violation, or else the end of the run.

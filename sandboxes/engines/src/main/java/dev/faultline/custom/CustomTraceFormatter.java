@@ -2,6 +2,7 @@ package dev.faultline.custom;
 
 import dev.faultline.custom.api.Call;
 import dev.faultline.sim.Abbreviations;
+import dev.faultline.sim.Evidence;
 import dev.faultline.sim.FigureLabeler;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Topology;
@@ -9,7 +10,9 @@ import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
 import dev.faultline.sim.TraceValue;
+import dev.faultline.sim.View;
 import dev.faultline.sim.disk.DiskRemoval;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,7 @@ final class CustomTraceFormatter implements TraceFormatter {
 
   private final List<String> nodes;
   private final Topology topology;
+  private final Trace run;
   private final Abbreviations compact;
   private final Abbreviations detailed;
   private final Map<Integer, Set<String>> cells = new TreeMap<>();
@@ -31,6 +35,7 @@ final class CustomTraceFormatter implements TraceFormatter {
   CustomTraceFormatter(Trace trace, Topology topology) {
     this.topology = topology;
     nodes = trace.nodes();
+    run = trace;
     compact =
         abbreviations(
             Abbreviations.NONE.with(TraceValue::isRecord, CustomTraceFormatter::withoutFieldNames),
@@ -76,6 +81,34 @@ final class CustomTraceFormatter implements TraceFormatter {
   @Override
   public Topology topology() {
     return topology;
+  }
+
+  @Override
+  public List<View.History> histories() {
+    List<Evidence.ClientCall> calls = run.evidence().calls();
+    if (calls.isEmpty()) {
+      return List.of();
+    }
+    List<View.Bar> bars =
+        calls.stream()
+            .map(it -> bar(it, it.equals(calls.getLast())))
+            .sorted(Comparator.comparingInt(View.Bar::from))
+            .toList();
+    // A postponed check reports its violation at the end of the run.
+    int row =
+        run.events().getLast().kind() == TraceEvent.Kind.BREAK
+            ? run.events().size() - 1
+            : calls.getLast().to();
+    return List.of(new View.History(row, Sentence.of("custom.history"), bars, 0));
+  }
+
+  private View.Bar bar(Evidence.ClientCall call, boolean isLast) {
+    String text =
+        compact.apply(TraceValue.parse(call.operation()))
+            + (call.to() < 0 ? "" : " → " + compact.apply(run.events().get(call.to()).payload()));
+    View.Bar.Part part =
+        isLast ? View.Bar.Part.LAST : call.conflicts() ? View.Bar.Part.CORE : View.Bar.Part.NEARBY;
+    return new View.Bar(nodes.get(call.node()), Sentence.plain(text), call.from(), call.to(), part);
   }
 
   @Override

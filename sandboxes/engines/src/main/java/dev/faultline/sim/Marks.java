@@ -9,4 +9,12 @@ public interface Marks {
 
   /// The virtual time of the current event.
   long nowMicros();
+
+  /// The number of trace events so far; 0 if unknown.
+  default int eventCount() {
+    return 0;
+  }
+
+  /// A client's operation has completed after `micros`.
+  default void latency(long micros) {}
 }

@@ -67,6 +67,11 @@ public interface Monitor {
     return new Broken(pending.property(), pending.node(), Broken.NOW, message);
   }
 
+  /// What the reported violation is about. Called only for a recorded run that has one.
+  default Evidence evidence() {
+    return Evidence.NONE;
+  }
+
   /// The values that were compared with budgets.
   default List<Measurement> measurements() {
     return List.of();

@@ -11,4 +11,7 @@ public interface RunListener {
   /// @param cause index of the event that it comes from, else -1
   /// @param content may be a strategy's: none of its methods is called
   void onEvent(TraceEvent.Kind kind, int node, int peer, int cause, @Nullable Object content);
+
+  /// The run's monitor has measured the latency of a client's operation.
+  default void onLatency(long micros) {}
 }

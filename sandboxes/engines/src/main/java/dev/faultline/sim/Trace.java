@@ -12,6 +12,7 @@ import java.util.List;
 /// @param nodes names of the nodes, by index
 /// @param events in the order in which they happened
 /// @param digest the running digest at the end
+/// @param evidence about the run's violation, if any
 public record Trace(
     int format,
     String engine,
@@ -20,7 +21,8 @@ public record Trace(
     String family,
     List<String> nodes,
     List<TraceEvent> events,
-    long digest) {
+    long digest,
+    Evidence evidence) {
 
   /// The version that this code writes.
   public static final int FORMAT = 1;
@@ -28,5 +30,18 @@ public record Trace(
   public Trace {
     nodes = List.copyOf(nodes);
     events = List.copyOf(events);
+  }
+
+  /// A trace without evidence.
+  public Trace(
+      int format,
+      String engine,
+      int engineVersion,
+      String role,
+      String family,
+      List<String> nodes,
+      List<TraceEvent> events,
+      long digest) {
+    this(format, engine, engineVersion, role, family, nodes, events, digest, Evidence.NONE);
   }
 }

@@ -280,7 +280,10 @@ public record View(
       /// One of the calls that together cause the violation.
       CORE,
       /// Its response completes the violation.
-      LAST
+      LAST,
+
+      /// An earlier or overlapping call that may take part.
+      NEARBY
     }
   }
 

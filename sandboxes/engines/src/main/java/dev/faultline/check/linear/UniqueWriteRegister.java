@@ -3,6 +3,7 @@ package dev.faultline.check.linear;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Checks the linearizability of a register whose writes all have different values. It needs no
 /// search, so it always decides: a read takes one comparison per write.
@@ -19,6 +20,8 @@ public final class UniqueWriteRegister {
   private static final class Block {
     private long lastStart = Long.MIN_VALUE;
     private long firstEnd = Long.MAX_VALUE;
+    private long writeStart;
+    private long writeEnd = Long.MAX_VALUE;
 
     boolean mustPrecede(Block other) {
       return firstEnd < other.lastStart;
@@ -34,6 +37,7 @@ public final class UniqueWriteRegister {
   public void onWriteStart(String value, long from) {
     Block block = new Block();
     block.lastStart = from;
+    block.writeStart = from;
     if (blocks.putIfAbsent(value, block) != null) {
       throw new IllegalArgumentException("'" + value + "' is written twice; use unique values");
     }
@@ -42,6 +46,7 @@ public final class UniqueWriteRegister {
   /// A write is acknowledged. This needs no check, since no call has begun after `to` yet.
   public void onWriteEnd(String value, long to) {
     Block block = Objects.requireNonNull(blocks.get(value), value);
+    block.writeEnd = Math.min(block.writeEnd, to);
     block.firstEnd = Math.min(block.firstEnd, to);
   }
 
@@ -53,11 +58,27 @@ public final class UniqueWriteRegister {
     }
     block.lastStart = Math.max(block.lastStart, from);
     block.firstEnd = Math.min(block.firstEnd, to);
-    for (Block other : blocks.values()) {
+    return conflict(value, from).isEmpty();
+  }
+
+  /// Why a read cannot return its value: the value `newer` had replaced it before the read began.
+  ///
+  /// @param wasAcknowledged whether the write of `newer` had ended by then; otherwise a read had
+  ///   returned it
+  /// @param wasWrittenLater whether that write began after the older value was visible; otherwise
+  ///   only a read shows their order
+  public record Conflict(String newer, boolean wasAcknowledged, boolean wasWrittenLater) {}
+
+  /// The conflict of the latest read, which began at `from` and returned a written `value`.
+  public Optional<Conflict> conflict(String value, long from) {
+    Block block = Objects.requireNonNull(blocks.get(value), value);
+    for (Map.Entry<String, Block> entry : blocks.entrySet()) {
+      Block other = entry.getValue();
       if (!other.equals(block) && other.mustPrecede(block) && block.mustPrecede(other)) {
-        return false;
+        return Optional.of(
+            new Conflict(entry.getKey(), other.writeEnd < from, block.firstEnd < other.writeStart));
       }
     }
-    return true;
+    return Optional.empty();
   }
 }

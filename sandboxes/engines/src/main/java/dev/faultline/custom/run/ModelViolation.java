@@ -9,11 +9,15 @@ final class ModelViolation extends RuntimeException {
   private final String key;
   private final List<String> values;
 
+  /// The values that the message names.
+  final transient List<Object> named;
+
   /// @param key the message key after `custom.`
   /// @param values the message's arguments after the caller, the request and the reply
   ModelViolation(String key, Object... values) {
     super(key, null, false, false);
     this.key = key;
+    named = List.of(values);
     this.values = Stream.of(values).map(ModelViolation::render).toList();
   }
 

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Checks linearizability against any sequential model as the replies arrive, with a [WitnessOrder]
 /// for each key. The checker in `check.linear` is faster, but knows only registers.
@@ -64,14 +65,14 @@ final class OnlineLinearizabilityCheck<O extends Payload, S> implements HistoryC
       pending.remove(event.request().index());
       WitnessOrder<S> witness = answered.witness();
       witness.onReply(answered.call(), event.value());
-      witness.advance(caller, /* isRunOver= */ false).ifPresent(it -> report(it, history));
+      witness.advance(caller, /* isRunOver= */ false).ifPresent(it -> report(it, witness, history));
     }
   }
 
   @Override
   public void onEnd(RunHistory history) {
     for (WitnessOrder<S> witness : witnesses.values()) {
-      witness.advance(caller, /* isRunOver= */ true).ifPresent(it -> report(it, history));
+      witness.advance(caller, /* isRunOver= */ true).ifPresent(it -> report(it, witness, history));
       if (!witness.isComplete()) {
         history.leaveUndecided(
             "undecided",
@@ -92,8 +93,14 @@ final class OnlineLinearizabilityCheck<O extends Payload, S> implements HistoryC
     }
   }
 
-  private static void report(WitnessOrder.Refutation refutation, RunHistory history) {
+  /// A search does not show which calls conflict, so the latest ones of the same key are cited.
+  private static void report(
+      WitnessOrder.Refutation refutation, WitnessOrder<?> witness, RunHistory history) {
     ModelCall<?> call = refutation.call();
+    Stream.concat(
+            witness.answered.stream().takeWhile(it -> !it.equals(call)), call.overlapping.stream())
+        .forEach(it -> history.citeCall(it.request.index(), /* conflicts= */ false));
+    history.citeCall(call.request.index(), /* conflicts= */ true);
     history.report(
         refutation.possible().isEmpty() ? "no-order" : "not-linearizable",
         history.name(call.request.node()),

@@ -60,6 +60,7 @@ final class OutputChecks {
   }
 
   private static void report(String key, Event<?> earlier, Event<?> later, RunHistory history) {
+    history.cite(earlier);
     history.report(
         key,
         history.name(earlier.node()),

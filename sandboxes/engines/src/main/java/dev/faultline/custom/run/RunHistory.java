@@ -28,6 +28,7 @@ final class RunHistory implements History {
 
   final List<HistoryEvent<?>> events = new ArrayList<>();
   final Map<Call, HistoryEvent<?>> pendingCalls = new LinkedHashMap<>();
+  final CitedEvents cited = new CitedEvents();
   final SentReplies sentReplies = new SentReplies();
 
   /// Why a check could not decide this run; null if all could.
@@ -63,6 +64,19 @@ final class RunHistory implements History {
   @Override
   public String name(NodeId node) {
     return spec.name(node.index());
+  }
+
+  @Override
+  public void cite(Event<?> event) {
+    if (failure == null) {
+      cited.event(event.index());
+    }
+  }
+
+  void citeCall(int index, boolean conflicts) {
+    if (failure == null) {
+      cited.call(index, conflicts);
+    }
   }
 
   @Override
@@ -105,11 +119,15 @@ final class RunHistory implements History {
   /// Returns and forgets the reported violation, if any.
   @Nullable Sentence takeFailure() {
     Sentence taken = failure;
+    if (taken == null) {
+      cited.clear();
+    }
     failure = null;
     return taken;
   }
 
   void checkCompletion() {
+    pendingCalls.values().stream().limit(1).forEach(this::cite);
     pendingCalls.values().stream()
         .findFirst()
         .ifPresent(it ->

@@ -5,6 +5,7 @@ import dev.faultline.api.Payload;
 import dev.faultline.custom.api.Call;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.Broken;
+import dev.faultline.sim.Evidence;
 import dev.faultline.sim.Measurement;
 import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.Plan;
@@ -13,6 +14,7 @@ import dev.faultline.sim.Sentence;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.kit.AbstractMonitor;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +40,10 @@ final class SpecMonitor extends AbstractMonitor {
   /// The trace index of each reply and output, by its history index.
   private final Map<Integer, Integer> traceIndices = new TreeMap<>();
 
+  /// Every event of the history, checked or not, and its position in the trace.
+  private final List<HistoryEvent<?>> added = new ArrayList<>();
+
+  private final List<Integer> positions = new ArrayList<>();
   private final int[] callCounts;
   private final int[] outputCounts;
   private final long lastStartMicros;
@@ -98,6 +104,7 @@ final class SpecMonitor extends AbstractMonitor {
   boolean reply(Call call, Payload result) {
     HistoryEvent<?> request = history.pendingCalls.remove(call);
     if (request != null) {
+      recordLatency(request.timeMicros());
       traceIndices.put(
           add(call.client().index(), result, request, /* isRequest= */ false).index(),
           mark(TraceEvent.Kind.COMPLETE, call.client().index(), PayloadValues.render(result)));
@@ -134,6 +141,9 @@ final class SpecMonitor extends AbstractMonitor {
             request,
             isRequest);
     unchecked.add(event);
+    added.add(event);
+    // A reply or an output is marked next.
+    positions.add(lastEvent() + (isRequest ? 0 : 1));
     return event;
   }
 
@@ -193,9 +203,12 @@ final class SpecMonitor extends AbstractMonitor {
       return false;
     }
     nextCheckMicros = nowMicros() + spec.deadlineMicros / LIVENESS_CHECKS;
-    return history.pendingCalls.isEmpty()
-        && spec.budgets.isFinished(history)
-        && firstFailure(Property.Kind.LIVENESS) == null;
+    boolean isFinished =
+        history.pendingCalls.isEmpty()
+            && spec.budgets.isFinished(history)
+            && firstFailure(Property.Kind.LIVENESS) == null;
+    history.cited.clear();
+    return isFinished;
   }
 
   @Override
@@ -218,6 +231,11 @@ final class SpecMonitor extends AbstractMonitor {
     }
     Broken budget = spec.budgets.measure(history, traceIndices);
     return budget != null ? budget : firstFailure(Property.Kind.QUALITY);
+  }
+
+  @Override
+  public Evidence evidence() {
+    return history.cited.toEvidence(added, positions);
   }
 
   @Override

@@ -116,6 +116,15 @@ final class UniqueValueCheck<T extends Payload> implements Model {
       try {
         onReply(call, event, history);
       } catch (ModelViolation violation) {
+        for (Object value : violation.named) {
+          Write write = call.object().writes.get(value);
+          if (write != null) {
+            call.object()
+                .witnesses(write)
+                .forEach(it -> history.citeCall(it, /* conflicts= */ true));
+          }
+        }
+        history.citeCall(event.index(), /* conflicts= */ true);
         violation.report(event, history);
       }
     }

@@ -46,6 +46,11 @@ abstract class UniqueValueObject {
   /// @throws ModelViolation if the history is not linearizable with this read
   abstract void onRead(Read read);
 
+  /// The calls that fix the place of `write` in a linearization.
+  List<Integer> witnesses(Write write) {
+    return List.of(write.requestedAt, write.visibleAt);
+  }
+
   final void markVisible(Write write, int time) {
     if (write.visibleAt == NEVER) {
       write.visibleAt = time;

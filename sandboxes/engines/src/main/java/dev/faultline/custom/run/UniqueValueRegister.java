@@ -30,6 +30,14 @@ final class UniqueValueRegister extends UniqueValueObject {
     }
   }
 
+  @Override
+  List<Integer> witnesses(Write write) {
+    return List.of(
+        write.requestedAt,
+        write.visibleAt,
+        write.rank < lastReads.size() ? lastReads.get(write.rank) : NEVER);
+  }
+
   private boolean precedes(Write first, Write second) {
     return first.visibleAt < Math.max(second.requestedAt, lastReads.get(second.rank));
   }

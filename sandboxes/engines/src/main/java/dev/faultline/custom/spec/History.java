@@ -16,6 +16,10 @@ public interface History {
   /// The name that learners see, such as `replica2`.
   String name(NodeId node);
 
+  /// Names an earlier event that the violation is about. Call it before `fail`, for up to eight
+  /// events. The learner is shown what led to each.
+  default void cite(Event<?> event) {}
+
   /// Reports that the property is violated, in plain text for the learner. The first report counts.
   void fail(String message);
 

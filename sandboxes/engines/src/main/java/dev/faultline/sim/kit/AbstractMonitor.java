@@ -2,14 +2,17 @@ package dev.faultline.sim.kit;
 
 import dev.faultline.api.Payload;
 import dev.faultline.sim.Broken;
+import dev.faultline.sim.Evidence;
 import dev.faultline.sim.Marks;
 import dev.faultline.sim.Monitor;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.TraceEvent;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The base class of monitors: it has the virtual time, keeps the first violation, and tracks
@@ -20,6 +23,7 @@ public abstract class AbstractMonitor implements Monitor {
   private final Set<Object> everExpected = new LinkedHashSet<>();
   private @Nullable Marks marks;
   private @Nullable Broken broken;
+  private Evidence evidence = Evidence.NONE;
 
   @Override
   public void begin(Marks recorder) {
@@ -42,6 +46,33 @@ public abstract class AbstractMonitor implements Monitor {
       PropertyDefinition property, int node, int event, Sentence message) {
     if (broken == null) {
       broken = new Broken(property.property(), node, event, message);
+    }
+  }
+
+  /// The index of the latest trace event, for [#cite].
+  protected final int lastEvent() {
+    return marks == null ? Broken.NOW : marks.eventCount() - 1;
+  }
+
+  /// Names the earlier trace events that the next reported violation is about, such as the first of
+  /// two conflicting decisions. The learner is shown what led to each.
+  protected final void cite(int... events) {
+    if (broken == null) {
+      evidence =
+          new Evidence(
+              IntStream.of(events).filter(it -> it >= 0).boxed().toList(), List.of(), false);
+    }
+  }
+
+  @Override
+  public Evidence evidence() {
+    return evidence;
+  }
+
+  /// Notes that an operation that began at `startMicros` has completed, for the summary of a pass.
+  protected final void recordLatency(long startMicros) {
+    if (marks != null) {
+      marks.latency(nowMicros() - startMicros);
     }
   }
 

@@ -3,6 +3,7 @@ package dev.faultline.sim.scheduler;
 import dev.faultline.sim.Broken;
 import dev.faultline.sim.Cluster;
 import dev.faultline.sim.Engine;
+import dev.faultline.sim.Evidence;
 import dev.faultline.sim.FaultPlan;
 import dev.faultline.sim.Meter;
 import dev.faultline.sim.NodeSpec;
@@ -73,7 +74,7 @@ final class ClusterRunner {
         Meter.used(),
         spec.plan().faults().faults().size(),
         simulation.faultsArmed(),
-        options.recorded() ? trace() : null,
+        options.recorded() ? trace(outcome) : null,
         simulation.skippedActions(),
         simulation.isTruncated(),
         simulation.stop() == null ? cluster.monitor().measurements() : List.of());
@@ -137,7 +138,15 @@ final class ClusterRunner {
     return property.kind() == Property.Kind.QUALITY && !spec.actions().isEmpty();
   }
 
-  private Trace trace() {
+  private Evidence evidence(RunOutcome outcome) {
+    if (!(outcome instanceof RunOutcome.Broken violation)) {
+      return Evidence.NONE;
+    }
+    Evidence cited = cluster.monitor().evidence();
+    return new Evidence(cited.events(), cited.calls(), violation.kind() == Property.Kind.LIVENESS);
+  }
+
+  private Trace trace(RunOutcome outcome) {
     return new Trace(
         Trace.FORMAT,
         engine.name(),
@@ -146,6 +155,7 @@ final class ClusterRunner {
         spec.family(),
         cluster.nodes().stream().map(NodeSpec::name).toList(),
         simulation.events(),
-        simulation.digest());
+        simulation.digest(),
+        evidence(outcome));
   }
 }

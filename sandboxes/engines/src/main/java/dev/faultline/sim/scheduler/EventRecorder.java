@@ -78,6 +78,12 @@ final class EventRecorder {
     }
   }
 
+  void latency(long micros) {
+    if (listener != null) {
+      listener.onLatency(micros);
+    }
+  }
+
   int count() {
     return count;
   }

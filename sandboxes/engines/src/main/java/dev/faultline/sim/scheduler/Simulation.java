@@ -135,7 +135,12 @@ public final class Simulation implements Marks {
     return nowMicros;
   }
 
-  /// The number of events so far, which is also the next event's index.
+  @Override
+  public void latency(long micros) {
+    recorder.latency(micros);
+  }
+
+  @Override
   public int eventCount() {
     return recorder.count();
   }

@@ -1,5 +1,6 @@
 package dev.faultline.sim.trace;
 
+import dev.faultline.sim.Evidence;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.replay.Shrinker;
@@ -19,7 +20,8 @@ import java.util.Objects;
 /// A shrunk run ends with whether it is minimal, and its replay. A run that a search found has no
 /// replay, and ends with `"minimal":true,"searched":true`.
 ///
-/// No seed is in it. Within one format, fields are only added at the end.
+/// A failing run may have its [Evidence] after the digest. No seed is in it. Within one format,
+/// fields are only added.
 public final class TraceJson {
 
   private TraceJson() {}
@@ -60,7 +62,29 @@ public final class TraceJson {
     }
     out.append("],\n\"digest\":");
     text(out, HexFormat.of().toHexDigits(trace.digest()));
+    if (!trace.evidence().equals(Evidence.NONE)) {
+      evidence(out, trace.evidence());
+    }
     return out;
+  }
+
+  private static void evidence(StringBuilder out, Evidence evidence) {
+    out.append(",\n\"evidence\":{\"missedDeadline\":").append(evidence.isMissedDeadline());
+    out.append(",\"events\":")
+        .append(evidence.events().toString().replace(" ", ""))
+        .append(",\"calls\":[");
+    for (int i = 0; i < evidence.calls().size(); i++) {
+      Evidence.ClientCall call = evidence.calls().get(i);
+      text(out.append(i == 0 ? "[" : ",[").append(call.node()).append(','), call.operation());
+      out.append(',')
+          .append(call.from())
+          .append(',')
+          .append(call.to())
+          .append(',')
+          .append(call.conflicts())
+          .append(']');
+    }
+    out.append("]}");
   }
 
   private static void event(StringBuilder out, TraceEvent event) {

@@ -62,7 +62,10 @@ public record Trial(String engine, Scenario scenario, long stepBudget) {
       case RunOutcome.Passed() -> Optional.empty();
       case RunOutcome.Broken(String property, _, int failedAt, Sentence message) -> {
         Sentence about = Sentence.of("property." + property + ".about");
-        String both = messages.render(message) + "\n" + messages.render(about);
+        String both =
+            messages.render(message)
+                + "\n"
+                + messages.render(Sentence.of("trial.rule", messages.render(about)));
         yield Optional.of(new Failure(both, steps(result, failedAt, messages, locale)));
       }
       case RunOutcome.Stopped(_, _, int failedAt, Sentence message) ->

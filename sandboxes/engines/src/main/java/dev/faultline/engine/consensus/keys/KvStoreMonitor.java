@@ -44,7 +44,7 @@ final class KvStoreMonitor extends AbstractMonitor {
   /// A request that waits for its response.
   ///
   /// @param value empty for a read
-  private record Pending(int node, String key, String value, long step, long micros) {
+  private record Pending(int node, String key, String value, long step, long micros, int event) {
 
     boolean isWrite() {
       return !value.isEmpty();
@@ -107,12 +107,13 @@ final class KvStoreMonitor extends AbstractMonitor {
   }
 
   void onRequest(int node, Get get) {
-    pending.put(get.id(), new Pending(node, get.key(), "", ++step, nowMicros()));
+    pending.put(get.id(), new Pending(node, get.key(), "", ++step, nowMicros(), lastEvent()));
     costs.onRequest();
   }
 
   void onRequest(int node, Put put) {
-    pending.put(put.id(), new Pending(node, put.key(), put.value(), ++step, nowMicros()));
+    pending.put(
+        put.id(), new Pending(node, put.key(), put.value(), ++step, nowMicros(), lastEvent()));
     costs.onRequest();
     written.add(List.of(put.key(), put.value()));
     if (put.isStrict()) {
@@ -159,7 +160,15 @@ final class KvStoreMonitor extends AbstractMonitor {
     } else if (!KvRequestParser.isStrict(key)) {
       checkCausalRead(node, key, value, event);
     } else if (!register(key).onRead(value, get.step(), ++step)) {
-      Sentence message = Sentence.of("broken.strict-read", name(node), key, result);
+      UniqueWriteRegister.Conflict conflict =
+          register(key).conflict(value, get.step()).orElseThrow();
+      String kind =
+          !conflict.wasWrittenLater()
+              ? "order"
+              : !conflict.wasAcknowledged() ? "inversion" : value.isEmpty() ? "missing" : "stale";
+      Sentence message =
+          Sentence.of(
+              "broken.strict-read." + kind, name(node), key, result, display(conflict.newer()));
       reportViolation(KvStoreProperty.LINEARIZABLE, node, event, message);
     }
   }
@@ -174,6 +183,7 @@ final class KvStoreMonitor extends AbstractMonitor {
       return null;
     }
     if (KvRequestParser.isStrict(request.key())) {
+      recordLatency(request.micros());
       costs.onResponse(isWrite, request.micros(), nowMicros());
     }
     return pending.remove(id);
@@ -231,6 +241,8 @@ final class KvStoreMonitor extends AbstractMonitor {
       if ((required >>> request.node() & 1) != 0) {
         Sentence message =
             Sentence.of("broken.majority-answers", name(request.node()), request.text());
+        cite(request.event());
+        cite(request.event());
         return KvStoreProperty.MAJORITY_ANSWERS.violation(request.node(), message);
       }
     }

@@ -38,6 +38,7 @@ final class PaxosLearnedValueMonitor extends AbstractMonitor {
   private final long dueFromMicros;
   private @Nullable String decision;
   private int decidedBy;
+  private int decisionEvent;
   private long lastLearntMicros;
   private int messages;
 
@@ -92,6 +93,7 @@ final class PaxosLearnedValueMonitor extends AbstractMonitor {
           event,
           Sentence.of("broken.learnt-unasked", name(node), text));
     } else if (decision != null && !decision.equals(value)) {
+      cite(decisionEvent);
       String key = decidedBy == node ? "broken.learnt-two" : "broken.learnt-other";
       Sentence sentence = Sentence.of(key, name(node), text, name(decidedBy), decision);
       reportViolation(PaxosNodeProperty.AGREEMENT, node, event, sentence);
@@ -99,6 +101,7 @@ final class PaxosLearnedValueMonitor extends AbstractMonitor {
       if (decision == null) {
         decision = value;
         decidedBy = node;
+        decisionEvent = event;
       }
       record.hasLearnt = true;
       record.everLearnt = true;

@@ -33,8 +33,9 @@ final class ReplicatedLogMonitor extends AbstractMonitor {
   private static final int MAX_SHOWN = 40;
 
   private final List<Applied> log = new ArrayList<>();
-  private final Map<Long, Integer> leaders = new LinkedHashMap<>();
+  private final Map<Long, Election> leaders = new LinkedHashMap<>();
   private final ClientRequestTracker clients = new ClientRequestTracker();
+  private final Map<Command, Long> requestMicros = new LinkedHashMap<>();
   private final int[] applied;
   private final ReplicatedLogProgressDeadline deadline;
   private final ReplicatedLogCostCheck costs;
@@ -53,7 +54,9 @@ final class ReplicatedLogMonitor extends AbstractMonitor {
 
   /// @param by the node that was the first to apply it
   /// @param source the command whose value the register holds after it
-  private record Applied(Optional<Command> command, int by, Optional<Command> source) {}
+  private record Applied(Optional<Command> command, int by, int event, Optional<Command> source) {}
+
+  private record Election(int node, int event) {}
 
   ReplicatedLogMonitor(Plan plan) {
     applied = new int[plan.nodeCount()];
@@ -122,6 +125,7 @@ final class ReplicatedLogMonitor extends AbstractMonitor {
   /// Records that a client sent `command` to `node`, and returns it.
   Command onCommand(int node, Command command) {
     clients.submit(command, nowMicros());
+    requestMicros.putIfAbsent(command, nowMicros());
     if (node == leader && clients.isOpen(command)) {
       costs.onCommand(command, nowMicros());
     }
@@ -133,11 +137,15 @@ final class ReplicatedLogMonitor extends AbstractMonitor {
   }
 
   void onLead(int node, long term) {
-    Integer other = leaders.putIfAbsent(term, node);
-    if (other == null || other != node) {
+    Election other = leaders.get(term);
+    if (other == null || other.node() != node) {
       int event = note(TraceEvent.Kind.EXECUTE, node, "lead " + term);
-      if (other != null) {
-        Sentence message = Sentence.of("broken.one-leader", name(node), "" + term, name(other));
+      if (other == null) {
+        leaders.put(term, new Election(node, event));
+      } else {
+        cite(other.event());
+        Sentence message =
+            Sentence.of("broken.one-leader", name(node), "" + term, name(other.node()));
         reportViolation(ReplicatedLogProperty.ONE_LEADER, node, event, message);
       }
       costs.onElected(nowMicros());
@@ -157,11 +165,12 @@ final class ReplicatedLogMonitor extends AbstractMonitor {
       Sentence message = Sentence.of("broken.invented-command", name(node), display(command));
       reportViolation(ReplicatedLogProperty.NOTHING_INVENTED, node, event, message);
     } else if (index > log.size()) {
-      extend(node, command);
+      extend(node, event, command);
     } else if (log.get(index - 1).command().equals(command)) {
       applied[node] = index;
     } else {
       Applied first = log.get(index - 1);
+      cite(first.event());
       String key = first.by() == node ? "broken.same-log.own" : "broken.same-log";
       Sentence message =
           Sentence.of(
@@ -170,12 +179,13 @@ final class ReplicatedLogMonitor extends AbstractMonitor {
     }
   }
 
-  private void extend(int node, Optional<Command> command) {
+  private void extend(int node, int event, Optional<Command> command) {
     Optional<Command> fresh = command.filter(clients::isOpen);
-    log.add(new Applied(command, node, fresh.or(() -> sourceAt(log.size()))));
+    log.add(new Applied(command, node, event, fresh.or(() -> sourceAt(log.size()))));
     applied[node] = log.size();
     if (fresh.isPresent()) {
       clients.onApplied(fresh.get());
+      recordLatency(requestMicros.getOrDefault(fresh.get(), nowMicros()));
       costs.onApplied(fresh.get(), nowMicros());
     }
   }
@@ -212,6 +222,7 @@ final class ReplicatedLogMonitor extends AbstractMonitor {
     int length = clients.logLengthAt(read);
     boolean isStale = applied[node] < length && !value.equals(valueAt(length));
     if (!clients.onReadResult(read, sourceAt(applied[node]))) {
+      cite(isStale ? log.get(length - 1).event() : Broken.NOW);
       String key = isStale ? "broken.stale-read" : "broken.linearizable";
       Sentence message = Sentence.of(key, name(node), display(value), display(valueAt(length)));
       reportViolation(ReplicatedLogProperty.LINEARIZABLE, node, event, message);
@@ -295,6 +306,7 @@ final class ReplicatedLogMonitor extends AbstractMonitor {
           ? ReplicatedLogProperty.STEADY.violation(leader, message)
           : null;
     }
+    cite(log.get(applied[behind]).event());
     Sentence message = Sentence.of("broken.catches-up", name(behind), applied[behind], log.size());
     return ReplicatedLogProperty.CATCHES_UP.violation(behind, message);
   }

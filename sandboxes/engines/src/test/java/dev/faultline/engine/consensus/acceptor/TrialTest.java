@@ -10,6 +10,7 @@ import dev.faultline.engine.consensus.api.Prepare;
 import dev.faultline.engine.consensus.api.Promise;
 import dev.faultline.sim.Scenario;
 import dev.faultline.sim.Strategy;
+import dev.faultline.sim.trial.LocalStrategy;
 import dev.faultline.sim.trial.Trial;
 import java.util.List;
 import java.util.Locale;
@@ -43,12 +44,19 @@ class TrialTest {
 
     assertThat(failure.says())
         .containsPattern(
-            "^Broken promise: Acceptor \\d promised ballot .* higher ballot .*\\.\nAfter promising ");
+            "^Broken promise: Acceptor \\d promised ballot .* higher ballot .*\\.\nViolated rule: After promising ");
     assertThat(failure.steps()).hasSizeGreaterThan(5);
     assertThat(failure.steps().getLast())
         .containsPattern("Acceptor \\d → Proposer \\d: Promise .* {2}<--$");
     assertThat(failure.steps().subList(0, failure.steps().size() - 1))
         .noneMatch(step -> step.endsWith("<--"));
+  }
+
+  @Test
+  void eachNodeHasItsOwnStaticFieldsInADownloadedProject() {
+    Strategy strategy = LocalStrategy.of(CountingAcceptor.class, CountingAcceptor::new);
+
+    assertThat(trial("crash-at-io").failure(strategy, Locale.ENGLISH)).isEmpty();
   }
 
   @Test

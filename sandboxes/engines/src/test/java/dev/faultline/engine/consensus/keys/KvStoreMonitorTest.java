@@ -10,6 +10,7 @@ import dev.faultline.sim.FaultPlan;
 import dev.faultline.sim.Marks;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.Sentence;
 import dev.faultline.sim.TraceEvent;
 import java.util.List;
 import java.util.Objects;
@@ -69,6 +70,35 @@ class KvStoreMonitorTest {
     read(2, "s:x", "");
 
     assertViolation(monitor.broken(), "linearizable", 2);
+  }
+
+  @Test
+  void violationNamesTheConflictingOperations() {
+    write(0, "s:x", "1");
+    assertConflict("", "missing", "1");
+    write(0, "s:x", "1");
+    write(0, "s:x", "2");
+    assertConflict("1", "stale", "2");
+    begin(0, "s:x", "1");
+    read(1, "s:x", "1");
+    assertConflict("", "inversion", "1");
+    begin(0, "s:x", "1");
+    write(1, "s:x", "2");
+    read(1, "s:x", "1");
+    assertConflict("2", "order", "1");
+  }
+
+  private void assertConflict(String returned, String kind, String newer) {
+    read(2, "s:x", returned);
+    assertThat(Objects.requireNonNull(monitor.broken()).says())
+        .isEqualTo(
+            Sentence.of(
+                "broken.strict-read." + kind,
+                "n2",
+                "s:x",
+                KvStoreMonitor.display(returned),
+                newer));
+    monitor = monitor(QUIET_MICROS);
   }
 
   @Test

@@ -1,0 +1,59 @@
+package dev.faultline.debugger;
+
+import dev.faultline.access.ContentAccess;
+import dev.faultline.access.ContentAction;
+import dev.faultline.content.model.Exercise;
+import dev.faultline.panel.simulation.PanelRunLimiter;
+import dev.faultline.submission.StoredSubmission;
+import dev.faultline.submission.SubmissionTable;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.Page;
+import dev.faultline.web.RequestRefusedException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ServerWebExchange;
+
+/// The summary that the page of a passing verdict loads for its owner.
+@RestController
+final class PassSummaryPages {
+
+  private final SubmissionTable submissions;
+  private final PassSummaryService summaries;
+  private final PanelRunLimiter limiter;
+  private final ContentAccess access;
+
+  PassSummaryPages(
+      SubmissionTable submissions,
+      PassSummaryService summaries,
+      PanelRunLimiter limiter,
+      ContentAccess access) {
+    this.submissions = submissions;
+    this.summaries = summaries;
+    this.limiter = limiter;
+    this.access = access;
+  }
+
+  @GetMapping("/{language:zh|en}/submissions/{id}/summary")
+  Page summary(@PathVariable UUID id, Requester requester, ServerWebExchange exchange) {
+    StoredSubmission submission =
+        submissions
+            .find(id)
+            .filter(it -> requester.id().equals(Optional.of(it.visitor())))
+            .orElseThrow(RequestRefusedException::notFound);
+    PassSummaryView view;
+    try {
+      Exercise exercise = access.exercise(requester, submission.exercise(), ContentAction.RUN);
+      view = limiter.run(exchange, () -> summaries.of(exercise, submission));
+    } catch (RequestRefusedException _) {
+      // The learner did not ask for it, so a busy server or a closed exercise shows no error.
+      view = PassSummaryView.of(Map.of(), Map.of());
+    }
+    return Page.fragment("fragments/submission", "passSummary", Map.of("summary", view))
+        .header(HttpHeaders.CACHE_CONTROL, "no-store, private");
+  }
+}

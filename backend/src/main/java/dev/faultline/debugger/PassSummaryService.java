@@ -1,0 +1,78 @@
+package dev.faultline.debugger;
+
+import dev.faultline.content.model.Exercise;
+import dev.faultline.coursework.AssignmentRules;
+import dev.faultline.coursework.ItemKey;
+import dev.faultline.grader.DebugResult;
+import dev.faultline.grader.SourceFile;
+import dev.faultline.grader.Submission;
+import dev.faultline.grader.Verdict;
+import dev.faultline.runner.DebugRequest;
+import dev.faultline.runner.RunTally.Count;
+import dev.faultline.submission.StoredSubmission;
+import dev.faultline.submission.VerdictTable;
+import dev.faultline.submission.grading.GraderGateway;
+import dev.faultline.web.RequestRefusedException;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.UUID;
+import org.springframework.stereotype.Service;
+
+/// Repeats the visible runs of a passing submission and of the reference, to count their faults and
+/// costs. It runs on request, so it adds nothing to the wait for a verdict.
+@Service
+final class PassSummaryService {
+
+  private static final int MAX_CACHED = 200;
+
+  private final GraderGateway grader;
+  private final AssignmentRules rules;
+  private final VerdictTable verdicts;
+  private final SequencedMap<Submission, Map<Count, Long>> cache = new LinkedHashMap<>();
+
+  PassSummaryService(GraderGateway grader, AssignmentRules rules, VerdictTable verdicts) {
+    this.grader = grader;
+    this.rules = rules;
+    this.verdicts = verdicts;
+  }
+
+  PassSummaryView of(Exercise exercise, StoredSubmission stored) {
+    if (verdicts.latest(stored.id()).filter(it -> it.verdict() == Verdict.Kind.PASSED).isEmpty()) {
+      throw RequestRefusedException.notFound();
+    }
+    Map<Count, Long> own = tally(exercise, stored.files(), stored.visitor());
+    boolean compares =
+        !own.isEmpty()
+            && exercise.showsReference()
+            && !rules.of(stored.visitor(), ItemKey.exercise(exercise.id())).hidesSolutions();
+    // The reference never enters a learner's runner, or that of another exercise's author.
+    UUID author = UUID.nameUUIDFromBytes(exercise.id().getBytes(StandardCharsets.UTF_8));
+    return PassSummaryView.of(
+        own, compares ? tally(exercise, List.of(exercise.reference()), author) : Map.of());
+  }
+
+  private Map<Count, Long> tally(Exercise exercise, List<SourceFile> files, UUID owner) {
+    Submission submission = new Submission(exercise.spec(), files, Submission.Mode.RUN);
+    synchronized (cache) {
+      Map<Count, Long> known = cache.get(submission);
+      if (known != null) {
+        cache.putLast(submission, known);
+        return known;
+      }
+    }
+    if (!(grader.debug(submission, DebugRequest.TALLY, owner)
+        instanceof DebugResult.Tallied(var totals))) {
+      return Map.of();
+    }
+    synchronized (cache) {
+      cache.put(submission, totals);
+      if (cache.size() > MAX_CACHED) {
+        cache.pollFirstEntry();
+      }
+    }
+    return totals;
+  }
+}

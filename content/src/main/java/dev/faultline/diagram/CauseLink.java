@@ -1,0 +1,65 @@
+package dev.faultline.diagram;
+
+import dev.faultline.sim.Named;
+import dev.faultline.sim.SentenceRenderer;
+import dev.faultline.sim.View;
+import dev.faultline.sim.trace.CausalChain;
+import dev.faultline.sim.trace.Stall;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// One line in the list of what led to a violation.
+///
+/// @param event its index in the trace
+/// @param reason a [CausalChain.Reason] in lower case
+/// @param label that reason for a reader; may be empty
+public record CauseLink(int event, String reason, String label, String time, String text) {
+
+  private static final int MAX_CHARACTERS = 200;
+  private static final int MAX_LABEL = 40;
+  private static final int MAX_REPEATS = 3;
+
+  static List<CauseLink> of(
+      CausalChain chain, View view, SentenceRenderer messages, DiagramLocalizedText texts) {
+    Map<Integer, Integer> counts = new HashMap<>();
+    chain
+        .stall()
+        .ifPresent(stall -> stall.repeats().forEach(it -> counts.put(it.first(), it.count())));
+    List<CauseLink> links = new ArrayList<>();
+    chain
+        .links()
+        .forEach((event, reason) -> {
+          View.Row row = view.rows().get(event);
+          String id = Named.idOf(reason.name());
+          boolean isPlain =
+              reason == CausalChain.Reason.TRIGGER || reason == CausalChain.Reason.EARLIER;
+          links.add(
+              new CauseLink(
+                  event,
+                  id,
+                  isPlain ? "" : texts.format("cause." + id, counts.getOrDefault(event, 0)),
+                  DiagramLocalizedText.timestamp(row.timeMicros()),
+                  TextTruncation.characters(messages.render(row.says()), MAX_CHARACTERS)));
+        });
+    return links;
+  }
+
+  /// When progress stopped, and what repeats.
+  static String describe(Stall stall, View view, DiagramLocalizedText texts) {
+    String repeats =
+        stall.repeats().stream()
+            .limit(MAX_REPEATS)
+            .map(it ->
+                TextTruncation.characters(view.rows().get(it.first()).label(), MAX_LABEL)
+                    + " ×"
+                    + it.count())
+            .collect(Collectors.joining("; "));
+    return texts.format(
+        repeats.isEmpty() ? "cause.stall" : "cause.stall.repeats",
+        DiagramLocalizedText.timestamp(view.rows().get(stall.lastProgress()).timeMicros()),
+        repeats);
+  }
+}

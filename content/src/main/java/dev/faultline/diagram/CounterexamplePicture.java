@@ -1,0 +1,45 @@
+package dev.faultline.diagram;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/// The two `svg` elements of a failing run.
+record CounterexamplePicture(String headers, String body, double pixels) {
+
+  /// The lane widths that are tried, as multiples of those for a phone.
+  private static final double[] WIDENINGS = {1, 1.15, 1.35, 1.6, 1.9, 2.3, 2.8, 3.5};
+
+  /// Pictures of these widths are legible when scaled to a small laptop's result pane: as it opens,
+  /// and when it is widened.
+  static final double NARROW_PANE_PIXELS = 450;
+
+  static final double WIDE_PANE_PIXELS = 760;
+
+  /// The narrowest picture that truncates no more labels than the widest one does.
+  static CounterexamplePicture of(
+      DiagramModel run,
+      DiagramRowFolding folding,
+      double maxPixels,
+      Function<DiagramLayout, CounterexamplePicture> draw) {
+    List<DiagramLayout> layouts = new ArrayList<>();
+    for (double widening : WIDENINGS) {
+      DiagramLayout layout = DiagramLayout.of(run, folding, DiagramLayout.Size.PHONE, widening);
+      if (!layouts.isEmpty() && layout.pixels(layout.width()) > maxPixels) {
+        break;
+      }
+      layouts.add(layout);
+    }
+    CounterexamplePicture widest = draw.apply(layouts.removeLast());
+    long unavoidable = widest.ellipses();
+    return layouts.stream()
+        .map(draw)
+        .filter(it -> it.ellipses() <= unavoidable)
+        .findFirst()
+        .orElse(widest);
+  }
+
+  private long ellipses() {
+    return (headers + body).chars().filter(c -> c == '…').count();
+  }
+}

@@ -1,0 +1,69 @@
+package dev.faultline.custom.run;
+
+import dev.faultline.sim.Evidence;
+import dev.faultline.sim.PayloadValues;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The events and calls that a spec's violation is about, by their indices in the history.
+final class CitedEvents {
+
+  private static final int MAX_OPERATION_CHARACTERS = 600;
+
+  private final List<Integer> events = new ArrayList<>();
+
+  /// Whether each call is known to conflict, by its request or its reply.
+  private final Map<Integer, Boolean> calls = new LinkedHashMap<>();
+
+  void clear() {
+    events.clear();
+    calls.clear();
+  }
+
+  void event(int index) {
+    if (events.size() < Evidence.MAX_SIZE) {
+      events.add(index);
+    }
+  }
+
+  /// The call with the unexplained reply is cited last. An index outside the history is ignored.
+  void call(int index, boolean conflicts) {
+    calls.remove(index);
+    calls.put(index, conflicts);
+  }
+
+  /// @param history all events, up to that of the violation
+  /// @param traceIndices the trace event of each
+  Evidence toEvidence(List<HistoryEvent<?>> history, List<Integer> traceIndices) {
+    Map<Integer, Integer> replies = new TreeMap<>();
+    history.stream()
+        .filter(it -> it.answers() != null)
+        .forEach(it -> replies.put(it.request().index(), traceIndices.get(it.index())));
+    Map<Integer, Evidence.ClientCall> cited = new LinkedHashMap<>();
+    calls.forEach((index, conflicts) -> {
+      if (index >= 0 && index < history.size()) {
+        HistoryEvent<?> request = history.get(index).request();
+        String operation = PayloadValues.render(request.value());
+        cited.remove(request.index());
+        cited.put(
+            request.index(),
+            new Evidence.ClientCall(
+                request.node().index(),
+                operation.substring(0, Math.min(operation.length(), MAX_OPERATION_CHARACTERS)),
+                traceIndices.get(request.index()),
+                replies.getOrDefault(request.index(), -1),
+                conflicts));
+      }
+    });
+    return new Evidence(
+        events.stream()
+            .filter(it -> it >= 0 && it < history.size())
+            .map(traceIndices::get)
+            .toList(),
+        List.copyOf(cited.values()),
+        false);
+  }
+}

@@ -1,0 +1,153 @@
+package dev.faultline.sim.trace;
+
+import dev.faultline.sim.Evidence;
+import dev.faultline.sim.Trace;
+import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.TraceEvent.Kind;
+import dev.faultline.sim.View;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The events that led to a violation, derived from the structure of its trace, for any engine.
+///
+/// It starts from the violation and its [Evidence], and follows each back through the messages and
+/// timers that triggered it. It adds the latest requests, results and faults: in a shrunk run,
+/// those that remain were needed for the failure.
+public final class CausalChain {
+
+  private static final int LISTED_HOPS = 3;
+  private static final int DRAWN_HOPS = 8;
+  private static final int LISTED_PER_ROLE = 4;
+  private static final int DRAWN_PER_ROLE = 8;
+
+  private final List<TraceEvent> events;
+  private final TraceEventGroups moments;
+  private final Optional<Stall> stall;
+  private final SortedMap<Integer, Reason> links = new TreeMap<>();
+  private final BitSet drawn = new BitSet();
+
+  /// Why an event is in the chain. If there are several reasons, the first counts.
+  public enum Reason {
+    VIOLATION,
+    LAST_PROGRESS,
+    REPEATS,
+    CITED,
+    LOST,
+    OUTAGE,
+    LATE,
+    TRIGGER,
+    EARLIER
+  }
+
+  /// @param violation the index of an event of `trace`
+  public CausalChain(Trace trace, View view, int violation) {
+    events = trace.events();
+    moments = TraceEventGroups.of(trace);
+    stall = Stall.of(trace, violation);
+    list(violation, Reason.VIOLATION);
+    stall.ifPresent(it -> list(it.lastProgress(), Reason.LAST_PROGRESS));
+    trace.evidence().events().forEach(it -> list(it, Reason.CITED));
+    view.histories().stream()
+        .filter(it -> it.row() == violation)
+        .flatMap(it -> it.bars().stream())
+        .filter(it -> it.part() == View.Bar.Part.CORE)
+        .limit(Evidence.MAX_SIZE)
+        .forEach(it -> list(it.isAnswered() ? it.to() : it.from(), Reason.CITED));
+    List<Integer> subjects = List.copyOf(links.keySet());
+    subjects.forEach(
+        it -> addTriggers(it, it == violation || subjects.size() <= 2 ? LISTED_HOPS : 1));
+    stall.ifPresent(it -> it.repeats().forEach(repeat -> list(repeat.first(), Reason.REPEATS)));
+    CausalPast past = new CausalPast(trace, subjects);
+    add(past.losses(), Reason.LOST);
+    add(past.lateDeliveries(), Reason.LATE);
+    add(past.latest(CausalChain::isOutage), Reason.OUTAGE);
+    int end = stall.map(Stall::lastProgress).orElse(violation);
+    add(
+        past.latest(Stall::isMilestone).filter(it -> it < end && past.contains(it)),
+        Reason.EARLIER);
+    // The state that a node acted on comes from its earlier writes.
+    past.latest(it -> it.kind() == Kind.WRITE)
+        .filter(it -> it < end && past.contains(it))
+        .map(it -> moments.of(it).first())
+        .distinct()
+        .limit(DRAWN_PER_ROLE)
+        .forEach(this::draw);
+    stall.ifPresent(it ->
+        IntStream.range(end, violation)
+            .filter(event -> events.get(event).kind() == Kind.DELIVER)
+            .limit(DRAWN_PER_ROLE)
+            .forEach(this::draw));
+  }
+
+  /// The main events by index. They are few enough to be listed.
+  public SortedMap<Integer, Reason> links() {
+    return Collections.unmodifiableSortedMap(links);
+  }
+
+  /// The indices of the moments to draw: those of the links, and their context.
+  public BitSet moments() {
+    return (BitSet) drawn.clone();
+  }
+
+  public Optional<Stall> stall() {
+    return stall;
+  }
+
+  private void addTriggers(int subject, int listed) {
+    int event = moments.of(subject).first();
+    if (events.get(event).kind() == Kind.BREAK) {
+      if (stall.isPresent() || event == 0) {
+        return;
+      }
+      event = moments.of(event - 1).first();
+    }
+    for (int hop = 0; hop < DRAWN_HOPS && events.get(event).kind() != Kind.START; hop++) {
+      TraceEvent trigger = events.get(event);
+      if (hop < listed) {
+        list(event, Reason.TRIGGER);
+      }
+      draw(event);
+      // A periodic timer leads back to whatever started it.
+      do {
+        if (events.get(event).cause() < 0) {
+          return;
+        }
+        event = moments.of(events.get(event).cause()).first();
+      } while (trigger.kind() == Kind.TIMER && events.get(event).kind() == Kind.TIMER);
+    }
+  }
+
+  private void add(Stream<Integer> ranked, Reason reason) {
+    List<Integer> best = ranked.limit(DRAWN_PER_ROLE).toList();
+    best.forEach(this::draw);
+    best.stream().limit(LISTED_PER_ROLE).forEach(it -> list(it, reason));
+  }
+
+  private void list(int event, Reason reason) {
+    links.merge(event, reason, (one, other) -> one.compareTo(other) <= 0 ? one : other);
+    draw(event);
+  }
+
+  /// A message is drawn with both of its ends.
+  private void draw(int event) {
+    drawn.set(moments.of(event).index());
+    if (events.get(event).cause() >= 0 && events.get(event).kind() != Kind.TIMER) {
+      drawn.set(moments.of(events.get(event).cause()).index());
+    }
+  }
+
+  private static boolean isOutage(TraceEvent event) {
+    return event.kind() == Kind.CRASH
+        || event.kind() == Kind.RESTART
+        || event.kind() == Kind.CUT
+        || (event.kind() == Kind.EXECUTE
+            && List.of(TraceEvent.PAUSED, TraceEvent.RESUMED, TraceEvent.FAILED)
+                .contains(event.content()));
+  }
+}

@@ -1,0 +1,84 @@
+package dev.faultline.sim.trace;
+
+import dev.faultline.sim.Trace;
+import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.TraceEvent.Kind;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// Where a run that missed its deadline stopped making progress, and what it did from then on.
+///
+/// @param lastProgress the last event that is a new request, result or output
+/// @param repeats the messages that were sent again and again afterwards, or else the timers
+public record Stall(int lastProgress, List<Repeat> repeats) {
+
+  private static final int MIN_REPEATS = 3;
+  private static final int MAX_SHOWN = 6;
+
+  public Stall {
+    repeats = List.copyOf(repeats);
+  }
+
+  /// From the event `first` on, its node sent messages of that type `count` times.
+  public record Repeat(int first, int count) {}
+
+  /// The stall that ended in the event `violation`; empty unless that is a missed deadline.
+  public static Optional<Stall> of(Trace trace, int violation) {
+    if (!trace.evidence().isMissedDeadline()) {
+      return Optional.empty();
+    }
+    List<TraceEvent> events = trace.events().subList(0, violation);
+    Set<String> seen = new LinkedHashSet<>();
+    int progress = 0;
+    for (int i = 0; i < events.size(); i++) {
+      TraceEvent event = events.get(i);
+      if (isMilestone(event)
+          && seen.add(event.kind() + " " + event.node() + " " + event.content())) {
+        progress = i;
+      }
+    }
+    List<Repeat> messages = repeats(events, progress, Kind.SEND);
+    return Optional.of(
+        new Stall(progress, messages.isEmpty() ? repeats(events, progress, Kind.TIMER) : messages));
+  }
+
+  /// Where to look at the code: at the main message that repeats, or else at the last progress.
+  public int firstRepeatOrProgress() {
+    return repeats.isEmpty() ? lastProgress : repeats.getFirst().first();
+  }
+
+  static boolean isMilestone(TraceEvent event) {
+    Kind kind = event.kind();
+    return kind == Kind.CLIENT
+        || kind == Kind.COMPLETE
+        || kind == Kind.DECIDE
+        || (kind == Kind.EXECUTE && !event.readsDisk());
+  }
+
+  /// One entry for each type. Heartbeats begin with the run, so the types that appeared last come
+  /// first.
+  private static List<Repeat> repeats(List<TraceEvent> events, int progress, Kind kind) {
+    Map<String, Map<Integer, Repeat>> byType = new LinkedHashMap<>();
+    for (int i = 0; i < events.size(); i++) {
+      TraceEvent event = events.get(i);
+      if (event.kind() == kind) {
+        Map<Integer, Repeat> byNode = byType.computeIfAbsent(event.type(), _ -> new TreeMap<>());
+        if (i > progress) {
+          byNode.merge(
+              event.node(), new Repeat(i, 1), (old, _) -> new Repeat(old.first(), old.count() + 1));
+        }
+      }
+    }
+    return List.copyOf(byType.values()).reversed().stream()
+        .flatMap(it -> it.values().stream().max(Comparator.comparingInt(Repeat::count)).stream())
+        .filter(it -> it.count() >= MIN_REPEATS)
+        .limit(MAX_SHOWN)
+        .toList();
+  }
+}
