@@ -140,10 +140,18 @@ final class RemoteCallMonitor extends AbstractMonitor {
 
   private void reportWrongReply(Location location, Call call, Reply reply) {
     for (Map.Entry<RemoteCallId, Call> other : calls.entrySet()) {
-      if (reply.equals(other.getValue().executed)) {
-        String otherClient = ClientServerTopology.name(other.getKey().client());
-        Object[] facts = {reply.id(), displayText(reply), otherClient};
-        fail(location, RemoteCallProperty.RIGHT_REPLY, "broken.completed-others", facts);
+      // Each cup has its own number, so the result identifies a call even under a different id.
+      Reply executed = other.getValue().executed;
+      if (executed != null && executed.result().equals(reply.result())) {
+        RemoteCallId owner = other.getKey();
+        if (owner.client() == location.node) {
+          Object[] facts = {reply.id(), displayText(reply), owner.id()};
+          fail(location, RemoteCallProperty.RIGHT_REPLY, "broken.completed-mismatched", facts);
+        } else {
+          String otherClient = ClientServerTopology.name(owner.client());
+          Object[] facts = {reply.id(), displayText(reply), otherClient};
+          fail(location, RemoteCallProperty.RIGHT_REPLY, "broken.completed-others", facts);
+        }
         return;
       }
     }

@@ -8,6 +8,9 @@ import dev.faultline.engine.remote.api.Request;
 import dev.faultline.engine.remote.roster.ClientServerTopology;
 import dev.faultline.sim.Broken;
 import dev.faultline.sim.FaultPlan;
+import dev.faultline.sim.Sentence;
+import dev.faultline.sim.SentenceRenderer;
+import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -131,6 +134,28 @@ class RemoteCallMonitorTest {
     execute(ANN, LATTE, FIRST);
     execute(BOB, MOCHA, SECOND);
     complete(BOB, FIRST);
+
+    assertViolation(RemoteCallProperty.RIGHT_REPLY, "broken.completed-others");
+  }
+
+  @Test
+  void resultOfAnotherCallIsNotReportedAsInvented() {
+    Request second = new Request(2, "mocha");
+    monitor.onCall(ANN, second, true);
+    execute(ANN, second, new Reply(2, "mocha #1"));
+    complete(ANN, new Reply(1, "mocha #1"));
+
+    Sentence message = Objects.requireNonNull(monitor.broken()).says();
+    assertThat(SentenceRenderer.of("remote", Locale.ENGLISH).render(message))
+        .startsWith("Wrong reply: c1 completed request 1 with “mocha #1”")
+        .endsWith("which was made for its request 2.");
+  }
+
+  @Test
+  void resultOfAnotherClientIsRecognisedUnderADifferentId() {
+    monitor.onCall(BOB, new Request(2, "latte"), true);
+    execute(ANN, LATTE, FIRST);
+    complete(BOB, new Reply(2, FIRST.result()));
 
     assertViolation(RemoteCallProperty.RIGHT_REPLY, "broken.completed-others");
   }
