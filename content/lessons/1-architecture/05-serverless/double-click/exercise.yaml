@@ -22,11 +22,11 @@ hints:
       More invocations make the gaps shorter. How many short gaps make the policy forget the gap of 40 s?
 explanation:
   zh: |
-    两次紧挨着的调用挤掉了全部历史，保活时间几乎降到了 0。流量增加，反而造成了冷启动。
+    你添加的调用造成了连续两个短间隔，挤掉了全部历史，保活时间于是比下一个间隔还短。流量增加，反而造成了冷启动。
 
     **修复方法：** 给保活时间设一个下限，预测只用来增加窗口。
   en: |
-    Two quick invocations replaced the whole history, and the keep-alive fell to almost 0. More traffic caused a cold start.
+    Your invocations created two short gaps in a row, which replaced the whole history. The keep-alive then became shorter than the next gap. More traffic caused a cold start.
 
     **Fix:** give the keep-alive a minimum, and use predictions only to add windows.
 shortest:

@@ -22,11 +22,11 @@ hints:
       A missing record means that the transfer has not been paid *yet*. Where could the request be?
 explanation:
   zh: |
-    查询比延迟的请求先到。服务端没有查到记录，客户端报告失败，随后请求到达并付了款。
+    查询比延迟的请求先到。服务端回答没有记录，等请求到达后又付了款。客户端却把这个回答当成最终结果，报告了失败。
 
     **修复方法：** 重试请求本身；或者让查询持久化一条拒付记录，请求以后到达时就会被拒绝。
   en: |
-    The query arrived before the delayed request. The server found no record, the client reported a failure, and then the request was paid.
+    The query arrived before the delayed request. The server replied that it had no record, and paid when the request arrived. The client took that reply as final, and reported a failure.
 
     **Fix:** retry the request itself. Alternatively, make the query durably record a refusal, so that the server rejects the request if it arrives later.
 flawed:

@@ -22,11 +22,11 @@ hints:
       The buffer pool holds one page. Get a page with an uncommitted change evicted, and crash after the next fsync.
 explanation:
   zh: |
-    带着未提交修改的页写到了磁盘上，它的日志记录却还在内存里。崩溃之后，没有日志可以用来撤销这处修改。
+    页已经修改，记录却还没有追加，日志和页就对不上了。这样的页一旦写到磁盘上，恢复时就没有日志可以用来撤销未提交的修改。重做也可能出错：晚追加的记录，LSN 可能大于页的 LSN；事务中止时，日志里只有撤销，没有原来的修改。
 
     **修复方法：** 遵守预写规则。在 `onChange` 里追加记录，写页之前先把日志刷盘。
   en: |
-    A page with an uncommitted change reached the disk while its log record was still in memory. After the crash, recovery had no record from which to undo the change.
+    Pages changed before their records were appended, so the log did not match them. If such a page reaches the disk, recovery has no record from which to undo an uncommitted change. Redo can go wrong too: a late record can get an LSN above the page LSN, and an abort logs the undo of a change that was never logged.
 
     **Fix:** follow the write-ahead rule. Append the record in `onChange`, and sync the log before the page is written.
 flawed:

@@ -22,11 +22,11 @@ hints:
       A page that was evicted and synced already contains some of the logged changes.
 explanation:
   zh: |
-    磁盘上的页已经有这处修改。加一笔金额不是幂等的，重做就算了两遍。
+    磁盘上的页已经有这处修改。加一笔金额不是幂等的，重做就算了两遍。如果这处修改没有提交，随后的撤销也只减去一遍。
 
     **修复方法：** 记录的 LSN 大于页 LSN 时才重做。
   en: |
-    The page on disk already contained the change. Adding an amount is not idempotent, so redo counted it twice.
+    The page on disk already contained the change. Adding an amount is not idempotent, so redo counted it twice. If the change was uncommitted, undo then subtracted it only once.
 
     **Fix:** redo a record only if its LSN is greater than the page LSN.
 flawed:

@@ -22,11 +22,11 @@ hints:
       Which block holds the newest root? Which one holds it after one more commit?
 explanation:
   zh: |
-    两个根都可读，而较新的在第 1 块。选用第 0 块，数据库就倒退了一次提交。
+    两个根都可读，而较新的在第 1 块。选用第 0 块，数据库就倒退了一次提交。如果被打断的提交已经复用了旧根指向的块，还会读到它写入的内容。
 
     **修复方法：** 两个根都读出来，选提交编号大的。
   en: |
-    Both roots were readable, and the newer one was in block 1. Using block 0 rolled the database back by one commit.
+    Both roots were readable, and the newer one was in block 1. Using block 0 rolled the database back by one commit. If an interrupted commit had already reused blocks of that older root, their new contents became visible too.
 
     **Fix:** read both roots, and use the one with the higher commit number.
 flawed:

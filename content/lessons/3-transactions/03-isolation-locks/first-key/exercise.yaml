@@ -22,11 +22,11 @@ hints:
       Have T8 scan the same range twice. Which key can T9 write in between?
 explanation:
   zh: |
-    范围里其余的键没有锁，别的事务可以在其中插入或修改，两次查询的结果就不一样了。多出一个键的情形就是幻读。
+    范围里其余的键没有锁，查询与这些键上的写入互不阻塞。于是查询可能看到未提交的写入（脏读），再次查询也可能多出一个键（幻读）。
 
     **修复方法：** 两个范围只要重叠就算冲突，即 `a.from() <= b.to() && b.from() <= a.to()`。这样，还不存在的键也被锁住了。
   en: |
-    The rest of the range was unlocked, so another transaction could insert or change a key in it during the scanning transaction. When a new key appears, that is a phantom read.
+    The rest of the range was unlocked, so the scan did not conflict with writes to those keys. A scan can then see an uncommitted write (a dirty read), or a repeated scan can find a new key (a phantom read).
 
     **Fix:** compare whole ranges. Two ranges overlap if `a.from() <= b.to() && b.from() <= a.to()`. This also covers keys that do not exist yet.
 flawed:

@@ -17,9 +17,9 @@ property: in-doubt
 steps: 400000
 hints:
   - zh: |
-      要让所有参与者都投了票，并且等到开始询问。
+      要让所有参与者都投了票，并且至少有两个等到开始询问。
     en: |
-      All participants must vote and then wait long enough to send inquiries.
+      All participants must vote, and at least two must wait long enough to send inquiries.
   - zh: |
       缺一张票，协调者就不能提交。它每隔 10 毫秒重发一次 `Prepare`。
     en: |

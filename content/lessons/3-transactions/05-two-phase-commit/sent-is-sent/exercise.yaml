@@ -26,11 +26,11 @@ hints:
       A participant must still be in doubt after the restart.
 explanation:
   zh: |
-    消息发出了不等于送到了。重启之后，仍然存疑的参与者来询问，协调者查不到提交记录，就假定事务已中止。
+    发出的决定可能丢失，接收方也可能还没刷盘就崩溃。协调者重启之后，仍然存疑的参与者来询问，协调者查不到提交记录，就假定事务已中止。
 
     **修复方法：** 所有参与者都确认之后，才能删除提交记录。
   en: |
-    A message that was sent may not have arrived. After the restart, the coordinator had no commit record for the participant that was still in doubt, and presumed an abort.
+    A decision that was sent may be lost, or its receiver may crash before syncing it. After its restart, the coordinator had no commit record for the participant that was still in doubt, and presumed an abort.
 
     **Fix:** keep the commit record until every participant has acknowledged it.
 flawed:

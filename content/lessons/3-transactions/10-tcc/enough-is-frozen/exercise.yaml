@@ -22,11 +22,11 @@ hints:
       When one order's Cancel arrives, the other order must still have its reservation. Drop that order's Confirm.
 explanation:
   zh: |
-    总数说明不了资源是哪笔订单冻结的。被取消的订单的 Try 根本没到，释放的是另一笔订单的书。
+    总数说明不了资源是哪笔订单冻结的。被取消的订单的 Try 根本没到，释放的是另一笔订单冻结的资源。
 
     **修复方法：** 只有本分支的记录是 TRIED 才释放，否则就是空回滚。
   en: |
-    The total does not say which order reserved what. The cancelled order's Try never arrived, so the released book belonged to the other order.
+    The total does not say which order reserved what. The cancelled order's Try never arrived, so the released reservation belonged to the other order.
 
     **Fix:** release only if this branch's own record is TRIED. Otherwise perform an empty rollback.
 flawed:

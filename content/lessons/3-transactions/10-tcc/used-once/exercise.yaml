@@ -8,9 +8,9 @@ title:
   en: Deleting the fence after one refusal
 task:
   zh: |
-    这个参与者在空回滚时会写防护记录，但用它拒绝过一次迟到的 Try 之后，就把记录删除。请让它为一笔已取消的订单冻结资源。
+    这个参与者取消分支时（包括空回滚）会写防护记录，但用它拒绝过一次迟到的 Try 之后，就把记录删除。请让它为一笔已取消的订单冻结资源。
   en: |
-    This participant writes a fence record for an empty rollback. When the record has rejected a late Try, the participant deletes it. Make it reserve for a cancelled order.
+    This participant writes a fence record when it cancels a branch, even in an empty rollback. When the record has rejected a late Try, the participant deletes it. Make it reserve for a cancelled order.
 preset: tcc-shop
 tools: [hold, duplicate]
 property: no-late-freeze
@@ -22,11 +22,11 @@ hints:
       The shop sends its Try once, but the network can deliver it twice.
 explanation:
   zh: |
-    第一份 Try 使记录被删除，第二份看上去就像新请求，于是冻结了资源。
+    Cancel 之后到达的一份 Try 被拒绝，记录随之删除。下一份看上去就像新请求，于是冻结了资源。
 
     **修复方法：** 把记录保留到截止时间，此后所有的 Try 都会被拒绝。
   en: |
-    The first copy of the Try deleted the record, so the second copy looked like a new request and reserved.
+    After the Cancel, one copy of the Try was rejected, which deleted the record. The next copy looked like a new request and reserved.
 
     **Fix:** keep the record until the deadline, after which every Try is refused anyway.
 flawed:

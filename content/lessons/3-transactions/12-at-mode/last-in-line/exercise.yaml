@@ -26,11 +26,11 @@ hints:
       After a restart, the coordinator rolls back every undecided order.
 explanation:
   zh: |
-    协调者还没记下提交的决定就崩溃了，重启后回滚了订单。商家没有镜像，钱就留在了它那里。
+    商家的分支已在本地提交，协调者却回滚了订单：它还没记下决定就崩溃，或者等待商家超时，都会导致回滚。商家没有镜像，钱就留在了它那里。
 
     **修复方法：** 协调者作出决定之前，每个分支都需要完整的回滚日志，最后一个也不例外。
   en: |
-    The coordinator crashed before it had logged the decision to commit, and rolled the order back after its restart. The merchant had no images, so it kept the money.
+    The merchant's branch committed locally, but the coordinator rolled the order back. It does so if it crashes before logging its decision, or times out waiting for the merchant. The merchant had no images, so it kept the money.
 
     **Fix:** every branch needs a complete undo record until the coordinator has decided, including the last branch.
 flawed:

@@ -6,25 +6,25 @@ difficulty: medium
 title: { zh: 合并到清除之前的回源, en: Joining a fetch from before the purge }
 task:
   zh: |
-    回源期间收到清除指令时，这个边缘节点会把响应交给等待的请求，然后丢弃它。请让一个在清除之后才到达的请求，仍然得到旧页面。
+    回源期间收到清除指令时，这个边缘节点会把响应交给等待的请求，然后丢弃它。请让一个在清除之后才到达的请求，仍然得到那次回源的响应。
   en: |
-    If a purge arrives during a fetch, this edge serves the response to the waiting requests and then discards it. Make a request that arrives after the purge get the old page.
+    If a purge arrives during a fetch, this edge serves the response to the waiting requests and then discards it. Make a request that arrives after the purge get the response to that earlier fetch.
 preset: edge-correction
 tools: [delay, ask]
 property: edge-purged
 steps: 400000
 hints:
   - zh: |
-      到达边缘节点的顺序应当是：清除，新的请求，旧的响应。
+      到达边缘节点的顺序应当是：清除，新的请求，先前那次回源的响应。
     en: |
-      The edge must receive the purge, then a new request, and then the old response.
+      The edge must receive the purge, then a new request, and then the response to the earlier fetch.
 explanation:
   zh: |
-    新请求被合并到了清除之前发出的回源上，于是得到了旧页面。
+    新请求被合并到了清除到达之前发出的回源上。这次回源如果在更新之前到达源站，取回的就是旧页面，而边缘节点无从判断。
 
     **修复方法：** 清除之后，进行中的回源也不能再被合并。之后到达的请求要等一次新的回源。
   en: |
-    The new request was collapsed into a fetch that was sent before the purge, so it received the old page.
+    The new request was collapsed into a fetch that was sent before the purge arrived. Such a fetch returns the old page if it reaches the origin before the update, and the edge cannot tell whether it did.
 
     **Fix:** a purge must also detach the fetches in flight. Requests that arrive after it wait for a new fetch.
 flawed:

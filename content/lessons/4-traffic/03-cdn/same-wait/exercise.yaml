@@ -15,9 +15,9 @@ property: edge-private
 steps: 400000
 hints:
   - zh: |
-      Bob 的请求到达时，Alice 的回源必须还在进行。别让它等满十秒，否则就超时了。
+      一个用户的请求到达时，另一个用户的回源必须还在进行。别让它等满十秒，否则就超时了。
     en: |
-      The fetch for Alice must still be in flight when Bob's request arrives. Do not hold it for ten seconds, or it times out.
+      The fetch for one user must still be in flight when the other's request arrives. Do not hold it for ten seconds, or it times out.
 explanation:
   zh: |
     把响应交给等待的请求就是共享，哪怕从未保存过它。这个边缘节点只在保存时检查了 `private`。

@@ -20,11 +20,11 @@ hints:
       A refusal means only that the cache does not hold version n − 1. Could it hold an older version?
 explanation:
   zh: |
-    版本 3 的 `cas` 到达时，缓存里还是版本 1，所以被拒绝了。缓存其实是落后而不是领先，版本 3 再也没有写进去。
+    版本 3 的 `cas` 到达时，缓存里还没有版本 2，所以被拒绝了。缓存其实是落后而不是领先，版本 3 再也没有写进去。
 
     **修复方法：** `cas` 被拒绝时删除条目，或者干脆一律删除，不做更新。
   en: |
-    The `cas` for version 3 arrived while the cache still held version 1, so it was refused. The cache was behind, not ahead, and version 3 never reached it.
+    The `cas` for version 3 arrived when version 2 was not yet in the cache, so it was refused. The cache was behind, not ahead, and version 3 never reached it.
 
     **Fix:** delete the entry when `cas` is refused, or always delete instead of updating.
 shortest:

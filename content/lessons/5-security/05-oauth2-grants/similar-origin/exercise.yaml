@@ -22,11 +22,11 @@ hints:
       Does the host name have to end after `photos.example`?
 explanation:
   zh: |
-    `https://photos.example.evil.example/` 的开头完全符合要求，但这个主机是 `evil.example` 的子域名。
+    `https://photos.example.evil.example/` 这样的 URL，开头完全符合要求，但这个主机是 `evil.example` 的子域名。
 
     **修复方法：** 先解析 URL，再比较完整的源是否相等。
   en: |
-    `https://photos.example.evil.example/` has the expected prefix, but its host is a subdomain of `evil.example`.
+    A URL such as `https://photos.example.evil.example/` has the expected prefix, but its host is a subdomain of `evil.example`.
 
     **Fix:** parse the URL, and compare its whole origin for equality.
 flawed:

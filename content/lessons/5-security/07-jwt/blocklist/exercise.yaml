@@ -26,11 +26,11 @@ hints:
       Keep `"kid":"k1"`. An unsigned token ends with its second dot.
 explanation:
   zh: |
-    `None` 不等于 `none`，所以通过了商店的检查。JWT 库却把两者当成同一个算法，接受了空签名。
+    `None` 这样的写法不等于 `none`，所以通过了商店的检查。JWT 库却把两者当成同一个算法，接受了空签名。
 
     **修复方法：** 不要列举禁止的算法。只允许密钥本身对应的那一个算法。
   en: |
-    `None` is not equal to `none`, so it passed the shop's check. The library treats both as the same algorithm, and accepted the empty signature.
+    A spelling such as `None` is not equal to `none`, so it passed the shop's check. The library treats both as the same algorithm, and accepted the empty signature.
 
     **Fix:** do not list forbidden algorithms. Allow only the one algorithm that belongs to the key.
 flawed:

@@ -26,11 +26,11 @@ hints:
       Let the acceptors accept a proposal, and then drop their replies.
 explanation:
   zh: |
-    `Accepted` 丢失后，提案者重试。新的承诺隐瞒了一个可能已经选定的值。提案者如果重启过，或者上次沿用的是别人的值，这次就可能提出另一个值。
+    提案者没有收到多数派的 `Accepted`，于是重试。新的承诺隐瞒了一个已接受的值，而接受者并不知道它是否已经选定。提案者如果重启过，或者上次沿用的是别人的值，这次就可能提出另一个值。
 
     **修复方法：** 无论提案来自谁，都报告已接受的编号最高的提案。
   en: |
-    The `Accepted` replies were lost, so the proposer retried. The new promises hid a value that may already have been chosen. A proposer that has restarted, or that had adopted another proposer's value, could then propose a different one.
+    The proposer did not receive `Accepted` from a majority, so it retried. A new promise hid an accepted value, although the acceptor could not know whether that value had been chosen. A proposer that has restarted, or that had adopted another proposer's value, could then propose a different one.
 
     **Fix:** always report the highest accepted proposal, regardless of which proposer sent it.
 flawed:
