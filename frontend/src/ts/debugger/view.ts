@@ -192,6 +192,9 @@ export class DebuggerView implements Navigation {
     this.slider.ariaValueText = `${step.time}: ${step.events[0]?.text ?? step.call?.text}`;
     required(this.root, ".debug-place").textContent = `${index + 1} / ${this.steps.length} · ${step.time}`;
     this.notify("");
+    for (const link of this.root.querySelectorAll<HTMLElement>(".debug-mentions button")) {
+      link.ariaCurrent = String(step.events.some((it) => String(it.index) === link.dataset.event));
+    }
     this.showStep(box, step);
     showNodes(nodes, this.timeline, index, this);
     required(this.root, ".debug-truncated").hidden = !/[…↺]/u.test(`${box.textContent}${nodes.textContent}`);

@@ -10,7 +10,9 @@ export function fitFailingRun(pane: HTMLElement): void {
     const diagram = pane.querySelector(".spacetime-area");
     if (diagram?.checkVisibility()) {
       const top = diagram.getBoundingClientRect().top - pane.getBoundingClientRect().top + pane.scrollTop;
-      const height = Math.max(pane.clientHeight - top - FOLLOWING_PIXELS, pane.clientHeight * MIN_SHARE);
+      // A timeline of calls above the diagram is part of the run.
+      const timeline = Math.min(pane.querySelector(".history")?.clientHeight ?? 0, pane.clientHeight / 6);
+      const height = Math.max(pane.clientHeight - top - FOLLOWING_PIXELS, pane.clientHeight * MIN_SHARE - timeline);
       pane.style.setProperty("--run-height", `${Math.floor(height)}px`);
     }
   };

@@ -114,6 +114,7 @@ class SecurityConfiguration {
     "/{language:zh|en}/submissions/{id}/solution",
     "/{language:zh|en}/submissions/{id}/second-look",
     "/{language:zh|en}/submissions/{id}/debug",
+    "/{language:zh|en}/submissions/{id}/summary",
     "/{language:zh|en}/submissions/{id}/shared",
     "/{language:zh|en}/submissions/{id}/shared/back",
     "/{language:zh|en}/mine",

@@ -124,6 +124,14 @@ class DebuggerPagesTest {
         .contains("Commit(");
   }
 
+  /// Its plan has no fault but the network's, and a fault-free run has a shorter deadline.
+  @Test
+  void gossipThatNeverConvergesCanBeDebugged() {
+    Failure failure = Failure.of("gossip/peer", "DirectMail");
+
+    assertThat(failure.debug("run", failure.run())).contains("data-timeline", "No convergence");
+  }
+
   private static JsonNode timeline(String html) {
     return JsonMapper.shared()
         .readTree(HtmlUtils.htmlUnescape(find("data-timeline=\"([^\"]+)", html)));

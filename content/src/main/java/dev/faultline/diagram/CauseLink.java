@@ -2,6 +2,7 @@ package dev.faultline.diagram;
 
 import dev.faultline.sim.Named;
 import dev.faultline.sim.SentenceRenderer;
+import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.View;
 import dev.faultline.sim.trace.CausalChain;
 import dev.faultline.sim.trace.Stall;
@@ -35,7 +36,9 @@ public record CauseLink(int event, String reason, String label, String time, Str
           View.Row row = view.rows().get(event);
           String id = Named.idOf(reason.name());
           boolean isPlain =
-              reason == CausalChain.Reason.TRIGGER || reason == CausalChain.Reason.EARLIER;
+              row.kind() == TraceEvent.Kind.HEAL
+                  || reason == CausalChain.Reason.TRIGGER
+                  || reason == CausalChain.Reason.EARLIER;
           links.add(
               new CauseLink(
                   event,

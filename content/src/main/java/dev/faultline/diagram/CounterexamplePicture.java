@@ -16,6 +16,8 @@ record CounterexamplePicture(String headers, String body, double pixels) {
 
   static final double WIDE_PANE_PIXELS = 760;
 
+  private static final double MIN_PANE_LANE = 45;
+
   /// The narrowest picture that truncates no more labels than the widest one does.
   static CounterexamplePicture of(
       DiagramModel run,
@@ -32,7 +34,9 @@ record CounterexamplePicture(String headers, String body, double pixels) {
     }
     CounterexamplePicture widest = draw.apply(layouts.removeLast());
     long unavoidable = widest.ellipses();
+    // In a pane there is room to keep the names of the nodes apart.
     return layouts.stream()
+        .filter(it -> maxPixels > WIDE_PANE_PIXELS || it.laneWidth() >= MIN_PANE_LANE)
         .map(draw)
         .filter(it -> it.ellipses() <= unavoidable)
         .findFirst()

@@ -209,7 +209,9 @@ final class NodeEventPainter {
       free--;
     }
     for (View.Row row : run.rows(moment)) {
-      if (hasLabel(run, row.kind()) && free > 0) {
+      // The last line is kept for the violating event.
+      boolean precedesViolation = run.hasViolation(moment) && row.event() < run.violationAt();
+      if (hasLabel(run, row.kind()) && free > (precedesViolation ? 1 : 0)) {
         String label =
             run.isNarrative() || isManual(row.kind()) ? messages.render(row.says()) : row.label();
         String css = run.isNarrative() ? "told" : "said";

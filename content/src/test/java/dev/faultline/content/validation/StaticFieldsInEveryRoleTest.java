@@ -28,9 +28,10 @@ class StaticFieldsInEveryRoleTest {
   private static final Pattern FIELD =
       Pattern.compile("(?m)^  private (?!static|record|enum|class)(?=[^(){};=]+(;|=[^;]*;))");
 
-  /// One role for each way in which engines call a strategy.
+  /// One role for each way in which engines call a strategy. `-DallRoles=true` tries every
+  /// exercise.
   private static final Set<String> ROLES =
-      Set.of("acceptor", "ring", "loading", "edges", "breaker", "admission");
+      Set.of("acceptor", "ring", "loading", "breaker", "admission");
 
   static Stream<Named<Exercise>> exercises() {
     return ShippedContent.catalogue().exercises().stream()

@@ -145,9 +145,7 @@ final class DebugJobRunner {
     }
     long failure =
         outcome instanceof RunOutcome.Broken violation
-            ? Stall.of(trace, violation.brokenAt())
-                .map(Stall::firstRepeatOrProgress)
-                .orElse(violation.brokenAt())
+            ? Stall.of(trace, violation.brokenAt()).map(Stall::focus).orElse(violation.brokenAt())
             : Long.MAX_VALUE;
     int event =
         Math.clamp(

@@ -162,14 +162,16 @@ final class IsolationCheck<O extends Payload, R extends Payload> implements Hist
         };
     graph
         .violation(rules)
-        .ifPresent(cycle ->
-            history.report(
-                "cycle",
-                cycle.phenomenon().code() + (cycle.usesRealTime() ? "-realtime" : ""),
-                cycle.text(),
-                cycle.transactions().stream()
-                    .map(it -> transactions.get(it - 1).describe(history))
-                    .collect(Collectors.joining("; "))));
+        .ifPresent(cycle -> {
+          cycle.transactions().forEach(it -> history.cite(transactions.get(it - 1).request));
+          history.report(
+              "cycle",
+              cycle.phenomenon().code() + (cycle.usesRealTime() ? "-realtime" : ""),
+              cycle.text(),
+              cycle.transactions().stream()
+                  .map(it -> transactions.get(it - 1).describe(history))
+                  .collect(Collectors.joining("; ")));
+        });
   }
 
   /// A requested transaction. They are numbered from 1.

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public final class CausalChain {
 
   private static final int LISTED_HOPS = 3;
+  private static final int LISTED_INPUTS = 2;
   private static final int DRAWN_HOPS = 8;
   private static final int LISTED_PER_ROLE = 4;
   private static final int DRAWN_PER_ROLE = 8;
@@ -37,6 +38,7 @@ public final class CausalChain {
     VIOLATION,
     LAST_PROGRESS,
     REPEATS,
+    LAST_ATTEMPT,
     CITED,
     LOST,
     OUTAGE,
@@ -63,21 +65,30 @@ public final class CausalChain {
     subjects.forEach(
         it -> addTriggers(it, it == violation || subjects.size() <= 2 ? LISTED_HOPS : 1));
     stall.ifPresent(it -> it.repeats().forEach(repeat -> list(repeat.first(), Reason.REPEATS)));
+    stall.ifPresent(it -> list(it.focus(), Reason.LAST_ATTEMPT));
+    if (stall.isEmpty()) {
+      subjects.stream().limit(2).forEach(this::addEarlierInputs);
+    }
     CausalPast past = new CausalPast(trace, subjects);
     add(past.losses(), Reason.LOST);
+    stall.ifPresent(it ->
+        add(
+            past.latest(event -> event.kind() == Kind.LOSE && event.cause() == it.focus()),
+            Reason.LOST));
     add(past.lateDeliveries(), Reason.LATE);
     add(past.latest(CausalChain::isOutage), Reason.OUTAGE);
     int end = stall.map(Stall::lastProgress).orElse(violation);
     add(
         past.latest(Stall::isMilestone).filter(it -> it < end && past.contains(it)),
         Reason.EARLIER);
-    // The state that a node acted on comes from its earlier writes.
-    past.latest(it -> it.kind() == Kind.WRITE)
-        .filter(it -> it < end && past.contains(it))
-        .map(it -> moments.of(it).first())
-        .distinct()
-        .limit(DRAWN_PER_ROLE)
-        .forEach(this::draw);
+    // The state that a node acted on comes from the steps in which it wrote.
+    add(
+        past.latest(it -> it.kind() == Kind.WRITE)
+            .filter(it -> it < end && past.contains(it))
+            .map(it -> moments.of(it).first())
+            .filter(it -> events.get(it).kind() != Kind.START && !links.containsKey(it))
+            .distinct(),
+        Reason.EARLIER);
     stall.ifPresent(it ->
         IntStream.range(end, violation)
             .filter(event -> events.get(event).kind() == Kind.DELIVER)
@@ -123,6 +134,16 @@ public final class CausalChain {
     }
   }
 
+  /// A node often acts on the last of several replies, as when it counts a quorum.
+  private void addEarlierInputs(int subject) {
+    IntStream.iterate(moments.of(subject).first() - 1, it -> it >= 0, it -> it - 1)
+        .filter(it ->
+            events.get(it).kind() == Kind.DELIVER
+                && events.get(it).node() == events.get(subject).node())
+        .limit(LISTED_INPUTS)
+        .forEach(it -> list(it, Reason.EARLIER));
+  }
+
   private void add(Stream<Integer> ranked, Reason reason) {
     List<Integer> best = ranked.limit(DRAWN_PER_ROLE).toList();
     best.forEach(this::draw);
@@ -146,6 +167,7 @@ public final class CausalChain {
     return event.kind() == Kind.CRASH
         || event.kind() == Kind.RESTART
         || event.kind() == Kind.CUT
+        || event.kind() == Kind.HEAL
         || (event.kind() == Kind.EXECUTE
             && List.of(TraceEvent.PAUSED, TraceEvent.RESUMED, TraceEvent.FAILED)
                 .contains(event.content()));

@@ -3,6 +3,8 @@ package dev.faultline.sim.trace;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
+import dev.faultline.sim.trace.TraceEventGroups.Moment;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,12 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 
 /// Where a run that missed its deadline stopped making progress, and what it did from then on.
 ///
 /// @param lastProgress the last event that is a new request, result or output
 /// @param repeats the messages that were sent again and again afterwards, or else the timers
-public record Stall(int lastProgress, List<Repeat> repeats) {
+/// @param focus where to look at the code: the last attempt for a request that was not answered, or
+///   else the main message that repeats, or else the last progress
+public record Stall(int lastProgress, int focus, List<Repeat> repeats) {
 
   private static final int MIN_REPEATS = 3;
   private static final int MAX_SHOWN = 6;
@@ -34,23 +39,45 @@ public record Stall(int lastProgress, List<Repeat> repeats) {
       return Optional.empty();
     }
     List<TraceEvent> events = trace.events().subList(0, violation);
+    BitSet effects = effectsOfUnansweredRequest(trace, violation);
     Set<String> seen = new LinkedHashSet<>();
     int progress = 0;
     for (int i = 0; i < events.size(); i++) {
       TraceEvent event = events.get(i);
       if (isMilestone(event)
-          && seen.add(event.kind() + " " + event.node() + " " + event.content())) {
+          && seen.add(event.kind() + " " + event.node() + " " + event.content())
+          && (effects.isEmpty() || effects.get(i))) {
         progress = i;
       }
     }
-    List<Repeat> messages = repeats(events, progress, Kind.SEND);
+    List<Repeat> repeats =
+        repeats(events, progress, it -> effects.get(it) && events.get(it).kind() == Kind.SEND);
+    if (!repeats.isEmpty()) {
+      int lastAttempt =
+          effects.stream().filter(it -> events.get(it).kind() == Kind.SEND).max().orElseThrow();
+      return Optional.of(new Stall(progress, lastAttempt, repeats));
+    }
+    repeats = repeats(events, progress, it -> events.get(it).kind() == Kind.SEND);
+    repeats =
+        repeats.isEmpty()
+            ? repeats(events, progress, it -> events.get(it).kind() == Kind.TIMER)
+            : repeats;
     return Optional.of(
-        new Stall(progress, messages.isEmpty() ? repeats(events, progress, Kind.TIMER) : messages));
+        new Stall(progress, repeats.isEmpty() ? progress : repeats.getFirst().first(), repeats));
   }
 
-  /// Where to look at the code: at the main message that repeats, or else at the last progress.
-  public int firstRepeatOrProgress() {
-    return repeats.isEmpty() ? lastProgress : repeats.getFirst().first();
+  /// The events that a cited request led to; empty if the violation cites none. Other requests may
+  /// well make progress meanwhile.
+  private static BitSet effectsOfUnansweredRequest(Trace trace, int violation) {
+    BitSet effects = new BitSet();
+    for (Moment moment : TraceEventGroups.of(trace.events().subList(0, violation)).all()) {
+      int cause = trace.events().get(moment.first()).cause();
+      if ((cause >= 0 && effects.get(cause))
+          || (moment.kind() == Kind.CLIENT && trace.evidence().events().contains(moment.first()))) {
+        effects.set(moment.first(), moment.last() + 1);
+      }
+    }
+    return effects;
   }
 
   static boolean isMilestone(TraceEvent event) {
@@ -63,11 +90,12 @@ public record Stall(int lastProgress, List<Repeat> repeats) {
 
   /// One entry for each type. Heartbeats begin with the run, so the types that appeared last come
   /// first.
-  private static List<Repeat> repeats(List<TraceEvent> events, int progress, Kind kind) {
+  private static List<Repeat> repeats(
+      List<TraceEvent> events, int progress, IntPredicate isCounted) {
     Map<String, Map<Integer, Repeat>> byType = new LinkedHashMap<>();
     for (int i = 0; i < events.size(); i++) {
       TraceEvent event = events.get(i);
-      if (event.kind() == kind) {
+      if (isCounted.test(i)) {
         Map<Integer, Repeat> byNode = byType.computeIfAbsent(event.type(), _ -> new TreeMap<>());
         if (i > progress) {
           byNode.merge(
