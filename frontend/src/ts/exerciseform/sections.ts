@@ -64,10 +64,34 @@ export class Sections {
         fields.add("addScenario", [...path, "families"], () => this.newFamily()),
         fields.add("addRule", [...path, "rules"], () => ({ property: this.choices.properties[0] ?? "" })),
         fields.add("addHint", [...path, "hints"], () => ({})),
-        index > 0 ? fields.button("moveUp", ["stages", index - 1], () => fields.yaml.moveUp(path)) : "",
-        fields.remove("removeStage", path),
+        index > 0 ? fields.button("moveUp", ["stages", index - 1], () => this.moveStageUp(index)) : "",
+        fields.button("removeStage", path, () => this.removeStage(index)),
       ),
     );
+  }
+
+  private moveStageUp(index: number): void {
+    this.fields.yaml.moveUp(["stages", index]);
+    this.renumberStages((old) => (old === index ? index - 1 : old === index - 1 ? index : old));
+  }
+
+  private removeStage(index: number): void {
+    this.fields.yaml.remove(["stages", index]);
+    this.renumberStages((old) => (old === index ? undefined : old > index ? old - 1 : old));
+  }
+
+  /** Keeps each wrong solution with its stage. `newIndex` returns undefined for a removed stage. */
+  private renumberStages(newIndex: (old: number) => number | undefined): void {
+    const { yaml } = this.fields;
+    const paths = yaml.keys(["wrong"]).map((name) => ["wrong", name, "stage"]);
+    for (const path of paths.filter((it) => /^\d+$/.test(yaml.text(it)))) {
+      const index = newIndex(Number(yaml.text(path)) - 1);
+      if (index === undefined) {
+        yaml.remove(path);
+      } else {
+        yaml.set(path, String(index + 1));
+      }
+    }
   }
 
   private family(path: Path): HTMLElement {
@@ -118,8 +142,12 @@ export class Sections {
     if (!fields.yaml.isMapping(path)) {
       return [fields.select(name, path, this.choices.properties)];
     }
+    const expected = [fields.select(name, [...path, "breaks"], this.choices.properties), fields.number([...path, "stage"])];
+    if (!fields.yaml.has([...path, "edit"])) {
+      return [row(...expected, fields.remove("remove", path))];
+    }
     return [
-      row(fields.select(name, [...path, "breaks"], this.choices.properties), fields.remove("remove", path)),
+      row(...expected, fields.remove("remove", path)),
       fields.input(label("edit"), [...path, "edit"], create("textarea", { rows: 3, spellcheck: false })),
     ];
   }

@@ -216,6 +216,11 @@ class CourseContentEditTest extends WithServer {
 
     author.post("/wrong", "file", call + "Starter.java", "name", "Lazy", "property", "answered");
     assertThat(author.content().catalogue().exercises().getFirst().wrong()).hasSize(2);
+    author.edit(
+        call + "exercise.yaml",
+        it -> it.replace("Lazy: answered", "Lazy:\n    breaks: answered\n    stage: 1"));
+    assertThat(author.content().catalogue().exercises().getFirst().wrong().getFirst().stage())
+        .hasValue(1);
     author.delete(call + "wrong/Lazy.java");
     assertThat(author.content().catalogue().exercises().getFirst().wrong()).hasSize(1);
     author.delete(call + "exercise.yaml");

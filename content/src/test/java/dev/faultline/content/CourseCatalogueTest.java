@@ -20,6 +20,7 @@ import dev.faultline.grader.SourceFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -143,7 +144,11 @@ class CourseCatalogueTest {
     assertThat(exercise.starter()).isEqualTo(ContentFolder.JAVA);
     assertThat(exercise.wrong())
         .containsExactly(
-            new WrongStrategy(new SourceFile("Forgets.java", ContentFolder.JAVA), "keeps", ""));
+            new WrongStrategy(
+                new SourceFile("Forgets.java", ContentFolder.JAVA),
+                "keeps",
+                "",
+                OptionalInt.empty()));
     assertThat(exercise.right()).containsExactly(new SourceFile("Slow.java", ContentFolder.JAVA));
   }
 

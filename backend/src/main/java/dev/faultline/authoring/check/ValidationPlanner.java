@@ -56,6 +56,7 @@ final class ValidationPlanner {
       String key =
           it.spec().version()
               + it.wrong()
+              + it.familiesByStage()
               + it.solutions()
               + it.custom()
                   .map(_ -> language.code() + new TreeMap<>(it.equivalentMutants()))

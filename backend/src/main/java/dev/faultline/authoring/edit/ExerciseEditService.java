@@ -144,10 +144,9 @@ public final class ExerciseEditService {
             ":::exercise " + Pattern.quote(names.getFirst()) + " *");
       }
     } else if (names.size() == 3 && names.get(1).equals("wrong")) {
-      removeLine(
-          draft,
-          folder + "/exercise.yaml",
-          " +" + Pattern.quote(names.getLast().replace(".java", "")) + ": \\S.*");
+      // The entry continues on the lines that are indented further.
+      String name = Pattern.quote(names.getLast().replace(".java", ""));
+      removeLine(draft, folder + "/exercise.yaml", "( +)" + name + ":.*(?:\\R\\1 .*)*+");
       // A key without a value would be an error.
       replace(draft, folder + "/exercise.yaml", "(?m)^wrong:(?=\\s*(^\\w|\\z))", "wrong: {}");
     }

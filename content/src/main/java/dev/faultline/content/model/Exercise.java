@@ -86,6 +86,11 @@ public record Exercise(
     return solutions;
   }
 
+  /// The ids of each stage's families.
+  public List<List<String>> familiesByStage() {
+    return stages.stream().map(ExerciseStageText::families).toList();
+  }
+
   public SourceFile starterFile() {
     return new SourceFile("Starter.java", starter);
   }

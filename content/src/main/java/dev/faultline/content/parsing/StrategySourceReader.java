@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -75,14 +76,24 @@ final class StrategySourceReader {
     file.object("wrong")
         .ifPresent(names -> {
           for (String name : names.keys()) {
-            if (names.isObject(name)) {
-              names.object(name).ifPresent(edit -> readEdit(name, edit, role, yaml));
+            Optional<YamlMapping> entry =
+                names.isObject(name) ? names.object(name) : Optional.empty();
+            entry.ifPresent(it -> it.allowOnly("breaks", "stage", "edit"));
+            Optional<YamlScalar> property =
+                entry.isPresent() ? entry.get().text("breaks") : names.text(name);
+            property.ifPresent(text -> checkProperty(text, role, yaml));
+            OptionalInt stage = entry.map(it -> stage(it, file)).orElseGet(OptionalInt::empty);
+            if (entry.isPresent() && entry.get().has("edit")) {
+              entry
+                  .get()
+                  .text("edit")
+                  .ifPresent(edit ->
+                      patched(name, edit, yaml)
+                          .ifPresent(source -> addWrong(source, property, edit.value(), stage)));
             } else {
               listed.add(name + ".java");
-              Optional<YamlScalar> property = names.text(name);
-              property.ifPresent(text -> checkProperty(text, role, yaml));
               source("wrong/" + name + ".java", yaml, names.line(name), className)
-                  .ifPresent(source -> addWrong(source, property, ""));
+                  .ifPresent(source -> addWrong(source, property, "", stage));
             }
           }
         });
@@ -109,22 +120,26 @@ final class StrategySourceReader {
         .map(text -> new SourceFile(REFERENCE, text));
   }
 
-  /// Reads a wrong strategy that is defined as a patch of the reference.
-  private void readEdit(
-      String name, YamlMapping edit, Optional<Role> role, FileProblemCollector yaml) {
-    edit.allowOnly("breaks", "edit");
-    Optional<YamlScalar> property = edit.text("breaks");
-    property.ifPresent(text -> checkProperty(text, role, yaml));
-    Optional<YamlScalar> change = edit.text("edit");
-    reference.ifPresent(it -> findings.budget().addStrategy(it.text(), yaml));
-    reference
-        .flatMap(it -> change.flatMap(text -> ReferenceSolutionPatch.apply(it.text(), text, yaml)))
-        .map(text -> new SourceFile(name + ".java", text))
-        .ifPresent(source -> addWrong(source, property, change.map(YamlScalar::value).orElse("")));
+  /// The stage that a wrong strategy's `entry` names, which must be one of the stages of `file`.
+  private static OptionalInt stage(YamlMapping entry, YamlMapping file) {
+    int stages = file.listSize("stages");
+    // An exercise without stages gets its own error.
+    return entry.has("stage") && stages > 0
+        ? entry.number("stage", 1, stages)
+        : OptionalInt.empty();
   }
 
-  private void addWrong(SourceFile source, Optional<YamlScalar> property, String edit) {
-    property.ifPresent(text -> wrong.add(new WrongStrategy(source, text.value(), edit)));
+  /// The source of a wrong strategy that is defined as a patch of the reference.
+  private Optional<SourceFile> patched(String name, YamlScalar edit, FileProblemCollector yaml) {
+    reference.ifPresent(it -> findings.budget().addStrategy(it.text(), yaml));
+    return reference
+        .flatMap(it -> ReferenceSolutionPatch.apply(it.text(), edit, yaml))
+        .map(text -> new SourceFile(name + ".java", text));
+  }
+
+  private void addWrong(
+      SourceFile source, Optional<YamlScalar> property, String edit, OptionalInt stage) {
+    property.ifPresent(text -> wrong.add(new WrongStrategy(source, text.value(), edit, stage)));
   }
 
   /// The file at `path`, below the exercise's folder.

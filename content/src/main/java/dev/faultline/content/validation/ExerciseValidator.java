@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /// Validates an exercise before learners see it: correct strategies pass and wrong ones fail on
-/// their named property, under every secret, with the same result twice, and within half of the
-/// step budget.
+/// their named property and in their named stage, under every secret, with the same result twice,
+/// and within half of the step budget.
 public final class ExerciseValidator {
 
   private final int parallelism;
@@ -167,7 +167,11 @@ public final class ExerciseValidator {
             .ifPresent(last -> graded.set(0, new SingleSecretValidation.VerdictPair(last, last)));
       }
       if (!remaining.isEmpty()) {
-        FirstFailureFinder.gradeUnder(remaining, submission, first, judge::gradeUnder)
+        int minFamilies =
+            ExpectedStage.of(reporter.exercise(), strategy)
+                .map(ExpectedStage::familiesToGrade)
+                .orElse(0);
+        FirstFailureFinder.gradeUnder(remaining, submission, first, minFamilies, judge::gradeUnder)
             .forEach(
                 verdict -> graded.add(new SingleSecretValidation.VerdictPair(verdict, verdict)));
       }

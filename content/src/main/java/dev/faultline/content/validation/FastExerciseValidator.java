@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /// The fast check: grades each strategy once under one secret, up to its first failing family, and
@@ -39,6 +40,15 @@ public final class FastExerciseValidator {
         Submission submission =
             new Submission(work.get(i).getValue(), List.of(source), Submission.Mode.SUBMIT);
         Verdict verdict = judge.gradeUntilFailure(submission, secret, author);
+        Optional<ExpectedStage> stage = ExpectedStage.of(exercise, source);
+        if (verdict.verdict() == Verdict.Kind.FAILED
+            && stage.isPresent()
+            && stage.get().isUndecided(verdict)) {
+          // An earlier stage caught it, so grading stopped before the stage that it names.
+          ExerciseSpec part = exercise.spec().upTo(stage.get().familiesToGrade());
+          Submission longer = new Submission(part, List.of(source), Submission.Mode.SUBMIT);
+          verdict = judge.gradeUnder(List.of(secret), longer, author).getFirst();
+        }
         if (Thread.interrupted()) {
           throw new InterruptedException();
         }

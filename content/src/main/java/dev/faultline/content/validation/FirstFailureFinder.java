@@ -17,14 +17,19 @@ final class FirstFailureFinder {
   /// A verdict under each of `secrets`; a failing one may omit later families.
   ///
   /// @param known full verdicts under other secrets, which determine how many families to try first
+  /// @param minFamilies how many families to grade even if an earlier one fails
   static List<Verdict> gradeUnder(
       List<GradingSecret> secrets,
       Submission submission,
       List<Verdict> known,
+      int minFamilies,
       BiFunction<List<GradingSecret>, Submission, List<Verdict>> grader) {
     ExerciseSpec spec = submission.exercise();
     int all = spec.families().size();
-    int needed = known.stream().mapToInt(verdict -> needed(verdict, all)).max().orElse(all);
+    int needed =
+        Math.max(
+            minFamilies,
+            known.stream().mapToInt(verdict -> needed(verdict, all)).max().orElse(all));
     if (needed == all) {
       return grader.apply(secrets, submission);
     }

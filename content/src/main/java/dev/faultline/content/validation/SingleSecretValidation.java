@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Validates one exercise under one secret.
 final class SingleSecretValidation {
@@ -94,6 +96,11 @@ final class SingleSecretValidation {
     VerdictPair verdicts = grader.apply(source);
     Verdict first = verdicts.first();
     Verdict second = verdicts.second();
+    Optional<ExpectedStage> stage = ExpectedStage.of(exercise, source);
+    String notes =
+        Stream.concat(Stream.of(note(part, first)), stage.flatMap(it -> it.note(first)).stream())
+            .filter(it -> !it.isEmpty())
+            .collect(Collectors.joining("; "));
     Row row =
         new Row(
             part,
@@ -107,8 +114,12 @@ final class SingleSecretValidation {
             first.verdict() == Verdict.Kind.PASSED,
             violations(first),
             "",
-            note(part, first));
-    return row.withMessage(String.join("; ", problems(row, first, second)));
+            notes);
+    List<String> problems = problems(row, first, second);
+    if (row.isAsExpected()) {
+      stage.flatMap(it -> it.problem(first)).ifPresent(problems::add);
+    }
+    return row.withMessage(String.join("; ", problems));
   }
 
   private List<String> problems(Row row, Verdict first, Verdict second) {

@@ -11,6 +11,7 @@ import java.util.Map;
 /// result.
 public record ValidationCacheKey(
     ExerciseSpec spec,
+    List<List<String>> familiesByStage,
     String starter,
     SourceFile reference,
     List<WrongStrategy> wrong,
@@ -18,6 +19,7 @@ public record ValidationCacheKey(
     Map<SourceFile, ExerciseSpec> solutions) {
 
   public ValidationCacheKey {
+    familiesByStage = List.copyOf(familiesByStage);
     wrong = List.copyOf(wrong);
     right = List.copyOf(right);
     solutions = Map.copyOf(solutions);
@@ -26,6 +28,7 @@ public record ValidationCacheKey(
   public static ValidationCacheKey of(Exercise exercise) {
     return new ValidationCacheKey(
         exercise.spec(),
+        exercise.familiesByStage(),
         exercise.starter(),
         exercise.reference(),
         exercise.wrong(),

@@ -50,11 +50,16 @@ record CounterexampleFolder(Path folder, CounterexampleRunner runner, boolean is
     List<String> updated = new ArrayList<>(List.of(HEADER));
     List<String> problems = new ArrayList<>();
     for (ExpectedFailure expected : expectedFailures(exercise)) {
+      // Without the later stages, a counterexample from one of them counts as stale.
+      ExerciseSpec part =
+          ExpectedStage.of(exercise, expected.source())
+              .map(it -> spec.upTo(it.familiesToGrade()))
+              .orElse(spec);
       Optional<SavedCounterexample> saved = remove(unused, expected.name());
       Optional<FailedRun> run =
-          saved.isEmpty() ? Optional.empty() : runner.replay(spec, expected.source(), saved.get());
+          saved.isEmpty() ? Optional.empty() : runner.replay(part, expected.source(), saved.get());
       if (isUpdating && run.filter(expected::matches).isEmpty()) {
-        run = runner.search(spec, expected.source(), SECRET);
+        run = runner.search(part, expected.source(), SECRET);
       }
       if (run.isPresent() && expected.matches(run.get())) {
         updated.add(expected.name() + " " + run.get().counterexample().format());
@@ -65,7 +70,7 @@ record CounterexampleFolder(Path folder, CounterexampleRunner runner, boolean is
       } else if (saved.isEmpty() && !isUpdating) {
         problems.add(expected.name() + " has no saved counterexample" + remedy(spec));
       } else {
-        problems.add(mismatch(expected, run) + remedy(spec));
+        problems.add(mismatch(expected, run) + stageHint(exercise, expected) + remedy(spec));
       }
     }
     if (isUpdating) {
@@ -128,6 +133,12 @@ record CounterexampleFolder(Path folder, CounterexampleRunner runner, boolean is
             expected.property().orElse("a property"),
             isUpdating ? "grading it" : "its saved counterexample",
             run.map(it -> "ends with " + it.outcome()).orElse("shows no failure"));
+  }
+
+  private static String stageHint(Exercise exercise, ExpectedFailure expected) {
+    return ExpectedStage.of(exercise, expected.source())
+        .map(it -> " up to stage " + it.number())
+        .orElse("");
   }
 
   private String remedy(ExerciseSpec spec) {

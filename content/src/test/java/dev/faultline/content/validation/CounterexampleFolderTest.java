@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -115,7 +116,27 @@ class CounterexampleFolderTest {
     assertThat(file).doesNotExist();
   }
 
+  @Test
+  void counterexampleFromALaterStageIsReported() throws Exception {
+    WrongStrategy late =
+        coffee.wrong().stream()
+            .filter(it -> it.source().name().equals("AsksOnce.java"))
+            .findFirst()
+            .orElseThrow();
+    assertThat(updating.check(withWrong(late.source(), late.property(), OptionalInt.of(2))))
+        .isEmpty();
+
+    assertThat(checking.check(withWrong(late.source(), late.property(), OptionalInt.of(1))))
+        .singleElement()
+        .asString()
+        .contains("shows no failure up to stage 1");
+  }
+
   private Exercise withWrong(SourceFile source, String property) {
+    return withWrong(source, property, OptionalInt.empty());
+  }
+
+  private Exercise withWrong(SourceFile source, String property, OptionalInt stage) {
     return new Exercise(
         coffee.id(),
         coffee.lessonId(),
@@ -128,7 +149,8 @@ class CounterexampleFolderTest {
         List.of(),
         coffee.starter(),
         coffee.reference(),
-        List.of(new WrongStrategy(new SourceFile("Wrong.java", source.text()), property, "")),
+        List.of(
+            new WrongStrategy(new SourceFile("Wrong.java", source.text()), property, "", stage)),
         List.of(),
         Map.of(),
         true,

@@ -43,11 +43,22 @@ class FirstFailureFinderTest {
     assertThat(calls).containsExactly("3 secrets, 2 families");
   }
 
+  @Test
+  void gradesTheNamedStageAfterAnEarlierFailure() {
+    gradeGiven(List.of(verdict(0, 2)), 2);
+
+    assertThat(calls).containsExactly("3 secrets, 2 families");
+  }
+
   private List<Verdict> gradeGiven(List<Verdict> known) {
+    return gradeGiven(known, 0);
+  }
+
+  private List<Verdict> gradeGiven(List<Verdict> known, int minFamilies) {
     Exercise exercise = new ContentFolder(directory).load().exercise("first/game").orElseThrow();
     Submission submission =
         new Submission(exercise.spec(), List.of(exercise.reference()), Submission.Mode.SUBMIT);
-    return FirstFailureFinder.gradeUnder(SECRETS, submission, known, this::grade);
+    return FirstFailureFinder.gradeUnder(SECRETS, submission, known, minFamilies, this::grade);
   }
 
   private List<Verdict> grade(List<GradingSecret> secrets, Submission submission) {

@@ -123,6 +123,11 @@ public final class YamlMapping {
     return values.get(key) instanceof MappingNode;
   }
 
+  /// The length of the list under `key`; 0, and no problem is reported, if there is no list.
+  public int listSize(String key) {
+    return values.get(key) instanceof SequenceNode list ? list.getValue().size() : 0;
+  }
+
   /// The mapping under `key`, which must be there.
   public Optional<YamlMapping> object(String key) {
     Node node = required(key);
