@@ -110,7 +110,7 @@ final class NonBlockingCommitFuzzScenarios extends NonBlockingCommitScenarios {
 
   /// A partitioned node makes more attempts than three nodes make in five seconds. Its last attempt
   /// reaches only a service that missed the order, and so has no reason to lead.
-  private Plan headStart() {
+  Plan headStart() {
     int skipped = otherThan(SHOP);
     int retrier = otherThan(skipped);
     order();

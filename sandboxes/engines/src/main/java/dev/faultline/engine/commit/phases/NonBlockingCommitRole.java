@@ -51,6 +51,7 @@ public final class NonBlockingCommitRole implements RoleProvider {
             CommonShopScenario.NO_FAULT.in(NonBlockingCommitRole::fuzzing),
             CommonShopScenario.BAD_NETWORK.in(NonBlockingCommitRole::fuzzing))
         .scenarios(NonBlockingCommitScenarios.FAMILIES)
+        .scenarios(NonBlockingCommitRaceScenarios.RACES)
         .cluster(NonBlockingCommitRole::cluster)
         .reference(() -> PlainPhases::new)
         .fuzzing(NonBlockingCommitRole::fuzzing, NonBlockingCommitRole::limits)

@@ -64,7 +64,7 @@ class NonBlockingCommitScenarios {
   static final int MAX_ATTEMPTS = 3;
 
   /// With this hop, six rounds are over before a node times out by itself.
-  private static final long USUAL_HOP_MICROS = 500;
+  static final long USUAL_HOP_MICROS = 500;
 
   final PlanBuilder plan =
       new PlanBuilder(STRATEGY_SIZES, ShopConstants.NETWORK)

@@ -26,7 +26,11 @@ public final class CoordinatorRole implements RoleProvider {
             TwoPhaseCommitProperty.VALIDITY,
             TwoPhaseCommitProperty.TWO_ROUND_TRIPS,
             TwoPhaseCommitProperty.FEW_SYNCS)
-        .scenarios(List.copyOf(EnumSet.complementOf(EnumSet.of(TwoPhaseScenarioFamily.LEFT_OUT))))
+        .scenarios(
+            List.copyOf(
+                EnumSet.complementOf(
+                    EnumSet.of(
+                        TwoPhaseScenarioFamily.LEFT_OUT, TwoPhaseScenarioFamily.AFTER_DECISION))))
         .cluster((plan, strategy) ->
             new TwoPhaseCommitCluster(
                 plan, true, () -> (Coordinator) strategy.create(), PlainParticipant::new))

@@ -67,6 +67,18 @@ final class TwoPhaseCommitScenarios {
     return steady(participants, faults);
   }
 
+  /// A decision is lost. A second transaction seconds later keeps the run going, so that inquiries
+  /// that never stop become visible.
+  static Plan afterDecision(SeededRandom random) {
+    int participants = participants(random);
+    Fault lost = new Fault.Lose("Decided", COORDINATOR, victim(random, participants), 0);
+    long later = random.between(3_000, 5_000) * HOP;
+    return new Plan(
+        new TwoPhaseCommitTopology(participants).sizes(),
+        List.of(request(START, 1), request(later, 2)),
+        new FaultPlan(STEADY, List.of(lost), later, later + LIVENESS_MICROS));
+  }
+
   /// A vote arrives after the coordinator has aborted, and one participant has missed the abort.
   static Plan lateVote(SeededRandom random) {
     int participants = participants(random);

@@ -40,6 +40,9 @@ enum TwoPhaseScenarioFamily implements ScenarioFamily {
   /// One participant receives Prepare after the others have been in doubt for a while. Only for the
   /// participant role, since a coordinator need not retry.
   LEFT_OUT,
+  /// A decision is lost, and the run continues for seconds after the participant has recovered it.
+  /// Only for the participant role.
+  AFTER_DECISION,
   /// A random mix of faults, with several transactions.
   SWARM;
 
@@ -69,6 +72,7 @@ enum TwoPhaseScenarioFamily implements ScenarioFamily {
               : TwoPhaseCommitScenarios.partlyNotified(random);
       case CRASH_AT_IO -> TwoPhaseCommitScenarios.atIo(random);
       case LEFT_OUT -> TwoPhaseCommitScenarios.latePrepare(random);
+      case AFTER_DECISION -> TwoPhaseCommitScenarios.afterDecision(random);
       case SWARM -> swarm(random);
     };
   }

@@ -132,6 +132,48 @@ final class LogRepairScenarios extends ScriptedReplicationScenarios {
     return third;
   }
 
+  /// A follower acknowledges entries, which commits them, and then receives an older message with
+  /// fewer entries. It becomes the next leader, so it must still have them all. For three nodes.
+  Plan lateAppend() {
+    int follower = nodes.get(1);
+    begin(1 + random.index(2));
+    builder.partitioned(
+        List.of(first, follower),
+        () -> {
+          double sent = builder.now();
+          builder.commands(first, 1).pause(1);
+          builder.commands(first, 1 + random.index(3)).pause(3 * ReplicatedLogPlanBuilder.ROUND);
+          builder.delayUntilNow(follower, sent - 0.1).pause(0.6);
+        });
+    return ReplicationScenarioEndings.without(builder, List.of(first), follower);
+  }
+
+  /// A leader commits entries, and is partitioned before its followers learn of the commit. The
+  /// next leader must commit them although it receives no command.
+  Plan idleSuccessor() {
+    begin(random.index(2));
+    builder.commands(first, 1 + random.index(3)).pause(ReplicatedLogPlanBuilder.ROUND);
+    builder.isolateForever(List.of(first));
+    return builder.campaign(rival, 1, 2 * ReplicatedLogPlanBuilder.ROUND).unhealedPlan();
+  }
+
+  /// Like [#staleTail] without a restart: the first leader's commit index stays low because it
+  /// receives no acknowledgements.
+  Plan divergentTail() {
+    elections.elect(first, nodes);
+    builder.commands(first, (int) random.between(17, 24)).pause(1.2);
+    List<Integer> others = nodes.subList(1, builder.nodes());
+    builder.partitioned(others, () -> builder.commands(first, 1).pause(1.2));
+    elections.elect(rival, others);
+    builder.partitioned(
+        others, () -> builder.commands(rival, 2).pause(2 * ReplicatedLogPlanBuilder.ROUND));
+    int third = nodes.get(1);
+    elections.elect(third, others);
+    builder.partitioned(others, () -> builder.campaign(third, 2, ReplicatedLogPlanBuilder.ROUND));
+    return ReplicationScenarioEndings.quiet(
+        builder.campaign(third, 1, 6 * ReplicatedLogPlanBuilder.ROUND));
+  }
+
   /// All nodes restart together, and no requests follow.
   Plan restartAll() {
     begin(1 + random.index(3));

@@ -21,11 +21,16 @@ enum ReplicatedLogScenarioFamily implements ScenarioFamily {
           ReplicatedLogScenarios.NEW,
           ReplicatedLogScenarios.NEW,
           ReplicatedLogScenarios.NEW)),
+  LATE_APPEND(random ->
+      new LogRepairScenarios(random, new ReplicatedLogPlanBuilder(random, 3)).lateAppend()),
   RIVALS(random -> ReplicatedLogScenarios.leaderChanges(random, Feature.COMMANDS)),
   LONGER_OR_NEWER(random -> ReplicatedLogScenarios.logRepairs(random).longerOrNewer()),
   FIGURE_8(random -> ReplicatedLogScenarios.logRepairs(random).figureEight()),
   SECOND_REIGN(random ->
       new LogRepairScenarios(random, new ReplicatedLogPlanBuilder(random, 5)).reelectedLeader()),
+  IDLE_SUCCESSOR(random -> ReplicatedLogScenarios.logRepairs(random).idleSuccessor()),
+  DIVERGENT_TAIL(random ->
+      new LogRepairScenarios(random, new ReplicatedLogPlanBuilder(random, 3)).divergentTail()),
   SECOND_VOTE(ReplicatedLogScenarios::secondVote),
   RESTARTS(ReplicatedLogScenarios::restarts),
   STALE_TAIL(random -> ReplicatedLogScenarios.logRepairs(random).staleTail()),

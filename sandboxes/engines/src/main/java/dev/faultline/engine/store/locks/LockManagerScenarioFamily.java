@@ -30,6 +30,26 @@ enum LockManagerScenarioFamily implements ScenarioFamily {
     }
   },
 
+  /// Three or four transactions each write one key, and then request the next transaction's key.
+  LONG_CYCLE {
+    @Override
+    public Plan plan(SeededRandom random) {
+      int length = 3 + random.index(2);
+      List<Operation> requests = new ArrayList<>();
+      for (int round = 0; round < 3; round++) {
+        int start = round == 0 ? 0 : random.index(length);
+        for (int i = 0; i < length; i++) {
+          int key = (start + i) % length;
+          String statement = round == 2 ? "commit" : "write " + (key + round) % length;
+          long atMicros = (requests.size() + 1) * DatabasePlanFactory.MILLI;
+          requests.add(
+              new Operation(atMicros, DatabasePlanFactory.NODE, "T" + (key + 1) + " " + statement));
+        }
+      }
+      return DatabasePlanFactory.plan(ROWS, requests, List.of(), 1);
+    }
+  },
+
   /// Some transactions scan ranges in which others insert and delete.
   PHANTOMS {
     @Override

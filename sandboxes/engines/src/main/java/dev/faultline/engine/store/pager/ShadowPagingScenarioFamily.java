@@ -28,6 +28,14 @@ enum ShadowPagingScenarioFamily implements ScenarioFamily {
     }
   },
 
+  /// The power fails during a commit, and an earlier write may be lost while a later one survives.
+  REORDERED_WRITES {
+    @Override
+    public Plan plan(SeededRandom random) {
+      return new Builder(random, FEW_PAGES, 3).crashes(1).lostWrites().plan();
+    }
+  },
+
   /// There are ten pages, and so many commits that blocks have to be reused; a crash loses writes
   /// in any order.
   TIGHT {

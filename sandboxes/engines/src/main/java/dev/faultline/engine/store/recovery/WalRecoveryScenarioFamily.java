@@ -73,6 +73,27 @@ enum WalRecoveryScenarioFamily implements ScenarioFamily {
           .crashesAtIo(random, random.index(3))
           .plan();
     }
+  },
+
+  /// The power fails while a checkpoint writes the pages of an uncommitted transaction.
+  MID_CHECKPOINT {
+    @Override
+    public Plan plan(SeededRandom random) {
+      List<Operation> requests = new ArrayList<>();
+      for (int i = 0; i <= PAGES; i++) {
+        RecoveryRequest request =
+            i < PAGES
+                ? new RecoveryRequest.Add(1, i, random.between(1, 99))
+                : new RecoveryRequest.Checkpoint();
+        requests.add(WalRecoveryWorkload.toOperation((i + 1) * DatabasePlanFactory.MILLI, request));
+      }
+      // A log record for each page and a sync come before the page writes.
+      int step = PAGES + 1 + random.index(PAGES - 1);
+      Fault crash =
+          new Fault.CrashAtIo(
+              DatabasePlanFactory.NODE, step, Fault.Moment.AFTER, DatabasePlanFactory.MILLI / 4);
+      return DatabasePlanFactory.plan(PAGES, requests, List.of(crash), 5);
+    }
   };
 
   static final int PAGES = 4;
