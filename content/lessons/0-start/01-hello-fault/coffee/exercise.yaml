@@ -162,10 +162,11 @@ stages:
     families:
       - { id: storm, adversary: 400000, points: 25 }
 wrong:
-  DoesNothing: answered
+  DoesNothing: { breaks: answered, stage: 1 }
   # Believes that what is sent arrives.
   AsksOnce:
     breaks: answered
+    stage: 2
     edit: |
       -   ask(request, context);
       - }
@@ -184,14 +185,16 @@ wrong:
   # Sets its timer once: the second try may be lost as well.
   AsksTwice:
     breaks: answered
+    stage: 2
     edit: |
       if (tag instanceof Request request && waiting.contains(request.id())) {
       -   ask(request, context);
       +   context.send(context.server(), request);
-  GivesUpAfterFive: answered
+  GivesUpAfterFive: { breaks: answered, stage: 2 }
   # The client knows only the call that came last; those before it are not asked for again.
   RemembersOneCall:
     breaks: answered
+    stage: 4
     edit: |
       - private final Set<Integer> waiting = new HashSet<>();
       + private int waiting;
@@ -211,6 +214,7 @@ wrong:
   # Takes a request below the highest for a repeat, though it may only have been overtaken.
   CountsUpwards:
     breaks: answered
+    stage: 4
     edit: |
       - /** A call: clients number theirs each for itself. */
       - record Key(NodeId client, int id) {}
@@ -234,6 +238,7 @@ wrong:
   # Does it once, and says so once.
   IgnoresRepeats:
     breaks: answered
+    stage: 3
     edit: |
       - private final Map<Key, Reply> replies = new HashMap<>();
       + private final Set<Key> done = new HashSet<>();
@@ -248,6 +253,7 @@ wrong:
   # Every try is a request of its own to the server.
   AsksUnderANewNumber:
     breaks: validity
+    stage: 2
     edit: |
       - if (tag instanceof Request request && waiting.contains(request.id())) {
       -   ask(request, context);
@@ -262,6 +268,7 @@ wrong:
   # At least once: each copy of a request makes a cup.
   MakesEveryCopy:
     breaks: executed-once
+    stage: 3
     edit: |
       - /** A call: clients number theirs each for itself. */
       - record Key(NodeId client, int id) {}
@@ -277,6 +284,7 @@ wrong:
   # A request from before the last one counts as new.
   RemembersTheLastRequest:
     breaks: executed-once
+    stage: 4
     edit: |
       - /** A call: clients number theirs each for itself. */
       - record Key(NodeId client, int id) {}
@@ -294,10 +302,11 @@ wrong:
       }
       - context.send(client, replies.get(key));
       + context.send(client, reply);
-  ForgetsAfterFiftyMillis: executed-once
+  ForgetsAfterFiftyMillis: { breaks: executed-once, stage: 3 }
   # Knows that it has done it, and no longer what came of it.
   AnswersRepeatsWithoutTheResult:
     breaks: right-reply
+    stage: 3
     edit: |
       - private final Map<Key, Reply> replies = new HashMap<>();
       + private final Set<Key> done = new HashSet<>();
@@ -314,6 +323,7 @@ wrong:
   # Every client counts from 1: the second one gets what the first one ordered.
   RemembersByNumberAlone:
     breaks: right-reply
+    stage: 4
     edit: |
       - /** A call: clients number theirs each for itself. */
       - record Key(NodeId client, int id) {}
@@ -332,6 +342,7 @@ wrong:
   # Tells people that it is done before anybody has heard of it.
   InventsAReply:
     breaks: right-reply
+    stage: 1
     edit: |
       public void onCall(Request request, ClientContext context) {
       +   context.complete(new Reply(request.id(), request.order() + " #1"));
@@ -343,6 +354,7 @@ wrong:
   # Takes every copy of a reply for news.
   CompletesEveryReply:
     breaks: completed-once
+    stage: 3
     edit: |
       - if (waiting.remove(reply.id())) {
       + waiting.remove(reply.id());
@@ -351,12 +363,14 @@ wrong:
   # Asks again every 50 microseconds, while the first request is still on its way.
   Floods:
     breaks: few-messages
+    stage: 2
     edit: |
       - context.setTimer(10_000, request);
       + context.setTimer(50, request);
   # Goes on asking when it has long been answered.
   NeverStops:
     breaks: few-messages
+    stage: 2
     edit: |
       - private final Set<Integer> waiting = new HashSet<>();
       + private final Set<Integer> completed = new HashSet<>();

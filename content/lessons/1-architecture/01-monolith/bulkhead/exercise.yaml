@@ -124,33 +124,39 @@ stages:
 wrong:
   DoesNothing:
     breaks: fault-contained
+    stage: 1
     edit: |
       - return inUse < limit;
       + return false;
   # Trusts timeouts and restarts to free workers in time.
   NoLimit:
     breaks: fault-contained
+    stage: 2
     edit: |
       - return inUse < limit;
       + return true;
   EqualSplit:
     breaks: rush-served
+    stage: 2
     edit: |
       - limit = workers / 3;
       + limit = workers / 6;
   # Its timeout is shorter than the slowest healthy calls.
   HastyTimeout:
     breaks: fault-contained
+    stage: 3
     edit: |
       - return TIMEOUT_MICROS;
       + return 300_000;
   OutwaitsTheUser:
     breaks: module-recovers
+    stage: 3
     edit: |
       - return TIMEOUT_MICROS;
       + return 5_000_000;
   NeverReadmits:
     breaks: module-recovers
+    stage: 3
     edit: |
       private int limit;
       + private final boolean[] isShut = new boolean[6];
@@ -162,16 +168,19 @@ wrong:
       return isIll ? Remedy.RESTART_MODULE : Remedy.KEEP;
   RestartsEverything:
     breaks: fault-contained
+    stage: 4
     edit: |
       - return isIll ? Remedy.RESTART_MODULE : Remedy.KEEP;
       + return isIll ? Remedy.RESTART_ALL : Remedy.KEEP;
   RestartsOnAnyFault:
     breaks: fault-contained
+    stage: 4
     edit: |
       - private static final int FAULTS = 3;
       + private static final int FAULTS = 1;
   GivesUpRestarting:
     breaks: module-recovers
+    stage: 4
     edit: |
       private int limit;
       + private final int[] restarts = new int[6];
@@ -180,6 +189,7 @@ wrong:
       + return isIll && restarts[module]++ < 5 ? Remedy.RESTART_MODULE : Remedy.KEEP;
   IgnoresMemory:
     breaks: memory-lasts
+    stage: 4
     edit: |
       - boolean isIll = faultsInARow >= FAULTS || memoryPercent >= MEMORY_PERCENT;
       + boolean isIll = faultsInARow >= FAULTS;

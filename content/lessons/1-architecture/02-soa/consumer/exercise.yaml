@@ -95,35 +95,42 @@ stages:
 wrong:
   AddsTheStocktaking:
     breaks: stock-correct
+    stage: 1
     edit: |
       - default -> amount;
       + default -> stock + amount;
   AppliesDuplicates:
     breaks: stock-applied-once
+    stage: 2
     edit: |
       - return true; // A duplicate. The first acknowledgement may have been lost.
       + disk.put(event.book(), new Row(row.sequence(), apply(row.stock(), event.change())));
       + return true;
   RefusesDuplicates:
     breaks: stock-acknowledged
+    stage: 2
     edit: |
       - return true; // A duplicate. The first acknowledgement may have been lost.
       + return false;
   IgnoresGaps:
     breaks: stock-in-sequence
+    stage: 2
     edit: |
       - return false; // An earlier event is missing. The broker will deliver this one again.
   DiscardsEarlyEvents:
     breaks: stock-update-kept
+    stage: 2
     edit: |
       - return false; // An earlier event is missing. The broker will deliver this one again.
       + return true;
   ForgetsToSync:
     breaks: stock-update-kept
+    stage: 3
     edit: |
       - disk.sync();
   StoresStockBeforeSequence:
     breaks: stock-applied-once
+    stage: 3
     edit: |
       - disk.put(event.book(), new Row(event.sequence(), apply(row.stock(), event.change())));
       + int next = apply(row.stock(), event.change());
@@ -132,11 +139,13 @@ wrong:
       + disk.put(event.book(), new Row(event.sequence(), next));
   AcceptsAnyInteger:
     breaks: stock-correct
+    stage: 4
     edit: |
       - if (!change.matches("[-+=][0-9]{1,4}")) {
       + if (!change.matches("[-+=][-+]?[0-9]{1,9}")) {
   PoisonLeavesAGap:
     breaks: stock-acknowledged
+    stage: 4
     edit: |
       Row row = load(event.book(), disk);
       + if (!event.change().matches("[-+=][0-9]{1,4}")) {
@@ -144,6 +153,7 @@ wrong:
       + }
   StripsWhiteSpace:
     breaks: stock-correct
+    stage: 4
     edit: |
       - disk.put(event.book(), new Row(event.sequence(), apply(row.stock(), event.change())));
       + disk.put(event.book(), new Row(event.sequence(), apply(row.stock(), event.change().strip())));

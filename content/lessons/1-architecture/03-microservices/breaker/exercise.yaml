@@ -122,43 +122,51 @@ stages:
 wrong:
   DoesNothing:
     breaks: opens
+    stage: 1
     edit: |
       - count(isBad);
       + // Nothing is counted.
   TripsOnFirstError:
     breaks: refuses-for-cause
+    stage: 2
     edit: |
       - if (window.size() >= LEAST_RESULTS && 2 * bad >= window.size()) {
       + if (isBad) {
   # One bad result of one is a hundred percent.
   NoMinimumVolume:
     breaks: refuses-for-cause
+    stage: 2
     edit: |
       - if (window.size() >= LEAST_RESULTS && 2 * bad >= window.size()) {
       + if (2 * bad >= window.size()) {
   CountsClientErrors:
     breaks: refuses-for-cause
+    stage: 2
     edit: |
       - boolean hasFailed = result == Result.ERROR || result == Result.TIMEOUT;
       + boolean hasFailed = result != Result.OK;
   IgnoresSlowCalls:
     breaks: opens
+    stage: 3
     edit: |
       - boolean isBad = hasFailed || tookMicros > SLOW_MICROS;
       + boolean isBad = hasFailed;
   HalfOpenLetsAllThrough:
     breaks: few-probes
+    stage: 3
     edit: |
       - nextProbeMicros = nowMicros + TIMEOUT_MICROS + PAUSE_MICROS;
       + // The next call is a probe as well.
   NeverHalfOpens:
     breaks: probes-again
+    stage: 1
     edit: |
       - nextProbeMicros = nowMicros + PAUSE_MICROS;
       + nextProbeMicros = Long.MAX_VALUE;
   # Closes when it has heard nothing of its probe.
   NoNewsIsGoodNews:
     breaks: few-probes
+    stage: 4
     edit: |
       - nextProbeMicros = nowMicros + TIMEOUT_MICROS + PAUSE_MICROS;
       + isClosed = goodProbes == 0 && nextProbeMicros > sinceMicros;
@@ -166,12 +174,14 @@ wrong:
   # Takes calls from before it opened for probes.
   BelievesStragglers:
     breaks: few-probes
+    stage: 4
     edit: |
       - sinceMicros = nextProbeMicros;
       + // Every result counts.
   # Pauses after good probes too, and for long.
   SlowToClose:
     breaks: reconnects
+    stage: 4
     edit: |
       - isClosed = goodProbes == GOOD_PROBES;
       - nextProbeMicros = nowMicros;

@@ -92,46 +92,55 @@ stages:
 wrong:
   OneBucketTooMany:
     breaks: mesh-weights
+    stage: 1
     edit: |
       - if (bucket < end) {
       + if (bucket <= end) {
   LastArrivalWins:
     breaks: mesh-newest
+    stage: 2
     edit: |
       - if (config.version() > current.version() && isValid(config)) {
       + if (isValid(config)) {
   AllowsNegativeWeights:
     breaks: mesh-valid
+    stage: 2
     edit: |
       - if (target.weight() < 0) {
       + if (target.weight() < -100) {
   RemembersInvalidVersion:
     breaks: mesh-newest
+    stage: 2
     edit: |
       current = config;
       + } else if (config.version() > current.version() && !current.weights().isEmpty()) {
       + current = new RouteConfig(config.version(), current.weights(), current.maxAttempts());
   ForgetsToSync:
     breaks: mesh-durable
+    stage: 3
     edit: |
       - disk.sync();
   RetriesPostAfterServerError:
     breaks: mesh-safe-retry
+    stage: 4
     edit: |
       - boolean neverExecuted = failure == AttemptFailure.CONNECTION_REFUSED;
       + boolean neverExecuted = failure != AttemptFailure.TIMEOUT;
   IgnoresDeadline:
     breaks: mesh-retry-policy
+    stage: 4
     edit: |
       - boolean hasTime = nowMicros < request.deadlineMicros();
       + boolean hasTime = true;
   NeverRetriesPost:
     breaks: mesh-retry-policy
+    stage: 4
     edit: |
       - boolean neverExecuted = failure == AttemptFailure.CONNECTION_REFUSED;
       + boolean neverExecuted = false;
   SkipsUnchangedWeights:
     breaks: mesh-retry-policy
+    stage: 4
     edit: |
       - current = config;
       + boolean isSame = config.weights().equals(current.weights());

@@ -71,41 +71,49 @@ stages:
 wrong:
   UnloadsOnceItCanPredict:
     breaks: faas-burst-warm
+    stage: 1
     edit: |
       - windows.add(new WarmWindow(0, BURST_SECONDS));
       + windows.add(new WarmWindow(0, pauses.isEmpty() ? BURST_SECONDS : 0));
   MissesTheSameSecond:
     breaks: faas-burst-warm
+    stage: 1
     edit: |
       - windows.add(new WarmWindow(0, BURST_SECONDS));
       + windows.add(new WarmWindow(1, BURST_SECONDS));
   KeepsForever:
     breaks: faas-idle-memory
+    stage: 1
     edit: |
       - windows.add(new WarmWindow(0, BURST_SECONDS));
       + windows.add(new WarmWindow(0, Long.MAX_VALUE));
   NeverPrewarms:
     breaks: faas-idle-memory
+    stage: 2
     edit: |
       - windows.add(new WarmWindow(pause - margin, pause + margin));
       + windows.add(new WarmWindow(0, pause + margin));
   NoMargin:
     breaks: faas-cold-starts
+    stage: 2
     edit: |
       - long margin = pause / 8;
       + long margin = 0;
   LearnsOnlyOnce:
     breaks: faas-cold-starts
+    stage: 2
     edit: |
       - pauses.removeFirst();
       + pauses.removeLast();
   RemembersOnePause:
     breaks: faas-cold-starts
+    stage: 3
     edit: |
       - private static final int REMEMBERED_PAUSES = 4;
       + private static final int REMEMBERED_PAUSES = 1;
   UsesTheAverage:
     breaks: faas-cold-starts
+    stage: 3
     edit: |
       for (long pause : pauses) {
       + pause = pauses.stream().mapToLong(it -> it).sum() / pauses.size();

@@ -130,15 +130,17 @@ stages:
     families:
       - { id: storm, adversary: 100000, points: 10 }
 wrong:
-  SpareSlotGivenBackPlainly: intact
+  SpareSlotGivenBackPlainly: { breaks: intact, stage: 3 }
   HoldsNothing:
     breaks: has-room
+    stage: 2
     edit: |
       - if (held == memory.capacity()) {
       + if (held >= 0) {
   # A consumer that dies or pauses while it holds the lock blocks the producer.
   LocksWhileItReads:
     breaks: has-room
+    stage: 3
     edit: |
       - if (held == memory.capacity()) {
       + if (held == memory.capacity() || memory.getAcquire(memory.size() - 1) == 1) {
@@ -150,17 +152,20 @@ wrong:
       + memory.setRelease(memory.size() - 1, 0);
   Overwrites:
     breaks: intact
+    stage: 2
     edit: |
       - if (held == memory.capacity()) {
       -   return false;
       - }
   FullLooksEmpty:
     breaks: delivers
+    stage: 2
     edit: |
       - if (memory.getAcquire(PUT) == count) {
       + if ((memory.getAcquire(PUT) - count) % memory.capacity() == 0) {
   WaitsForAMessage:
     breaks: never-waits
+    stage: 1
     edit: |
       - if (memory.getAcquire(PUT) == count) {
       -   return Optional.empty();
@@ -168,11 +173,13 @@ wrong:
       + while (memory.getAcquire(PUT) == count) {}
   CountsInAByte:
     breaks: delivers
+    stage: 2
     edit: |
       - memory.setRelease(PUT, advance(memory));
       + memory.setRelease(PUT, Math.min(255, advance(memory)));
   CounterBeforeMessage:
     breaks: intact
+    stage: 3
     edit: |
       + memory.setRelease(PUT, advance(memory));
       memory.set(slot, message.length);
@@ -181,32 +188,38 @@ wrong:
       return true;
   PlainStoreOfPut:
     breaks: intact
+    stage: 3
     edit: |
       - memory.setRelease(PUT, advance(memory));
       + memory.set(PUT, advance(memory));
   PlainLoadOfPut:
     breaks: intact
+    stage: 3
     edit: |
       - if (memory.getAcquire(PUT) == count) {
       + if (memory.get(PUT) == count) {
   PlainStoreOfTaken:
     breaks: intact
+    stage: 3
     edit: |
       - memory.setRelease(TAKEN, advance(memory));
       + memory.set(TAKEN, advance(memory));
   PlainLoadOfTaken:
     breaks: intact
+    stage: 3
     edit: |
       - int held = Math.floorMod(count - memory.getAcquire(TAKEN), LAPS * memory.capacity());
       + int held = Math.floorMod(count - memory.get(TAKEN), LAPS * memory.capacity());
   RecoverResets:
     breaks: intact
+    stage: 4
     edit: |
       - count = memory.get(side == Side.PRODUCER ? PUT : TAKEN);
       + memory.setRelease(side == Side.PRODUCER ? PUT : TAKEN, 0);
   # A restarted consumer skips the waiting messages, and never frees their slots.
   SkipsWhatWasUnderWay:
     breaks: has-room
+    stage: 4
     edit: |
       - count = memory.get(side == Side.PRODUCER ? PUT : TAKEN);
       + count = memory.getAcquire(PUT);

@@ -154,44 +154,52 @@ stages:
     families:
       - { id: storm, adversary: 200000, points: 15 }
 wrong:
-  DoesNothing: by-deadline
+  DoesNothing: { breaks: by-deadline, stage: 1 }
   AlwaysUnknown:
     breaks: gets-done
+    stage: 1
     edit: |
       - ask(new Timeout(lastNumber, deadlineMicros), context);
       + context.unknown(open.remove(lastNumber));
   RoundsTheAmount:
     breaks: nothing-invented
+    stage: 1
     edit: |
       - open.put(++lastNumber, transfer);
       + open.put(++lastNumber, new Transfer(transfer.payee(), transfer.amount() / 100 * 100));
   TimeoutMeansFailed:
     breaks: failed-means-never
+    stage: 2
     edit: |
       - context.unknown(open.remove(timeout.number()));
       + context.failed(open.remove(timeout.number()));
   SleepsPastTheDeadline:
     breaks: by-deadline
+    stage: 2
     edit: |
       - context.setTimer(Math.min(RETRY_MICROS, left), timeout);
       + context.setTimer(RETRY_MICROS, timeout);
   StaysOpenAfterUnknown:
     breaks: ends-once
+    stage: 2
     edit: |
       - context.unknown(open.remove(timeout.number()));
       + context.unknown(open.get(timeout.number()));
   RetriesUnderANewNumber:
     breaks: at-most-once
+    stage: 3
     edit: |
       - ask(timeout, context);
       + onCall(open.remove(timeout.number()), timeout.deadlineMicros(), context);
   BacksOffTooFar:
     breaks: gets-done
+    stage: 3
     edit: |
       - context.setTimer(Math.min(RETRY_MICROS, left), timeout);
       + context.setTimer(Math.min(RETRY_MICROS + context.nowMicros() / 2, left), timeout);
   ForgetsRefusals:
     breaks: failed-means-never
+    stage: 3
     edit: |
       result = context.execute(call.transfer());
       + if (result.isEmpty()) {
@@ -200,6 +208,7 @@ wrong:
       + }
   TableInMemory:
     breaks: at-most-once
+    stage: 4
     edit: |
       private int lastNumber;
       + private final Map<String, Table> tables = new TreeMap<>();
@@ -211,11 +220,13 @@ wrong:
       + tables.put(key, new Table(call.life(), floor, results));
   PaysThenRecords:
     breaks: at-most-once
+    stage: 4
     edit: |
       result = context.execute(call.transfer());
       + context.disk().sync();
   RepliesBeforeSync:
     breaks: done-means-paid
+    stage: 4
     edit: |
       result = context.execute(call.transfer());
       + if (result.isPresent()) {
@@ -223,26 +234,31 @@ wrong:
       + }
   AlwaysTheFirstLife:
     breaks: done-means-paid
+    stage: 5
     edit: |
       - life = ((Life) context.disk().get("life").orElse(new Life(0))).count() + 1;
       + life = 1;
   # It accepts only an old receipt. An old refusal would break gets-done instead.
   TakesAnswersOfFormerLives:
     breaks: done-means-paid
+    stage: 5
     edit: |
       - if (answer.life() != life || !open.containsKey(answer.number())) {
       + if ((answer.life() != life && answer.receipt().isEmpty()) || !open.containsKey(answer.number())) {
   KeepsEverything:
     breaks: small-table
+    stage: 6
     edit: |
       - results.headMap(floor).clear();
   KeepsEveryLife:
     breaks: small-table
+    stage: 6
     edit: |
       - String key = "c" + client.index();
       + String key = "c" + client.index() + "/" + call.life();
   AcknowledgesWhatIsOpen:
     breaks: gets-done
+    stage: 6
     edit: |
       - context.send(context.server(), new Call(life, number, open.firstKey(), transfer));
       + int floor = Math.max(open.firstKey(), number - 16);
@@ -250,11 +266,13 @@ wrong:
   # Executes a late copy again. It also breaks failed-means-never; the visible runs decide which comes first.
   ForgetsWithoutAFloor:
     breaks: at-most-once
+    stage: 6
     edit: |
       - if (call.life() < table.life() || call.number() < table.floor()) {
       + if (call.life() < table.life()) {
   AnyOtherLifeIsNew:
     breaks: at-most-once
+    stage: 6
     edit: |
       - if (call.life() > table.life()) {
       + if (call.life() != table.life()) {

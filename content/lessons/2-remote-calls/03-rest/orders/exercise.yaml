@@ -92,51 +92,61 @@ stages:
 wrong:
   MinuteAsEtag:
     breaks: rest-etag
+    stage: 1
     edit: |
       - String etag = "\"" + order.version() + "\"";
       + String etag = "\"" + context.nowSeconds() / 60 + "\"";
   StrongComparisonForGet:
     breaks: rest-etag
+    stage: 1
     edit: |
       - String cached = request.header("If-None-Match").orElse("").replace("W/", "");
       + String cached = request.header("If-None-Match").orElse("");
   LastWriteWins:
     breaks: rest-no-lost-update
+    stage: 2
     edit: |
       - if (!matches(expected, etag)) {
       + if (expected.startsWith("W/")) {
   WeakComparisonForWrites:
     breaks: rest-no-lost-update
+    stage: 2
     edit: |
       - if (!matches(expected, etag)) {
       + if (!expected.endsWith(etag)) {
   UnconditionalDelete:
     breaks: rest-no-lost-update
+    stage: 2
     edit: |
       - if (!matches(expected, etag)) {
       + if (request.method().equals("PUT") && !matches(expected, etag)) {
   KeepsDeletedOrder:
     breaks: rest-effect
+    stage: 2
     edit: |
       - orders.delete(id);
       + orders.update(id, "");
   BodyAsKey:
     breaks: rest-effect
+    stage: 3
     edit: |
       - String key = context.crypto().sha256Hex(sent);
       + String key = context.crypto().sha256Hex(request.body());
   KeyIgnoresBody:
     breaks: rest-idempotent-post
+    stage: 3
     edit: |
       - String bodyHash = context.crypto().sha256Hex(request.body());
       + String bodyHash = "";
   ComparesWithCurrentItems:
     breaks: rest-idempotent-post
+    stage: 3
     edit: |
       - return receipt.bodyHash().equals(bodyHash)
       + return orders.find(receipt.id()).filter(it -> it.items().equals(request.body())).isPresent()
   KeysInMemory:
     breaks: rest-idempotent-post
+    stage: 4
     edit: |
       private record Receipt(String bodyHash, String id) implements Payload {}
       + private final java.util.Map<String, Payload> receipts = new java.util.TreeMap<>();
@@ -148,16 +158,19 @@ wrong:
       + receipts.put(key, new Receipt(bodyHash, id));
   HashCodeAsEtag:
     breaks: rest-etag
+    stage: 1
     edit: |
       - String etag = "\"" + order.version() + "\"";
       + String etag = "\"" + order.items().hashCode() + "\"";
   HashCodeAsFingerprint:
     breaks: rest-idempotent-post
+    stage: 3
     edit: |
       - String bodyHash = context.crypto().sha256Hex(request.body());
       + String bodyHash = "" + request.body().hashCode();
   TruncatesKeys:
     breaks: rest-effect
+    stage: 3
     edit: |
       - String key = context.crypto().sha256Hex(sent);
       + String key = sent.substring(0, Math.min(sent.length(), 36));

@@ -91,7 +91,7 @@ stages:
           Redo **every** change whose LSN is greater than the page LSN, committed or not. Then undo the transactions that have not ended.
     solution: Stage3
     families:
-      - { id: stolen, visible: 3, hidden: 97, points: 20 }
+      - { id: stolen, visible: 23, hidden: 77, points: 20 }
   - title: { zh: 恢复途中崩溃, en: Crashes during recovery }
     task:
       zh: |
@@ -130,7 +130,8 @@ stages:
           Sync the log, write all `store.changedPages()`, and sync again. Then discard the records before the first change of the oldest active transaction.
     solution: Reference
     families:
-      - { id: checkpoint, visible: 2, hidden: 98, points: 15 }
+      - { id: checkpoint, visible: 2, hidden: 98, points: 10 }
+      - { id: mid-checkpoint, visible: 4, hidden: 8, points: 5 }
   - title: { zh: 随机故障, en: Random faults }
     task:
       zh: |
@@ -149,6 +150,7 @@ wrong:
   # Acknowledges the commit before the log is synced.
   SyncsLater:
     breaks: balances
+    stage: 1
     edit: |
       store.append(new Ended(transaction));
       - store.sync();
@@ -156,6 +158,7 @@ wrong:
   # Has a log, and never reads it.
   NeverLooksBack:
     breaks: balances
+    stage: 1
     edit: |
       - if (store.page(change.page()).lsn() < line.lsn()) {
       -   store.change(change.page(), change.amount(), line.lsn());
@@ -163,6 +166,7 @@ wrong:
   # Redoes every change without checking the page LSN.
   RepeatsBlindly:
     breaks: balances
+    stage: 3
     edit: |
       - if (store.page(change.page()).lsn() < line.lsn()) {
       -   store.change(change.page(), change.amount(), line.lsn());
@@ -171,12 +175,14 @@ wrong:
   # Off by one: redoes the last change of each page a second time.
   RepeatsTheLast:
     breaks: balances
+    stage: 3
     edit: |
       - if (store.page(change.page()).lsn() < line.lsn()) {
       + if (store.page(change.page()).lsn() <= line.lsn()) {
   # Does not set the page LSN.
   LeavesNoMark:
     breaks: balances
+    stage: 3
     edit: |
       remember(change, lsn);
       - return lsn;
@@ -184,6 +190,7 @@ wrong:
   # Never undoes active transactions.
   RepeatsOnly:
     breaks: balances
+    stage: 3
     edit: |
       - for (int transaction : new ArrayList<>(open.keySet())) {
       -   onAbort(transaction, store);
@@ -193,18 +200,21 @@ wrong:
   # Lets a page be written before its log records are synced.
   PageBeforeLog:
     breaks: balances
+    stage: 3
     edit: |
       - store.sync();
       return true;
   # Violates the write-ahead rule only during checkpoints.
   PageBeforeLogAtCheckpoints:
     breaks: balances
+    stage: 5
     edit: |
       public void onCheckpoint(Store store) {
       - store.sync();
   # Never allows a dirty page to be evicted.
   KeepsAllInMemory:
     breaks: room
+    stage: 3
     edit: |
       - store.sync();
       - return true;
@@ -212,6 +222,7 @@ wrong:
   # NO-STEAL: never evicts a page with uncommitted changes.
   KeepsWhatIsOpen:
     breaks: room
+    stage: 3
     edit: |
       store.sync();
       - return true;
@@ -219,12 +230,14 @@ wrong:
   # Undoes changes in memory, but logs no CLRs.
   TakesBackInSilence:
     breaks: balances
+    stage: 4
     edit: |
       - store.change(page, back.amount(), store.append(back));
       + store.change(page, back.amount(), store.page(page).lsn());
   # Logs the end of a rollback without undoing anything.
   OnlySaysSo:
     breaks: balances
+    stage: 2
     edit: |
       - for (int page : added.keySet()) {
       -   Change back = new Change(transaction, page, -added.get(page));
@@ -233,6 +246,7 @@ wrong:
   # Logs no end record after a rollback.
   NeverSaysItIsOver:
     breaks: balances
+    stage: 5
     edit: |
       store.change(page, back.amount(), store.append(back));
       }
@@ -240,6 +254,7 @@ wrong:
   # Truncates the log before the pages are written.
   ForgetsFirst:
     breaks: balances
+    stage: 5
     edit: |
       - for (int page : store.changedPages()) {
       -   store.write(page);
@@ -249,6 +264,7 @@ wrong:
   # Truncates the log before the written pages are synced.
   ForgetsBeforeItSyncs:
     breaks: balances
+    stage: 5
     edit: |
       store.write(page);
       }
@@ -256,6 +272,7 @@ wrong:
   # Truncates the records of active transactions.
   ForgetsWhatIsOpen:
     breaks: balances
+    stage: 5
     edit: |
       - for (long lsn : begun.values()) {
       -   oldest = Math.min(oldest, lsn);
@@ -263,6 +280,7 @@ wrong:
   # Never truncates the log.
   NeverForgets:
     breaks: short-log
+    stage: 5
     edit: |
       - store.forget(oldest);
 right: [WritesPagesAtCommit, PointsBack, BeginsAnew]

@@ -44,7 +44,8 @@ stages:
           Read the table back in `onStart`. A map that comes from `blocks.read` is immutable, so copy it with `new HashMap<>(…)` before you change it.
     solution: Stage1
     families:
-      - { id: mid-commit, visible: 3, hidden: 47, points: 25 }
+      - { id: mid-commit, visible: 3, hidden: 22, points: 15 }
+      - { id: reordered-writes, visible: 8, hidden: 32, points: 10 }
   - title: { zh: 写入断裂, en: Torn writes }
     task:
       zh: |
@@ -62,7 +63,7 @@ stages:
           Use two root blocks alternately, and give each root a commit number. At startup, use the readable root with the higher number.
     solution: Stage2
     families:
-      - { id: torn, visible: 3, hidden: 47, points: 15 }
+      - { id: torn, visible: 10, hidden: 40, points: 15 }
   - title: { zh: 块的复用, en: Reusing blocks }
     task:
       zh: |
@@ -106,16 +107,18 @@ stages:
       - { id: storm, adversary: 150000, points: 25 }
 wrong:
   # Overwrites each page in place.
-  InPlace: whole
+  InPlace: { breaks: whole, stage: 1 }
   # Has only one root block.
   OneRoot:
     breaks: whole
+    stage: 2
     edit: |
       - private static final int ROOTS = 2;
       + private static final int ROOTS = 1;
   # Does not sync between writing the pages and the root.
   RootTooEarly:
     breaks: whole
+    stage: 1
     edit: |
       moved.put(page, block);
       }
@@ -123,18 +126,21 @@ wrong:
   # Acknowledges the commit before the root is synced.
   SyncsLater:
     breaks: whole
+    stage: 1
     edit: |
       blocks.write((int) (next.commit() % ROOTS), next);
       - blocks.sync();
   # Takes the first root that it can read.
   AnyRoot:
     breaks: whole
+    stage: 2
     edit: |
       - if (blocks.read(slot).orElse(root) instanceof Root found && found.commit() > root.commit()) {
       + if (blocks.read(slot).orElse(root) instanceof Root found && root.commit() == 0) {
   # Reuses the old blocks of the changed pages before the commit is durable.
   FreesTooEarly:
     breaks: whole
+    stage: 3
     edit: |
       free.removeAll(root.blocks().values());
       + for (int page : pages.keySet()) {
@@ -145,6 +151,7 @@ wrong:
   # Alternates between the root blocks, but starts with the first after every restart.
   SameTurnAgain:
     breaks: whole
+    stage: 4
     edit: |
       - private Root root = new Root(0, Map.of());
       + private Root root = new Root(0, Map.of());
@@ -156,12 +163,14 @@ wrong:
   # Continues numbering from the root that it can read, not from the last one written.
   HidesABrokenRoot:
     breaks: whole
+    stage: 2
     edit: |
       - Root next = new Root(root.commit() + 1, moved);
       + Root next = new Root(root.commit() == 0 ? 1 : root.commit(), moved);
   # Never uses a block again.
   NeverReuses:
     breaks: reuse
+    stage: 3
     edit: |
       free.removeAll(root.blocks().values());
       + for (int used : root.blocks().values()) {

@@ -46,7 +46,7 @@ stages:
           In `onEnd`, go through `waiting` from the start. Move each lock that no longer conflicts to `held`, and call `sessions.grant`.
     solution: Stage1
     families:
-      - { id: orderly, visible: 3, hidden: 97, points: 30 }
+      - { id: orderly, visible: 43, hidden: 57, points: 30 }
   - title: { zh: 死锁检测, en: Deadlock detection }
     task:
       zh: |
@@ -71,7 +71,8 @@ stages:
           Before you return `WAIT`, follow the edges from the requesting transaction. If they lead back to it, return `ABORT`. A cycle can have more than two transactions.
     solution: Stage2
     families:
-      - { id: circles, visible: 10, hidden: 90, points: 25 }
+      - { id: circles, visible: 10, hidden: 85, points: 20 }
+      - { id: long-cycle, visible: 2, hidden: 3, points: 5 }
   - title: { zh: 范围锁与幻读, en: Range locks and phantoms }
     task:
       zh: |
@@ -89,7 +90,7 @@ stages:
           Compare whole ranges, not only `from`. Two ranges overlap if `a.from() <= b.to() && b.from() <= a.to()`.
     solution: Reference
     families:
-      - { id: phantoms, visible: 2, hidden: 98, points: 20 }
+      - { id: phantoms, visible: 22, hidden: 79, points: 20 }
   - title: { zh: 随机负载, en: Random workloads }
     task:
       zh: |
@@ -108,6 +109,7 @@ wrong:
   # Lets everybody do as they like.
   LetsAllGo:
     breaks: serializable
+    stage: 1
     edit: |
       - if (blockers(lock).isEmpty()) {
       + if (!lock.isExclusive() || blockers(lock).isEmpty()) {
@@ -116,6 +118,7 @@ wrong:
   # Thinks that whoever reads needs no lock.
   ReadsAreFree:
     breaks: serializable
+    stage: 1
     edit: |
       public Answer onLock(Lock lock, Sessions sessions) {
       + if (!lock.isExclusive()) {
@@ -124,12 +127,14 @@ wrong:
   # Looks at the first key of a range alone.
   LocksTheFirstKey:
     breaks: serializable
+    stage: 3
     edit: |
       - boolean overlaps = other.from() <= lock.to() && lock.from() <= other.to();
       + boolean overlaps = other.from() == lock.from();
   # Forgets that ranges can lie within others.
   ComparesTheEnds:
     breaks: serializable
+    stage: 3
     edit: |
       - boolean overlaps = other.from() <= lock.to() && lock.from() <= other.to();
       + boolean overlaps =
@@ -138,6 +143,7 @@ wrong:
   # One lock for the whole table.
   LocksTheTable:
     breaks: concurrent
+    stage: 1
     edit: |
       public Answer onLock(Lock lock, Sessions sessions) {
       + Lock table = new Lock(lock.transaction(), 0, Integer.MAX_VALUE, lock.isExclusive());
@@ -148,18 +154,21 @@ wrong:
   # Does not let two read the same.
   ReadersExclude:
     breaks: concurrent
+    stage: 1
     edit: |
       - boolean excludes = other.isExclusive() || lock.isExclusive();
       + boolean excludes = true;
   # Waits for itself.
   WaitsForItself:
     breaks: patient
+    stage: 2
     edit: |
       - if (other.transaction() != lock.transaction() && overlaps && excludes) {
       + if (overlaps && excludes) {
   # Never waits.
   GivesUpAtOnce:
     breaks: patient
+    stage: 2
     edit: |
       - if (isInACircle(lock)) {
       -   return Answer.ABORT;
@@ -170,12 +179,14 @@ wrong:
   # Takes everybody who waits for a circle.
   GivesUpWhenTheOtherWaits:
     breaks: patient
+    stage: 2
     edit: |
       - return reached.contains(lock.transaction());
       + return waiting.stream().anyMatch(other -> reached.contains(other.transaction()));
   # Never gives up.
   WaitsForEver:
     breaks: ends
+    stage: 2
     edit: |
       - if (isInACircle(lock)) {
       -   return Answer.ABORT;
@@ -183,6 +194,7 @@ wrong:
   # Sees circles of two alone.
   SeesTwoAlone:
     breaks: ends
+    stage: 2
     edit: |
       - int before;
       - do {
@@ -201,12 +213,14 @@ wrong:
   # Lets one go on, and forgets the others.
   WakesOne:
     breaks: ends
+    stage: 1
     edit: |
       sessions.grant(lock.transaction());
       + return;
   # Grants, and does not note that it has.
   ForgetsWhatItGrants:
     breaks: serializable
+    stage: 1
     edit: |
       waiting.remove(lock);
       - held.add(lock);

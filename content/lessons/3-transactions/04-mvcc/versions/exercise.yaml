@@ -163,54 +163,63 @@ wrong:
   # Always reads the newest version.
   SeesTheNewest:
     breaks: snapshot
+    stage: 1
     edit: |
       - if (sees(transaction, versions.get(i).writer())) {
       + if (i == 0) {
   # Compares IDs, as if all lower ones had committed.
   ComparesNumbers:
     breaks: snapshot
+    stage: 1
     edit: |
       - return seen.contains(writer);
       + return writer <= transaction && !aborted.contains(writer);
   # Compares IDs, and checks the commit status at the time of the read.
   LowerAndCommitted:
     breaks: snapshot
+    stage: 1
     edit: |
       - return seen.contains(writer);
       + return writer <= transaction && committed.contains(writer);
   # Reads the versions of aborted transactions.
   SeesWhatWasTakenBack:
     breaks: snapshot
+    stage: 2
     edit: |
       aborted.add(transaction);
       + committed.add(transaction);
   # Takes a new snapshot for every read.
   LooksAnew:
     breaks: snapshot
+    stage: 1
     edit: |
       - Set<Integer> seen = work.level() == Level.READ_COMMITTED ? committed : work.snapshot();
       + Set<Integer> seen = committed;
   # Uses one snapshot even at read committed.
   AlwaysASnapshot:
     breaks: snapshot
+    stage: 3
     edit: |
       - Set<Integer> seen = work.level() == Level.READ_COMMITTED ? committed : work.snapshot();
       + Set<Integer> seen = work.snapshot();
   # Does not see what it wrote itself.
   BlindToItself:
     breaks: snapshot
+    stage: 1
     edit: |
       - if (versions.get(i).writer() == transaction) {
       + if (false) {
   # Skips tombstones.
   IgnoresDeletes:
     breaks: snapshot
+    stage: 1
     edit: |
       - if (sees(transaction, versions.get(i).writer())) {
       + if (sees(transaction, versions.get(i).writer()) && !versions.get(i).isDeleted()) {
   # The last one to commit wins.
   LastOneWins:
     breaks: one-writer
+    stage: 2
     edit: |
       if (writer != transaction && !aborted.contains(writer) && !sees(transaction, writer)) {
       - return false;
@@ -218,18 +227,21 @@ wrong:
   # Treats only uncommitted versions as conflicts.
   LooksAtTheNewestAlone:
     breaks: one-writer
+    stage: 2
     edit: |
       - if (writer != transaction && !aborted.contains(writer) && !sees(transaction, writer)) {
       + if (!committed.contains(writer) && writer != transaction && !aborted.contains(writer)) {
   # Treats aborted writers as conflicts.
   AfraidOfGhosts:
     breaks: reason
+    stage: 2
     edit: |
       - if (writer != transaction && !aborted.contains(writer) && !sees(transaction, writer)) {
       + if (writer != transaction && !sees(transaction, writer)) {
   # Provides only snapshot isolation, even for SERIALIZABLE.
   SnapshotIsEnough:
     breaks: serializable
+    stage: 5
     edit: |
       - if (works.get(transaction).level() == Level.SERIALIZABLE && hasMissedSomething(transaction)) {
       -   return false;
@@ -237,12 +249,14 @@ wrong:
   # Aborts on read-write conflicts at every level.
   AlwaysSerializable:
     breaks: reason
+    stage: 2
     edit: |
       - if (works.get(transaction).level() == Level.SERIALIZABLE && hasMissedSomething(transaction)) {
       + if (hasMissedSomething(transaction)) {
   # Never commits.
   NeverCommits:
     breaks: reason
+    stage: 2
     edit: |
       - if (works.get(transaction).level() == Level.SERIALIZABLE && hasMissedSomething(transaction)) {
       -   return false;
@@ -253,12 +267,14 @@ wrong:
   # Keeps nothing but the newest committed version.
   ForgetsReaders:
     breaks: needed
+    stage: 4
     edit: |
       - if (isSeenByAll(versions.get(i).writer())) {
       + if (committed.contains(versions.get(i).writer())) {
   # Considers only the newest snapshot when it purges.
   AsksTheLastAlone:
     breaks: needed
+    stage: 4
     edit: |
       private boolean isSeenByAll(int writer) {
       + boolean isSeen = true;
@@ -276,12 +292,14 @@ wrong:
   # Keeps old versions for READ_COMMITTED transactions, which do not need them.
   KeepsForReadCommitted:
     breaks: tidy
+    stage: 4
     edit: |
       - if (isOpen && !sees(transaction, writer)) {
       + if (isOpen && !works.get(transaction).snapshot().contains(writer)) {
   # Keeps everything.
   KeepsAll:
     breaks: tidy
+    stage: 4
     edit: |
       - return i + 1;
       + return versions.size();

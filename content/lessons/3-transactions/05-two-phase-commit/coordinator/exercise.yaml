@@ -132,10 +132,11 @@ stages:
     families:
       - { id: storm, adversary: 300000, points: 25 }
 wrong:
-  DoesNothing: decides
+  DoesNothing: { breaks: decides, stage: 1 }
   # Never times out on a missing vote.
   WaitsForEver:
     breaks: decides
+    stage: 2
     edit: |
       - private static final long PATIENCE_MICROS = 50_000;
 
@@ -153,6 +154,7 @@ wrong:
   # Sends the decision once, and ignores inquiries.
   IgnoresInquiries:
     breaks: decides
+    stage: 2
     edit: |
       - int transaction = inquiry.transaction();
       - if (!open.containsKey(transaction)) {
@@ -163,6 +165,7 @@ wrong:
   # Ignores inquiries about unknown transactions.
   AnswersOnlyWhatItKnows:
     breaks: decides
+    stage: 2
     edit: |
       - if (!open.containsKey(transaction)) {
       -   Decision decision = committed.contains(transaction) ? Decision.COMMIT : Decision.ABORT;
@@ -172,12 +175,14 @@ wrong:
   # Commits as soon as more than half have voted yes, as if this were Paxos.
   CommitsAtMajority:
     breaks: unanimity
+    stage: 1
     edit: |
       - if (voters.size() == request.participants().size()) {
       + if (voters.size() > request.participants().size() / 2) {
   # Counts votes instead of voters, so a duplicate counts twice.
   CountsVotes:
     breaks: unanimity
+    stage: 2
     edit: |
       - private final Map<Integer, Set<NodeId>> yes = new HashMap<>();
       + private final Map<Integer, Integer> yes = new HashMap<>();
@@ -192,6 +197,7 @@ wrong:
   # Counts a no vote as a yes vote.
   TakesAnyAnswerForYes:
     breaks: unanimity
+    stage: 1
     edit: |
       - if (!vote.yes()) {
       -   end(request, Decision.ABORT, context);
@@ -200,6 +206,7 @@ wrong:
   # Commits on a timeout if no participant has voted no.
   TakesSilenceForYes:
     breaks: unanimity
+    stage: 2
     edit: |
       - end(open.get(transaction), Decision.ABORT, context);
       + context.disk().append(new Committed(transaction));
@@ -209,6 +216,7 @@ wrong:
   # Keeps one set of voters for all transactions.
   MixesTransactions:
     breaks: unanimity
+    stage: 1
     edit: |
       - private final Map<Integer, Set<NodeId>> yes = new HashMap<>();
       + private final Set<NodeId> yes = new HashSet<>();
@@ -220,12 +228,13 @@ wrong:
       - if (voters.size() == request.participants().size()) {
       + yes.add(participant);
       + if (yes.size() == request.participants().size()) {
-  GuessesCommit: unanimity
-  LateYesTurnsTheTide: agreement
-  AnswersWhileVoting: agreement
+  GuessesCommit: { breaks: unanimity, stage: 3 }
+  LateYesTurnsTheTide: { breaks: agreement, stage: 2 }
+  AnswersWhileVoting: { breaks: agreement, stage: 2 }
   # Forgets a transaction when one participant has acknowledged it.
   ForgetsAtTheFirstAck:
     breaks: agreement
+    stage: 2
     edit: |
       import dev.faultline.api.Context;
       + import dev.faultline.engine.commit.api.Ack;
@@ -240,6 +249,7 @@ wrong:
   # Sends COMMIT before it logs the decision.
   SpeaksBeforeItSyncs:
     breaks: irrevocable
+    stage: 3
     edit: |
       if (voters.size() == request.participants().size()) {
       +   end(request, Decision.COMMIT, context);
@@ -248,11 +258,13 @@ wrong:
   # Logs its commits, but never syncs.
   ForgetsToSync:
     breaks: irrevocable
+    stage: 3
     edit: |
       - context.disk().sync();
   # Keeps its decisions only in memory.
   ForgetsWhatItDecided:
     breaks: irrevocable
+    stage: 3
     edit: |
       - /** Log record: this transaction is committed. */
       - record Committed(int transaction) implements Payload {}
@@ -271,6 +283,7 @@ wrong:
   # Aborts every transaction.
   AlwaysAborts:
     breaks: commits
+    stage: 1
     edit: |
       - context.disk().append(new Committed(vote.transaction()));
       - context.disk().sync();
@@ -280,12 +293,14 @@ wrong:
   # Times out after one millisecond.
   LosesPatienceAtOnce:
     breaks: commits
+    stage: 1
     edit: |
       - private static final long PATIENCE_MICROS = 50_000;
       + private static final long PATIENCE_MICROS = 1_000;
   # Sends each Prepare only after the previous participant has voted.
   AsksOneByOne:
     breaks: two-round-trips
+    stage: 1
     edit: |
       - for (NodeId participant : request.participants()) {
       -   context.send(participant, new Prepare(transaction, request.participants()));
@@ -299,6 +314,7 @@ wrong:
   # Logs and syncs every vote.
   SyncsEveryVote:
     breaks: few-syncs
+    stage: 1
     edit: |
       voters.add(participant);
       + context.disk().put(vote.transaction() + " " + participant.index(), vote);

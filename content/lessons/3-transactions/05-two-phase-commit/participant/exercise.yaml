@@ -89,7 +89,8 @@ stages:
         en: |
           Keep one map of in-doubt transactions and one of decided transactions, because any message may arrive twice.
     families:
-      - { id: lost, visible: 3, hidden: 47, points: 10 }
+      - { id: lost, visible: 3, hidden: 47, points: 8 }
+      - { id: after-decision, visible: 1, hidden: 1, points: 2 }
       - { id: late, visible: 2, hidden: 23, points: 5 }
       - { id: lossy, visible: 3, hidden: 47, points: 10 }
       - { id: cut, visible: 2, hidden: 23, points: 5 }
@@ -147,11 +148,12 @@ stages:
     families:
       - { id: storm, adversary: 300000, points: 25 }
 wrong:
-  DoesNothing: commits
-  VotesNoToEverything: commits
+  DoesNothing: { breaks: commits, stage: 1 }
+  VotesNoToEverything: { breaks: commits, stage: 1 }
   # Votes yes without calling canCommit.
   VotesYesToEverything:
     breaks: honest-vote
+    stage: 1
     edit: |
       - if (!context.canCommit(transaction)) {
       -   context.send(coordinator, new Vote(transaction, false));
@@ -162,12 +164,14 @@ wrong:
   # Votes no, but waits for the decision instead of rolling back.
   KeepsItsLocksAfterANo:
     breaks: decides
+    stage: 2
     edit: |
       - context.decide(transaction, Decision.ABORT);
       - ended.put(transaction, Decision.ABORT);
   # Aborts on a timeout after a yes vote.
   AbortsWhenItHearsNothing:
     breaks: in-doubt
+    stage: 2
     edit: |
       if (tag instanceof Inquiry(int transaction) && inDoubt.containsKey(transaction)) {
       -   ask(transaction, context);
@@ -178,6 +182,7 @@ wrong:
   # Commits on a timeout after a yes vote.
   CommitsWhenItHearsNothing:
     breaks: in-doubt
+    stage: 2
     edit: |
       if (tag instanceof Inquiry(int transaction) && inDoubt.containsKey(transaction)) {
       -   ask(transaction, context);
@@ -188,6 +193,7 @@ wrong:
   # Rolls back its in-doubt transactions after a restart.
   RollsBackAfterACrash:
     breaks: in-doubt
+    stage: 3
     edit: |
       for (int transaction : inDoubt.keySet()) {
       -   ask(transaction, context);
@@ -198,6 +204,7 @@ wrong:
   # Answers a peer's inquiry with COMMIT just because it voted yes itself.
   SpreadsRumours:
     breaks: in-doubt
+    stage: 2
     edit: |
       + @Override
       + public void onInquiry(NodeId peer, Inquiry inquiry, ParticipantContext context) {
@@ -216,6 +223,7 @@ wrong:
   # Sends ABORT to a peer before it has voted, and later votes yes.
   GivesItsWordToAPeer:
     breaks: one-vote
+    stage: 2
     edit: |
       + @Override
       + public void onInquiry(NodeId peer, Inquiry inquiry, ParticipantContext context) {
@@ -232,10 +240,11 @@ wrong:
       +       context.send(new NodeId(i), new Inquiry(transaction));
       +     }
       +   }
-  ThinksAgain: one-vote
+  ThinksAgain: { breaks: one-vote, stage: 3 }
   # Keeps a log, and starts without looking at it.
   DoesNotReadItsLog:
     breaks: one-vote
+    stage: 3
     edit: |
       - @Override
       - public void start(ParticipantContext context) {
@@ -254,6 +263,7 @@ wrong:
   # Sends its vote before it logs it.
   VotesBeforeItSyncs:
     breaks: durable-vote
+    stage: 3
     edit: |
       - write(new Prepared(transaction, coordinator), context);
 
@@ -266,11 +276,13 @@ wrong:
   # Logs everything, but never syncs.
   ForgetsToSync:
     breaks: durable-vote
+    stage: 3
     edit: |
       - context.disk().sync();
   # Never sends an inquiry.
   NeverAsks:
     breaks: decides
+    stage: 2
     edit: |
       - private static final long PATIENCE_MICROS = 20_000;
 
@@ -292,12 +304,14 @@ wrong:
   # Sends only one inquiry.
   AsksOnce:
     breaks: decides
+    stage: 2
     edit: |
       context.send(inDoubt.get(transaction), new Inquiry(transaction));
       - context.setTimer(PATIENCE_MICROS, new Inquiry(transaction));
   # Acknowledges the decision before it logs it.
   AcknowledgesBeforeItSyncs:
     breaks: irrevocable
+    stage: 3
     edit: |
       - write(new Ended(transaction, decided.decision()), context);
 
@@ -310,11 +324,13 @@ wrong:
   # Applies the decision, but sends no Ack.
   NeverAcknowledges:
     breaks: acknowledges
+    stage: 1
     edit: |
       - context.send(from, new Ack(transaction));
   # Keeps sending inquiries after it has received the decision.
   AsksForEver:
     breaks: asks-no-more
+    stage: 2
     edit: |
       private static final long PATIENCE_MICROS = 20_000;
       + private static final NodeId COORDINATOR = new NodeId(0);
@@ -327,6 +343,7 @@ wrong:
   # Syncs three times: for the Prepare, the vote and the decision.
   SyncsOnceMore:
     breaks: few-syncs
+    stage: 1
     edit: |
       return;
       }

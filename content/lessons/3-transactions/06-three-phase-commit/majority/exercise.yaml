@@ -67,8 +67,9 @@ stages:
         en: |
           Two-phase commit is enough here. On a timeout, Shop may abort, but a service may only send a `Query`. Any node that has a `context.decision(order)` replies with a `Do`. A node that has decided ignores late votes.
     families:
-      - { id: bad-network, visible: 4, hidden: 8, points: 5 }
-      - { id: three-split, visible: 6, hidden: 20, points: 10 }
+      - { id: bad-network, visible: 5, hidden: 7, points: 5 }
+      - { id: three-split, visible: 11, hidden: 13, points: 7 }
+      - { id: three-long-split, visible: 1, hidden: 0, points: 3 }
   - title: { zh: 由多数派决定, en: Decide with a majority }
     task:
       zh: |
@@ -89,7 +90,7 @@ stages:
         en: |
           A node that times out, including Shop, first collects the states of three nodes. It then runs the same `Pre` round.
     families:
-      - { id: three-shop-gone, visible: 8, hidden: 14, points: 15 }
+      - { id: three-shop-gone, visible: 12, hidden: 11, points: 15 }
       - { id: three-service-gone, visible: 4, hidden: 8, points: 5 }
   - title: { zh: 相互竞争的尝试, en: Competing attempts }
     task:
@@ -107,9 +108,11 @@ stages:
         en: |
           If the reports differ, adopt the `Pre` with the highest number. When you reject an attempt, tell its leader which number it must exceed.
     families:
-      - { id: three-cascade, visible: 14, hidden: 30, points: 10 }
-      - { id: three-rivals, visible: 8, hidden: 14, points: 10 }
+      - { id: three-cascade, visible: 14, hidden: 31, points: 8 }
+      - { id: three-rivals, visible: 8, hidden: 16, points: 7 }
+      - { id: three-head-start, visible: 2, hidden: 1, points: 2 }
       - { id: three-old-mail, visible: 4, hidden: 8, points: 5 }
+      - { id: three-late-acks, visible: 1, hidden: 2, points: 3 }
   - title: { zh: 崩溃恢复, en: Crash recovery }
     task:
       zh: |
@@ -133,25 +136,29 @@ stages:
     families:
       - { id: storm, adversary: 100000, points: 15 }
 wrong:
-  DoesNothing: majority-decides
-  SkeensQuorums: majority-decides
+  DoesNothing: { breaks: majority-decides, stage: 1 }
+  SkeensQuorums: { breaks: majority-decides, stage: 4 }
   TwoYesesAreEnough:
     breaks: all-voted-yes
+    stage: 2
     edit: |
       - private static final int SERVICES = 3;
       + private static final int SERVICES = 2;
   AlwaysAborts:
     breaks: no-needless-abort
+    stage: 1
     edit: |
       - propose(vote.order(), attempt, Decision.COMMIT, context);
       + propose(vote.order(), attempt, Decision.ABORT, context);
   TellsNobody:
     breaks: three-round-trips
+    stage: 1
     edit: |
       - tellAll(new Do(ack.order(), attempt.proposal), context);
       + tell(context.self(), new Do(ack.order(), attempt.proposal), context);
   TimeoutCommits:
     breaks: one-outcome
+    stage: 2
     edit: |
       + if (load(order, context).leaning() == Decision.COMMIT) {
       +   tellAll(new Do(order, Decision.COMMIT), context);
@@ -160,6 +167,7 @@ wrong:
       long known = Math.max(highest, load(order, context).promised());
   TimeoutAborts:
     breaks: one-outcome
+    stage: 2
     edit: |
       + if (load(order, context).accepted() < 0) {
       +   tellAll(new Do(order, Decision.ABORT), context);
@@ -168,6 +176,7 @@ wrong:
       long known = Math.max(highest, load(order, context).promised());
   GoesOnWithWhoeverAnswers:
     breaks: one-outcome
+    stage: 2
     edit: |
       + Attempt last = attempts.get(order);
       + if (last != null && last.number > 0 && last.heard.size() == 2) {
@@ -177,6 +186,7 @@ wrong:
       long known = Math.max(highest, load(order, context).promised());
   GivesUpInTheEnd:
     breaks: one-outcome
+    stage: 2
     edit: |
       long known = Math.max(highest, load(order, context).promised());
       + if (known > 30 * NODES) {
@@ -185,50 +195,71 @@ wrong:
       + }
   WaitsForAll:
     breaks: majority-decides
+    stage: 3
     edit: |
       - private static final int MAJORITY = 3;
       + private static final int MAJORITY = 4;
   ShopDecidesAlone:
     breaks: one-outcome
+    stage: 3
     edit: |
       - propose(vote.order(), attempt, Decision.COMMIT, context);
       + tellAll(new Do(vote.order(), Decision.COMMIT), context);
   AnyPreCommitWins:
     breaks: one-outcome
+    stage: 4
     edit: |
       - if (state.accepted() > attempt.newest.accepted()) {
       + if (state.leaning() == Decision.COMMIT) {
   AnyPreAbortWins:
     breaks: one-outcome
+    stage: 4
     edit: |
       - if (state.accepted() > attempt.newest.accepted()) {
       + if (state.accepted() >= 0
       +     && (attempt.newest == WAITING || state.leaning() == Decision.ABORT)) {
   AcceptsOlderAttempts:
     breaks: one-outcome
+    stage: 4
     edit: |
       - if (pre.attempt() >= load(pre.order(), context).promised()) {
       + if (pre.attempt() >= load(pre.order(), context).accepted()) {
   CountsOldReports:
     breaks: one-outcome
+    stage: 4
     edit: |
       - if (report.attempt() != attempt.number || state.promised() > attempt.number) {
       + if (state.promised() > attempt.number) {
+  # The bug is harmless while a leader accepts its own proposal without a message.
+  CountsOldAcks:
+    breaks: one-outcome
+    stage: 4
+    edit: |
+      - tellAll(new Pre(order, attempt.number, decision), context);
+      + context.send(context.self(), new Pre(order, attempt.number, decision));
+      + context.sendToOthers(new Pre(order, attempt.number, decision));
+
+      - if (attempt != null && attempt.number == ack.attempt()) {
+      + if (attempt != null && attempt.proposal != null) {
   NumbersCollide:
     breaks: one-outcome
+    stage: 4
     edit: |
       - long number = (known / NODES + 1) * NODES + context.self().index();
       + long number = known + 1;
   LearnsNothingFromRefusals:
     breaks: majority-decides
+    stage: 4
     edit: |
       - highest = Math.max(highest, state.promised());
   ForgetsToSync:
     breaks: one-outcome
+    stage: 5
     edit: |
       - context.disk().sync();
   PromiseNotSynced:
     breaks: one-outcome
+    stage: 5
     edit: |
       - save(query.order(), state, context);
       + context.disk().put("#" + query.order().id(), state);

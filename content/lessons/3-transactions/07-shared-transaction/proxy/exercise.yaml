@@ -152,21 +152,24 @@ stages:
       - { id: bad-network, visible: 2, hidden: 8, points: 5 }
       - { id: storm, adversary: 75000, points: 15 }
 wrong:
-  DoesNothing: no-needless-wait
+  DoesNothing: { breaks: no-needless-wait, stage: 1 }
   # Runs every XID on the first connection.
   OneConnectionForAll:
     breaks: pinned
+    stage: 1
     edit: |
       - if (pinned.add(connection)) {
       + if (pinned.add(connection) || connection == 0) {
   # Reuses a connection without resetting it.
   NeverResets:
     breaks: clean-session
+    stage: 1
     edit: |
       - pool.reset(transaction.connection);
   # Does not reset a connection after a rollback.
   ResetsOnlyAfterCommit:
     breaks: clean-session
+    stage: 1
     edit: |
       - pool.reset(transaction.connection);
       + if (commit) {
@@ -175,18 +178,21 @@ wrong:
   # Frees a connection, but serves the queue only when the next statement arrives.
   WakesNobody:
     breaks: no-needless-wait
+    stage: 2
     edit: |
       pinned.remove(transaction.connection);
       - advance(pool);
   # Gives a connection to an XID that cannot begin yet.
   PinsTooSoon:
     breaks: no-needless-wait
+    stage: 3
     edit: |
       - if (each.connection == NONE && each.statements.containsKey(1)) {
       + if (each.connection == NONE) {
   # Executes statements in the order of arrival.
   IgnoresNumbers:
     breaks: statements-in-turn
+    stage: 3
     edit: |
       - transaction.statements.put(statement.number(), statement);
       + if (!transaction.statements.containsValue(statement)) {
@@ -195,6 +201,7 @@ wrong:
   # Opens a new transaction for a late statement.
   Reopens:
     breaks: nothing-reopened
+    stage: 3
     edit: |
       - if (ended.containsKey(xid)) {
       -   return;
@@ -202,6 +209,7 @@ wrong:
   # Does not remember the rollback of an unknown XID.
   IgnoresEarlyRollback:
     breaks: nothing-reopened
+    stage: 3
     edit: |
       public void onRollback(int xid, Pool pool) {
       + if (!live.containsKey(xid)) {
@@ -210,12 +218,14 @@ wrong:
   # Reports every XID as committed, even after a rollback.
   AlwaysSaysCommitted:
     breaks: true-ending
+    stage: 4
     edit: |
       - return ended.getOrDefault(xid, false);
       + return true;
   # Returns false for a retried commit.
   SaysCommittedOnce:
     breaks: true-ending
+    stage: 3
     edit: |
       + boolean isLive = live.containsKey(xid);
       end(xid, true, pool);
@@ -224,11 +234,13 @@ wrong:
   # Waits for the shop forever.
   NoIdleLimit:
     breaks: idle-limit
+    stage: 4
     edit: |
       - pool.setTimer(IDLE_MICROS, xid);
   # Sets no new timer when the timer of a queued XID expires.
   OverlooksWaitingOrphans:
     breaks: idle-limit
+    stage: 4
     edit: |
       - if (transaction != null) {
       + if (transaction != null && transaction.connection != NONE) {
@@ -236,6 +248,7 @@ wrong:
   # Commits an orphaned transaction.
   CommitsOrphans:
     breaks: commit-on-request
+    stage: 4
     edit: |
       pool.setTimer(leftMicros, xid);
       } else {
@@ -244,6 +257,7 @@ wrong:
   # Limits the age of a transaction instead of its idle time.
   LimitsAge:
     breaks: rollback-for-cause
+    stage: 4
     edit: |
       - transaction.heardMicros = pool.nowMicros();
       + if (transaction.statements.isEmpty()) {
@@ -253,6 +267,7 @@ wrong:
   # It also breaks nothing-reopened; the visible runs decide which comes first.
   CarriesOnAfterRestart:
     breaks: no-needless-wait
+    stage: 5
     edit: |
       - live.remove(xid);
       - ended.put(xid, false);
@@ -260,6 +275,7 @@ wrong:
   # Drops the queued XIDs too when the database restarts.
   RestartEndsAll:
     breaks: no-needless-wait
+    stage: 5
     edit: |
       - if (each != null && each.connection != NONE) {
       + if (each != null) {

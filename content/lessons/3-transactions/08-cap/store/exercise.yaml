@@ -138,7 +138,7 @@ stages:
       - { id: half-written, visible: 4, hidden: 76, points: 5 }
       - { id: rival-writes, visible: 4, hidden: 56, points: 5 }
       - { id: old-answers, visible: 4, hidden: 56, points: 5 }
-      - { id: comeback, visible: 2, hidden: 28, points: 5 }
+      - { id: comeback, visible: 6, hidden: 24, points: 5 }
   - title: { zh: 崩溃, en: Crashes }
     task:
       zh: |
@@ -179,24 +179,28 @@ wrong:
   # Returns "0" for a key that was never written.
   InventsADefault:
     breaks: only-written
+    stage: 1
     edit: |
       - context.answer(get, own(get.key()).value());
       + context.answer(get, copies.containsKey(get.key()) ? own(get.key()).value() : "0");
   # Treats a write of an available key as a strict one.
   AvailableWritesWait:
     breaks: at-once
+    stage: 1
     edit: |
       - if (put.isStrict()) {
       + if (put.isStrict() || context.nodeCount() > 1) {
   # Sends each update only once.
   NeverRepeatsNews:
     breaks: converges
+    stage: 1
     edit: |
       - spread(context);
       calls.values().forEach(call -> ask(call, context));
   # Resends a version only when a client reads it.
   RepairsWhatIsRead:
     breaks: converges
+    stage: 1
     edit: |
       - spread(context);
       calls.values().forEach(call -> ask(call, context));
@@ -206,12 +210,14 @@ wrong:
   # Of two versions with equal counters, each node keeps the one that it had first.
   NoTieBreak:
     breaks: converges
+    stage: 1
     edit: |
       - if (version.isNewerThan(own(version.key()))) {
       + if (version.counter() > own(version.key()).counter()) {
   # Uses wall-clock timestamps.
   WallClock:
     breaks: causal-order
+    stage: 2
     edit: |
       - keep(List.of(own(put.key()).next(put.value(), context.self())), context);
       + int self = context.self().index();
@@ -219,6 +225,7 @@ wrong:
   # A new write travels without the keys that it depends on.
   OneKeyAtATime:
     breaks: causal-order
+    stage: 2
     edit: |
       context.confirm(put);
       - spread(context);
@@ -226,12 +233,14 @@ wrong:
   # Starts the second round only with the next tick.
   WaitsForTheTick:
     breaks: prompt
+    stage: 3
     edit: |
       call.heard.clear();
       - ask(call, context);
   # Replies to every update with another update.
   AnswersNewsWithNews:
     breaks: thrifty
+    stage: 1
     edit: |
       - case News news -> keep(news.versions(), context);
       + case News news -> {
@@ -240,23 +249,27 @@ wrong:
       + }
   ReadsItsOwnCopy:
     breaks: linearizable
+    stage: 3
     edit: |
       - if (get.isStrict()) {
       + if (get.isStrict() && context.nodeCount() == 1) {
   # Takes the timestamp of a strict write from its own replica, without the first round.
   WritesWithoutAsking:
     breaks: linearizable
+    stage: 4
     edit: |
       - begin(new Call(put.id(), put, own(put.key())), context);
       + calls.put(put.id(), new Call(put.id(), put, own(put.key())));
       + beginStoring(calls.get(put.id()), context);
   NeverAsksAgain:
     breaks: majority-answers
+    stage: 3
     edit: |
       - calls.values().forEach(call -> ask(call, context));
   # After three seconds, responds without a quorum.
   LosesPatience:
     breaks: linearizable
+    stage: 3
     edit: |
       boolean isStoring;
       + int ticks;
@@ -270,6 +283,7 @@ wrong:
   # A read answers after its first round.
   NoWriteBack:
     breaks: linearizable
+    stage: 4
     edit: |
       private void beginStoring(Call call, KeyContext context) {
       + if (call.request instanceof Get) {
@@ -279,28 +293,33 @@ wrong:
   # Counts replies from the first round in the second.
   KeepsTheFirstRoundsCount:
     breaks: linearizable
+    stage: 4
     edit: |
       - call.heard.clear();
   # Two writes at one node can get the same timestamp.
   SameStampTwice:
     breaks: linearizable
+    stage: 4
     edit: |
       - call.version = newer(call.version, own(put.key())).next(put.value(), context.self());
       + call.version = call.version.next(put.value(), context.self());
   CountsRepliesNotNodes:
     breaks: linearizable
+    stage: 3
     edit: |
       - final Set<NodeId> heard = new TreeSet<>();
       + final List<NodeId> heard = new java.util.ArrayList<>();
   # Counts any acknowledgement toward the current request.
   CountsOldReplies:
     breaks: linearizable
+    stage: 4
     edit: |
       - Call call = calls.get(stored.id());
       + Call call = calls.values().stream().filter(it -> it.isStoring).findFirst().orElse(null);
   # A stalled write restarts from its first round, and so takes effect twice.
   BeginsAnew:
     breaks: linearizable
+    stage: 4
     edit: |
       spread(context);
       + for (Call call : calls.values()) {
@@ -312,16 +331,19 @@ wrong:
       calls.values().forEach(call -> ask(call, context));
   ForgetsToSync:
     breaks: causal-order
+    stage: 5
     edit: |
       - context.disk().sync();
   AcknowledgesFromMemory:
     breaks: linearizable
+    stage: 5
     edit: |
       - keep(List.of(store.version()), context);
       + copies.put(store.version().key(), newer(own(store.version().key()), store.version()));
   # Numbers its requests from 1 after every restart, so old replies match new requests.
   CountsAnewAfterACrash:
     breaks: linearizable
+    stage: 5
     edit: |
       private final Map<Integer, Call> calls = new TreeMap<>();
       + private int count;
@@ -333,12 +355,14 @@ wrong:
       + begin(new Call(++count, put, own(put.key())), context);
   ConfirmsBeforeItSaves:
     breaks: causal-order
+    stage: 5
     edit: |
       + context.confirm(put);
       keep(List.of(own(put.key()).next(put.value(), context.self())), context);
   # Saves the keys of one message one after the other.
   SavesKeyByKey:
     breaks: causal-order
+    stage: 5
     edit: |
       - case News news -> keep(news.versions(), context);
       + case News news -> news.versions().forEach(it -> keep(List.of(it), context));

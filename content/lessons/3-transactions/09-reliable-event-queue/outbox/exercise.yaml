@@ -110,7 +110,7 @@ stages:
           Timers do not survive a crash. In `onStart(OutboxContext context)`, find the pending rows with `db().keys(prefix)` and resend them.
     families:
       - { id: disk-steps, visible: 10, hidden: 70, points: 10 }
-      - { id: outbox-crashes, visible: 10, hidden: 70, points: 10 }
+      - { id: outbox-crashes, visible: 31, hidden: 49, points: 10 }
   - title: { zh: 长时间故障与缺货, en: Long outages and empty stock }
     task:
       zh: |
@@ -140,47 +140,55 @@ stages:
     families:
       - { id: storm, adversary: 50000, points: 15 }
 wrong:
-  DoesNothing: paid-at-once
+  DoesNothing: { breaks: paid-at-once, stage: 1 }
   ShipsOneBook:
     breaks: conserved
+    stage: 1
     edit: |
       - context.send(context.service(row.step()), new Event(row.order()));
       + Order one = new Order(row.order().id(), row.order().amount(), 1);
       + context.send(context.service(row.step()), new Event(one));
   ChargesARepeatedOrder:
     breaks: one-effect
+    stage: 2
     edit: |
       - if (isDone(order, context) || !apply(order, context)) {
       + if (!apply(order, context)) {
   KnowsOrdersByTheirContents:
     breaks: paid-at-once
+    stage: 2
     edit: |
       - return "done/" + order.id();
       + return "done/" + order.amount() + "/" + order.books();
   DoneWhenSent:
     breaks: all-or-nothing
+    stage: 3
     edit: |
       - context.setTimer(waitMicros, new Retry(row, waitMicros));
       + context.db().delete(outKey(row.order().id(), row.step()));
       + context.db().commit();
   OneAckForBoth:
     breaks: all-or-nothing
+    stage: 3
     edit: |
       - context.db().delete(outKey(order, step));
       + context.db().delete(outKey(order, Step.SHIP));
       + context.db().delete(outKey(order, Step.CREDIT));
   SilentAtRepeats:
     breaks: outbox-drained
+    stage: 3
     edit: |
       - if (isDone(order, context) || apply(order, context)) {
       + if (!isDone(order, context) && apply(order, context)) {
   SendsEverythingTwice:
     breaks: few-sends
+    stage: 3
     edit: |
       context.send(context.service(row.step()), new Event(row.order()));
       + context.send(context.service(row.step()), new Event(row.order()));
   SendsBeforeCommit:
     breaks: paid-first
+    stage: 4
     edit: |
       - context.db().commit(); // The payment and its events, or neither.
       for (Step step : CONSUMERS) {
@@ -189,11 +197,13 @@ wrong:
       + context.db().commit();
   EventsInASecondTransaction:
     breaks: all-or-nothing
+    stage: 4
     edit: |
       context.db().put(outKey(order.id(), step), new Row(step, order));
       + context.db().commit();
   MarksInASecondTransaction:
     breaks: one-effect
+    stage: 4
     edit: |
       + if (context.step() != Step.PAY) {
       +   context.db().commit();
@@ -201,27 +211,32 @@ wrong:
       context.db().put(doneKey(order), new Done());
   AcknowledgesBeforeCommit:
     breaks: all-or-nothing
+    stage: 4
     edit: |
       - context.db().commit(); // Before the answer.
       context.send(from, new Ack(order.id(), context.step()));
       + context.db().commit();
   SleepsAfterARestart:
     breaks: all-or-nothing
+    stage: 4
     edit: |
       - relay((Row) context.db().get(key).orElseThrow(), FIRST_WAIT_MICROS, context);
       + context.log(key);
   AcknowledgesWithoutBooks:
     breaks: all-or-nothing
+    stage: 5
     edit: |
       - if (isDone(order, context) || apply(order, context)) {
       + if (isDone(order, context) || apply(order, context) || context.step() == Step.SHIP) {
   GivesUpAfterFiveTries:
     breaks: all-or-nothing
+    stage: 5
     edit: |
       if (tag instanceof Retry(Row row, long waitedMicros)
       +   && waitedMicros < 3_000_000
   BacksOffWithoutALimit:
     breaks: all-or-nothing
+    stage: 5
     edit: |
       - relay(row, Math.min(4 * waitedMicros, LONGEST_WAIT_MICROS), context);
       + relay(row, 4 * waitedMicros, context);

@@ -72,7 +72,7 @@ stages:
         en: |
           `db.reserved()` is the total for all orders. Let Try store a record under the order's id, and let Cancel look for it.
     families:
-      - { id: tcc-empty-rollback, visible: 4, hidden: 16, points: 15 }
+      - { id: tcc-empty-rollback, visible: 4, hidden: 17, points: 15 }
   - title: { zh: 幂等, en: Idempotence }
     task:
       zh: |
@@ -154,7 +154,7 @@ stages:
           Check what a late Try, Confirm and Cancel each do when the record has been deleted.
     families:
       - { id: tcc-long-day, visible: 2, hidden: 6, points: 10 }
-      - { id: tcc-past-deadline, visible: 20, hidden: 80, points: 5 }
+      - { id: tcc-past-deadline, visible: 20, hidden: 81, points: 5 }
   - title: { zh: 所有故障一起来, en: All faults combined }
     task:
       zh: |
@@ -164,59 +164,70 @@ stages:
     families:
       - { id: storm, adversary: 50000, points: 15 }
 wrong:
-  DoesNothing: tcc-grants
+  DoesNothing: { breaks: tcc-grants, stage: 1 }
   SpendsAtOnce:
     breaks: tcc-awaits-decision
+    stage: 1
     edit: |
       db.reserve(branch);
       + db.consume(branch);
   Oversells:
     breaks: conserved
+    stage: 2
     edit: |
       - if (db.available() < branch.quantity()) {
       + if (db.available() + db.reserved() < branch.quantity()) {
   KeepsTheLastOne:
     breaks: tcc-grants
+    stage: 2
     edit: |
       - if (db.available() < branch.quantity()) {
       + if (db.available() <= branch.quantity()) {
   ConfirmChecksAgain:
     breaks: tcc-true-answer
+    stage: 2
     edit: |
       - if (state(branch, db) == State.TRIED) {
       + if (state(branch, db) == State.TRIED && db.available() >= branch.quantity()) {
   CancelWithoutTryReleases:
     breaks: tcc-own-reservation
+    stage: 2
     edit: |
       - if (state == State.TRIED) {
       + if (state != State.CANCELLED) {
   ConfirmsTwice:
     breaks: one-effect
+    stage: 3
     edit: |
       - if (state(branch, db) == State.TRIED) {
       + if (state(branch, db) != State.NONE) {
   RefusesARepeatedTry:
     breaks: tcc-grants
+    stage: 3
     edit: |
       - return state != State.CANCELLED;
       + return false;
   EmptyRollbackLeavesNoRow:
     breaks: no-late-freeze
+    stage: 4
     edit: |
       - if (state != State.CANCELLED) {
       + if (state == State.TRIED) {
   YesToACancelledTry:
     breaks: tcc-true-answer
+    stage: 4
     edit: |
       - return state != State.CANCELLED;
       + return true;
   FenceInAnotherTransaction:
     breaks: one-effect
+    stage: 5
     edit: |
       db.consume(branch);
       + db.commit();
   KeepsSixtyFourRows:
     breaks: no-late-freeze
+    stage: 4
     edit: |
       private static void commit(State state, TccBranch branch, TccDb db) {
       + if (db.keys("fence/").size() > 64) {
@@ -226,26 +237,31 @@ wrong:
       + }
   KeepsEveryRow:
     breaks: tcc-fence-expires
+    stage: 6
     edit: |
       - sweep(db);
   SweepsWithoutRefusing:
     breaks: no-late-freeze
+    stage: 6
     edit: |
       - if (db.nowMicros() >= branch.deadlineMicros()) {
       -   return false;
       - }
   SweepsReservations:
     breaks: tcc-true-answer
+    stage: 6
     edit: |
       - if (fence.state() != State.TRIED && db.nowMicros() >= fence.deadlineMicros()) {
       + if (db.nowMicros() >= fence.deadlineMicros()) {
   RowsLastASecond:
     breaks: no-late-freeze
+    stage: 4
     edit: |
       - db.put(key(branch), new Fence(state, branch.deadlineMicros()));
       + db.put(key(branch), new Fence(state, Math.min(branch.deadlineMicros(), db.nowMicros() + 1_000_000)));
   ReleasesAtTheDeadline:
     breaks: tcc-awaits-decision
+    stage: 6
     edit: |
       - if (state(branch, db) == State.TRIED) {
       + if (state(branch, db) == State.TRIED && db.nowMicros() >= branch.deadlineMicros()) {

@@ -101,8 +101,8 @@ stages:
     solution: Stage2
     families:
       - { id: bad-network, visible: 2, hidden: 38, points: 5 }
-      - { id: saga-no-answer, visible: 3, hidden: 27, points: 10 }
-      - { id: saga-long-wait, visible: 3, hidden: 37, points: 10 }
+      - { id: saga-no-answer, visible: 7, hidden: 25, points: 10 }
+      - { id: saga-long-wait, visible: 10, hidden: 32, points: 10 }
   - title: { zh: 补偿失败, en: Failing compensations }
     task:
       zh: |
@@ -171,42 +171,49 @@ wrong:
   # Takes the order, and that is all.
   DoesNothing:
     breaks: saga-reported
+    stage: 1
     edit: |
       - move(new Next(saga, 0, Way.FORWARD), context);
       + // Somebody else will see to it.
   # Nothing can go wrong with an order that is never begun.
   CancelsEverything:
     breaks: saga-prompt
+    stage: 1
     edit: |
       - move(new Next(saga, 0, Way.FORWARD), context);
       + move(new Next(saga, -1, Way.BACK), context);
   # Asks for all steps at once.
   AsksAllAtOnce:
     breaks: saga-in-order
+    stage: 1
     edit: |
       - context.execute(next.saga().id(), step);
       + next.saga().steps().forEach(each -> context.execute(next.saga().id(), each));
   # Takes any DONE for that of the step that it waits for.
   IgnoresWhoAnswers:
     breaks: saga-in-order
+    stage: 2
     edit: |
       - if (now == null || step != now.saga().steps().get(now.index())) {
       + if (now == null || (step != now.saga().steps().get(now.index()) && (result != SagaResult.DONE || now.index() != 1))) {
   # Begins with the first step when it takes an order back.
   CompensatesFirstToLast:
     breaks: saga-in-reverse
+    stage: 1
     edit: |
       - move(new Next(now.saga(), now.index() - 1, Way.BACK), context);
       + move(new Next(now.saga(), Math.min(0, now.index() - 1), Way.BACK), context);
   # A step that never answered has not happened, it thinks.
   SilenceMeansNotDone:
     breaks: saga-truthful
+    stage: 2
     edit: |
       - move(new Next(now.saga(), now.index(), Way.BACK), context);
       + move(new Next(now.saga(), now.index() == 0 ? -1 : now.index(), Way.BACK), context);
   # A step that answers ERROR has not happened, it thinks.
   ErrorMeansRefused:
     breaks: saga-in-reverse
+    stage: 2
     edit: |
       - } else if (result == SagaResult.REFUSED || result == SagaResult.COMPENSATED) {
       + } else if (result == SagaResult.REFUSED || result == SagaResult.COMPENSATED
@@ -214,24 +221,28 @@ wrong:
   # Asks for a step for as long as it takes, with the buyer's money in hand.
   NeverGivesUp:
     breaks: saga-reported
+    stage: 2
     edit: |
       - if (mayGiveUp && tries >= TRIES_BEFORE_THE_PIVOT) {
       + if (mayGiveUp && tries < 0) {
   # Gives up on the pivot as on any other step.
   GivesUpOnThePivot:
     breaks: saga-pivot
+    stage: 2
     edit: |
       - boolean mayGiveUp = now.way() == Way.FORWARD && now.index() < now.saga().pivot();
       + boolean mayGiveUp = now.way() == Way.FORWARD && now.index() <= now.saga().pivot();
   # Knows where the pivot is without looking.
   ShipmentIsThePivot:
     breaks: saga-pivot
+    stage: 2
     edit: |
       - boolean mayGiveUp = now.way() == Way.FORWARD && now.index() < now.saga().pivot();
       + boolean mayGiveUp = now.way() == Way.FORWARD && now.index() < Math.max(now.saga().pivot(), now.saga().steps().indexOf(Step.SHIP));
   # Stops asking for a compensation after a few times.
   AbandonsCompensation:
     breaks: saga-reported
+    stage: 3
     edit: |
       - } else {
       -   ask(now, tries + 1, context);
@@ -240,18 +251,21 @@ wrong:
   # Calls an order cancelled when there is no more that it could do.
   StuckIsCancelled:
     breaks: saga-truthful
+    stage: 3
     edit: |
       - end(order, SagaOutcome.STUCK, context);
       + end(order, SagaOutcome.CANCELLED, context);
   # Retries a compensation that fails permanently, and never reports the order.
   NeverCallsForHelp:
     breaks: saga-reported
+    stage: 3
     edit: |
       - end(order, SagaOutcome.STUCK, context);
       + // It will be tried again.
   # Takes back what it can, and so refunds money that the merchant still has.
   SkipsWhatIsStuck:
     breaks: saga-in-reverse
+    stage: 3
     edit: |
       - end(order, SagaOutcome.STUCK, context);
       + context.report(order, SagaOutcome.STUCK);
@@ -261,6 +275,7 @@ wrong:
   # Asks first, and writes it down afterwards.
   LogsAfterAsking:
     breaks: saga-reported
+    stage: 4
     edit: |
       - context.disk().append(next);
       - context.disk().sync();
@@ -278,6 +293,7 @@ wrong:
   # Logs its steps, and not that it has turned back.
   ForgetsThatItTurned:
     breaks: saga-one-way
+    stage: 4
     edit: |
       - context.disk().append(next);
       + if (next.way() == Way.FORWARD) {
@@ -286,6 +302,7 @@ wrong:
   # Writes that an order has ended before it tells the buyer.
   EndsBeforeItReports:
     breaks: saga-reported
+    stage: 4
     edit: |
       - context.report(order, outcome);
       - context.disk().append(new Ended(order));
@@ -295,6 +312,7 @@ wrong:
   # An ERROR is an answer, so it asks again at once.
   AsksAgainAtOnce:
     breaks: saga-no-flood
+    stage: 2
     edit: |
       end(order, SagaOutcome.STUCK, context);
       + } else if (result == SagaResult.ERROR && now.index() >= now.saga().pivot()) {
@@ -302,6 +320,7 @@ wrong:
   # Makes new orders wait while another one is being taken back.
   WaitsForOthers:
     breaks: saga-prompt
+    stage: 1
     edit: |
       Step step = next.saga().steps().get(next.index());
       + if (next.way() == Way.FORWARD && open.values().stream().anyMatch(it -> it.way() == Way.BACK)) {

@@ -88,7 +88,7 @@ stages:
           A row may be updated twice, so check and undo the updates in reverse order.
     families:
       - { id: at-called-off, visible: 3, hidden: 13, points: 15 }
-      - { id: at-foreign-write, visible: 3, hidden: 27, points: 15 }
+      - { id: at-foreign-write, visible: 4, hidden: 26, points: 15 }
   - title: { zh: 避免死锁, en: Avoid deadlock }
     task:
       zh: |
@@ -142,7 +142,7 @@ stages:
         en: |
           A duplicate branch or an old `GRANTED` may arrive after the rollback. Store a marker in every rollback, even if there is nothing to undo.
     families:
-      - { id: at-once-more, visible: 3, hidden: 27, points: 10 }
+      - { id: at-once-more, visible: 13, hidden: 17, points: 10 }
       - { id: at-rollback-first, visible: 2, hidden: 10, points: 10 }
       - { id: bad-network, visible: 2, hidden: 8, points: 5 }
   - title: { zh: 崩溃, en: Crashes }
@@ -167,16 +167,18 @@ stages:
     families:
       - { id: storm, adversary: 75000, points: 10 }
 wrong:
-  DoesNothing: no-needless-rollback
+  DoesNothing: { breaks: no-needless-rollback, stage: 1 }
   # Commits, and asks for the global lock afterwards.
   CommitsBeforeTheLock:
     breaks: global-lock-first
+    stage: 1
     edit: |
       refusals = 0;
       + db.commit();
   # Lets a row become negative.
   NeverLooksAtTheLevel:
     breaks: conserved
+    stage: 2
     edit: |
       - if (after < 0) {
       -   giveUp(context);
@@ -185,18 +187,21 @@ wrong:
   # Of two images of one row, it compares the older one first.
   UndoesForwards:
     breaks: honest-branch
+    stage: 2
     edit: |
       - for (Image image : images.reversed()) {
       + for (Image image : images) {
   # Each row is restored in a transaction of its own.
   RestoresRowByRow:
     breaks: whole-branch
+    stage: 2
     edit: |
       db.put(image.key(), new AtRow(image.before()));
       + db.commit();
   # Restores the before image without checking the after image.
   RestoresBlindly:
     breaks: clean-restore
+    stage: 2
     edit: |
       - if (read(image.key(), db) != image.after()) {
       -   db.rollBack();
@@ -206,6 +211,7 @@ wrong:
   # Reports ROLLED_BACK, which releases the global lock, before it restores the rows.
   ReportsBeforeItRestores:
     breaks: honest-branch
+    stage: 2
     edit: |
       - db.commit();
       - context.report(AtStatus.ROLLED_BACK);
@@ -214,26 +220,31 @@ wrong:
   # Restores the rows, but sends no report.
   KeepsTheGlobalLock:
     breaks: thawed
+    stage: 4
     edit: |
       - context.report(AtStatus.ROLLED_BACK);
   # Holds the local lock until it gets the global one.
   WaitsForEver:
     breaks: no-lock-cycle
+    stage: 3
     edit: |
       - } else if (answer == AtLock.BUSY && ++refusals < MAX_REFUSALS) {
       + } else if (answer == AtLock.BUSY) {
   GivesUpAtOnce:
     breaks: no-needless-rollback
+    stage: 3
     edit: |
       - private static final int MAX_REFUSALS = 4;
       + private static final int MAX_REFUSALS = 1;
   KeepsItsUndoRecords:
     breaks: undo-purged
+    stage: 2
     edit: |
       - context.db().delete(undoKey(order));
   # Does not reply to a duplicate commit.
   AnswersACommitOnce:
     breaks: branches-end
+    stage: 4
     edit: |
       + if (context.db().get(undoKey(order)).isEmpty()) {
       +   return;
@@ -242,6 +253,7 @@ wrong:
   # Takes its own uncommitted undo record for proof that the branch is done.
   BelievesItsOpenTransaction:
     breaks: honest-branch
+    stage: 4
     edit: |
       - if (waiting == branch.order()) {
       -   return;
@@ -249,18 +261,21 @@ wrong:
   # A duplicate commit also commits the changes of a late duplicate of the branch.
   CommitsWhatIsOpen:
     breaks: one-effect
+    stage: 4
     edit: |
       // A late copy of the branch may have opened a transaction.
       - abandon(context.db());
   # Stores no marker for a rollback that arrives first.
   LeavesNoMark:
     breaks: one-effect
+    stage: 4
     edit: |
       - db.put(undoKey(order), new Finished());
       + db.delete(undoKey(order));
   # The images are committed after the rows.
   UndoInASecondCommit:
     breaks: one-effect
+    stage: 5
     edit: |
       private int refusals;
       + private Undo undo;

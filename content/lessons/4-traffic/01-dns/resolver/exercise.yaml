@@ -51,7 +51,7 @@ stages:
         en: Store the expiry with each record. On a hit, reply with `record.withTtl(expiry - now)`.
     solution: Stage2
     families:
-      - { id: dns-expiry, visible: 3, hidden: 47, points: 25 }
+      - { id: dns-expiry, visible: 8, hidden: 42, points: 25 }
   - title: { zh: 缓存委派, en: Cache delegations }
     task:
       zh: |
@@ -104,29 +104,35 @@ stages:
 wrong:
   ReturnsTheFullTtl:
     breaks: dns-ttl
+    stage: 2
     edit: |
       - context.reply(query, answer.record().withTtl(answer.expiry() - now));
       + context.reply(query, answer.record());
   NoNegativeCache:
     breaks: dns-cached
+    stage: 2
     edit: |
       - answers.put(record.name(), entry);
       + if (record.type() == DnsRecord.Type.A) answers.put(record.name(), entry);
   AlwaysStartsAtTheRoot:
     breaks: dns-delegation
+    stage: 3
     edit: |
       - delegations.put(record.name(), entry);
   DelegationsNeverExpire:
     breaks: dns-delegation
+    stage: 3
     edit: |
       - if (delegation != null && delegation.expiry() > context.nowSeconds()) {
       + if (delegation != null) {
   NeverRetries:
     breaks: dns-answered
+    stage: 4
     edit: |
       - context.after(RETRY_MILLIS, () -> retry(name, sent, context));
   SequentialIds:
     breaks: dns-matching
+    stage: 5
     edit: |
       private static final int RETRY_MILLIS = 1_000;
       + private int lastId;
@@ -135,16 +141,19 @@ wrong:
       + Pending sent = new Pending(++lastId % 65_536, server, zone);
   IgnoresTheSource:
     breaks: dns-matching
+    stage: 5
     edit: |
       - if (sent == null || sent.id() != response.id() || !sent.server().equals(server)) {
       + if (sent == null || sent.id() != response.id()) {
   CachesEveryRecord:
     breaks: dns-bailiwick
+    stage: 5
     edit: |
       - if (!isWithin(record.name(), sent.zone())) {
       + if (record.name().isEmpty()) {
   CachesForADayAtMost:
     breaks: dns-cached
+    stage: 2
     edit: |
       - Entry entry = new Entry(record, context.nowSeconds() + record.ttlSeconds());
       + Entry entry = new Entry(record, context.nowSeconds() + Math.min(record.ttlSeconds(), 86_400));

@@ -55,7 +55,7 @@ stages:
     families:
       - { id: cc-long, visible: 2, hidden: 8, points: 15 }
       - { id: cc-bandwidth, visible: 1, hidden: 5, points: 10 }
-      - { id: cc-bursts, visible: 2, hidden: 8, points: 15 }
+      - { id: cc-bursts, visible: 3, hidden: 7, points: 15 }
   - title: { zh: 从超时中恢复, en: Recover from a timeout }
     task:
       zh: |
@@ -95,36 +95,43 @@ stages:
 wrong:
   DoublesOnEveryAck:
     breaks: cc-growth
+    stage: 1
     edit: |
       - window += 1; // Slow start doubles the window in each round trip.
       + window *= 2;
   NoSlowStart:
     breaks: cc-speed
+    stage: 1
     edit: |
       - private double threshold = Double.MAX_VALUE;
       + private double threshold = 10;
   StaysInSlowStart:
     breaks: cc-overflow
+    stage: 2
     edit: |
       - window += 1 / window; // Congestion avoidance adds one packet in each.
       + window += 1;
   HalvesForEveryPacket:
     breaks: cc-speed
+    stage: 2
     edit: |
       - if (sentMicros > recoveryStart) {
       + if (window > 2) {
   RestartsAfterEveryLoss:
     breaks: cc-speed
+    stage: 2
     edit: |
       - window = threshold;
       + window = 1;
   OnlyHalvesAfterATimeout:
     breaks: cc-timeout
+    stage: 3
     edit: |
       - window = 1;
       + window = threshold;
   HandlesOnlyTheFirstTimeout:
     breaks: cc-timeout
+    stage: 3
     edit: |
       private long recoveryStart = -1;
       + private int timeouts;
@@ -133,17 +140,20 @@ wrong:
       + window = timeouts++ == 0 ? 1 : threshold;
   ResetsTheThresholdToo:
     breaks: cc-speed
+    stage: 3
     edit: |
       window = 1;
       + threshold = 2;
   BarelyBacksOff:
     breaks: cc-fairness
+    stage: 4
     edit: |
       recoveryStart = nowMicros;
       - threshold = Math.max(window / 2, 2);
       + threshold = Math.max(window * (window < threshold ? 0.5 : 0.95), 2);
   KeepsTheTimeInAnInt:
     breaks: cc-speed
+    stage: 2
     edit: |
       - recoveryStart = nowMicros;
       + recoveryStart = (int) nowMicros;

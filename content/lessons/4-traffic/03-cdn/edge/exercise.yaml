@@ -43,7 +43,7 @@ stages:
         en: |
           The starter already stores responses in `copies`, but never looks them up. There is no upstream cache yet, so the age is `now - sentSeconds`.
     families:
-      - { id: edge-max-age, visible: 3, hidden: 9, points: 10 }
+      - { id: edge-max-age, visible: 4, hidden: 9, points: 10 }
   - title: { zh: 有效期和年龄, en: Lifetime and age }
     task:
       zh: |
@@ -234,104 +234,125 @@ stages:
 wrong:
   DoesNothing:
     breaks: edge-answered
+    stage: 1
     edit: |
       - get(request, /* mayWait= */ true, context);
   KeepsNothing:
     breaks: edge-hit
+    stage: 1
     edit: |
       - page.copies.addFirst(copy);
   HidesTheAge:
     breaks: edge-age
+    stage: 2
     edit: |
       - context.respond(request, copy.response().withAge(copy.age(context.nowSeconds())));
       + context.respond(request, copy.response());
   OneSecondMore:
     breaks: edge-fresh
+    stage: 1
     edit: |
       - return !response.has("no-cache") && age(now) < lifetime();
       + return !response.has("no-cache") && age(now) <= lifetime();
   IgnoresTheQuery:
     breaks: edge-fits
+    stage: 1
     edit: |
       - Page page = pages.computeIfAbsent(request.url(), _ -> new Page());
       + int query = (request.url() + "?").indexOf('?');
       + Page page = pages.computeIfAbsent(request.url().substring(0, query), url -> new Page());
   LongerOfTwoLifetimes:
     breaks: edge-fresh
+    stage: 2
     edit: |
       - return response.seconds("s-maxage").orElse(response.seconds("max-age").orElse(0));
       + return Math.max(response.seconds("s-maxage").orElse(0), response.seconds("max-age").orElse(0));
   IgnoresUpstreamAge:
     breaks: edge-fresh
+    stage: 2
     edit: |
       - return !response.has("no-cache") && age(now) < lifetime();
       + return !response.has("no-cache") && now - sentSeconds < lifetime();
   SharesWhatWasAuthorized:
     breaks: edge-private
+    stage: 3
     edit: |
       - && (isOpen || request.header("Authorization").isEmpty());
       + && (isOpen || response.status() > 0);
   PublicBeatsPrivate:
     breaks: edge-private
+    stage: 3
     edit: |
       - && !response.has("private")
       + && (!response.has("private") || response.has("public"))
   IgnoresVary:
     breaks: edge-fits
+    stage: 4
     edit: |
       - .allMatch(name -> request.header(name).equals(other.header(name)));
       + .allMatch(name -> true);
   OneVariantAtATime:
     breaks: edge-hit
+    stage: 4
     edit: |
       - page.copies.removeIf(old -> old.fits(copy.request()));
       + page.copies.clear();
   NeverValidates:
     breaks: edge-validates
+    stage: 5
     edit: |
       - tag.isPresent() ? dated.with("If-None-Match", tag.get()) : dated,
       + request,
   PassesThe304On:
     breaks: edge-fits
+    stage: 5
     edit: |
       if (isAwaited && !bridge(page, request, response, context)) {
       - context.respond(request, response);
       + context.respond(request, answer);
   PurgeMissesTheFetch:
     breaks: edge-purged
+    stage: 6
     edit: |
       - pages.remove(url);
       + pages.getOrDefault(url, new Page()).copies.clear();
   ChangesPurgeNothing:
     breaks: edge-purged
+    stage: 6
     edit: |
       - onPurge(request.url(), context);
   Stampede:
     breaks: edge-one-fetch
+    stage: 7
     edit: |
       - get(request, /* mayWait= */ true, context);
       + get(request, false, context);
   OneAfterTheOther:
     breaks: edge-no-queue
+    stage: 7
     edit: |
       - get(other, isShared, context);
       + get(other, true, context);
   NeverRefreshes:
     breaks: edge-bridges
+    stage: 8
     edit: |
       - fetch(page, request, /* isAwaited= */ false, context);
   PassesTheErrorOn:
     breaks: edge-bridges
+    stage: 8
     edit: |
       - if (isAwaited && !bridge(page, request, response, context)) {
       + if (isAwaited) {
   StaleForEver:
     breaks: edge-fresh
+    stage: 8
     edit: |
       - if (copy.isEmpty() || !copy.get().mayBeStale("stale-if-error", context.nowSeconds())) {
       + if (copy.isEmpty()) {
   StaleDespiteSharedMaxAge:
     breaks: edge-fresh
+    stage: 8
     edit: |
       - || response.has("proxy-revalidate")
       - || response.has("s-maxage");

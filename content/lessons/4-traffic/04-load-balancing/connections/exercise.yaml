@@ -97,33 +97,39 @@ stages:
 wrong:
   DoesNothing:
     breaks: healthy-server
+    stage: 1
     edit: |
       - return winner;
       + return -1;
   HashModulo:
     breaks: few-moves
+    stage: 2
     edit: |
       - return winner;
       + return servers.get(Math.floorMod(hash, servers.size())).id();
-  OnePointEach: weighted-share
+  OnePointEach: { breaks: weighted-share, stage: 1 }
   SticksToTheDead:
     breaks: healthy-server
+    stage: 2
     edit: |
       - servers = healthy;
       + servers = healthy.size() < servers.size() ? servers : healthy;
   AddressAlone:
     breaks: weighted-share
+    stage: 1
     edit: |
       - long hash = connection.hash();
       + long hash = connection.address();
   HashesThePlace:
     breaks: few-moves
+    stage: 2
     edit: |
       - long lot = ClientConnection.mix(hash, server.id());
       + long lot = ClientConnection.mix(hash, servers.indexOf(server));
   # Seeds its hash with the first list that it sees, which is another for a standby.
   SeedOfItsOwn:
     breaks: same-server
+    stage: 2
     edit: |
       private List<WeightedServer> servers = List.of();
       + private int seed;
@@ -135,16 +141,19 @@ wrong:
       + long hash = connection.hash() + seed;
   IgnoresWeights:
     breaks: weighted-share
+    stage: 3
     edit: |
       - return -Math.log(ClientConnection.fraction(lot)) / server.weight();
       + return ClientConnection.fraction(lot);
   ScoreTimesWeight:
     breaks: weighted-share
+    stage: 3
     edit: |
       - return -Math.log(ClientConnection.fraction(lot)) / server.weight();
       + return -ClientConnection.fraction(lot) * server.weight();
   HashesTheWeight:
     breaks: few-moves
+    stage: 3
     edit: |
       - long lot = ClientConnection.mix(hash, server.id());
       + long lot = ClientConnection.mix(hash, 31 * server.id() + server.weight());

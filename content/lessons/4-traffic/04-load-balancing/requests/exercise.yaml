@@ -127,11 +127,13 @@ stages:
 wrong:
   DoesNothing:
     breaks: listed-server
+    stage: 1
     edit: |
       - return cost(second) < cost(first) ? second.id() : first.id();
       + return -1;
   SticksToTheDead:
     breaks: listed-server
+    stage: 1
     edit: |
       private final Map<Integer, Long> restsUntil = new HashMap<>();
       + private List<ServerReport> longest = List.of();
@@ -141,17 +143,20 @@ wrong:
       + servers = longest;
   IgnoresWeights:
     breaks: short-tail
+    stage: 2
     edit: |
       - return servers.remove(index);
       + return servers.remove(random.nextInt(servers.size()));
   IgnoresLoad:
     breaks: short-tail
+    stage: 2
     edit: |
       - return cost(second) < cost(first) ? second.id() : first.id();
       + return first.id();
   # Least connections, by a report that all balancers share.
   JoinsTheHerd:
     breaks: short-tail
+    stage: 3
     edit: |
       - ServerReport second = trusted.isEmpty() ? first : takeOne(trusted, random);
       + ServerReport second = first;
@@ -163,16 +168,19 @@ wrong:
       + return (double) server.load() / server.workers();
   FastestFailureWins:
     breaks: few-errors
+    stage: 4
     edit: |
       - if (!isServed) {
       + if (tookMicros > 500_000) {
   NeverForgives:
     breaks: server-used
+    stage: 4
     edit: |
       - restsUntil.put(server, nowMicros + REST_MICROS);
       + restsUntil.put(server, Long.MAX_VALUE);
   TrustsNobody:
     breaks: listed-server
+    stage: 4
     edit: |
       - trusted.addAll(servers);
       + return -1;

@@ -103,18 +103,20 @@ stages:
     families:
       - { id: storm, adversary: 300000, points: 25 }
 wrong:
-  DoesNothing: resident
-  LeastRecentlyUsed: exact
+  DoesNothing: { breaks: resident, stage: 1 }
+  LeastRecentlyUsed: { breaks: exact, stage: 2 }
   # Of several with the lowest count, lets the newest go.
   TiesByNewest:
     breaks: exact
+    stage: 1
     edit: |
       - return groups.firstEntry().getValue().getFirst();
       + return groups.firstEntry().getValue().getLast();
-  TiesByArrival: exact
+  TiesByArrival: { breaks: exact, stage: 2 }
   # A key that comes back has the count that it had before.
   RemembersOldFame:
     breaks: exact
+    stage: 2
     edit: |
       - put(key, take(key) + 1);
       + take(key);
@@ -133,12 +135,14 @@ wrong:
   # Stops counting at 3, to save room: who is loved and who is adored look alike.
   CountsUpToThree:
     breaks: exact
+    stage: 2
     edit: |
       - put(key, take(key) + 1);
       + put(key, Math.min(3, take(key) + 1));
   # Forgets a key when it has named it, and not when it is deleted.
   IgnoresDeletions:
     breaks: resident
+    stage: 3
     edit: |
       public void onInsert(long key) {
       +   if (counts.containsKey(key)) {
@@ -152,7 +156,7 @@ wrong:
       + long victim = groups.firstEntry().getValue().getFirst();
       + take(victim);
       + return victim;
-  SearchesThemAll: quick
+  SearchesThemAll: { breaks: quick, stage: 4 }
 right: [LowestCount, SortedNotes, LazyHeap]
 same:
   "heap.size() > 4 * notes.size() + 16 → heap.size() >= 4 * notes.size() + 16": it tidies up one note earlier

@@ -100,10 +100,11 @@ stages:
     families:
       - { id: storm, adversary: 300000, points: 25 }
 wrong:
-  DoesNothing: resident
+  DoesNothing: { breaks: resident, stage: 1 }
   # Who came first leaves first, wanted or not.
   FirstInFirstOut:
     breaks: exact
+    stage: 2
     edit: |
       - keys.remove(key);
       - keys.add(key);
@@ -111,13 +112,15 @@ wrong:
   # Reads its list from the wrong end.
   EvictsTheNewest:
     breaks: exact
+    stage: 1
     edit: |
       - return keys.getFirst();
       + return keys.getLast();
-  SecondChance: exact
+  SecondChance: { breaks: exact, stage: 2 }
   # Makes room by itself as soon as its list is as long as the cache.
   RoomForOneLess:
     breaks: exact
+    stage: 1
     edit: |
       private final LinkedHashSet<Long> keys = new LinkedHashSet<>();
       + private int capacity;
@@ -134,10 +137,11 @@ wrong:
 
       - return keys.getFirst();
       + return keys.isEmpty() ? -1 : keys.getFirst();
-  OldPlaceAfterReturn: exact
+  OldPlaceAfterReturn: { breaks: exact, stage: 2 }
   # Forgets a key when it has named it, and not when it is deleted.
   IgnoresDeletions:
     breaks: resident
+    stage: 3
     edit: |
       public void onInsert(long key) {
       +   keys.remove(key);
@@ -151,6 +155,7 @@ wrong:
   # Takes keys for numbers of 32 bits.
   ShortKeys:
     breaks: resident
+    stage: 4
     edit: |
       - private final LinkedHashSet<Long> keys = new LinkedHashSet<>();
       + private final LinkedHashSet<Integer> keys = new LinkedHashSet<>();
@@ -167,10 +172,11 @@ wrong:
       public void onRemove(long key) {
       -   keys.remove(key);
       +   keys.remove((int) key);
-  SearchesThemAll: quick
+  SearchesThemAll: { breaks: quick, stage: 4 }
   # Must walk along the list to take a key out of its middle.
   LinkedListOfTheJdk:
     breaks: quick
+    stage: 4
     edit: |
       import dev.faultline.engine.cache.api.Eviction;
       + import java.util.LinkedList;
@@ -180,6 +186,7 @@ wrong:
   # Has an array moved together whenever a key is asked for.
   ArrayOfKeys:
     breaks: quick
+    stage: 4
     edit: |
       import dev.faultline.engine.cache.api.Eviction;
       + import java.util.ArrayList;

@@ -127,20 +127,23 @@ stages:
     families:
       - { id: storm, adversary: 50000, points: 15 }
 wrong:
-  PlainLru: closes-the-gap
-  AdmitsNothing: closes-the-gap
+  PlainLru: { breaks: closes-the-gap, stage: 1 }
+  AdmitsNothing: { breaks: closes-the-gap, stage: 1 }
   NoAgeing:
     breaks: closes-the-gap
+    stage: 2
     edit: |
       counted = 0;
       - halve();
   NoWindow:
     breaks: closes-the-gap
+    stage: 3
     edit: |
       - windowRoom = Math.max(1, capacity / 100);
       + windowRoom = 0;
   CountsHitsOnly:
     breaks: closes-the-gap
+    stage: 1
     edit: |
       public void onMissWithRoom(long key) {
       -   sketch.count(key);
@@ -149,6 +152,7 @@ wrong:
       -   sketch.count(key);
   OneNarrowRow:
     breaks: closes-the-gap
+    stage: 1
     edit: |
       - private static final int ROWS = 4;
       + private static final int ROWS = 1;
@@ -157,36 +161,42 @@ wrong:
       + sketch = new Sketch(64, 10 * capacity);
   LowBitsOnly:
     breaks: closes-the-gap
+    stage: 4
     edit: |
       - long hash = key + (row + 1) * 0x9E3779B97F4A7C15L;
       + long hash = (int) key + (row + 1) * 0x9E3779B97F4A7C15L;
   TrustsHashCode:
     breaks: closes-the-gap
+    stage: 4
     edit: |
       - long hash = key + (row + 1) * 0x9E3779B97F4A7C15L;
       + long hash = Long.hashCode(key) + (row + 1) * 0x9E3779B97F4A7C15L;
   # Halves its counts, and never lets go of one.
-  CounterForEveryKey: travels-light
+  CounterForEveryKey: { breaks: travels-light, stage: 4 }
   # One size of sketch for every cache.
   HugeSketch:
     breaks: travels-light
+    stage: 4
     edit: |
       - sketch = new Sketch(Math.max(64, 4 * capacity), 10 * capacity);
       + sketch = new Sketch(1 << 16, 10 * capacity);
   # The loser has left the cache, and stays on the list.
   KeepsTheVictimListed:
     breaks: names-a-key
+    stage: 1
     edit: |
       - probation.remove(victim);
   # One percent of a small cache is nothing, and then fame shuts the door.
   WindowRoundedToNothing:
     breaks: door-opens
+    stage: 3
     edit: |
       - windowRoom = Math.max(1, capacity / 100);
       + windowRoom = capacity / 100;
   # Keeps a note of who was hit in the window, and never throws one away.
   RemembersEveryHit:
     breaks: travels-light
+    stage: 4
     edit: |
       private int windowRoom;
       + private final LinkedHashSet<Long> everHit = new LinkedHashSet<>();

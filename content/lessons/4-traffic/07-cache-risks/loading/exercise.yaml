@@ -173,6 +173,7 @@ stages:
 wrong:
   DoesNothing:
     breaks: answer-in-a-second
+    stage: 1
     edit: |
       - context.after(DEADLINE_MICROS, request::fail);
 
@@ -180,49 +181,59 @@ wrong:
       - look(key);
   OnlyInItsInstance:
     breaks: one-load
+    stage: 3
     edit: |
       - if (isMine) {
       + if (token != null) {
   NoSecondLook:
     breaks: one-load
+    stage: 3
     edit: |
       - lookAgain(key, token);
       + context.load(key, result -> loaded(key, token, result));
   UnlocksFirst:
     breaks: one-load
+    stage: 4
     edit: |
       private void loaded(String key, String token, LoadResult result) {
       + unlock(key, token);
   LockWithoutLease:
     breaks: error-with-cause
+    stage: 5
     edit: |
       - private static final long LEASE_MICROS = 300_000;
       + private static final long LEASE_MICROS = LoadingContext.FOREVER;
   LeaseShorterThanALoad:
     breaks: one-load
+    stage: 3
     edit: |
       - private static final long LEASE_MICROS = 300_000;
       + private static final long LEASE_MICROS = 50_000;
   DeletesAnyLock:
     breaks: one-load
+    stage: 5
     edit: |
       - context.deleteIfEqual("lock:" + key, token);
       + context.delete("lock:" + key);
   NoDeadline:
     breaks: answer-in-a-second
+    stage: 5
     edit: |
       - context.after(DEADLINE_MICROS, request::fail);
   ForgetsEmptyResults:
     breaks: one-load
+    stage: 4
     edit: |
       - context.set(key, NO_SUCH_KEY, EMPTY_MICROS);
   AbsentForEver:
     breaks: truly-absent
+    stage: 4
     edit: |
       - context.set(key, NO_SUCH_KEY, EMPTY_MICROS);
       + context.set(key, NO_SUCH_KEY, LoadingContext.FOREVER);
   ErrorMeansAbsent:
     breaks: truly-absent
+    stage: 5
     edit: |
       - if (result.isFailed()) {
       -   waiting.remove(key).forEach(LoadingRequest::fail);
@@ -230,6 +241,7 @@ wrong:
       + if (result.value() == null) {
   FilterBuiltOnce:
     breaks: truly-absent
+    stage: 4
     edit: |
       private LoadingContext context;
       + private List<String> known;
@@ -245,11 +257,13 @@ wrong:
       + }
   FixedLifetime:
     breaks: spread-reloads
+    stage: 6
     edit: |
       - double jitter = context.random().nextDouble(0.7, 1.3);
       + double jitter = 1;
   HitsRenewTheEntry:
     breaks: value-in-date
+    stage: 1
     edit: |
       answerAll(key, entry);
       + if (!entry.equals(NO_SUCH_KEY)) {
@@ -257,6 +271,7 @@ wrong:
       + }
   RemembersEveryKey:
     breaks: small-near-cache
+    stage: 4
     edit: |
       private LoadingContext context;
       + private final Map<String, Integer> popularity = new HashMap<>();

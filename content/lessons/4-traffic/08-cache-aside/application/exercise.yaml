@@ -165,27 +165,31 @@ stages:
     families:
       - { id: storm, adversary: 75000, points: 15 }
 wrong:
-  DoesNothing: aside-answered
-  DeletesFirst: aside-no-stale-entry
-  UpdatesTheCache: aside-no-stale-entry
-  DeletesTwice: aside-no-stale-entry
-  NotesOnlyTheKey: aside-no-stale-entry
+  DoesNothing: { breaks: aside-answered, stage: 1 }
+  DeletesFirst: { breaks: aside-no-stale-entry, stage: 2 }
+  UpdatesTheCache: { breaks: aside-no-stale-entry, stage: 2 }
+  DeletesTwice: { breaks: aside-no-stale-entry, stage: 2 }
+  NotesOnlyTheKey: { breaks: aside-no-stale-entry, stage: 5 }
   NeverFills:
     breaks: aside-spares-database
+    stage: 1
     edit: |
       - node.cache().leaseSet(row, lease, result -> {});
   AnswersBeforeTheCommit:
     breaks: aside-true-outcome
+    stage: 1
     edit: |
       + reply.accept(true);
       node.database().write(write, committed -> reply.accept(committed.isPresent()));
   CachesBeforeTheCommit:
     breaks: aside-committed-only
+    stage: 1
     edit: |
       + node.cache().set(new AsideRow(write.key(), write.value(), 2), result -> {});
       node.database().write(write, committed -> reply.accept(committed.isPresent()));
   KeepsACopyOfItsOwn:
     breaks: aside-fresh-read
+    stage: 2
     edit: |
       public class MyApplication implements CacheAside, AsideFollower {
       + private final java.util.Map<String, AsideRow> near = new java.util.TreeMap<>();
@@ -200,32 +204,38 @@ wrong:
       + near.remove(row.key());
   FillsWithoutItsLease:
     breaks: aside-no-stale-entry
+    stage: 2
     edit: |
       - node.cache().leaseSet(row, lease, result -> {});
       + node.cache().set(row, result -> {});
   FillsFromTheReplica:
     breaks: aside-no-stale-entry
+    stage: 3
     edit: |
       - node.database().read(key, row -> fill(row, found.lease(), reply, node));
       + node.database().readReplica(key, row -> fill(row, found.lease(), reply, node));
   IgnoresAFailedDelete:
     breaks: aside-no-stale-entry
+    stage: 4
     edit: |
       - Runnable again = () -> invalidate(key, done, node);
       + Runnable again = done;
   TriesAgainTooLate:
     breaks: aside-no-stale-entry
+    stage: 4
     edit: |
       - Runnable again = () -> invalidate(key, done, node);
       + Runnable again = () -> node.after(2_000_000, () -> invalidate(key, done, node));
   DoneBeforeTheDelete:
     breaks: aside-no-stale-entry
+    stage: 5
     edit: |
       - invalidate(row.key(), done, node);
       + done.run();
       + invalidate(row.key(), () -> {}, node);
   HasNoLog:
     breaks: aside-no-stale-entry
+    stage: 5
     edit: |
       - node.database().write(write, committed -> reply.accept(committed.isPresent()));
       + node.database()

@@ -105,55 +105,66 @@ stages:
 wrong:
   ForbidsWrongPassword:
     breaks: auth-status
+    stage: 1
     edit: |
       - return challenge.because("wrong-password");
       + return HttpResponse.of(403);
   SplitsAtEveryColon:
     breaks: auth-status
+    stage: 2
     edit: |
       - String[] pair = decoded.split(":", 2);
       + String[] pair = decoded.split(":");
   CaseSensitiveScheme:
     breaks: auth-status
+    stage: 2
     edit: |
       - if (header.length < 2 || !header[0].equalsIgnoreCase("Basic")) {
       + if (header.length < 2 || !header[0].equals("Basic")) {
   EmptyPasswordForUnknownUser:
     breaks: auth-status
+    stage: 2
     edit: |
       - String password = users.password(pair[0]).orElse(null);
       + String password = users.password(pair[0]).orElse("");
   TrustsUriParameter:
     breaks: auth-credentials
+    stage: 3
     edit: |
       - String ha2 = crypto.sha256Hex(request.method() + ":" + request.url().target());
       + String ha2 = crypto.sha256Hex(request.method() + ":" + sent.uri());
   ConstantNonce:
     breaks: auth-challenge
+    stage: 3
     edit: |
       - String nonce = context.crypto().randomToken();
       + String nonce = "dcd98b7102dd";
   ForgetsTheCount:
     breaks: auth-no-replay
+    stage: 4
     edit: |
       - nonces.put(sent.nonce(), new Nonce(nonce.issuedAt(), sent.count()));
   RenewsNonceOnUse:
     breaks: auth-fresh-nonce
+    stage: 4
     edit: |
       - nonces.put(sent.nonce(), new Nonce(nonce.issuedAt(), sent.count()));
       + nonces.put(sent.nonce(), new Nonce(now, sent.count()));
   KeepsOnlyLatestNonce:
     breaks: auth-status
+    stage: 3
     edit: |
       String nonce = context.crypto().randomToken();
       + nonces.clear();
   NonceExpiresEarly:
     breaks: auth-status
+    stage: 3
     edit: |
       - private static final long NONCE_TTL_SECONDS = 120;
       + private static final long NONCE_TTL_SECONDS = 30;
   KeepsNoncesTooLong:
     breaks: auth-fresh-nonce
+    stage: 4
     edit: |
       - private static final long NONCE_TTL_SECONDS = 120;
       + private static final long NONCE_TTL_SECONDS = 330;

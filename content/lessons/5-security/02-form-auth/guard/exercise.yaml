@@ -97,27 +97,32 @@ stages:
 wrong:
   KnownDeviceNeedsNoPassword:
     breaks: login-password
+    stage: 4
     edit: |
       - if (accounts.verify(user, attempt.password())) {
       + if (knownDevices.contains(device) || accounts.verify(user, attempt.password())) {
   NamesTheCause:
     breaks: login-same-error
+    stage: 1
     edit: |
       - return HttpResponse.of(403).withBody("Wrong name or password.").because("wrong");
       + return HttpResponse.of(403).withBody(accounts.exists(user) ? "Wrong password." : "Who?");
   SuccessResetsTheCount:
     breaks: login-account-limit
+    stage: 2
     edit: |
       knownDevices.add(device);
       + limits.forEach(limit -> failures.remove(limit));
   BlocksOnlyWrongPasswords:
     breaks: login-account-limit
+    stage: 2
     edit: |
       - if (recentFailures(limit, now).size() >= limit.maxFailures()) {
       + if (recentFailures(limit, now).size() >= limit.maxFailures()
       +     && !accounts.verify(user, attempt.password())) {
   FixedWindowOfTen:
     breaks: login-account-limit
+    stage: 2
     edit: |
       - limits.add(new Limit("account", user, 5));
       + limits.add(new Limit("account", user, 10));
@@ -126,40 +131,48 @@ wrong:
       + times.removeIf(time -> time / WINDOW_SECONDS != now / WINDOW_SECONDS);
   BlockedAttemptsExtendTheBlock:
     breaks: login-available
+    stage: 2
     edit: |
       if (recentFailures(limit, now).size() >= limit.maxFailures()) {
       + recentFailures(limit, now).add(now);
   NoAddressLimit:
     breaks: login-address-limit
+    stage: 3
     edit: |
       - limits.add(new Limit("address", attempt.address(), 10));
   LocksTheWholeAccount:
     breaks: login-known-device
+    stage: 4
     edit: |
       - knownDevices.add(device);
   DeviceKnownForEveryUser:
     breaks: login-account-limit
+    stage: 4
     edit: |
       - Device device = new Device(user, attempt.device());
       + Device device = new Device("", attempt.device());
   OneUserPerDevice:
     breaks: login-known-device
+    stage: 4
     edit: |
       - knownDevices.add(device);
       + knownDevices.removeIf(known -> known.id().equals(device.id()));
       + knownDevices.add(device);
   UsersShareADeviceCount:
     breaks: login-known-device
+    stage: 4
     edit: |
       - limits.add(new Limit("device", user + " " + device.id(), 5));
       + limits.add(new Limit("device", device.id(), 5));
   SuccessResetsTheDeviceCount:
     breaks: login-known-device
+    stage: 4
     edit: |
       knownDevices.add(device);
       + failures.remove(new Limit("device", user + " " + device.id(), 5));
   ForgetsAddressWithItsOldestFailure:
     breaks: login-address-limit
+    stage: 3
     edit: |
       - limits.add(new Limit("address", attempt.address(), 10));
       + limits.add(new Limit("address", attempt.address(), 20));

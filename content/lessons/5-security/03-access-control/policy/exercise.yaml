@@ -92,11 +92,13 @@ stages:
 wrong:
   IgnoresTheAction:
     breaks: access-denied
+    stage: 1
     edit: |
       - if (permission.action().equals(action) && (isOwner || !permission.ownOnly())) {
       + if (isOwner || !permission.ownOnly()) {
   KeepsRevokedRoles:
     breaks: access-denied
+    stage: 1
     edit: |
       - for (String role : withJuniors(model.rolesOf(user), model)) {
       + Set<String> known = cache.computeIfAbsent(user, name -> new LinkedHashSet<>());
@@ -110,21 +112,25 @@ wrong:
       + private final java.util.Map<String, Set<String>> cache = new java.util.TreeMap<>();
   NoInheritance:
     breaks: access-granted
+    stage: 2
     edit: |
       - for (String role : withJuniors(model.rolesOf(user), model)) {
       + for (String role : model.rolesOf(user)) {
   IgnoresTheOwner:
     breaks: access-denied
+    stage: 3
     edit: |
       - boolean isOwner = invoice.owner().equals(user);
       + boolean isOwner = true;
   OwnerBypassesTenant:
     breaks: access-denied
+    stage: 3
     edit: |
       - if (!invoice.tenant().equals(model.tenantOf(user))) {
       + if (!invoice.tenant().equals(model.tenantOf(user)) && !invoice.owner().equals(user)) {
   FirstPermissionDecides:
     breaks: access-granted
+    stage: 3
     edit: |
       - if (permission.action().equals(action) && (isOwner || !permission.ownOnly())) {
       - return true;
@@ -132,26 +138,31 @@ wrong:
       + return isOwner || !permission.ownOnly();
   ExcludesOnlyAssignedRoles:
     breaks: access-separation
+    stage: 4
     edit: |
       - Set<String> held = withJuniors(proposed.rolesOf(user), proposed);
       + Set<String> held = new LinkedHashSet<>(proposed.rolesOf(user));
   FindsOnlySelfLoops:
     breaks: access-changes
+    stage: 4
     edit: |
       - if (withJuniors(proposed.juniorsOf(role), proposed).contains(role)) {
       + if (proposed.juniorsOf(role).contains(role)) {
   RefusesAnyExcludedRole:
     breaks: access-changes
+    stage: 4
     edit: |
       - if (proposed.excludedBy(role).stream().anyMatch(held::contains)) {
       + if (!proposed.excludedBy(role).isEmpty()) {
   ComparesTenantsByReference:
     breaks: access-granted
+    stage: 1
     edit: |
       - if (!invoice.tenant().equals(model.tenantOf(user))) {
       + if (invoice.tenant() != model.tenantOf(user)) {
   OwnerPrefix:
     breaks: access-denied
+    stage: 3
     edit: |
       - boolean isOwner = invoice.owner().equals(user);
       + boolean isOwner = invoice.owner().contains(user) || user.contains(invoice.owner());

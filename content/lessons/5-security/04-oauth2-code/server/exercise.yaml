@@ -195,10 +195,11 @@ stages:
     families:
       - { id: storm, adversary: 150000, points: 25 }
 wrong:
-  DoesNothing: honest-served
+  DoesNothing: { breaks: honest-served, stage: 1 }
   # Lets clients put something behind their address.
   MatchesThePrefix:
     breaks: exact-redirect
+    stage: 1
     edit: |
       - if (client.isEmpty() || !client.get().redirectUris().contains(request.redirectUri())) {
       + if (client.isEmpty()
@@ -206,6 +207,7 @@ wrong:
   # Takes addresses for names of hosts, where capitals do not matter.
   IgnoresTheCase:
     breaks: exact-redirect
+    stage: 1
     edit: |
       - if (client.isEmpty() || !client.get().redirectUris().contains(request.redirectUri())) {
       + if (client.isEmpty()
@@ -214,6 +216,7 @@ wrong:
   # Looks at the address last, and has answered some requests by then.
   RedirectsItsErrors:
     breaks: exact-redirect
+    stage: 1
     edit: |
       Optional<Client> client = context.client(request.clientId());
       + if (!request.challengeMethod().equals("S256")) {
@@ -226,6 +229,7 @@ wrong:
   # Saves the client a request, as the implicit grant did.
   PutsATokenIntoTheAddress:
     breaks: clean-address
+    stage: 1
     edit: |
       - Map.of(name, value, "state", request.state(), "iss", context.issuer()));
       + Map.of(
@@ -240,12 +244,14 @@ wrong:
   # Numbers its codes.
   CountsItsCodes:
     breaks: fresh-secrets
+    stage: 1
     edit: |
       - String code = context.newSecret();
       + String code = "code-" + context.nowSeconds();
   # Leaves out state.
   LosesTheState:
     breaks: honest-served
+    stage: 1
     edit: |
       - return new Redirect(
       -     request.redirectUri(),
@@ -254,6 +260,7 @@ wrong:
   # Keeps codes where they are quickest to find.
   KeepsCodesInAField:
     breaks: honest-served
+    stage: 2
     edit: |
       import dev.faultline.api.Payload;
       + import java.util.HashMap;
@@ -270,17 +277,20 @@ wrong:
   # Takes a code from whichever client has it.
   ForgetsTheClient:
     breaks: bound-code
+    stage: 3
     edit: |
       if (!(context.store().get(request.code()).orElse(null) instanceof Grant grant)
       -     || !grant.asked().clientId().equals(request.clientId())
   # Takes a code wherever the browser was sent with it.
   ForgetsTheAddress:
     breaks: bound-code
+    stage: 3
     edit: |
       - || !grant.asked().redirectUri().equals(request.redirectUri())
   # Says that a code is good for what was agreed to.
   TakesACodeForAToken:
     breaks: validity
+    stage: 3
     edit: |
       return Optional.of(new Access(grant.asked().clientId(), scopes));
       }
@@ -290,6 +300,7 @@ wrong:
   # Looks at the verifier where there is one.
   SkipsAMissingVerifier:
     breaks: proof
+    stage: 3
     edit: |
       - || !grant.asked().challenge().equals(context.s256(request.verifier()))
       + || (!request.verifier().isEmpty()
@@ -297,6 +308,7 @@ wrong:
   # Still takes the plain method, for old clients.
   TakesTheChallengeForAVerifier:
     breaks: proof
+    stage: 3
     edit: |
       - || !grant.asked().challenge().equals(context.s256(request.verifier()))
       + || (!grant.asked().challenge().equals(request.verifier())
@@ -304,6 +316,7 @@ wrong:
   # Leaves it to the request whether there is to be a proof.
   AsksForNoChallenge:
     breaks: proof
+    stage: 3
     edit: |
       - if (!request.challengeMethod().equals("S256")) {
       -   return answer(request, "error", "invalid_request", context);
@@ -315,18 +328,21 @@ wrong:
   # Gives slow people time.
   LivesForAnHour:
     breaks: short-lived
+    stage: 3
     edit: |
       - context.store().put(code, new Grant(request, context.nowSeconds() + 60, "", false));
       + context.store().put(code, new Grant(request, context.nowSeconds() + 3_600, "", false));
   # Adds milliseconds to seconds.
   CountsInMillis:
     breaks: short-lived
+    stage: 3
     edit: |
       - context.store().put(code, new Grant(request, context.nowSeconds() + 60, "", false));
       + context.store().put(code, new Grant(request, context.nowSeconds() + 60_000, "", false));
   # Leaves out iss.
   HidesItsName:
     breaks: issuer-named
+    stage: 3
     edit: |
       - return new Redirect(
       -     request.redirectUri(),
@@ -335,6 +351,7 @@ wrong:
   # Gives tokens for a code as long as it is young.
   TakesACodeAgain:
     breaks: code-once
+    stage: 4
     edit: |
       - if (!grant.refresh().isEmpty()) {
       -   return revoke(request.code(), grant, context);
@@ -342,12 +359,14 @@ wrong:
   # Refuses a code that comes again, and lets its tokens live.
   RefusesACodeAndNoMore:
     breaks: reuse-revokes
+    stage: 4
     edit: |
       - return revoke(request.code(), grant, context);
       + return NO;
   # Ends what can be renewed, and not what was given.
   LetsAccessTokensLive:
     breaks: reuse-revokes
+    stage: 4
     edit: |
       - && store.get(code).orElse(null) instanceof Grant grant
       - && !grant.isOver()) {
@@ -355,6 +374,7 @@ wrong:
   # Gives on refresh whatever is asked for.
   GrowsOnRefresh:
     breaks: scope
+    stage: 5
     edit: |
       - || !grant.asked().clientId().equals(request.clientId())
       - || !grant.asked().scopes().containsAll(request.scopes())) {
@@ -362,24 +382,28 @@ wrong:
   # Gives the same refresh token again and again.
   KeepsItsRefreshToken:
     breaks: refresh-once
+    stage: 5
     edit: |
       - String refresh = context.newSecret();
       + String refresh = grant.refresh().isEmpty() ? context.newSecret() : grant.refresh();
   # Refuses a refresh token that comes again, and lets the others live.
   RefusesATokenAndNoMore:
     breaks: reuse-revokes
+    stage: 5
     edit: |
       - return revoke(code, grant, context);
       + return NO;
   # Is in a hurry.
   LivesTenSeconds:
     breaks: honest-served
+    stage: 6
     edit: |
       - context.store().put(code, new Grant(request, context.nowSeconds() + 60, "", false));
       + context.store().put(code, new Grant(request, context.nowSeconds() + 10, "", false));
   # Refuses what was made later than now.
   RefusesTheFuture:
     breaks: honest-served
+    stage: 6
     edit: |
       - || context.nowSeconds() > grant.endsSeconds()) {
       + || context.nowSeconds() > grant.endsSeconds()
@@ -387,6 +411,7 @@ wrong:
   # Writes one thing after the other.
   WritesInThreeSteps:
     breaks: one-transaction
+    stage: 6
     edit: |
       - boolean isWritten =
       -     context
@@ -403,10 +428,11 @@ wrong:
       + store.put(refresh, new Renews(code));
       + store.put(code, new Grant(grant.asked(), grant.endsSeconds(), refresh, false));
       + return new Tokens(access, refresh, scopes);
-  ChecksThenWrites: code-once
+  ChecksThenWrites: { breaks: code-once, stage: 6 }
   # Makes sure that nobody has written what it has just made up.
   WritesWithoutAGuard:
     breaks: code-once
+    stage: 6
     edit: |
       String refresh = context.newSecret();
       + context.store().get(access);

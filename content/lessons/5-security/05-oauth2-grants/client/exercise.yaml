@@ -94,50 +94,60 @@ stages:
 wrong:
   IgnoresSlowDown:
     breaks: grants-polling
+    stage: 1
     edit: |
       - case "slow_down" -> signIn(deviceCode, interval + 5, context);
       + case "slow_down" -> signIn(deviceCode, interval, context);
   PollsAfterDenial:
     breaks: grants-polling
+    stage: 1
     edit: |
       - case "authorization_pending" -> signIn(deviceCode, interval, context);
       + case "authorization_pending", "access_denied" -> signIn(deviceCode, interval, context);
   StopsAtSlowDown:
     breaks: grants-progress
+    stage: 1
     edit: |
       - case "slow_down" -> signIn(deviceCode, interval + 5, context);
   IgnoresScheme:
     breaks: grants-audience
+    stage: 2
     edit: |
       - if (!url.origin().equals(API_ORIGIN)) {
       + if (!url.host().equals("photos.example")) {
   MatchesHostSuffix:
     breaks: grants-audience
+    stage: 2
     edit: |
       - if (!url.origin().equals(API_ORIGIN)) {
       + if (!url.isSecure() || !url.host().endsWith("photos.example")) {
   RetriesForever:
     breaks: grants-retry-limit
+    stage: 3
     edit: |
       - Runnable retry = () -> context.send(authorized(request), response -> {});
       + Runnable retry = () -> load(url, context);
   KeepsOldRefreshToken:
     breaks: grants-refresh-once
+    stage: 3
     edit: |
       - refreshToken = result.refreshToken();
       + refreshToken = refreshToken.isEmpty() ? result.refreshToken() : refreshToken;
   RefreshesForEveryRequest:
     breaks: grants-refresh-once
+    stage: 4
     edit: |
       - if (waiting.size() == 1) {
       + if (!waiting.isEmpty()) {
   RetriesOnlyFirstRequest:
     breaks: grants-progress
+    stage: 4
     edit: |
       - waiting.forEach(Runnable::run);
       + waiting.getFirst().run();
   DropsTheQuery:
     breaks: grants-progress
+    stage: 2
     edit: |
       - HttpRequest request = HttpRequest.of("GET", url.toString());
       + HttpRequest request = HttpRequest.of("GET", url.origin() + url.path());

@@ -95,30 +95,36 @@ stages:
 wrong:
   CookieExpiresEarly:
     breaks: session-identity
+    stage: 3
     edit: |
       - return COOKIE + "=" + id + ATTRIBUTES;
       + return COOKIE + "=" + id + "; Max-Age=900" + ATTRIBUTES;
   LogsOutEveryUser:
     breaks: session-identity
+    stage: 2
     edit: |
       - if (session.user().equals(user)) {
       + if (session != null) {
   KeepsTheOldId:
     breaks: session-fresh-id
+    stage: 1
     edit: |
       - String id = context.crypto().randomToken();
       + String id = request.cookie(COOKIE).orElse(context.crypto().randomToken());
   SequentialIds:
     breaks: session-fresh-id
+    stage: 1
     edit: |
       - String id = context.crypto().randomToken();
       + String id = "" + (1000 + context.store().keys(PREFIX).size());
   OnlyDeletesTheCookie:
     breaks: session-logout
+    stage: 2
     edit: |
       - context.store().remove(key(request));
   CachesSessions:
     breaks: session-logout
+    stage: 2
     edit: |
       private static final long ABSOLUTE_SECONDS = 3_600;
       + private final java.util.Map<String, Session> cache = new java.util.TreeMap<>();
@@ -128,36 +134,43 @@ wrong:
       + cache.put(key, session);
   RestartsAbsoluteTimeout:
     breaks: session-timeout
+    stage: 3
     edit: |
       - context.store().put(key, new Session(session.user(), session.createdAt(), now));
       + context.store().put(key, new Session(session.user(), now, now));
   NoIdleTimeout:
     breaks: session-timeout
+    stage: 3
     edit: |
       - private static final long IDLE_SECONDS = 900;
       + private static final long IDLE_SECONDS = 3_600;
   NoHostPrefix:
     breaks: session-cookie
+    stage: 4
     edit: |
       - private static final String COOKIE = "__Host-sid";
       + private static final String COOKIE = "sid";
   TrustsSubdomains:
     breaks: session-csrf
+    stage: 4
     edit: |
       - if (!request.method().equals("GET") && !origin.equals(ORIGIN)) {
       + if (!request.method().equals("GET") && !origin.endsWith("shop.example")) {
   OriginPrefix:
     breaks: session-csrf
+    stage: 4
     edit: |
       - if (!request.method().equals("GET") && !origin.equals(ORIGIN)) {
       + if (!request.method().equals("GET") && !origin.startsWith(ORIGIN)) {
   LogsOutSimilarNames:
     breaks: session-identity
+    stage: 2
     edit: |
       - if (session.user().equals(user)) {
       + if (session.user().startsWith(user)) {
   TrustsNullOrigin:
     breaks: session-csrf
+    stage: 4
     edit: |
       - if (!request.method().equals("GET") && !origin.equals(ORIGIN)) {
       + if (!request.method().equals("GET") && !origin.equals(ORIGIN) && !origin.equals("null")) {

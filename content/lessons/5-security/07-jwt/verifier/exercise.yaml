@@ -51,7 +51,7 @@ stages:
         en: Who chose the algorithm that you pass to `hasValidSignature`? Look at `key.algorithm()`.
     solution: Stage2
     families:
-      - { id: jwt-header, visible: 6, hidden: 34, points: 20 }
+      - { id: jwt-header, visible: 8, hidden: 32, points: 20 }
   - title: { zh: 检查声明, en: Check the claims }
     task:
       zh: |
@@ -96,21 +96,25 @@ stages:
 wrong:
   RefusesEverything:
     breaks: jwt-accepted
+    stage: 1
     edit: |
       - return HttpResponse.of(200).because("valid");
       + return reject("signature");
   AlsoAllowsHmac:
     breaks: jwt-authentic
+    stage: 2
     edit: |
       - if (!algorithm.equals(key.algorithm())) {
       + if (!List.of("RS256", "HS256").contains(algorithm)) {
   FollowsJku:
     breaks: jwt-authentic
+    stage: 2
     edit: |
       String keyId = token.header("kid");
       + List<JwtKey> keys = token.header("jku").isEmpty() ? this.keys : keySource.fetch(token.header("jku"));
   FollowsJkuThatStartsLikeTheIssuer:
     breaks: jwt-authentic
+    stage: 2
     edit: |
       - if (key == null) {
       + if (key == null && token.header("jku").startsWith(ISSUER)) {
@@ -119,31 +123,37 @@ wrong:
       + if (key == null) {
   MatchesAudienceSubstring:
     breaks: jwt-intended
+    stage: 3
     edit: |
       - if (!token.audience().contains(AUDIENCE)) {
       + if (!token.audience().toString().contains(AUDIENCE)) {
   ExpiryIsOptional:
     breaks: jwt-unexpired
+    stage: 3
     edit: |
       - if (now >= token.time("exp").orElse(0L) + LEEWAY_SECONDS) {
       + if (now >= token.time("exp").orElse(now) + LEEWAY_SECONDS) {
   KeepsRemovedKeys:
     breaks: jwt-authentic
+    stage: 4
     edit: |
       - keys = keySource.fetch(KEYS_URL);
       + keys = java.util.stream.Stream.concat(keys.stream(), keySource.fetch(KEYS_URL).stream()).distinct().toList();
   FetchesForEveryUnknownKey:
     breaks: jwt-downloads
+    stage: 4
     edit: |
       - if (now - fetchedAt >= KEYS_TTL_SECONDS) {
       + if (now - fetchedAt >= KEYS_TTL_SECONDS || keys.stream().noneMatch(it -> it.id().equals(token.header("kid")))) {
   AcceptsPartOfTheIssuer:
     breaks: jwt-intended
+    stage: 3
     edit: |
       - if (!token.claim("iss").equals(ISSUER)) {
       + if (token.claim("iss").isEmpty() || !ISSUER.contains(token.claim("iss"))) {
   ExpiryAsInt:
     breaks: jwt-accepted
+    stage: 3
     edit: |
       - if (now >= token.time("exp").orElse(0L) + LEEWAY_SECONDS) {
       + if (now >= token.time("exp").orElse(0L).intValue() + LEEWAY_SECONDS) {

@@ -92,46 +92,55 @@ stages:
 wrong:
   SaltedFastHash:
     breaks: password-slow-hash
+    stage: 1
     edit: |
       - return context.slowHash(input, salt, cost);
       + return input;
   OneSalt:
     breaks: password-salt
+    stage: 1
     edit: |
       - String salt = context.crypto().randomToken();
       + String salt = "shop-salt";
   SaltFromPassword:
     breaks: password-salt
+    stage: 1
     edit: |
       - String salt = context.crypto().randomToken();
       + String salt = context.crypto().sha256Hex(user + password);
   DropsNonAsciiCharacters:
     breaks: password-login
+    stage: 2
     edit: |
       - String input = context.crypto().hmacSha256Hex(salt, password);
       + String input = context.crypto().hmacSha256Hex(salt, password.replaceAll("[^ -~]", "?"));
   TruncatesLongPasswords:
     breaks: password-login
+    stage: 2
     edit: |
       - String input = context.crypto().hmacSha256Hex(salt, password);
       + String input = password;
   VerifiesAtCurrentCost:
     breaks: password-login
+    stage: 3
     edit: |
       - : hash(password, row.salt(), row.cost(), context);
       + : hash(password, row.salt(), context.requiredCost(), context);
   UpgradesOnlyLegacyRows:
     breaks: password-upgrade
+    stage: 3
     edit: |
       - if (isCorrect && !isCurrent) {
       + if (isCorrect && row.cost() == 0) {
   PadsOnlyUnknownUsers:
     breaks: password-timing
+    stage: 4
     edit: |
       - if (!isCorrect && !isCurrent) {
       + if (row == null) {
   HashesOnlyLongPasswordsFirst:
     breaks: password-login
+    stage: 2
     edit: |
       - String input = context.crypto().hmacSha256Hex(salt, password);
       + String input = password.getBytes(java.nio.charset.StandardCharsets.UTF_8).length >= 72 ? context.crypto().sha256Hex(password) : password;

@@ -92,61 +92,73 @@ stages:
 wrong:
   MatchesHostSuffix:
     breaks: tls-host-name
+    stage: 1
     edit: |
       - return name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard);
       + return name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard) || name.endsWith(host);
   WildcardSpansLabels:
     breaks: tls-host-name
+    stage: 4
     edit: |
       - return name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard);
       + return name.equalsIgnoreCase(host) || name.startsWith("*.") && host.endsWith(name.substring(1).toLowerCase(java.util.Locale.ROOT));
   CaseSensitiveNames:
     breaks: tls-accept-valid
+    stage: 1
     edit: |
       - return name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard);
       + return name.equals(host) || name.equals(wildcard);
   TrustsRootByName:
     breaks: tls-trusted-chain
+    stage: 2
     edit: |
       - if (context.roots().stream().noneMatch(root -> isIssuedBy(last, root, context))) {
       + if (context.roots().stream().noneMatch(root -> root.subject().equals(last.issuer()))) {
   VerifiesOnlyTheLeaf:
     breaks: tls-trusted-chain
+    stage: 2
     edit: |
       - if (!isIssuedBy(chain.get(i - 1), issuer, context)) {
       + if (i == 1 && !isIssuedBy(chain.get(i - 1), issuer, context)) {
   PathLengthOffByOne:
     breaks: tls-issuer
+    stage: 3
     edit: |
       - if (i - 1 > issuer.maxPathLength()) {
       + if (i - 2 > issuer.maxPathLength()) {
   CountsLeafInPathLength:
     breaks: tls-accept-valid
+    stage: 3
     edit: |
       - if (i - 1 > issuer.maxPathLength()) {
       + if (i > issuer.maxPathLength()) {
   ChecksOnlyLeafDates:
     breaks: tls-validity
+    stage: 3
     edit: |
       - for (TlsCertificate certificate : chain) {
       + for (TlsCertificate certificate : chain.subList(0, 1)) {
   IgnoresNotBefore:
     breaks: tls-validity
+    stage: 3
     edit: |
       - if (now < certificate.notBefore() || now > certificate.notAfter()) {
       + if (now > certificate.notAfter()) {
   RejectsTheLastSecond:
     breaks: tls-accept-valid
+    stage: 3
     edit: |
       - if (now < certificate.notBefore() || now > certificate.notAfter()) {
       + if (now < certificate.notBefore() || now >= certificate.notAfter()) {
   FallsBackToSubject:
     breaks: tls-host-name
+    stage: 1
     edit: |
       - if (chain.getFirst().dnsNames().stream().noneMatch(name -> matches(name, host))) {
       + if (chain.getFirst().dnsNames().isEmpty() ? !chain.getFirst().subject().equals(host) : chain.getFirst().dnsNames().stream().noneMatch(name -> matches(name, host))) {
   DatesAsInt:
     breaks: tls-accept-valid
+    stage: 3
     edit: |
       - if (now < certificate.notBefore() || now > certificate.notAfter()) {
       + if (now < certificate.notBefore() || now > (int) certificate.notAfter()) {

@@ -117,11 +117,12 @@ stages:
     families:
       - { id: storm, adversary: 500000, points: 25 }
 wrong:
-  DoesNothing: decides
-  LoyalToTheFirst: decides
+  DoesNothing: { breaks: decides, stage: 1 }
+  LoyalToTheFirst: { breaks: decides, stage: 1 }
   # Promises every ballot it is asked for, lower ones too.
   PromisesAnyBallot:
     breaks: promise-kept
+    stage: 2
     edit: |
       - if (prepare.ballot().isBelow(state.promised())) {
       -   context.send(proposer, new Nack(prepare.ballot(), state.promised()));
@@ -130,6 +131,7 @@ wrong:
   # Keeps its promise to proposers that prepare, and accepts whatever comes.
   AcceptsBelowItsPromise:
     breaks: promise-kept
+    stage: 2
     edit: |
       - Ballot ballot = accept.proposal().ballot();
       - if (ballot.isBelow(state.promised())) {
@@ -141,18 +143,21 @@ wrong:
   # Forgets that to accept a ballot is also to promise it.
   AcceptingBindsNothing:
     breaks: promise-kept
+    stage: 2
     edit: |
       - save(new State(ballot, Optional.of(accept.proposal())), context);
       + save(new State(state.promised(), Optional.of(accept.proposal())), context);
   # Promises well, and never says what it has accepted.
   ReportsNothing:
     breaks: report
+    stage: 1
     edit: |
       - context.send(proposer, new Promise(prepare.ballot(), state.accepted()));
       + context.send(proposer, new Promise(prepare.ballot(), Optional.empty()));
   # Remembers the first proposal that it accepted instead of the highest.
   ReportsTheFirst:
     breaks: report
+    stage: 1
     edit: |
       - save(new State(ballot, Optional.of(accept.proposal())), context);
       + Optional<Proposal> kept =
@@ -161,24 +166,27 @@ wrong:
   # Accepts a value of its own under the proposer's ballot.
   InventsAValue:
     breaks: validity
+    stage: 1
     edit: |
       - save(new State(ballot, Optional.of(accept.proposal())), context);
       - context.send(proposer, new Accepted(accept.proposal()));
       + Proposal own = new Proposal(ballot, "mine");
       + save(new State(ballot, Optional.of(own)), context);
       + context.send(proposer, new Accepted(own));
-  ForgetsItsPromise: promise-survives-crash
+  ForgetsItsPromise: { breaks: promise-survives-crash, stage: 3 }
   # Sends its promise before the promise is safe on the disk.
   PromisesBeforeSync:
     breaks: promise-survives-crash
+    stage: 3
     edit: |
       + context.send(proposer, new Promise(prepare.ballot(), state.accepted()));
       save(new State(prepare.ballot(), state.accepted()), context);
       - context.send(proposer, new Promise(prepare.ballot(), state.accepted()));
-  ForgetsWhatItAccepted: acceptance-survives-crash
+  ForgetsWhatItAccepted: { breaks: acceptance-survives-crash, stage: 3 }
   # Says that it accepted before the proposal is safe on the disk.
   AcceptsBeforeSync:
     breaks: acceptance-survives-crash
+    stage: 3
     edit: |
       + context.send(proposer, new Accepted(accept.proposal()));
       save(new State(ballot, Optional.of(accept.proposal())), context);

@@ -76,7 +76,7 @@ stages:
           Among the reports in the promises, use the one with the highest ballot. A node that has not learnt the value should periodically query the others.
     families:
       - { id: duel, visible: 3, hidden: 32, points: 10 }
-      - { id: lossy, visible: 3, hidden: 47, points: 10 }
+      - { id: lossy, visible: 9, hidden: 42, points: 10 }
       - { id: pct, visible: 2, hidden: 23, points: 5 }
   - title: { zh: 网络分区与节点故障, en: Partitions and failed nodes }
     task:
@@ -150,18 +150,21 @@ wrong:
   # After a crash, reads back what it accepted, and not what it promised.
   ForgetsItsPromise:
     breaks: agreement
+    stage: 5
     edit: |
       - state = saved;
       + state = new State(new Ballot(0, 0), saved.accepted());
   # After a crash, reads back what it promised, and not what it accepted.
   ForgetsWhatItAccepted:
     breaks: agreement
+    stage: 5
     edit: |
       - state = saved;
       + state = new State(saved.promised(), Optional.empty());
   # Collects promises, and does not heed what they report.
   PicksItsOwnValue:
     breaks: agreement
+    stage: 2
     edit: |
       - private Optional<Proposal> highest = Optional.empty();
 
@@ -175,10 +178,11 @@ wrong:
 
       - String value = highest.map(Proposal::value).or(this::wanted).orElseThrow();
       + String value = wish.or(this::wanted).orElseThrow();
-  TakesTheMostFrequent: agreement
+  TakesTheMostFrequent: { breaks: agreement, stage: 3 }
   # Takes the report that arrives last, whatever its ballot.
   TakesTheLatestReport:
     breaks: agreement
+    stage: 3
     edit: |
       - private Optional<Proposal> highest = Optional.empty();
       + private Optional<Proposal> latest = Optional.empty();
@@ -197,6 +201,7 @@ wrong:
   # Takes the report that arrives first, whatever its ballot.
   TakesTheFirstReport:
     breaks: agreement
+    stage: 3
     edit: |
       - private Optional<Proposal> highest = Optional.empty();
       + private Optional<Proposal> first = Optional.empty();
@@ -215,6 +220,7 @@ wrong:
   # Accepts whatever it is asked to, also below its promise.
   AcceptsBelowItsPromise:
     breaks: agreement
+    stage: 2
     edit: |
       - case Accept accept -> onAccept(from, accept.proposal(), context);
       + case Accept accept -> onAccept(accept.proposal(), context);
@@ -230,25 +236,29 @@ wrong:
   # Accepts a ballot that it has not promised, and does not promise it thereby.
   AcceptingBindsNothing:
     breaks: agreement
+    stage: 4
     edit: |
       - save(new State(proposal.ballot(), Optional.of(proposal)), context);
       + save(new State(state.promised(), Optional.of(proposal)), context);
   # Promises to ballots below its promise, and so takes that back.
   PromisesAnyBallot:
     breaks: agreement
+    stage: 2
     edit: |
       - } else if (asked.isBelow(state.promised())) {
       -   context.send(proposer, new Nack(asked, state.promised()));
-  CountsRepeatedPromises: agreement
+  CountsRepeatedPromises: { breaks: agreement, stage: 4 }
   # Counts promises to its earlier ballots, too.
   CountsPromisesOfAnyBallot:
     breaks: agreement
+    stage: 4
     edit: |
       - if (!isCollecting || !promise.ballot().equals(ballot)) {
       + if (!isCollecting) {
   # Counts acceptances, and not the nodes that they come from.
   CountsRepeatedAcceptances:
     breaks: agreement
+    stage: 4
     edit: |
       - private final Map<Ballot, Set<NodeId>> votes = new TreeMap<>();
       + private final Map<Ballot, Integer> votes = new TreeMap<>();
@@ -266,6 +276,7 @@ wrong:
   # Adds up the acceptances of one value over different ballots.
   AddsUpBallots:
     breaks: agreement
+    stage: 3
     edit: |
       - private final Map<Ballot, Set<NodeId>> votes = new TreeMap<>();
       + private final Map<String, Set<NodeId>> votes = new TreeMap<>();
@@ -275,6 +286,7 @@ wrong:
   # Takes the first acceptance that it hears of for a decision.
   LearnsFromOneAcceptance:
     breaks: agreement
+    stage: 3
     edit: |
       - private final Map<Ballot, Set<NodeId>> votes = new TreeMap<>();
 
@@ -290,6 +302,7 @@ wrong:
   # Counts its rounds in memory alone, and starts again after a crash.
   ReusesItsBallot:
     breaks: agreement
+    stage: 5
     edit: |
       - round = Math.max(round, state.promised().round()) + 1;
       + round++;
@@ -298,6 +311,7 @@ wrong:
   # Sends its promise, and only then writes it down.
   PromisesBeforeSync:
     breaks: agreement
+    stage: 5
     edit: |
       + context.send(proposer, new Promise(asked, state.accepted()));
       save(new State(asked, state.accepted()), context);
@@ -305,6 +319,7 @@ wrong:
   # Says that it accepted, and only then writes it down.
   AcceptsBeforeSync:
     breaks: agreement
+    stage: 5
     edit: |
       + tellAll(new Accepted(proposal), context);
       save(new State(proposal.ballot(), Optional.of(proposal)), context);
@@ -312,28 +327,32 @@ wrong:
   # Is content with half of the nodes.
   TakesHalfForAMajority:
     breaks: agreement
+    stage: 3
     edit: |
       - return nodes.size() > context.nodeCount() / 2;
       + return 2 * nodes.size() >= context.nodeCount();
   # Leaves its own name out of its ballots, so that two proposers may use the same one.
   SharesItsBallots:
     breaks: agreement
+    stage: 2
     edit: |
       - ballot = new Ballot(round, context.self().index());
       + ballot = new Ballot(round, 0);
   # Believes that what it proposes is chosen.
   LearnsItsOwnProposal:
     breaks: agreement
+    stage: 2
     edit: |
       wish = Optional.of(value);
       attempt(context);
       + learn(value, context);
-  ProposesADefault: validity
-  DoesNothing: learns
-  NeverTriesAgain: learns
+  ProposesADefault: { breaks: validity, stage: 2 }
+  DoesNothing: { breaks: learns, stage: 1 }
+  NeverTriesAgain: { breaks: learns, stage: 2 }
   # Tries again after a fixed time, so that rivals stay in step forever.
   TriesAgainOnTheDot:
     breaks: learns
+    stage: 2
     edit: |
       - private static final long PAUSE_MICROS = 50_000;
       - private static final int MAX_DOUBLINGS = 4;
@@ -349,6 +368,7 @@ wrong:
   # Outbids a rival as soon as it hears of it.
   OutbidsAtOnce:
     breaks: learns
+    stage: 2
     edit: |
       context.send(proposer, new Promise(asked, state.accepted()));
       + if (wish.isPresent() && ballot.isBelow(asked)) {
@@ -357,6 +377,7 @@ wrong:
   # Never asks, so that whoever missed the acceptances never learns.
   TellsOnlyOnce:
     breaks: learns
+    stage: 2
     edit: |
       - /// Asks whether a value has been learnt.
       - record Ask() implements Payload {}
@@ -369,12 +390,14 @@ wrong:
   # Waits for an answer from every node, dead ones too.
   WaitsForEverybody:
     breaks: learns
+    stage: 3
     edit: |
       - return nodes.size() > context.nodeCount() / 2;
       + return nodes.size() == context.nodeCount();
   # Takes its rounds from the clock, and believes that all clocks agree.
   TakesBallotsFromTheClock:
     breaks: learns
+    stage: 5
     edit: |
       - private int round;
 
@@ -387,6 +410,7 @@ wrong:
   # After a crash, reads back what it had learnt, and does not say it again.
   KnowsAndKeepsSilent:
     breaks: stable
+    stage: 5
     edit: |
       state = saved;
       + }
@@ -396,10 +420,11 @@ wrong:
       learnt = Optional.of(value);
       + context.disk().put("learnt", new Chosen(value));
       + context.disk().sync();
-  LooksAroundFirst: two-round-trips
+  LooksAroundFirst: { breaks: two-round-trips, stage: 1 }
   # Sends every promise to every node, too.
   TellsEverybodyEverything:
     breaks: few-messages
+    stage: 1
     edit: |
       - context.send(proposer, new Promise(asked, state.accepted()));
       + tellAll(new Promise(asked, state.accepted()), context);

@@ -127,8 +127,9 @@ stages:
           An `AppendEntries` may be stale, so a follower truncates its log only where terms conflict. It acknowledges and commits only up to the last index that **this message** verified.
     solution: Stage4
     families:
-      - { id: commands, visible: 1, hidden: 1, points: 5 }
-      - { id: stale-mail, visible: 3, hidden: 17, points: 5 }
+      - { id: commands, visible: 1, hidden: 1, points: 4 }
+      - { id: late-append, visible: 2, hidden: 2, points: 3 }
+      - { id: stale-mail, visible: 3, hidden: 15, points: 3 }
   - title: { zh: 领导者更换时的安全性, en: Safety across leader changes }
     task:
       zh: |
@@ -150,10 +151,12 @@ stages:
           Commit by counting replicas only for entries of the current term. If no command arrives, append a no-op, or the older entries are never committed.
     solution: Stage5
     families:
-      - { id: longer-or-newer, visible: 4, hidden: 10, points: 5 }
-      - { id: figure-8, visible: 4, hidden: 12, points: 5 }
-      - { id: second-reign, visible: 2, hidden: 8, points: 5 }
-      - { id: rivals, visible: 2, hidden: 18, points: 5 }
+      - { id: longer-or-newer, visible: 4, hidden: 10, points: 4 }
+      - { id: figure-8, visible: 4, hidden: 12, points: 4 }
+      - { id: second-reign, visible: 2, hidden: 8, points: 4 }
+      - { id: rivals, visible: 2, hidden: 18, points: 4 }
+      - { id: idle-successor, visible: 2, hidden: 1, points: 2 }
+      - { id: divergent-tail, visible: 2, hidden: 1, points: 2 }
   - title: { zh: 崩溃恢复, en: Crash recovery }
     task:
       zh: |
@@ -254,42 +257,49 @@ wrong:
   # Never stands for election.
   DoesNothing:
     breaks: leads
+    stage: 1
     edit: |
       - stand(context);
       + context.log("somebody else will do it");
   # All nodes wait for the same time.
   EqualTimeouts:
     breaks: leads
+    stage: 1
     edit: |
       - deadline = context.nowMicros() + ELECTION_MICROS + context.random().nextLong(ELECTION_MICROS);
       + deadline = context.nowMicros() + ELECTION_MICROS;
   # A heartbeat does not put off the next election.
   DeafToHeartbeats:
     breaks: steady
+    stage: 1
     edit: |
       office = Office.FOLLOWER;
       - postpone(context);
   # Stands for election every millisecond.
   StandsEveryMillisecond:
     breaks: frugal
+    stage: 2
     edit: |
       - private static final long ELECTION_MICROS = 150_000;
       + private static final long ELECTION_MICROS = 500;
   # Sends fifty times as many heartbeats as it needs.
   BeatsEveryMillisecond:
     breaks: frugal
+    stage: 1
     edit: |
       - private static final long HEARTBEAT_MICROS = 50_000;
       + private static final long HEARTBEAT_MICROS = 1_000;
   # Counts votes, not voters (akka-raft, issue 45).
   CountsAVoterTwice:
     breaks: one-leader
+    stage: 3
     edit: |
       - private final Set<NodeId> votes = new TreeSet<>();
       + private final List<NodeId> votes = new ArrayList<>();
   # Counts a vote of an earlier term (akka-raft, issue 46).
   CountsOldVotes:
     breaks: one-leader
+    stage: 3
     edit: |
       - if (isCurrent(vote.term(), context) && office == Office.CANDIDATE && vote.granted()) {
       + isCurrent(vote.term(), context);
@@ -297,17 +307,27 @@ wrong:
   # Does not read its vote back after a crash (PySyncObj, issue 84).
   ForgetsItsVote:
     breaks: one-leader
+    stage: 6
     edit: |
       - votedFor = saved.votedFor();
+  # A follower truncates its log even where no terms conflict.
+  TruncatesOnEveryAppend:
+    breaks: same-log
+    stage: 4
+    edit: |
+      + cutAfter(Math.max(index, applied));
+      boolean isChanged = false;
   # Does not look at the log of a candidate.
   VotesForAnyLog:
     breaks: same-log
+    stage: 5
     edit: |
       - && isUpToDate;
       + && (isUpToDate || true);
   # Takes the longer log for the newer (noraft, pull request 22).
   ComparesLengths:
     breaks: same-log
+    stage: 5
     edit: |
       - request.lastTerm() > lastTerm
       - || (request.lastTerm() == lastTerm && request.lastIndex() >= lastIndex());
@@ -315,6 +335,7 @@ wrong:
   # Wants a log that is both as new and as long as its own (hashicorp/raft, issue 94).
   WantsNewerAndLonger:
     breaks: answers
+    stage: 5
     edit: |
       - request.lastTerm() > lastTerm
       - || (request.lastTerm() == lastTerm && request.lastIndex() >= lastIndex());
@@ -322,18 +343,21 @@ wrong:
   # Commits an entry of an earlier term by counting (PySyncObj, issue 169).
   CountsOldTerms:
     breaks: same-log
+    stage: 5
     edit: |
       - if (stored > applied && termAt(stored) == term) {
       + if (stored > applied) {
   # A follower commits entries that the message has not vouched for (Copycat, issue 265).
   CommitsPastTheMessage:
     breaks: same-log
+    stage: 5
     edit: |
       - applyUpTo(Math.min(append.commitIndex(), index), context);
       + applyUpTo(Math.min(append.commitIndex(), lastIndex()), context);
   # Waits for a client to bring an entry of its term (RedisRaft, pull request 22).
   NoNoOp:
     breaks: catches-up
+    stage: 5
     edit: |
       - appendNoOpIfNeeded(context);
       replicateToAll(context);
@@ -341,12 +365,14 @@ wrong:
   # Sends a new command with the next heartbeat.
   WaitsForTheHeartbeat:
     breaks: one-round-trip
+    stage: 4
     edit: |
       append(Optional.of(command), context);
       - replicateToAll(context);
   # Sends all entries each time.
   SendsTheWholeLog:
     breaks: frugal
+    stage: 4
     edit: |
       - int prev = next[to.index()] - 1;
       + int prev = Math.min(next[to.index()] - 1, snapshot.index());
@@ -356,45 +382,53 @@ wrong:
   # Sends its snapshot along with every message.
   SendsItsSnapshotAlways:
     breaks: frugal
+    stage: 7
     edit: |
       int first = prev - snapshot.index();
       + context.send(to, new InstallSnapshot(term, snapshot, snapshotTerm));
   # A follower keeps new entries in memory until something else is saved.
   AcknowledgesBeforeItWrites:
     breaks: same-log
+    stage: 6
     edit: |
       - isChanged = true;
   # Has no use for snapshots.
   KeepsItsWholeLog:
     breaks: compact
+    stage: 7
     edit: |
       - compact(taken, termAt(taken.index()), context);
   # With all entries thrown away, votes as if it had never had any (NuRaft, pull request 668).
   LastTermOfAnEmptyLog:
     breaks: same-log
+    stage: 7
     edit: |
       - int lastTerm = termAt(lastIndex());
       + int lastTerm = entries.isEmpty() ? 0 : termAt(lastIndex());
   # Installs a snapshot that it has long left behind.
   InstallsOldSnapshots:
     breaks: in-order
+    stage: 7
     edit: |
       - if (index > applied) {
       + if (index > snapshot.index()) {
   # Stores the index of a snapshot, and not what it holds.
   InventsASnapshot:
     breaks: nothing-invented
+    stage: 7
     edit: |
       - snapshot = newer;
       + snapshot = new Snapshot(newer.index(), "");
   # Has no use for reads.
   NeverReads:
     breaks: answers
+    stage: 8
     edit: |
       - reads.add(new Waiting(read, ++round));
   # A leader answers without asking whether it still leads (etcd, issue 741).
   ReadsAtOnce:
     breaks: linearizable
+    stage: 8
     edit: |
       - reads.add(new Waiting(read, ++round));
       + if (termAt(applied) == term) {
@@ -403,12 +437,14 @@ wrong:
   # A new leader answers before it knows what is committed (etcd, issue 7331).
   ReadsBeforeItsFirstCommit:
     breaks: linearizable
+    stage: 8
     edit: |
       - while (!reads.isEmpty() && reads.getFirst().round() <= confirmed && termAt(applied) == term) {
       + while (!reads.isEmpty() && reads.getFirst().round() <= confirmed) {
   # Takes the reply to any heartbeat for a confirmation.
   OldRepliesConfirmARead:
     breaks: linearizable
+    stage: 8
     edit: |
       - heard[node] = Math.max(heard[node], reply.round());
       + heard[node] = round;

@@ -48,7 +48,7 @@ stages:
       - { id: calm, visible: 2, hidden: 6, points: 10 }
       - { id: lossy, visible: 1, hidden: 4, points: 5 }
       - { id: cut, visible: 2, hidden: 4, points: 5 }
-      - { id: sparse, visible: 3, hidden: 24, points: 5 }
+      - { id: sparse, visible: 6, hidden: 21, points: 5 }
   - title: { zh: 覆盖与冲突, en: Overwrites and conflicts }
     task:
       zh: |
@@ -146,11 +146,13 @@ wrong:
   # Never tells anybody.
   DoesNothing:
     breaks: spreads
+    stage: 1
     edit: |
       - context.send(peers.get(context.random().nextInt(peers.size())), new Digest(stamps));
   # Gossips once in fifty ticks.
   Drowsy:
     breaks: spreads
+    stage: 1
     edit: |
       List<NodeId> peers = context.peers();
       + if (context.random().nextInt(50) != 0) {
@@ -159,6 +161,7 @@ wrong:
   # Sends each write to all its peers, once, and never compares.
   DirectMail:
     breaks: converges
+    stage: 1
     edit: |
       - context.send(peers.get(context.random().nextInt(peers.size())), new Digest(stamps));
 
@@ -167,6 +170,7 @@ wrong:
   # Falls silent some ticks after the last thing that it learnt.
   RumourOnly:
     breaks: converges
+    stage: 1
     edit: |
       private final Map<String, Entry> entries = new TreeMap<>();
       + private int interest;
@@ -181,30 +185,35 @@ wrong:
   # Talks to the first two of its peers, and to no others.
   FixedNeighbours:
     breaks: converges
+    stage: 1
     edit: |
       - context.send(peers.get(context.random().nextInt(peers.size())), new Digest(stamps));
       + context.send(peers.get(context.random().nextInt(Math.min(2, peers.size()))), new Digest(stamps));
   # Picks among all nodes.
   CallsStrangers:
     breaks: peers-only
+    stage: 1
     edit: |
       - context.send(peers.get(context.random().nextInt(peers.size())), new Digest(stamps));
       + context.send(new NodeId(context.random().nextInt(context.nodeCount())), new Digest(stamps));
   # Two writes with the same count stay where they are.
   NoTieBreak:
     breaks: converges
+    stage: 2
     edit: |
       - return counter != other.counter ? counter > other.counter : node > other.node;
       + return counter > other.counter;
   # The last writer wins, by its own clock.
   WallClock:
     breaks: own-writes
+    stage: 2
     edit: |
       - Version next = new Version(versionOf(key).counter() + 1, context.self().index());
       + Version next = new Version(context.nowMicros(), context.self().index());
   # Counts its own writes, and overwrites whatever it has.
   CountsItsOwnWrites:
     breaks: never-back
+    stage: 2
     edit: |
       private final Map<String, Entry> entries = new TreeMap<>();
       + private long writes;
@@ -215,12 +224,14 @@ wrong:
   # A delete takes the entry out of the map.
   DeletesByRemoval:
     breaks: no-resurrection
+    stage: 3
     edit: |
       - write(key, Optional.empty(), context);
       + entries.remove(key);
   # Throws death certificates away at every five hundredth tick.
   SweepsCertificates:
     breaks: no-resurrection
+    stage: 3
     edit: |
       private final Map<String, Entry> entries = new TreeMap<>();
       + private int ticks;
@@ -232,6 +243,7 @@ wrong:
   # Shows a death certificate as a value.
   ShowsTheCertificate:
     breaks: validity
+    stage: 3
     edit: |
       - if (adopt(entry)) {
       + if (adopt(wasAsked(entry, context))) {
@@ -246,17 +258,20 @@ wrong:
   # Writes, and never syncs.
   NeverSyncs:
     breaks: remembers
+    stage: 4
     edit: |
       - context.disk().sync();
   # Tells a peer of a write before it is on the disk, and so may use its version twice.
   SpeaksTooSoon:
     breaks: converges
+    stage: 4
     edit: |
       + context.send(context.peers().getFirst(), new Updates(List.of(new Entry(key, value, next)), List.of()));
       store(List.of(new Entry(key, value, next)), context);
   # Passes whatever is news on to all its peers.
   Floods:
     breaks: frugal
+    stage: 5
     edit: |
       context.disk().sync();
       + for (NodeId peer : context.peers()) {
@@ -265,12 +280,14 @@ wrong:
   # Sends all that it has, at every tick.
   FullStateEveryTick:
     breaks: frugal
+    stage: 5
     edit: |
       - context.send(peers.get(context.random().nextInt(peers.size())), new Digest(stamps));
       + context.send(peers.get(context.random().nextInt(peers.size())), new Updates(new ArrayList<>(entries.values()), List.of()));
   # Tells all its peers that it is alive, at every tick.
   GreetsEverybody:
     breaks: frugal
+    stage: 5
     edit: |
       List<NodeId> peers = context.peers();
       + peers.forEach(peer -> context.send(peer, new Updates(List.of(), List.of())));

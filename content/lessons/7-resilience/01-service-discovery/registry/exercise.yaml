@@ -67,7 +67,7 @@ stages:
         en: Both a heartbeat and a deregistration can bring a new highest incarnation. Remember it even after the lease has expired.
     solution: Stage3
     families:
-      - { id: registry-restart, visible: 3, hidden: 97, points: 25 }
+      - { id: registry-restart, visible: 48, hidden: 52, points: 25 }
   - title: { zh: 自我保护, en: Self-preservation }
     task:
       zh: |
@@ -101,26 +101,31 @@ stages:
 wrong:
   ShortLease:
     breaks: registry-listed
+    stage: 1
     edit: |
       - private static final long LEASE = 30 * SECOND;
       + private static final long LEASE = 20 * SECOND;
   NeverExpires:
     breaks: registry-expires
+    stage: 1
     edit: |
       - return preserves ? registered : renewedWithin(LEASE, nowMicros);
       + return registered;
   NoTombstone:
     breaks: registry-deregistered
+    stage: 2
     edit: |
       - entries.put(instance, new Entry(incarnation, nowMicros, true));
       + entries.remove(instance);
   IgnoresUnknownDeregistration:
     breaks: registry-deregistered
+    stage: 2
     edit: |
       - if (known == null || incarnation >= known.incarnation()) {
       + if (known != null && incarnation >= known.incarnation()) {
   OldHeartbeatRenews:
     breaks: registry-incarnation
+    stage: 3
     edit: |
       - || (incarnation == known.incarnation() && !known.deregistered())) {
       - entries.put(instance, new Entry(incarnation, nowMicros, false));
@@ -129,21 +134,25 @@ wrong:
       + entries.put(instance, new Entry(highest, nowMicros, false));
   NoSelfPreservation:
     breaks: registry-preserves
+    stage: 4
     edit: |
       - boolean preserves = 2 * silent > registered.size();
       + boolean preserves = false;
   PreservesAtHalf:
     breaks: registry-expires
+    stage: 4
     edit: |
       - boolean preserves = 2 * silent > registered.size();
       + boolean preserves = 2 * silent >= registered.size();
   CountsOnlyExpiredLeases:
     breaks: registry-preserves
+    stage: 4
     edit: |
       - private static final long SILENT = 15 * SECOND;
       + private static final long SILENT = 30 * SECOND;
   DeletesExpiredLeases:
     breaks: registry-preserves
+    stage: 4
     edit: |
       - return preserves ? registered : renewedWithin(LEASE, nowMicros);
       + List<String> listed = preserves ? registered : renewedWithin(LEASE, nowMicros);
@@ -152,18 +161,21 @@ wrong:
       + return listed;
   PurgesTombstones:
     breaks: registry-deregistered
+    stage: 4
     edit: |
       - List<String> registered = renewedWithin(RETENTION, nowMicros);
       + entries.values().removeIf(it -> it.deregistered() && nowMicros - it.renewedAt() > 600 * SECOND);
       + List<String> registered = renewedWithin(RETENTION, nowMicros);
   ForgetsIncarnations:
     breaks: registry-incarnation
+    stage: 3
     edit: |
       - List<String> registered = renewedWithin(RETENTION, nowMicros);
       + entries.values().removeIf(it -> !it.deregistered() && nowMicros - it.renewedAt() > RETENTION);
       + List<String> registered = renewedWithin(RETENTION, nowMicros);
   ComparesBoxedIncarnations:
     breaks: registry-deregistered
+    stage: 2
     edit: |
       - || (incarnation == known.incarnation() && !known.deregistered())) {
       + || (incarnation == known.incarnation()

@@ -92,51 +92,61 @@ stages:
 wrong:
   IgnoresSegments:
     breaks: gateway-route
+    stage: 1
     edit: |
       - String parent = route.path().equals("/") ? "/" : route.path() + "/";
       + String parent = route.path();
   ExactHasNoPriority:
     breaks: gateway-route
+    stage: 1
     edit: |
       - return route.isExact() ? Integer.MAX_VALUE : route.path().length();
       + return route.path().length();
   ForwardsRawPath:
     breaks: gateway-path
+    stage: 2
     edit: |
       - return GatewayDecision.forward(route.backend(), path, headers);
       + return GatewayDecision.forward(route.backend(), request.path(), headers);
   MissesLowerCaseSlash:
     breaks: gateway-path
+    stage: 2
     edit: |
       - String upper = request.path().toUpperCase(Locale.ROOT);
       + String upper = request.path();
   DecodesSemicolon:
     breaks: gateway-path
+    stage: 2
     edit: |
       - if (Stream.of(";", "%3B", "%2F", "%25").anyMatch(upper::contains)) {
       + if (Stream.of(";", "%2F", "%25").anyMatch(upper::contains)) {
   CaseSensitiveHeaders:
     breaks: gateway-identity
+    stage: 3
     edit: |
       - headers.keySet().removeIf(name -> name.toLowerCase(Locale.ROOT).startsWith("x-auth-"));
       + headers.keySet().removeIf(name -> name.startsWith("X-Auth-"));
   BucketNeverFills:
     breaks: gateway-limit
+    stage: 4
     edit: |
       - long credit = Math.min(capacity, last.creditMicros() + nowMicros - last.atMicros());
       + long credit = last.creditMicros() + nowMicros - last.atMicros();
   SharedBucket:
     breaks: gateway-admits
+    stage: 4
     edit: |
       - if (!takeToken(request.tenant(), config, nowMicros)) {
       + if (!takeToken("all", config, nowMicros)) {
   LosesPartsOfTokens:
     breaks: gateway-admits
+    stage: 4
     edit: |
       if (credit < config.refillMicros()) {
       + buckets.put(tenant, new Balance(0, nowMicros));
   KeepsRemovedRoutes:
     breaks: gateway-route
+    stage: 1
     edit: |
       private final Map<String, Balance> buckets = new TreeMap<>();
       + private final Map<String, GatewayRoute> index = new TreeMap<>();
@@ -149,6 +159,7 @@ wrong:
       + index.values().stream()
   ForgetsTenants:
     breaks: gateway-limit
+    stage: 4
     edit: |
       - long capacity = config.burst() * config.refillMicros();
       + if (buckets.size() > 256) {

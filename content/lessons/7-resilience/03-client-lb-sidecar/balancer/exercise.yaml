@@ -35,7 +35,7 @@ stages:
         en: Keep a separate count for each endpoint in a `Map<String, Integer>`. 404 and 429 are not failures.
     solution: Stage1
     families:
-      - { id: lb-errors, visible: 3, hidden: 27, points: 25 }
+      - { id: lb-errors, visible: 7, hidden: 24, points: 25 }
   - title: { zh: 恢复端点, en: Readmit endpoints }
     task:
       zh: |
@@ -51,7 +51,7 @@ stages:
         en: When you eject, store `nowMicros + 10_000_000` and reset the count. Compare with that time in both methods.
     solution: Stage2
     families:
-      - { id: lb-recovery, visible: 3, hidden: 47, points: 20 }
+      - { id: lb-recovery, visible: 23, hidden: 27, points: 20 }
   - title: { zh: 恐慌模式, en: Panic mode }
     task:
       zh: |
@@ -98,44 +98,53 @@ stages:
 wrong:
   IgnoresStatus500:
     breaks: lb-ejects
+    stage: 1
     edit: |
       - if (status < 500) {
       + if (status <= 500) {
   CountsClientErrors:
     breaks: lb-keeps-healthy
+    stage: 1
     edit: |
       - if (status < 500) {
       + if (status < 400) {
   CountsAllFailures:
     breaks: lb-keeps-healthy
+    stage: 1
     edit: |
       - failures.remove(endpoint);
   KeepsCountAfterEjection:
     breaks: lb-readmits
+    stage: 2
     edit: |
       - failures.put(endpoint, 0);
   CountsWhileEjected:
     breaks: lb-readmits
+    stage: 2
     edit: |
       - if (isEjected(endpoint, nowMicros)) {
       + if (status < 500 && isEjected(endpoint, nowMicros)) {
   NeverPanics:
     breaks: lb-panics
+    stage: 3
     edit: |
       - return isPanic ? subset : healthy;
       + return healthy;
   StartsAtOwnNumber:
     breaks: lb-subsets-balanced
+    stage: 4
     edit: |
       - int first = client * endpoints.size() / clients;
       + int first = client;
   ConsecutiveBlocks:
     breaks: lb-subsets-stable
+    stage: 4
     edit: |
       - int first = client * endpoints.size() / clients;
       + int first = client * size;
   EjectsOneMomentLonger:
     breaks: lb-readmits
+    stage: 2
     edit: |
       - return isPanic ? subset : healthy;
       + return isPanic ? subset : healthy.stream().filter(it -> nowMicros != ejectedUntil.getOrDefault(it, -1L)).toList();

@@ -56,7 +56,7 @@ stages:
         en: From which moment should a site count? An old grant that arrives late must not shorten a newer lease.
     solution: Stage2
     families:
-      - { id: failover-outage, visible: 3, hidden: 27, points: 20 }
+      - { id: failover-outage, visible: 7, hidden: 23, points: 20 }
       - { id: failover-late, visible: 3, hidden: 37, points: 15 }
   - title: { zh: 时钟漂移, en: Clock drift }
     task:
@@ -85,56 +85,66 @@ stages:
         en: Update H for every request, including those that you refuse.
     solution: Reference
     families:
-      - { id: failover-lag, visible: 3, hidden: 77, points: 20 }
+      - { id: failover-lag, visible: 39, hidden: 41, points: 20 }
       - { id: storm, adversary: 25000, points: 10 }
 wrong:
   NeverRenews:
     breaks: failover-renews
+    stage: 1
     edit: |
       - if (site.equals(primary) || (isFree && isCaughtUp)) {
       + if (isFree && isCaughtUp) {
   WritesForever:
     breaks: failover-one-primary
+    stage: 2
     edit: |
       - return nowMicros < leaseEndMicros;
       + return leaseEndMicros > 0;
   WaitsTwoLeases:
     breaks: failover-rto
+    stage: 2
     edit: |
       - long waitMicros = leaseMicros * 5 / 4;
       + long waitMicros = leaseMicros * 2;
   LateGrantShortensLease:
     breaks: failover-accepts
+    stage: 2
     edit: |
       - leaseEndMicros = Math.max(leaseEndMicros, endMicros);
       + leaseEndMicros = endMicros;
   AddsTheTwoDrifts:
     breaks: failover-one-primary
+    stage: 3
     edit: |
       - long waitMicros = leaseMicros * 5 / 4;
       + long waitMicros = leaseMicros * 12 / 10;
   AllowsForOneClockOnly:
     breaks: failover-one-primary
+    stage: 3
     edit: |
       - long waitMicros = leaseMicros * 5 / 4;
       + long waitMicros = leaseMicros * 11 / 10;
   IgnoresLag:
     breaks: failover-rpo
+    stage: 4
     edit: |
       - boolean isCaughtUp = highestOrder - lastOrder <= maxLag;
       + boolean isCaughtUp = true;
   IgnoresLagInALongOutage:
     breaks: failover-rpo
+    stage: 4
     edit: |
       - boolean isCaughtUp = highestOrder - lastOrder <= maxLag;
       + boolean isCaughtUp = highestOrder - lastOrder <= maxLag || nowMicros - grantedMicros > 10 * leaseMicros;
   HearsOnlyThePrimary:
     breaks: failover-rpo
+    stage: 4
     edit: |
       - highestOrder = Math.max(highestOrder, lastOrder);
       + highestOrder = site.equals(primary) ? lastOrder : highestOrder;
   CountsTheWaitInAnInt:
     breaks: failover-rto
+    stage: 2
     edit: |
       - boolean isFree = primary.isEmpty() || nowMicros - grantedMicros >= waitMicros;
       + boolean isFree = primary.isEmpty() || (int) (nowMicros - grantedMicros) >= waitMicros;

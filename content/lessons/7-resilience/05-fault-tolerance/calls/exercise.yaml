@@ -166,10 +166,11 @@ stages:
       - { id: seven-kinds, visible: 1, hidden: 5, points: 10 }
       - { id: storm, adversary: 100000, points: 20 }
 wrong:
-  DoesNothing: deadline-kept
+  DoesNothing: { breaks: deadline-kept, stage: 1 }
   # Asks two replicas for every read, before either has had time to reply.
   HedgesAtOnce:
     breaks: retries-in-budget
+    stage: 5
     edit: |
       - case READ, AUDIT, NOTIFY -> send(call, call.turn());
       + case AUDIT, NOTIFY -> send(call, call.turn());
@@ -186,32 +187,38 @@ wrong:
   # Retries that help use up the budget too.
   NoRefund:
     breaks: one-fault-masked
+    stage: 5
     edit: |
       - earn(1);
       + // The token is gone.
   ForksPayments:
     breaks: paid-once
+    stage: 2
     edit: |
       - case PAY -> call.send(call.turn(), call.leftMicros());
       + case PAY -> sendToAll(call);
   FailsPaymentsOver:
     breaks: paid-once
+    stage: 2
     edit: |
       - case PAY, FLUSH -> call.fail();
       + case PAY -> failOver(call);
       + case FLUSH -> call.fail();
   HidesMainErrors:
     breaks: true-answer
+    stage: 2
     edit: |
       - case PAY, FLUSH -> call.fail();
       + case PAY, FLUSH -> call.fallBack();
   AuditFailsTheCaller:
     breaks: main-path-spared
+    stage: 2
     edit: |
       - case AUDIT -> call.fallBack();
       + case AUDIT -> call.fail();
   FlushesOne:
     breaks: all-told
+    stage: 3
     edit: |
       - case QUOTE, FLUSH -> sendToAll(call);
       + case QUOTE -> sendToAll(call);
@@ -221,32 +228,38 @@ wrong:
       + }
   SilenceInMillis:
     breaks: left-alone
+    stage: 4
     edit: |
       - private static final long SILENCE_MICROS = 1_000_000;
       + private static final long SILENCE_MICROS = 1_000;
   SilentForGood:
     breaks: served-when-well
+    stage: 4
     edit: |
       - silentUntil.put(replica, call.nowMicros() + SILENCE_MICROS);
       + silentUntil.put(replica, Long.MAX_VALUE);
   UnboundedBacklog:
     breaks: backlog-bounded
+    stage: 4
     edit: |
       - private static final int MOST_OWED = 40;
       + private static final int MOST_OWED = Integer.MAX_VALUE;
   RedeliversAtOnce:
     breaks: no-needless-attempt
+    stage: 4
     edit: |
       - call.wakeAfter((long) (LEAST_PAUSE_MICROS * (1 + call.random())));
       + onWake(call);
   # A full backlog turns away what is in it, too.
   DropsWhatItOwes:
     breaks: backlog-drains
+    stage: 4
     edit: |
       - if (owed.contains(call) || owed.size() < MOST_OWED) {
       + if (owed.size() < MOST_OWED) {
   SavesUpForAStorm:
     breaks: retries-in-budget
+    stage: 5
     edit: |
       - tokens = Math.min(MOST_TOKENS, tokens + more);
       + tokens += more;

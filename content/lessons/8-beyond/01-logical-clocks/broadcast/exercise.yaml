@@ -114,52 +114,62 @@ texts:
 wrong:
   WallClock:
     breaks: timestamp-order
+    stage: 1
     edit: |
       - context.reply(call, new Timestamp(sum(delivered)));
       + context.reply(call, new Timestamp(context.nowMicros()));
   CountsOnlyOwnPosts:
     breaks: timestamp-order
+    stage: 1
     edit: |
       - context.reply(call, new Timestamp(sum(delivered)));
       + context.reply(call, new Timestamp(call.number()));
   NoLocalDelivery:
     breaks: local-first
+    stage: 1
     edit: |
       - deliver(call, text, context);
       + delivered.set(context.self().index(), call.number());
   DeliversOldCopies:
     breaks: at-most-once
+    stage: 2
     edit: |
       buffer.put(new Call(from, number), update);
       + } else {
       + context.emit(new Deliver(new Call(from, number), update.text()));
   FifoOnly:
     breaks: causal-order
+    stage: 3
     edit: |
       - if (buffer.containsKey(next) && isReady(peer, buffer.get(next).vector())) {
       + if (buffer.containsKey(next)) {
   ChecksBufferOnce:
     breaks: delivered
+    stage: 3
     edit: |
       - while (deliverNext(context)) {
       + if (deliverNext(context)) {
   DiscardsEarlyPosts:
     breaks: delivered
+    stage: 3
     edit: |
       - if (number > delivered.get(from.index())) {
       + if (number == delivered.get(from.index()) + 1) {
   StopsAtFirstAck:
     breaks: delivered
+    stage: 4
     edit: |
       - unacknowledged.remove(new Copy(from, ack.number()));
       + unacknowledged.keySet().removeIf(copy -> copy.number() == ack.number());
   TreatsAckAsCumulative:
     breaks: delivered
+    stage: 4
     edit: |
       - unacknowledged.remove(new Copy(from, ack.number()));
       + unacknowledged.keySet().removeIf(copy -> copy.peer().equals(from) && copy.number() <= ack.number());
   RetriesTenTimes:
     breaks: delivered
+    stage: 4
     edit: |
       private boolean timerIsSet;
       + private final Map<Copy, Integer> attempts = new HashMap<>();

@@ -113,20 +113,24 @@ texts:
 wrong:
   IgnoresRelease:
     breaks: jobs-finish
+    stage: 1
     edit: |
       - case Release(long token) -> release(token);
   NeverExpires:
     breaks: jobs-finish
+    stage: 2
     edit: |
       - if (context.nowMicros() >= lease.expiresAt()) {
       + if (lease.expiresAt() == 0) {
   ReleasesAnyToken:
     breaks: one-lease
+    stage: 3
     edit: |
       - if (token == lease.token()) {
       + if (token <= lease.token()) {
   ReleasesByWorker:
     breaks: one-lease
+    stage: 3
     edit: |
       private Lease lease;
       + private NodeId holder;
@@ -138,6 +142,7 @@ wrong:
       + holder = worker;
   LateReadLowersToken:
     breaks: no-lost-update
+    stage: 3
     edit: |
       private Payload read(long token, NodeContext context) {
       - if (token < row.highestToken()) {
@@ -145,31 +150,37 @@ wrong:
       - }
   FencesOnlyWrites:
     breaks: no-lost-update
+    stage: 3
     edit: |
       - row = new Row(token, row.number());
   RejectsEqualToken:
     breaks: jobs-finish
+    stage: 3
     edit: |
       private Payload write(long token, int number, NodeContext context) {
       - if (token < row.highestToken()) {
       + if (token <= row.highestToken()) {
   ForgetsTheLease:
     breaks: one-lease
+    stage: 4
     edit: |
       - save("lease", lease, context);
       + save("lease", new Lease(lease.token(), 0), context);
   ForgetsTheToken:
     breaks: tokens-increase
+    stage: 4
     edit: |
       - lease = (Lease) context.disk().get("lease").orElse(new Lease(0, 0));
       + lease = new Lease(0, context.nowMicros() + LEASE_MICROS);
   ReadIsNotDurable:
     breaks: no-lost-update
+    stage: 4
     edit: |
       row = new Row(token, row.number());
       - save("row", row, context);
   WriteIsNotSynced:
     breaks: no-lost-update
+    stage: 4
     edit: |
       row = new Row(token, number);
       - save("row", row, context);

@@ -20,7 +20,7 @@ public class Spec implements Specification {
   public void define(ExerciseBuilder exercise) {
     Nodes broker = exercise.nodes("broker", 1, Broker::new);
     Nodes consumers = exercise.learnerNodes("consumer", 2);
-    exercise.learnerNodes("database", 1).emits(Applied.class);
+    Nodes database = exercise.learnerNodes("database", 1).emits(Applied.class);
     Workload calls = exercise.localCalls(broker).send(Rebalance.class, _ -> new Rebalance());
     for (Partition partition : List.of(Partition.A, Partition.A, Partition.B)) {
       calls.send(Append.class, random -> new Append(partition, 10 * random.nextInt(1, 6)));
@@ -28,7 +28,17 @@ public class Spec implements Specification {
 
     exercise.scenario("no-faults").only(Append.class).operations(5);
     exercise.scenario("rebalances").operations(16).crashes(consumers);
-    exercise.scenario("lossy").loss().duplication();
+    ScenarioBuilder lossy = exercise.scenario("lossy").loss().duplication();
+    // Random loss rarely drops one write and delivers the next. Here the database is unreachable
+    // for moments while a consumer works through a backlog.
+    lossy.operations(4).script((script, random) -> {
+      for (int i = 1; i <= 6; i++) {
+        script.request(0, broker.get(0), new Append(Partition.A, 10 * i));
+      }
+      for (int at = 0; at < 150; at += 50) {
+        script.partition(at, random.nextInt(7, 12), database.get(0));
+      }
+    });
     exercise.scenario("zombies").operations(12).delays().partitions().crashes(consumers);
     exercise.preset("one-deposit").request(0, broker.get(0), new Append(Partition.A, 30));
     exercise

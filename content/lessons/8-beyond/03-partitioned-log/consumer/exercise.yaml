@@ -52,7 +52,7 @@ stages:
         en: A partition and an offset identify an entry. Acknowledge a duplicate too, or it will never be committed.
     solution: Stage2
     families:
-      - { id: rebalances, visible: 5, hidden: 30, points: 25 }
+      - { id: rebalances, visible: 17, hidden: 19, points: 25 }
   - title: { zh: 丢失与迟到的消息, en: Lost and late messages }
     task:
       zh: 任何消息都可能丢失、重复、乱序或延迟任意长的时间，网络也可能分区。消费者失去分区之后，它的写入仍可能到达数据库。
@@ -102,34 +102,40 @@ texts:
   preset.two-deposits: { zh: 两笔存款, en: Two deposits }
   preset.two-deposits.about: { zh: 分区 A 里有 30 元和 20 元两笔存款。, en: Partition A holds deposits of 30 and 20. }
 wrong:
-  ChecksBeforeWriting: applied-once
+  ChecksBeforeWriting: { breaks: applied-once, stage: 2 }
   AppliesDuplicates:
     breaks: applied-once
+    stage: 2
     edit: |
       - if (entry.offset() == next) {
       + if (entry.offset() <= next) {
   AcceptsGaps:
     breaks: log-order
+    stage: 3
     edit: |
       - if (entry.offset() == next) {
       + if (entry.offset() >= next) {
   CommitsOnReceipt:
     breaks: safe-commit
+    stage: 1
     edit: |
       + context.send(broker, new Commit(entry.partition(), entry.offset() + 1));
       context.send(database, new Write(entry));
   AcknowledgesRejectedWrites:
     breaks: safe-commit
+    stage: 3
     edit: |
       - context.send(consumer, new Ack(entry.partition(), next));
       + context.send(consumer, new Ack(entry.partition(), entry.offset() + 1));
   CommitsLastOffset:
     breaks: no-lag
+    stage: 1
     edit: |
       - context.send(broker, new Commit(ack.partition(), ack.next()));
       + context.send(broker, new Commit(ack.partition(), ack.next() - 1));
   IgnoresDuplicates:
     breaks: no-lag
+    stage: 2
     edit: |
       + if (entry.offset() < next) {
       +   return;

@@ -117,46 +117,55 @@ texts:
 wrong:
   NeverFreezes:
     breaks: current
+    stage: 1
     edit: |
       - save(shard, new State(epoch, false, state.count(), state.last()), context);
   ReadsFrozenCopy:
     breaks: current
+    stage: 1
     edit: |
       - context.reply(call, state.serving() ? new Count(state.count()) : new NotOwner());
       + boolean hasCopy = state.serving() || state.epoch() > 0;
       + context.reply(call, hasCopy ? new Count(state.count()) : new NotOwner());
   MovesOnlyCount:
     breaks: counted-once
+    stage: 2
     edit: |
       - save(shard, new State(epoch, true, count, last), context);
       + save(shard, new State(epoch, true, count, shards.get(shard).last()), context);
   AppliesOldCalls:
     breaks: counted-once
+    stage: 3
     edit: |
       - } else if (call.number() > previous.number()) {
       + } else {
   SendsOnce:
     breaks: progress
+    stage: 2
     edit: |
       - if (epoch >= state.epoch()) {
       + if (epoch > state.epoch()) {
   InstallsTwice:
     breaks: current
+    stage: 3
     edit: |
       - if (epoch > shards.get(shard).epoch()) {
       + if (epoch >= shards.get(shard).epoch()) {
   FreezesInMemory:
     breaks: current
+    stage: 4
     edit: |
       - save(shard, new State(epoch, false, state.count(), state.last()), context);
       + shards.put(shard, new State(epoch, false, state.count(), state.last()));
   WritesInMemory:
     breaks: current
+    stage: 4
     edit: |
       - save(shard, new State(state.epoch(), state.serving(), count, last), context);
       + shards.put(shard, new State(state.epoch(), state.serving(), count, last));
   FreezesReadsOfAllShards:
     breaks: available
+    stage: 1
     edit: |
       - context.reply(call, state.serving() ? new Count(state.count()) : new NotOwner());
       + boolean frozen = shards.values().stream().anyMatch(it -> !it.serving() && it.epoch() > 0);

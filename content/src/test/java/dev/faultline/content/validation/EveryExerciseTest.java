@@ -62,6 +62,17 @@ class EveryExerciseTest {
   }
 
   @Test
+  void everyWrongSolutionNamesItsStage() {
+    for (Exercise exercise : ShippedContent.catalogue().exercises()) {
+      assertThat(exercise.wrong())
+          .filteredOn(it -> it.stage().isEmpty())
+          .extracting(it -> it.source().name())
+          .as("%s: add 'stage' to these wrong solutions in exercise.yaml", exercise.id())
+          .isEmpty();
+    }
+  }
+
+  @Test
   void everyCounterexampleFileBelongsToAnExercise() throws IOException {
     assertThat(counterexamples.checkForOrphans(ShippedContent.catalogue().exercises())).isEmpty();
   }
