@@ -44,7 +44,9 @@ function show({ next, lessons, exercises, quizzes }: Progress): void {
     document.querySelector(place)?.setAttribute("data-state", state);
     const panel = document.querySelector<HTMLElement>(`.panel[data-exercise="${id}"]`);
     if (panel) {
-      panel.dataset.held = families.join(" ");
+      // A pass also covers the families that a later version of the exercise added.
+      const all = [...panel.querySelectorAll<HTMLElement>(".stages [data-family]")].map((it) => it.dataset.family);
+      panel.dataset.held = (state === "done" ? all : families).join(" ");
       panel.dispatchEvent(new Event("progress-loaded"));
     }
   }

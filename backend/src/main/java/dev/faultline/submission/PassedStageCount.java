@@ -3,11 +3,13 @@ package dev.faultline.submission;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.ExerciseStageText;
 import dev.faultline.content.model.Language;
+import dev.faultline.grader.ScenarioFamilySpec;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.FamilyResult;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -85,20 +87,27 @@ public final class PassedStageCount {
   }
 
   /// How many stages, from the first on, `results` pass. A family that `mode` does not run, because
-  /// it has only hidden runs, does not block its stage.
+  /// it has only hidden runs, does not block its stage. Nor does one that a later version of the
+  /// exercise added.
   public static int passedStages(
       Exercise exercise, Submission.Mode mode, List<FamilyResult> results) {
     if (results.isEmpty()) {
       return 0;
     }
-    Set<String> cleared = new TreeSet<>();
-    results.stream().filter(FamilyResult::passed).forEach(it -> cleared.add(it.id()));
-    exercise.spec().families().stream()
-        .filter(it -> !it.isIn(mode))
-        .forEach(it -> cleared.add(it.id()));
+    Set<String> passed = new TreeSet<>();
+    Set<String> failed = new TreeSet<>();
+    results.forEach(it -> (it.passed() ? passed : failed).add(it.id()));
+    List<String> run =
+        exercise.spec().families().stream()
+            .filter(it -> it.isIn(mode))
+            .map(ScenarioFamilySpec::id)
+            .toList();
     return (int)
         exercise.stages().stream()
-            .takeWhile(stage -> cleared.containsAll(stage.families()))
+            .map(ExerciseStageText::families)
+            .takeWhile(it ->
+                Collections.disjoint(it, failed)
+                    && (!Collections.disjoint(it, passed) || Collections.disjoint(it, run)))
             .count();
   }
 

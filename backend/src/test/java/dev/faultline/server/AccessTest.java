@@ -53,7 +53,7 @@ class AccessTest {
           new Row("POST", LANGUAGE + "/submissions/{id}/solution", 404, 404, 404, 404),
           new Row("GET", LANGUAGE + "/submissions/{id}/solution", 404, 404, 404, 404),
           new Row("GET", LANGUAGE + "/submissions/{id}/second-look", 404, 200, 404, 404),
-          new Row("GET", LANGUAGE + "/submissions/{id}/summary", 404, 404, 404, 404),
+          new Row("GET", LANGUAGE + "/submissions/{id}/summary", 404, 200, 404, 404),
           new Row("POST", LANGUAGE + "/submissions/{id}/debug", 404, 400, 404, 404),
           new Row("POST", LANGUAGE + "/submissions/{id}/shared", 404, 303, 404, 404),
           new Row("POST", LANGUAGE + "/submissions/{id}/shared/back", 404, 303, 404, 404),

@@ -37,6 +37,13 @@ final class ExerciseYamlCopier {
     return copy.toString();
   }
 
+  /// A built-in file without the stages that its wrong strategies name. A copy has other seeds,
+  /// under which a rare bug may first show in a later stage. That must not keep it from being
+  /// published.
+  static String withoutExpectedStages(String text) {
+    return text.replaceAll("(?m)^ {4}stage: \\d+\\R|, stage: \\d+(?= }$)", "");
+  }
+
   private static void prune(Node node, Language language, Set<String> omitted) {
     if (node instanceof SequenceNode list) {
       list.getValue().forEach(item -> prune(item, language, omitted));

@@ -101,9 +101,10 @@ public final class LessonEditService {
                   draft, idFor(id), original.text(language).title(), written, builtIn.site());
           files.forEach((path, content) -> draft.write(lesson.folder() + "/" + path, content));
           for (Exercise it : original.exercises()) {
-            draft.write(
-                lesson.folder() + it.id().substring(id.length()) + "/Reference.java",
-                it.reference().text());
+            String folder = lesson.folder() + it.id().substring(id.length());
+            String yaml = folder + "/exercise.yaml";
+            draft.write(yaml, ExerciseYamlCopier.withoutExpectedStages(draft.text(yaml)));
+            draft.write(folder + "/Reference.java", it.reference().text());
           }
           // The original's neighbours are not in this folder, so paths to them become links by id.
           String text = lesson.textIn(written);

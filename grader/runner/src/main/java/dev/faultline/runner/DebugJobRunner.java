@@ -17,6 +17,7 @@ import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.Trace;
+import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.flow.FlowEngine;
 import dev.faultline.sim.trace.Stall;
 import java.io.IOException;
@@ -145,7 +146,9 @@ final class DebugJobRunner {
     }
     long failure =
         outcome instanceof RunOutcome.Broken violation
-            ? Stall.of(trace, violation.brokenAt()).map(Stall::focus).orElse(violation.brokenAt())
+            ? Stall.of(trace, violation.brokenAt())
+                .map(it -> beforeSend(trace, it.focus()))
+                .orElse(violation.brokenAt())
             : Long.MAX_VALUE;
     int event =
         Math.clamp(
@@ -158,5 +161,10 @@ final class DebugJobRunner {
             : trace.events().get(event).timeMicros();
     long limit = isFlow ? micros : event;
     return (int) Math.max(0, Arrays.stream(positions).takeWhile(it -> it <= limit).count() - 1);
+  }
+
+  /// The call that sent a message began before it. Another call may begin right after it.
+  private static int beforeSend(Trace trace, int event) {
+    return trace.events().get(event).kind() == TraceEvent.Kind.SEND ? event - 1 : event;
   }
 }
