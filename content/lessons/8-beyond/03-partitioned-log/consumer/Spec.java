@@ -31,14 +31,16 @@ public class Spec implements Specification {
     ScenarioBuilder lossy = exercise.scenario("lossy").loss().duplication();
     // Random loss rarely drops one write and delivers the next. Here the database is unreachable
     // for moments while a consumer works through a backlog.
-    lossy.operations(4).script((script, random) -> {
-      for (int i = 1; i <= 6; i++) {
-        script.request(0, broker.get(0), new Append(Partition.A, 10 * i));
-      }
-      for (int at = 0; at < 150; at += 50) {
-        script.partition(at, random.nextInt(7, 12), database.get(0));
-      }
-    });
+    lossy
+        .operations(4)
+        .script((script, random) -> {
+          for (int i = 1; i <= 6; i++) {
+            script.request(0, broker.get(0), new Append(Partition.A, 10 * i));
+          }
+          for (int at = 0; at < 150; at += 50) {
+            script.partition(at, random.nextInt(7, 12), database.get(0));
+          }
+        });
     exercise.scenario("zombies").operations(12).delays().partitions().crashes(consumers);
     exercise.preset("one-deposit").request(0, broker.get(0), new Append(Partition.A, 30));
     exercise

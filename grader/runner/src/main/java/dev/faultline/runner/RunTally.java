@@ -46,6 +46,7 @@ public final class RunTally implements FaultInjectingRunListener, FlowListener {
   private LongSupplier clock = () -> 0;
   private @Nullable Flow flow;
   private boolean hasMeasuredLatency;
+  private long requestCount;
 
   @Override
   public void begin(FaultControls controls) {
@@ -108,6 +109,7 @@ public final class RunTally implements FaultInjectingRunListener, FlowListener {
     // With one result for each request, the total latency does not depend on how they pair up.
     requests.forEach((node, sent) -> {
       LongSummaryStatistics received = results.get(node);
+      requestCount += sent.getCount();
       if (!hasMeasuredLatency
           && received != null
           && received.getCount() == sent.getCount()
@@ -124,6 +126,11 @@ public final class RunTally implements FaultInjectingRunListener, FlowListener {
 
   /// The totals, in the order of [Count].
   public List<Long> totals() {
+    // If few requests have a result, the engine's results are not responses, and pair up by chance.
+    if (!hasMeasuredLatency && 2 * counts.getOrDefault(Count.COMPLETED, 0L) < requestCount) {
+      counts.remove(Count.COMPLETED);
+      counts.remove(Count.LATENCY_MICROS);
+    }
     return Stream.of(Count.values()).map(it -> counts.getOrDefault(it, 0L)).toList();
   }
 
