@@ -219,7 +219,7 @@ class TrafficPanelPagesTest {
 
   private static String link(String page, String css) {
     Matcher link = Pattern.compile("class=\"" + css + "\" href=\"([^\"]+)\"").matcher(page);
-    assertThat(link.find()).as(css).isTrue();
+    assertThat(link.find()).as("%s in %s", css, page).isTrue();
     return link.group(1).replace("&amp;", "&");
   }
 

@@ -165,7 +165,7 @@ final class GeneratedAttacks {
               ""),
           of(
               "manyclasses/ManyInitialisers",
-              "steps",
+              "initialiser steps",
               "get a separate step budget for each class initialiser",
               "",
               "while (true) {}",

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// the steps of a run never depend on which run came first.
 sealed interface LoadedStrategy {
 
+  /// Once the initialisers have used this many step budgets together, the next gets no steps.
+  int MAX_BUDGETS = 50;
+
   /// The strategy is ready to run.
   ///
   /// @param classes sorted by name
@@ -35,12 +38,14 @@ sealed interface LoadedStrategy {
     job.classes().forEach(file -> classes.put(file.name(), file.bytes()));
     StrategyLoader loader = new StrategyLoader(classes, parent);
     List<Class<?>> loaded = new ArrayList<>();
+    long steps = 0;
     for (String name : classes.keySet()) {
-      Meter.begin(job.stepBudget());
+      Meter.begin(steps / MAX_BUDGETS < job.stepBudget() ? job.stepBudget() : 0);
       try {
         Class<?> type = Class.forName(name, true, loader);
         StableEnumHashCodes.fix(type);
         loaded.add(type);
+        steps += Meter.used();
       } catch (ExceptionInInitializerError e) {
         return failed(RunOutcome.StopReason.THREW, name, nameOf(e.getCause()));
       } catch (StrategyAbortError signal) {

@@ -45,6 +45,16 @@ class DeterminismCheckSampleTest {
     assertThat(sampled(2, 9_000, violation)).containsExactly(0, 1);
   }
 
+  @Test
+  void repeatsAnInfiniteLoopOnlyOnce() {
+    RunOutcome loop =
+        new RunOutcome.Stopped(
+            RunOutcome.StopReason.STEPS, "pick", 3, Sentence.of("stopped.steps"));
+
+    assertThat(sampled(1, 10, loop)).containsExactly(0);
+    assertThat(sampled(1, 10, loop)).isEmpty();
+  }
+
   private List<Integer> sampled(int runs, int events, RunOutcome outcome) {
     return sampled(runs, new RunResult(outcome, 0, events, 0, 0, 0, null), /* mayLeak= */ true);
   }

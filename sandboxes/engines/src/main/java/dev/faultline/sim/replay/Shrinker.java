@@ -70,8 +70,10 @@ public final class Shrinker {
     if (!isFailure(outcome) || !original.isEncodable()) {
       return Optional.empty();
     }
-    if (first.measurements().stream().anyMatch(Measurement::exceedsLimit)) {
-      // A budget is set for the whole workload. A correct solution may exceed it on a part.
+    // A budget is set for the whole workload. A correct solution may exceed it on a part.
+    boolean exceedsBudget = first.measurements().stream().anyMatch(Measurement::exceedsLimit);
+    boolean isTooCostly = outcome instanceof RunOutcome.Stopped && isExhausted();
+    if (exceedsBudget || isTooCostly) {
       return original.encode().length() > ReplayableRun.MAX_CHARACTERS
           ? Optional.empty()
           : record(original, outcome, false);
