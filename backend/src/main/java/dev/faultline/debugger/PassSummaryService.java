@@ -1,5 +1,7 @@
 package dev.faultline.debugger;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.coursework.AssignmentRules;
 import dev.faultline.coursework.ItemKey;
@@ -14,10 +16,9 @@ import dev.faultline.submission.VerdictTable;
 import dev.faultline.submission.grading.GraderGateway;
 import dev.faultline.web.RequestRefusedException;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedMap;
 import java.util.UUID;
 import org.springframework.stereotype.Service;
 
@@ -28,10 +29,14 @@ final class PassSummaryService {
 
   private static final int MAX_CACHED = 200;
 
+  /// The keys hold learners' sources, which must not outlive a deleted account for long.
+  private static final Duration TTL = Duration.ofHours(1);
+
   private final GraderGateway grader;
   private final AssignmentRules rules;
   private final VerdictTable verdicts;
-  private final SequencedMap<Submission, Map<Count, Long>> cache = new LinkedHashMap<>();
+  private final Cache<Submission, Map<Count, Long>> cache =
+      Caffeine.newBuilder().maximumSize(MAX_CACHED).expireAfterAccess(TTL).build();
 
   PassSummaryService(GraderGateway grader, AssignmentRules rules, VerdictTable verdicts) {
     this.grader = grader;
@@ -56,23 +61,15 @@ final class PassSummaryService {
 
   private Map<Count, Long> tally(Exercise exercise, List<SourceFile> files, UUID owner) {
     Submission submission = new Submission(exercise.spec(), files, Submission.Mode.RUN);
-    synchronized (cache) {
-      Map<Count, Long> known = cache.get(submission);
-      if (known != null) {
-        cache.putLast(submission, known);
-        return known;
-      }
+    Map<Count, Long> known = cache.getIfPresent(submission);
+    if (known != null) {
+      return known;
     }
     if (!(grader.debug(submission, DebugRequest.TALLY, owner)
         instanceof DebugResult.Tallied(var totals))) {
       return Map.of();
     }
-    synchronized (cache) {
-      cache.put(submission, totals);
-      if (cache.size() > MAX_CACHED) {
-        cache.pollFirstEntry();
-      }
-    }
+    cache.put(submission, totals);
     return totals;
   }
 }
