@@ -66,9 +66,10 @@ public final class BenchCommand {
     List<String> only =
         arguments.value("--only").map(ids -> List.of(ids.split(",", -1))).orElse(List.of());
     if (!only.isEmpty()
-        && !List.of("exercises", "submit", "debugger", "paired").containsAll(names)) {
+        && !List.of("exercises", "submit", "debugger", "paired", "alternating")
+            .containsAll(names)) {
       throw new UsageException(
-          "--only goes with 'bench exercises' alone, or with 'bench submit', 'bench debugger' or 'bench paired'");
+          "--only goes with 'bench exercises' alone, or with 'bench submit', 'bench debugger', 'bench paired' or 'bench alternating'");
     }
     Optional<Path> baseline = baseline(arguments, names);
     int learners = learners(arguments, names);
@@ -123,9 +124,10 @@ public final class BenchCommand {
   private static Optional<Path> baseline(CommandArguments arguments, List<String> names)
       throws UsageException {
     Optional<Path> folder = arguments.value("--baseline").map(Path::of);
-    if (folder.isPresent() != names.contains("paired")) {
+    if (folder.isPresent() != (names.contains("paired") || names.contains("alternating"))) {
       throw new UsageException(
-          "'bench paired' and --baseline go together: bench paired --baseline FOLDER");
+          "'bench %1$s' and --baseline go together: bench %1$s --baseline FOLDER"
+              .formatted(names.contains("alternating") ? "alternating" : "paired"));
     }
     if (folder.isPresent() && !Files.isExecutable(folder.get().resolve("faultline"))) {
       throw new UsageException(

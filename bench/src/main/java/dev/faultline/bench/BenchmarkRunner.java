@@ -44,7 +44,7 @@ final class BenchmarkRunner {
 
   /// Those that are run only when they are named: two with a synthetic job, an alias of
   /// `exercises`, its *Submit* half, the debugger, one that fills a large database, one that needs
-  /// servers, one that needs another build, and a lab class.
+  /// servers, two that need another build, and a lab class.
   static final List<String> OTHER_NAMES =
       List.of(
           "verdict",
@@ -55,6 +55,7 @@ final class BenchmarkRunner {
           "gradebook",
           "cluster",
           "paired",
+          "alternating",
           "lab");
 
   private static final String RAFT = "multi-paxos-raft/replica";
@@ -73,7 +74,7 @@ final class BenchmarkRunner {
   /// @param home the folder of the launcher
   /// @param catalogue provides the workloads
   /// @param chosen those that `exercises` submits
-  /// @param baseline the build that `paired` compares this one with
+  /// @param baseline the build that `paired` and `alternating` compare this one with
   /// @param learners the size of the class in `lab`
   BenchmarkRunner(
       Path home,
@@ -104,7 +105,7 @@ final class BenchmarkRunner {
               + ClusterBenchmark.REDIS
               + " to their URLs");
     }
-    if (List.of("paired", "lab").contains(name)
+    if (List.of("paired", "alternating", "lab").contains(name)
         && !Files.exists(PairedGradingBenchmark.PROCESS_STATUS)) {
       return Optional.of("Linux, which reports the processor time of child processes");
     }
@@ -133,6 +134,9 @@ final class BenchmarkRunner {
             results.addAll(new ExerciseGradingBenchmark(home, chosen).run(List.of("submit")));
         case "paired" ->
             results.addAll(new PairedGradingBenchmark(home, baseline.orElseThrow()).run(chosen));
+        case "alternating" ->
+            results.addAll(
+                new AlternatingVerdictBenchmark().run(home, baseline.orElseThrow(), chosen));
         case "lab" -> results.addAll(new LabBenchmark(home, exercise(RAFT), learners).run());
         case "gradebook" -> results.addAll(new GradebookBenchmark(home, catalogue).run());
         case "cluster" ->

@@ -20,6 +20,7 @@ class BenchCommandTest {
       delimiter = '|',
       value = {
         "cold              | there is no benchmark 'cold'",
+        "alternating       | 'bench alternating' and --baseline go together",
         "rush --only paxos | --only goes with 'bench exercises' alone"
       })
   void invalidArgumentsPrintUsageError(String line, String message) {
