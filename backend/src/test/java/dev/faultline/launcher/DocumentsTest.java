@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
@@ -28,6 +29,9 @@ class DocumentsTest {
 
   private static final Path ROOT = Tree.root();
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]+)(?:#[^)]*)?\\)");
+  private static final Pattern SECTION_LINK =
+      Pattern.compile("\\]\\(((?:[^):#\\s]+\\.md)?)#([^)]+)\\)");
+  private static final Pattern HEADING_TEXT = Pattern.compile("(?m)^#+ (.+)");
   private static final Pattern CODE = Pattern.compile("(?s)```.*?```|`[^`\n]*`");
 
   /// Captures the level of a heading.
@@ -68,6 +72,19 @@ class DocumentsTest {
   }
 
   @ParameterizedTest
+  @MethodSource("documents")
+  void linksLeadToSectionsThatExist(Path document) throws IOException {
+    Matcher links = SECTION_LINK.matcher(CODE.matcher(Files.readString(document)).replaceAll(""));
+
+    while (links.find()) {
+      Path target = links.group(1).isEmpty() ? document : document.resolveSibling(links.group(1));
+      assertThat(anchors(target))
+          .as("%s links to %s", ROOT.relativize(document), target.getFileName())
+          .contains(links.group(2));
+    }
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"custom-exercises.md", "custom-exercises.zh.md"})
   void customExerciseGuideShowsTheTemplateAndTheWholeApi(String guide) throws IOException {
     String text = Files.readString(ROOT.resolve("docs").resolve(guide));
@@ -87,7 +104,14 @@ class DocumentsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"authoring", "custom-exercises"})
+  @ValueSource(
+      strings = {
+        "authoring",
+        "authoring-tutorial",
+        "custom-exercises",
+        "exercise-reference",
+        "grading-files"
+      })
   void guideMatchesInBothLanguages(String guide) throws IOException {
     String english = Files.readString(ROOT.resolve("docs/" + guide + ".md"));
     String chinese = Files.readString(ROOT.resolve("docs/" + guide + ".zh.md"));
@@ -97,6 +121,13 @@ class DocumentsTest {
         .isEqualTo(new TreeSet<>(findAll(IDENTIFIER, english)));
     assertThat(english).contains("(" + guide + ".zh.md)");
     assertThat(chinese).contains("(" + guide + ".md)");
+  }
+
+  /// The anchors that GitHub gives to the headings of `document`.
+  private static List<String> anchors(Path document) throws IOException {
+    return findAll(HEADING_TEXT, Files.readString(document)).stream()
+        .map(it -> it.toLowerCase(Locale.ROOT).replaceAll("(?U)[^\\w -]", "").replace(' ', '-'))
+        .toList();
   }
 
   private static List<String> findAll(Pattern pattern, String text) {
