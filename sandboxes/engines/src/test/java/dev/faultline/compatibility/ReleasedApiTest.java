@@ -1,0 +1,72 @@
+package dev.faultline.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Compares the stable Java API, which `docs/compatibility.md` lists, with that of a release.
+class ReleasedApiTest {
+
+  private static final Path RELEASED = Path.of("src/test/resources/api-3be818cf.txt");
+  private static final Path KNOWN_CHANGES = Path.of("src/test/resources/api-known-changes.txt");
+
+  interface Store {
+    int get(String key);
+  }
+
+  interface WithoutGet {}
+
+  interface WithAbstractPut extends Store {
+    void put(String key);
+  }
+
+  interface WithDefaultPut extends Store {
+    default void put(String key) {}
+  }
+
+  record Point(int x) {}
+
+  record WiderPoint(int x, int y) {}
+
+  @Test
+  void releasedTypesHaveOnlyTheKnownChanges() throws IOException, ClassNotFoundException {
+    List<String> types = List.of(Files.readString(RELEASED).split("\\R(?=\\S)", -1));
+    List<String> changes = new ArrayList<>();
+    for (String type : types) {
+      List<String> lines = type.lines().map(String::strip).toList();
+      Class<?> current = ApiSignature.load(ApiSignature.ROOT + lines.getFirst());
+      ApiSignature.breakingChanges(lines.subList(1, lines.size()), current)
+          .forEach(it -> changes.add(lines.getFirst() + ": " + it));
+    }
+
+    assertThat(types).hasSizeGreaterThan(200);
+    assertThat(changes).containsExactlyInAnyOrderElementsOf(Files.readAllLines(KNOWN_CHANGES));
+  }
+
+  @Test
+  void removedMethodIsBreaking() {
+    assertThat(changes(Store.class, WithoutGet.class))
+        .containsExactly("no longer: public int get(String)");
+  }
+
+  @Test
+  void newMethodIsBreakingOnlyIfAbstract() {
+    assertThat(changes(Store.class, WithAbstractPut.class))
+        .containsExactly("must implement put(String)");
+    assertThat(changes(Store.class, WithDefaultPut.class)).isEmpty();
+  }
+
+  @Test
+  void newRecordComponentIsBreaking() {
+    assertThat(changes(Point.class, WiderPoint.class)).containsExactly("no longer: components [x]");
+  }
+
+  private static List<String> changes(Class<?> before, Class<?> after) {
+    return ApiSignature.breakingChanges(ApiSignature.of(before), after);
+  }
+}
