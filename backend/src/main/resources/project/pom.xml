@@ -10,6 +10,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <faultline.libraries>${project.basedir}/repo/dev/faultline</faultline.libraries>
   </properties>
 
   <repositories>
@@ -48,6 +49,25 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.5.0</version>
+        <executions>
+          <!-- An editor finds these copies even if a mirror hides the repository in this folder. -->
+          <execution>
+            <?m2e ignore?>
+            <id>copy-faultline-libraries</id>
+            <phase>validate</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${settings.localRepository}/dev/faultline</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${faultline.libraries}</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -65,4 +85,48 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- A mirror with <mirrorOf>*</mirrorOf> replaces even the repository in this folder,
+         so a build refers to the libraries by path. -->
+    <profile>
+      <id>libraries-by-path</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.faultline</groupId>
+          <artifactId>@api@</artifactId>
+          <version>@apiVersion@</version>
+          <scope>system</scope>
+          <systemPath>${faultline.libraries}/@api@/@apiVersion@/@api@-@apiVersion@.jar</systemPath>
+        </dependency>
+        <dependency>
+          <groupId>dev.faultline</groupId>
+          <artifactId>@simulator@</artifactId>
+          <version>@simulatorVersion@</version>
+          <scope>system</scope>
+          <systemPath>${faultline.libraries}/@simulator@/@simulatorVersion@/@simulator@-@simulatorVersion@.jar</systemPath>
+        </dependency>
+      </dependencies>
+    </profile>
+    <!-- These turn that profile off in an editor, which gets the API's documentation from a repository. -->
+    <profile>
+      <id>intellij</id>
+      <activation>
+        <property>
+          <name>idea.maven.embedder.version</name>
+        </property>
+      </activation>
+    </profile>
+    <profile>
+      <id>eclipse-and-vscode</id>
+      <activation>
+        <property>
+          <name>m2e.version</name>
+        </property>
+      </activation>
+    </profile>
+  </profiles>
 </project>

@@ -75,16 +75,37 @@ class ProjectBuildTest {
   }
 
   @Test
-  void referencePasses() throws Exception {
-    Build build = test(source("Reference"));
+  void referencePassesEvenIfAMirrorReplacesAllRepositories() throws Exception {
+    removeInstalledJars();
+    // The mirror is empty, so plugins must come from the cache, whichever repository filled it.
+    Path settings =
+        Files.writeString(
+            folder.resolve("settings.xml"),
+"""
+<settings><mirrors><mirror>
+  <id>all</id><mirrorOf>*</mirrorOf><url>%s</url>
+</mirror></mirrors></settings>
+"""
+                .formatted(folder.resolve("mirror").toUri()));
+
+    Build build =
+        test(
+            source("Reference"),
+            "-s",
+            settings.toString(),
+            "-Daether.enhancedLocalRepository.trackingFilename=_untracked");
 
     assertThat(build.output()).contains("Tests run: 20, Failures: 0, Errors: 0, Skipped: 0");
     assertThat(build.exit()).isZero();
+    Path sources = findFiles(project.resolve("repo"), "-sources.jar").getFirst();
+    assertThat(localRepository().resolve(project.resolve("repo").relativize(sources))).exists();
   }
 
   @Test
-  void wrongStrategyFailsOnItsProperty() throws Exception {
-    Build build = test(source("ReportsTheFirst"));
+  void wrongStrategyFailsOnItsPropertyWithAnEditorsProfile() throws Exception {
+    removeInstalledJars();
+
+    Build build = test(source("ReportsTheFirst"), "-Dm2e.version=2");
 
     assertThat(build.exit()).isNotZero();
     assertThat(build.output())
@@ -107,7 +128,7 @@ class ProjectBuildTest {
         .contains("timed out after 10 seconds", "at MyAcceptor.onPrepare(MyAcceptor.java:");
   }
 
-  private static Build test(String source) throws Exception {
+  private static Build test(String source, String... options) throws Exception {
     Files.writeString(project.resolve(CLASS), source);
     Path log = folder.resolve("maven.log");
     ProcessBuilder command =
@@ -118,6 +139,7 @@ class ProjectBuildTest {
             "-Dmaven.repo.local=" + localRepository(),
             "-Dstyle.color=never",
             "test");
+    command.command().addAll(List.of(options));
     command.environment().put("JAVA_HOME", System.getProperty("java.home"));
     command.environment().put("LC_ALL", "C.UTF-8");
     // The build is too short to benefit from C2.

@@ -28,6 +28,8 @@ final class LocalMavenRepository {
     String version = "1-" + digest("SHA-256", jar).substring(0, HASH_CHARACTERS);
     put(artifact, version, ".jar", jar);
     put(artifact, version, ".pom", pom(artifact, version).getBytes(StandardCharsets.UTF_8));
+    // Maven rejects a cached jar that this file attributes to a repository which is now mirrored.
+    project.with(folder(artifact, version) + "_remote.repositories", "# Installed locally.\n");
     return version;
   }
 
@@ -37,11 +39,13 @@ final class LocalMavenRepository {
   }
 
   private void put(String artifact, String version, String suffix, byte[] content) {
-    String path =
-        "%s/repo/%s/%s/%s/%s-%s%s"
-            .formatted(root, GROUP.replace('.', '/'), artifact, version, artifact, version, suffix);
+    String path = folder(artifact, version) + artifact + "-" + version + suffix;
     project.with(path, content);
     project.with(path + ".sha1", digest("SHA-1", content));
+  }
+
+  private String folder(String artifact, String version) {
+    return "%s/repo/%s/%s/%s/".formatted(root, GROUP.replace('.', '/'), artifact, version);
   }
 
   private static String pom(String artifact, String version) {
