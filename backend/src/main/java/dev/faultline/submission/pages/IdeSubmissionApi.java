@@ -46,7 +46,8 @@ record IdeSubmissionApi(
   @PostMapping(
       path = PersonalTokenRoutes.SUBMIT,
       consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
-  ResponseEntity<Void> submit(
+  ResponseEntity<String> submit(
+      Language language,
       @PathVariable String lesson,
       @PathVariable String exercise,
       @RequestParam(defaultValue = "") String name,
@@ -62,7 +63,8 @@ record IdeSubmissionApi(
     String path = PersonalTokenRoutes.VERDICT.replace("{id}", submission.id().toString());
     return ResponseEntity.accepted()
         .location(URI.create(path + "?receipt=" + receipt(submission.id(), exchange)))
-        .build();
+        .contentType(TEXT)
+        .body(renderer.selection(upload, language));
   }
 
   /// Responds with 202 and the progress until there is a verdict.

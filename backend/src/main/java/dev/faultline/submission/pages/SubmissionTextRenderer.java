@@ -1,6 +1,7 @@
 package dev.faultline.submission.pages;
 
 import dev.faultline.content.model.Language;
+import dev.faultline.exercise.upload.FilesToGrade;
 import dev.faultline.failingrun.CounterexampleView;
 import dev.faultline.submission.LowerCaseEnumNames;
 import dev.faultline.submission.StoredSubmission;
@@ -45,6 +46,12 @@ final class SubmissionTextRenderer {
   /// @param kind as in [VerdictView]
   /// @param isProvisional whether the extended check may still revoke a pass
   record TextVerdict(String kind, boolean isProvisional, String text) {}
+
+  /// Names the solution that was selected from `upload`; empty if it had only one.
+  String selection(FilesToGrade.Found upload, Language language) {
+    String line = text("marks.newest", language, upload.answers(), upload.path());
+    return upload.answers() > 1 ? CONTROL.matcher(line).replaceAll("") : "";
+  }
 
   /// One line about a submission that is queued, compiling or running.
   String progress(StoredSubmission submission, SubmissionStatus status, Language language) {
