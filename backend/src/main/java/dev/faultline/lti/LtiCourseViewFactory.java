@@ -50,6 +50,7 @@ final class LtiCourseViewFactory {
     Map<String, Object> model =
         new HashMap<>(Map.of("course", course, "unlisted", unlisted.of(course.id())));
     contexts.find(course.id()).ifPresent(context -> model.put("issuer", context.issuer()));
+    model.put("ungraded", scores.ungradedTitles(course.id()));
     List<CourseMember> learners =
         members.of(course.id()).stream().filter(it -> !it.isStaff()).toList();
     List<LtiScoreTable.LtiLineItem> items = scores.lineItems(course.id());

@@ -69,6 +69,8 @@ final class LtiDeepLinkResponseFactory {
     JWTClaimsSet.Builder claims =
         new JWTClaimsSet.Builder()
             .issuer(launch.platform().clientId())
+            // Blackboard requires it.
+            .subject(launch.platform().clientId())
             .audience(launch.platform().issuer())
             .claim("nonce", SecretTokens.create())
             .claim(LtiLaunch.CORE + "message_type", "LtiDeepLinkingResponse")

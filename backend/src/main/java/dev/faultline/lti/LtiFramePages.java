@@ -21,16 +21,19 @@ final class LtiFramePages {
   private final LtiDeepLinkResponseFactory responses;
   private final CourseMemberTable members;
   private final SignInService signIns;
+  private final LtiScoreTable scores;
 
   LtiFramePages(
       LtiDeepLinkResponseFactory responses,
       CourseMemberTable members,
       SignInService signIns,
-      LtiWindowTickets tickets) {
+      LtiWindowTickets tickets,
+      LtiScoreTable scores) {
     this.responses = responses;
     this.members = members;
     this.tickets = tickets;
     this.signIns = signIns;
+    this.scores = scores;
   }
 
   /// Each button posts a signed response straight to the platform, so the page needs no script.
@@ -65,7 +68,8 @@ final class LtiFramePages {
     return enter(tickets.redeem(exchange), exchange);
   }
 
-  /// Signs the user in, and redirects to the launch's assignment or course.
+  /// Signs the user in, and redirects to the launch's assignment or course. If the platform takes
+  /// no grades for the assignment, the first instructor goes to the warning instead.
   Page enter(LtiLaunchService.AcceptedLaunch accepted, ServerWebExchange exchange) {
     CourseMember member =
         members
@@ -74,6 +78,9 @@ final class LtiFramePages {
     // On a shared computer, the browser's anonymous work may be somebody else's.
     signIns.signIn(accepted.account(), /* keepWork= */ false, exchange);
 
+    if (member.isInstructor() && accepted.assignment().filter(scores::reportUngraded).isPresent()) {
+      return Page.redirect("courses/" + member.course() + "/lti");
+    }
     String prefix = member.isInstructor() ? "/assignments/" : "#assignment-";
     return Page.redirect(
         "courses/" + member.course() + accepted.assignment().map(id -> prefix + id).orElse(""));

@@ -55,6 +55,8 @@ final class LtiLaunchService {
     if (!launch.isDeepLinking() && launch.lineItem().isPresent()) {
       scores.link(
           enrolment.member().course(), launch.platform().id(), launch.lineItem().get(), assignment);
+    } else if (!launch.isDeepLinking()) {
+      assignment.ifPresent(scores::markUngraded);
     }
     return new AcceptedLaunch(launch, enrolment.account(), enrolment.member(), assignment);
   }

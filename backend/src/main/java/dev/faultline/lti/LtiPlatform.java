@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 /// A registered learning platform, such as a Moodle site.
 ///
+/// @param tokenAudience the `aud` of requests for an access token; empty for `tokenUrl`
 /// @param otherOrigins where else the platform has pages or services
 record LtiPlatform(
     UUID id,
@@ -19,6 +20,7 @@ record LtiPlatform(
     List<String> deployments,
     String authorizationUrl,
     String tokenUrl,
+    String tokenAudience,
     String keySetUrl,
     List<String> otherOrigins) {
   private static final Pattern LOOPBACK = Pattern.compile("localhost|127\\.0\\.0\\.1");
@@ -59,7 +61,15 @@ record LtiPlatform(
 
   LtiPlatform withClient(String client, List<String> clientDeployments) {
     return new LtiPlatform(
-        id, issuer, client, clientDeployments, authorizationUrl, tokenUrl, keySetUrl, otherOrigins);
+        id,
+        issuer,
+        client,
+        clientDeployments,
+        authorizationUrl,
+        tokenUrl,
+        tokenAudience,
+        keySetUrl,
+        otherOrigins);
   }
 
   boolean owns(String url) {

@@ -14,9 +14,10 @@ record LtiPlatformForm(
     @Nullable String deployments,
     @Nullable String authorizationUrl,
     @Nullable String tokenUrl,
+    @Nullable String tokenAudience,
     @Nullable String keySetUrl,
     @Nullable String otherOrigins) {
-  static final LtiPlatformForm EMPTY = new LtiPlatformForm("", "", "", "", "", "", "");
+  static final LtiPlatformForm EMPTY = new LtiPlatformForm("", "", "", "", "", "", "", "");
   static final int MAX_URL = 400;
   static final int MAX_ID = 255;
   private static final int MAX_LIST = 2000;
@@ -28,6 +29,7 @@ record LtiPlatformForm(
         String.join(" ", platform.deployments()),
         platform.authorizationUrl(),
         platform.tokenUrl(),
+        platform.tokenAudience(),
         platform.keySetUrl(),
         String.join(" ", platform.otherOrigins()));
   }
@@ -41,6 +43,9 @@ record LtiPlatformForm(
         words(text("deployments", deployments, MAX_LIST)),
         url("authorizationUrl", authorizationUrl),
         url("tokenUrl", tokenUrl),
+        tokenAudience == null || tokenAudience.isBlank()
+            ? ""
+            : text("tokenAudience", tokenAudience, MAX_URL),
         url("keySetUrl", keySetUrl),
         otherOrigins == null || otherOrigins.isBlank()
             ? List.of()

@@ -26,20 +26,21 @@ final class LtiPlatformTable {
             platform.tokenUrl(),
             platform.keySetUrl(),
             String.join(" ", platform.otherOrigins()),
+            platform.tokenAudience(),
             platform.issuer(),
             platform.clientId());
     String update =
         """
         update lti_platform set deployments = ?, authorization_url = ?, token_url = ?, key_set_url = ?,
-            other_origins = ?
+            other_origins = ?, token_audience = ?
         where issuer = ? and client_id = ?
         """;
     if (jdbc.sql(update).params(values).update() == 0) {
       jdbc.sql(
               """
               insert into lti_platform (deployments, authorization_url, token_url, key_set_url,
-                  other_origins, issuer, client_id, id)
-              values (?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
+                  other_origins, token_audience, issuer, client_id, id)
+              values (?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
               """)
           .params(values)
           .param(platform.id())
@@ -73,6 +74,7 @@ final class LtiPlatformTable {
         LtiPlatformForm.words(row.getString("deployments")),
         row.getString("authorization_url"),
         row.getString("token_url"),
+        row.getString("token_audience"),
         row.getString("key_set_url"),
         LtiPlatformForm.words(row.getString("other_origins")));
   }

@@ -57,6 +57,7 @@ final class LtiRegistrationService {
             List.of(),
             url(configuration, "authorization_endpoint"),
             url(configuration, "token_endpoint"),
+            tokenAudience(configuration),
             url(configuration, "jwks_uri"),
             origins);
 
@@ -72,6 +73,12 @@ final class LtiRegistrationService {
     String deployment = response.path(TOOL).path("deployment_id").asString("");
     require(isId(client), "invalid client_id: " + client);
     require(deployment.isEmpty() || isId(deployment), "invalid deployment_id: " + deployment);
+    // Otherwise a platform could collect signed assertions that another platform accepts.
+    require(
+        platform.tokenAudience().isEmpty()
+            || platforms.all().stream()
+                .noneMatch(it -> it.clientId().equals(client) && !it.issuer().equals(issuer)),
+        "another platform has the client_id " + client);
     LtiPlatform registered = platform.withClient(client, LtiPlatformForm.words(deployment));
     platforms.save(registered);
     return registered;
@@ -101,13 +108,26 @@ final class LtiRegistrationService {
             .put("type", "LtiDeepLinkingRequest")
             .put("label", NAME)
             .put("target_link_uri", urls.of(LtiToolUrls.DEEP_LINK));
-    JsonNode platform =
-        configuration.path("https://purl.imsglobal.org/spec/lti-platform-configuration");
-    if (platform.path("product_family_code").asString("").equals("canvas")) {
+    if (isCanvas(configuration)) {
       tool.put("https://canvas.instructure.com/lti/privacy_level", "public");
       selection.putArray("placements").add("assignment_selection");
     }
     return client.toString();
+  }
+
+  /// Canvas is known to accept its token URL, so it gets that whatever it publishes.
+  private static String tokenAudience(JsonNode configuration) throws LtiServiceException {
+    String audience = configuration.path("authorization_server").stringValueOpt().orElse("");
+    require(audience.isEmpty() || isId(audience), "invalid authorization_server: " + audience);
+    return isCanvas(configuration) ? "" : audience;
+  }
+
+  private static boolean isCanvas(JsonNode configuration) {
+    return configuration
+        .path("https://purl.imsglobal.org/spec/lti-platform-configuration")
+        .path("product_family_code")
+        .asString("")
+        .equals("canvas");
   }
 
   private static String url(JsonNode configuration, String key) throws LtiServiceException {

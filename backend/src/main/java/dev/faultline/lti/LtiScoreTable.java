@@ -35,6 +35,39 @@ final class LtiScoreTable {
         .param(assignment.orElse(null))
         .params(course, platform, url)
         .update();
+    assignment.ifPresent(
+        it -> jdbc.sql("delete from lti_ungraded_link where assignment = ?").param(it).update());
+  }
+
+  /// Records a launch without a line item, unless another activity receives the grades.
+  void markUngraded(UUID assignment) {
+    if (jdbc.sql("select id from lti_line_item where assignment = ?")
+        .param(assignment)
+        .query()
+        .singleColumn()
+        .isEmpty()) {
+      jdbc.sql("insert into lti_ungraded_link (assignment) values (?) on conflict do nothing")
+          .param(assignment)
+          .update();
+    }
+  }
+
+  /// Whether `assignment` is ungraded and this is the first call to report it.
+  boolean reportUngraded(UUID assignment) {
+    return jdbc.sql(
+                "update lti_ungraded_link set is_reported = true where assignment = ? and not is_reported")
+            .param(assignment)
+            .update()
+        == 1;
+  }
+
+  /// The titles of the assignments that were launched without a line item.
+  List<String> ungradedTitles(UUID course) {
+    return jdbc.sql(
+            "select a.title from lti_ungraded_link u join assignment a on a.id = u.assignment where a.course = ? order by a.due_at, a.title")
+        .param(course)
+        .query((row, _) -> row.getString(1))
+        .list();
   }
 
   void unlink(UUID lineItem) {

@@ -52,7 +52,8 @@ final class LtiServiceClient {
         new JWTClaimsSet.Builder()
             .issuer(platform.clientId())
             .subject(platform.clientId())
-            .audience(platform.tokenUrl())
+            .audience(
+                platform.tokenAudience().isEmpty() ? platform.tokenUrl() : platform.tokenAudience())
             .jwtID(SecretTokens.create());
     String form =
         LtiToolUrls.encode(

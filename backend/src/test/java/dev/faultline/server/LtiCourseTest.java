@@ -9,6 +9,7 @@ import dev.faultline.course.CourseMemberTable;
 import dev.faultline.visitor.AccountRole;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -48,6 +49,23 @@ class LtiCourseTest extends WithLtiPlatform {
     assertThat(platform.gradebook.scores)
         .allMatch(it -> it.at("/submission/submittedAt").isString());
     assertThat(platform.requests).isEmpty();
+  }
+
+  @Test
+  void instructorIsWarnedUntilALaunchHasALineItem() {
+    Map<String, Object> programmatic = platform.launch("ida", "Instructor", assignment.toString());
+    Map<String, Object> service = new HashMap<>(platform.lineItem());
+    service.remove("lineitem");
+    service.put("lineitems", platform.issuer() + "/lineitems");
+    programmatic.put(TestLtiPlatform.GRADES, service);
+
+    assertThat(location(launch(teacher, programmatic))).isEqualTo(platformTab());
+    assertThat(location(launch(teacher, programmatic))).endsWith("/assignments/" + assignment);
+    assertThat(teacher.body(platformTab())).contains("sent for “Week 1”", "declarative");
+
+    launch(server.browser(), graded("ann"));
+    launch(teacher, programmatic);
+    assertThat(teacher.body(platformTab())).doesNotContain("declarative");
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
@@ -289,6 +290,35 @@ class LtiToolTest extends WithLtiPlatform {
     assertThat(location(launch(server.browser(), graded("ann")))).contains(course.toString());
     assertThat(server.browser().get(url).getResponseBody()).contains("has been used");
     assertThat(platform.requests).containsOnlyOnce("/configuration", "/registrations");
+  }
+
+  @Test
+  void authorizationServerIsTheAudienceOfTokenRequests() {
+    platform.registrar.changes.put("authorization_server", "urn:example:tokens");
+    server.browser().body(registrationUrl(platform.issuer()));
+    launch(server.browser(), graded("ann"));
+    override("ann", 40);
+    send(Instant.now());
+
+    assertThat(platform.gradebook.grades).containsEntry("ann", 40.0);
+    String edit = find(admin.body("/en/admin/lti"), "(/en/admin/lti\\?edit=[^#]+)");
+    assertThat(admin.body(edit)).contains("urn:example:tokens");
+    admin.post(
+        "/en/admin/lti",
+        Stream.concat(Stream.of(platform.registration()), Stream.of("tokenAudience", " urn:typed "))
+            .toArray(String[]::new));
+    assertThat(admin.body(edit)).contains("\"urn:typed\"");
+  }
+
+  @Test
+  void platformCannotChooseAnAudienceForAnotherPlatformsClient() {
+    platform.registrar.changes.put("authorization_server", "urn:example:tokens");
+    String url = registrationUrl(platform.issuer());
+    String[] other = platform.registration();
+    other[1] += "/other";
+    admin.post("/en/admin/lti", other);
+
+    assertThat(server.browser().get(url).getResponseBody()).contains("another platform has");
   }
 
   @Test

@@ -311,8 +311,10 @@ public final class TestLtiPlatform implements AutoCloseable {
         .containsEntry(
             "client_assertion_type", "urn:ietf:params:oauth:client-assertion-type:jwt-bearer");
     JsonNode claims =
-        verified(Objects.requireNonNull(form.get("client_assertion")), issuer() + "/token");
-    assertThat(claims.path("sub").asString()).isEqualTo(CLIENT);
+        verified(
+            Objects.requireNonNull(form.get("client_assertion")),
+            registrar.changes.getOrDefault("authorization_server", issuer() + "/token"));
+
     String token = claims.required("jti").asString();
     assertThat(scopes.put("Bearer " + token, Objects.requireNonNull(form.get("scope")))).isNull();
     return PlatformResponse.json(
@@ -355,6 +357,7 @@ public final class TestLtiPlatform implements AutoCloseable {
       assertThat(token.verify(new RSASSAVerifier(key.toRSAKey()))).isTrue();
       JsonNode claims = JSON.readTree(token.getPayload().toString());
       assertThat(claims.path("iss").asString()).isEqualTo(CLIENT);
+      assertThat(claims.path("sub").asString()).isEqualTo(CLIENT);
       assertThat(claims.path("aud").asString()).isEqualTo(audience);
       assertThat(Instant.now().getEpochSecond())
           .isBetween(claims.required("iat").asLong(), claims.required("exp").asLong());
