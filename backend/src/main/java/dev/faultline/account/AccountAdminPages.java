@@ -36,16 +36,19 @@ final class AccountAdminPages {
   private final AccountSessionTable sessions;
   private final PasswordLinkTable links;
   private final PublicUrl publicUrl;
+  private final SmtpSender mail;
 
   AccountAdminPages(
       AccountTable accounts,
       AccountSessionTable sessions,
       PasswordLinkTable links,
-      PublicUrl publicUrl) {
+      PublicUrl publicUrl,
+      SmtpSender mail) {
     this.accounts = accounts;
     this.sessions = sessions;
     this.links = links;
     this.publicUrl = publicUrl;
+    this.mail = mail;
   }
 
   record AccountAdminForm(@Nullable String email, @Nullable String role) {
@@ -114,17 +117,20 @@ final class AccountAdminPages {
   }
 
   private Map<String, Object> model(String query, Requester requester) {
-    return new HashMap<>(
-        Map.of(
-            "q",
-            query,
-            "accounts",
-            accounts.search(query, MAX_SHOWN),
-            "maxShown",
-            MAX_SHOWN,
-            "roles",
-            List.of(AccountRole.values()),
-            "own",
-            requester.signedIn().id()));
+    Map<String, Object> model =
+        new HashMap<>(
+            Map.of(
+                "q",
+                query,
+                "accounts",
+                accounts.search(query, MAX_SHOWN),
+                "maxShown",
+                MAX_SHOWN,
+                "roles",
+                List.of(AccountRole.values()),
+                "own",
+                requester.signedIn().id()));
+    mail.latestFailure().ifPresent(it -> model.put("mailFailure", it));
+    return model;
   }
 }

@@ -61,7 +61,7 @@ final class OidcClient {
   private final Environment environment;
   private final String origin;
 
-  /// @param email empty if the provider sent none, or says that it is not verified
+  /// @param email empty if the provider sent none
   record OidcUser(
       ExternalIdentityTable.ExternalIdentity identity,
       String email,
@@ -142,14 +142,11 @@ final class OidcClient {
           id.getStringClaim("email") == null && provider.getUserInfoEndpointURI() != null
               ? userInfo(provider, tokens, id)
               : id;
-      String email =
-          "false".equals(String.valueOf(profile.getClaim("email_verified")))
-              ? ""
-              : Objects.requireNonNullElse(profile.getStringClaim("email"), "");
+
       return new OidcUser(
           new ExternalIdentityTable.ExternalIdentity(
               id.getIssuer().getValue(), id.getSubject().getValue()),
-          email,
+          Objects.requireNonNullElse(profile.getStringClaim("email"), ""),
           isEmailVerified(profile),
           Objects.requireNonNullElse(profile.getStringClaim("name"), ""));
     } catch (GeneralException | IOException | BadJOSEException | JOSEException e) {
@@ -157,15 +154,16 @@ final class OidcClient {
     }
   }
 
-  /// Microsoft Entra ID has the optional claim `xms_edov` in place of the standard one.
+  /// Microsoft Entra ID has the optional claim `xms_edov` in place of the standard one, and may
+  /// send it as `"1"`.
   private boolean isEmailVerified(ClaimsSet profile) {
-    return Boolean.parseBoolean(
-        Stream.of("email_verified", "xms_edov")
-            .map(profile::getClaim)
-            .filter(Objects::nonNull)
-            .map(Object::toString)
-            .findFirst()
-            .orElse(setting("trust.email")));
+    return Stream.of("email_verified", "xms_edov")
+        .map(profile::getClaim)
+        .filter(Objects::nonNull)
+        .map(Object::toString)
+        .findFirst()
+        .orElse(setting("trust.email"))
+        .matches("(?i)true|1");
   }
 
   private OIDCTokens tokens(OIDCProviderMetadata provider, String code, String secret)

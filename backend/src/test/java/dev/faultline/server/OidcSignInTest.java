@@ -91,10 +91,8 @@ class OidcSignInTest {
   }
 
   @Test
-  void unverifiedAddressesAndForeignTokensAreRefused() {
-    assertThat(
-            signIn(
-                server.browser(), "u3", Map.of("email", "u3@example.edu", "email_verified", false)))
+  void missingAddressesAndForeignTokensAreRefused() {
+    assertThat(signIn(server.browser(), "u3", Map.of("email", "", "email_verified", false)))
         .isEqualTo(403);
     assertThat(
             signIn(
@@ -110,13 +108,19 @@ class OidcSignInTest {
     "unrelated, true, false",
     "xms_edov, false, false",
     "xms_edov, true, true",
+    "xms_edov, 1, true",
+    "xms_edov, 0, false",
+    "email_verified, false, false",
     "email_verified, true, true"
   })
-  void onlyAVerifiedAddressClaimsAClassListEntry(String claim, boolean value, boolean claims) {
+  void onlyAVerifiedAddressClaimsAClassListEntry(String claim, String value, boolean claims) {
     String email = claim + value + "@example.edu";
     Browser browser = server.browser();
 
-    signIn(browser, email, Map.of("email", email, claim, value));
+    signIn(
+        browser,
+        email,
+        Map.of("email", email, claim, value.length() == 1 ? value : Boolean.valueOf(value)));
 
     assertThat(claimsEntryOnJoin(browser, email)).isEqualTo(claims);
     assertThat(server.context().getBean(AccountTable.class).withEmail(email).isPresent())
@@ -147,6 +151,37 @@ class OidcSignInTest {
   }
 
   @Test
+  void unverifiedAddressGetsNeitherAnAccountNorAnInvitation() {
+    TestAccounts.TestUser admin = TestAccounts.signedIn(server, "Ada", AccountRole.ADMINISTRATOR);
+    Map<String, Object> taken = Map.of("email", admin.account().email(), "email_verified", false);
+    String invited = "invited@example.edu";
+    String page =
+        String.valueOf(
+            admin
+                .browser()
+                .post("/en/admin/accounts", "email", invited, "role", "ADMINISTRATOR")
+                .getResponseBody());
+    Browser stranger = server.browser();
+    Browser owner = server.browser();
+
+    assertThat(signIn(stranger, "u9", taken)).isEqualTo(409);
+    assertThat(signIn(admin.browser(), "u9", taken)).isEqualTo(409);
+    assertThat(signIn(stranger, "u9", Map.of("email", invited, "email_verified", false)))
+        .isEqualTo(303);
+    owner.post(
+        WithLtiPlatform.find(page, "(/en/password\\?token=[^<]+)"),
+        "name",
+        "Ivy",
+        "password",
+        "a long password");
+    assertThat(signIn(stranger, "u9", Map.of("email", invited, "email_verified", false)))
+        .isEqualTo(303);
+
+    assertThat(owner.body("/en/admin/accounts")).contains(invited);
+    assertThat(stranger.get("/en/admin/accounts").getStatus().is4xxClientError()).isTrue();
+  }
+
+  @Test
   void operatorMayTrustAProviderThatSendsNoVerification() {
     MutablePropertySources settings =
         server.context().getBean(ConfigurableEnvironment.class).getPropertySources();
@@ -154,6 +189,7 @@ class OidcSignInTest {
     try {
       signIn(server.browser(), "u6", Map.of("email", "u6@example.edu"));
       signIn(server.browser(), "u7", Map.of("email", "u7@example.edu", "xms_edov", false));
+      signIn(server.browser(), "u8", Map.of("email", "u7@example.edu", "email_verified", false));
     } finally {
       settings.remove("trust");
     }

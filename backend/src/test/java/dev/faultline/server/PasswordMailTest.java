@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import dev.faultline.account.AccountTable;
+import dev.faultline.visitor.AccountRole;
 import jakarta.mail.MessagingException;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,12 +31,17 @@ class PasswordMailTest {
       throws IOException, MessagingException {
     GreenMail smtp = new GreenMail(new ServerSetup(0, "127.0.0.1", "smtp").dynamicPort());
     smtp.start();
+    smtp.setUser("site", "secret");
     Map<String, Object> settings =
         Map.of(
             "faultline.public.url",
             SITE,
             "faultline.smtp.url",
             "smtp://127.0.0.1:" + smtp.getSmtp().getPort(),
+            "faultline.smtp.user",
+            "site",
+            "faultline.smtp.password",
+            "secret",
             "faultline.smtp.from",
             "faultline@example.edu");
     try (TestServer server = TestServer.configured(data, settings)) {
@@ -56,9 +63,30 @@ class PasswordMailTest {
       assertThat(second.body("/zh/account")).contains("李雷");
       assertThat(first.get("/zh/account").getStatus().value()).isEqualTo(303);
       assertThat(smtp.getReceivedMessages()).hasSize(2);
+
+      failuresAreShownToAdministrators(server, smtp);
     } finally {
       smtp.stop();
     }
+  }
+
+  private static void failuresAreShownToAdministrators(TestServer server, GreenMail smtp) {
+    Browser admin = TestAccounts.signedIn(server, "Root", AccountRole.ADMINISTRATOR).browser();
+    assertThat(admin.body("/en/admin/accounts")).doesNotContain("could not be sent");
+
+    smtp.getUserManager().getUser("site").setPassword("changed");
+    server.browser().post("/en/password-reset", "email", "li@example.edu");
+    awaitText(admin, "could not be sent", "535 ", "FAULTLINE_SMTP_");
+
+    smtp.getUserManager().getUser("site").setPassword("secret");
+    server.browser().post("/en/sign-up", "email", "wu@example.edu");
+    awaitText(admin, "535 ", "accepted another mail");
+  }
+
+  private static void awaitText(Browser admin, String... texts) {
+    Awaitility.await()
+        .atMost(TestServer.TIMEOUT)
+        .untilAsserted(() -> assertThat(admin.body("/en/admin/accounts")).contains(texts));
   }
 
   private static String link(GreenMail smtp, int count) throws IOException, MessagingException {
