@@ -11,6 +11,7 @@ import dev.faultline.course.IndividualRulesTable;
 import dev.faultline.course.MemberAssignment;
 import dev.faultline.course.MemberScope;
 import dev.faultline.visitor.AccountRole;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -65,6 +66,32 @@ class ClassListPagesTest {
     assertThat(all()).hasSize(2);
     assertThat(applySecondAddress(preview, secondPreview)).contains("1 added");
     assertThat(all()).map(CourseMember::email).contains("mira@x.org").hasSize(3);
+  }
+
+  @Test
+  void doubtfulEncodingIsPreviewedWithTheAlternatives() {
+    String shown =
+        upload("Name,Email\r\nВера Лунина,v.l@example.org\r\n", Charset.forName("windows-1251"));
+    String preview = page + find(shown, "(/class-lists/[^\"?]+)");
+
+    assertThat(shown)
+        .contains("Nothing was imported", "a guess: Cyrillic", "?encoding=GB18030")
+        .doesNotContain("??roster");
+    assertThat(teacher.body(preview + "?encoding=windows-1252"))
+        .contains("Encoding: Western", "<td>Âåðà", "value=\"windows-1252\"");
+    assertThat(teacher.get(preview + "?encoding=none").getStatus().value()).isEqualTo(400);
+    teacher.post(
+        preview, "encoding", "windows-1251", "apply", find(shown, "name=\"apply\" value=\"(\\w+)"));
+    assertThat(all()).map(CourseMember::name).contains("Вера Лунина");
+  }
+
+  @Test
+  void immediateImportReportsAGuessedEncodingOrAControlCharacter() {
+    assertThat(upload(REGISTRAR, Charset.forName("GB18030")))
+        .contains("1 added", "a guess: Simplified Chinese")
+        .containsPattern("class-lists/[\\w-]{36}\\?encoding=");
+    assertThat(upload(REGISTRAR)).doesNotContain("a guess");
+    assertThat(upload(REGISTRAR + "00124,Teo\b\n")).contains("Line 3", "U+0008");
   }
 
   @Test
@@ -252,9 +279,13 @@ class ClassListPagesTest {
   }
 
   private String upload(String text) {
+    return upload(text, UTF_8);
+  }
+
+  private String upload(String text, Charset charset) {
     MultipartBodyBuilder form = new MultipartBodyBuilder();
     form.part("_csrf", teacher.csrf());
-    form.part("file", text.getBytes(UTF_8)).filename("list.csv");
+    form.part("file", text.getBytes(charset)).filename("list.csv");
     return String.valueOf(
         teacher
             .send(teacher.to("POST", page + "/members").bodyValue(form.build()))

@@ -1,5 +1,6 @@
 package dev.faultline.course.roster;
 
+import dev.faultline.course.roster.sheet.EncodingGuess;
 import dev.faultline.course.roster.sheet.SpreadsheetReader;
 import dev.faultline.course.roster.sheet.Worksheet;
 import dev.faultline.web.RequestRefusedException;
@@ -14,6 +15,7 @@ import java.util.Optional;
 record ParsedRoster(
     List<Worksheet> sheets,
     int sheet,
+    Optional<EncodingGuess> encoding,
     RosterLayout layout,
     List<RosterEntry> entries,
     List<RosterNote> notes) {
@@ -22,7 +24,8 @@ record ParsedRoster(
   ///
   /// @throws RequestRefusedException if the file is unreadable, empty or too large
   static ParsedRoster of(byte[] file, RosterChoices choices) {
-    List<Worksheet> sheets = SpreadsheetReader.read(file);
+    SpreadsheetReader.Spreadsheet read = SpreadsheetReader.read(file, choices.encoding());
+    List<Worksheet> sheets = read.sheets();
     List<RosterLayout> layouts = sheets.stream().map(RosterLayoutDetector::detect).toList();
     List<Integer> likelihoods = layouts.stream().map(ParsedRoster::likelihood).toList();
     Optional<Integer> chosen = choices.sheet(sheets.size());
@@ -57,7 +60,10 @@ record ParsedRoster(
       notes.addFirst(
           RosterNote.question("omit", RequestRefusedException.abbreviate(choices.omit())));
     }
-    return new ParsedRoster(sheets, index, layout, entries, List.copyOf(notes));
+    if (read.encoding().filter(EncodingGuess::isDoubtful).isPresent()) {
+      notes.addFirst(RosterNote.question("encoding"));
+    }
+    return new ParsedRoster(sheets, index, read.encoding(), layout, entries, List.copyOf(notes));
   }
 
   /// Orders sheets by how likely they are the list. A cover may have an address, but no titles.

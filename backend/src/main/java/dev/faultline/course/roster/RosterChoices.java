@@ -34,7 +34,7 @@ final class RosterChoices {
 
   RosterChoices(Map<String, String> form) {
     Stream.of(
-            List.of("sheet", "titles", "columnsFor", "omit"),
+            List.of("sheet", "encoding", "titles", "columnsFor", "omit"),
             SKIP_REASONS,
             List.of(RosterColumn.values()))
         .flatMap(List::stream)
@@ -60,6 +60,11 @@ final class RosterChoices {
   /// The rows to leave out, such as `3, 7-9`.
   public String omit() {
     return fields.getOrDefault("omit", "").replaceAll(" *[-–~] *", "-");
+  }
+
+  /// The name of the chosen charset; empty to guess.
+  public String encoding() {
+    return fields.getOrDefault("encoding", "");
   }
 
   public boolean accepts(String reason) {

@@ -63,6 +63,18 @@ final class RosterImportPages {
           RosterImportService.RosterImport result =
               imports.importIf(
                   teacher.member(), file, RosterChoices.NONE, it -> it.questions().isEmpty());
+          if (result.isApplied() && result.plan().roster().encoding().isPresent()) {
+            // The page links to previews in the other encodings.
+            return imported(
+                teacher,
+                Map.of(
+                    "plan",
+                    result.plan(),
+                    "upload",
+                    uploads.save(teacher.member(), file),
+                    "isUnchecked",
+                    true));
+          }
           return result.isApplied()
               ? imported(teacher, Map.of("plan", result.plan()))
               : Page.form(

@@ -32,7 +32,7 @@ public final class SourceCharsetDecoder {
   }
 
   /// The most likely encoding of `bytes`.
-  private static Charset charset(byte[] bytes) {
+  public static Charset charset(byte[] bytes) {
     for (Charset charset : BOM_CHARSETS) {
       byte[] mark = BYTE_ORDER_MARK.getBytes(charset);
       if (bytes.length >= mark.length
@@ -59,7 +59,7 @@ public final class SourceCharsetDecoder {
   }
 
   /// Control characters, except whitespace and the DOS end-of-file marker.
-  private static boolean isBinaryChar(int character) {
+  public static boolean isBinaryChar(int character) {
     return character < ' ' && !Character.isWhitespace(character) && character != 0x1A;
   }
 }

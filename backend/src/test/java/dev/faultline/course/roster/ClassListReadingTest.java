@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.course.roster.sheet.EncodingGuess;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -125,6 +126,42 @@ class ClassListReadingTest {
                     "omit",
                     "３ - 4")))
         .containsExactly("Mira||11");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "windows-1252,Zoë Müller",
+    "windows-1250,Łucja Dvořák",
+    "windows-1251,Вера Лунина",
+    "windows-1253,Νίκος Παππάς",
+    "windows-1254,Işıl Çağlar",
+    "windows-1255,נועה לוי",
+    "windows-1256,ليلى حسن",
+    "windows-1257,Jānis Bērziņš",
+    "windows-31j,山田 さくら",
+    "x-windows-949,김민준",
+    "x-windows-874,สมชาย",
+    "x-windows-950,陳大文",
+    "GB18030,林小禾",
+    "x-MacRoman,Inès Façon",
+    "IBM850,Jürgen"
+  })
+  void legacyEncodingIsOfferedWithASampleAndCanBeChosen(String charset, String name) {
+    byte[] file = ("Name,Email\r\n" + name + ",m@x.org\r\n").getBytes(Charset.forName(charset));
+
+    assertThat(ParsedRoster.of(file, RosterChoices.NONE).encoding().orElseThrow().candidates())
+        .contains(new EncodingGuess.EncodingSample(charset, name));
+    assertThat(read(file, Map.of("encoding", charset))).containsExactly(name + "|m@x.org");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8,0,1", "UTF-8,27,6", "UTF-16,8,1", "windows-1252,1,1"})
+  void controlCharacterIsNamedAsTheCause(String charset, int control, int count) {
+    byte[] file =
+        ("Name,Email\r\nZoë" + Character.toString(control).repeat(count) + ",m@x.org")
+            .getBytes(Charset.forName(charset));
+
+    assertThatThrownBy(() -> read(file, Map.of())).hasMessage("roster-control");
   }
 
   @Test
