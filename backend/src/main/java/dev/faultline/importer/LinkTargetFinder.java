@@ -1,6 +1,7 @@
 package dev.faultline.importer;
 
 import dev.faultline.importer.source.NoteFile;
+import dev.faultline.importer.source.SiteLayout;
 import dev.faultline.importer.source.SourceFolder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -56,7 +57,7 @@ final class LinkTargetFinder {
           .put(lesson.section().from(), lesson);
       NoteFile file = lesson.note().file();
       for (String key : List.of("permalink", "slug", "id")) {
-        String value = lesson.note().text().fields().getOrDefault(key, "");
+        String value = lesson.note().text().fields().text(key);
         notesByAddress.putIfAbsent(address(file, value), file.path());
       }
     }
@@ -90,6 +91,9 @@ final class LinkTargetFinder {
     if (file.isEmpty()) {
       return new LinkTarget.Dead("missing");
     }
+    if (folder.exclusionOf(file.get()).isPresent()) {
+      return new LinkTarget.Dead("unpublished");
+    }
     NavigableMap<Integer, DraftLesson> lessons = lessonsByFile.get(file.get());
     if (lessons == null) {
       return NoteFile.isMarkdown(file.get()) ? new LinkTarget.Dead("note") : asset(file.get());
@@ -108,9 +112,14 @@ final class LinkTargetFinder {
   private Optional<Path> file(Destination link, String written) throws IOException {
     Path base = link.note.file().path().resolveSibling("").normalize();
     List<String> paths = SourceFolder.spellings(written);
-    Optional<Path> exact = exact(link.note.file(), written);
+    SiteLayout site = link.note.file().site();
+    Optional<Path> exact =
+        site.addresses()
+            .find(link.note.file().path(), written)
+            .or(() -> exact(link.note.file(), written));
     // An address may begin with the site's base path, such as /docs.
     if (exact.isEmpty()
+        && !site.isHugoOrJekyll()
         && written.matches("/[^/]+/.+")
         && link.note.file().placement() != NoteFile.Placement.BY_FOLDER) {
       exact = exact(link.note.file(), written.substring(written.indexOf('/', 1)));

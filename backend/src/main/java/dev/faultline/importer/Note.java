@@ -1,5 +1,6 @@
 package dev.faultline.importer;
 
+import com.vladsch.flexmark.ast.Heading;
 import com.vladsch.flexmark.ext.footnotes.FootnoteBlock;
 import dev.faultline.content.model.Language;
 import dev.faultline.importer.markup.NoteBuffer;
@@ -123,6 +124,11 @@ final class Note {
       String key = NoteHeading.key(heading.title());
       int repeat = repeats.merge(key, 1, Integer::sum) - 1;
       anchorLines.putIfAbsent(repeat == 0 ? key : key + repeat, heading.line());
+    }
+    // A heading in a quotation or a list is a target too. Links lead to the heading above it.
+    for (Heading heading : syntax.all(Heading.class)) {
+      anchorLines.putIfAbsent(
+          NoteHeading.key(syntax.source(heading.getText())), syntax.firstLine(heading));
     }
     for (MatchResult anchor : ANCHOR.matcher(syntax.prose()).results().toList()) {
       int line = syntax.lineOf(anchor.start());

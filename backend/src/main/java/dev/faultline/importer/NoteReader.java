@@ -3,14 +3,17 @@ package dev.faultline.importer;
 import dev.faultline.importer.markup.IncludeResolver;
 import dev.faultline.importer.markup.MarkupConverter;
 import dev.faultline.importer.markup.NoteBuffer;
+import dev.faultline.importer.markup.TemplateContext;
 import dev.faultline.importer.report.ImportException;
 import dev.faultline.importer.report.ImportMessage;
 import dev.faultline.importer.report.ImportNotice;
+import dev.faultline.importer.source.Exclusion;
 import dev.faultline.importer.source.NoteFile;
 import dev.faultline.importer.source.NoteText;
 import dev.faultline.importer.source.SourceFolder;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +33,16 @@ final class NoteReader {
     includes = new IncludeResolver(folder);
   }
 
-  List<Note> read(List<NoteFile> files) throws IOException, ImportException {
+  List<Note> read(List<NoteFile> all) throws IOException, ImportException {
+    List<NoteFile> files =
+        all.stream().filter(it -> folder.exclusionOf(it.path()).isEmpty()).toList();
+    if (files.isEmpty() && !all.isEmpty()) {
+      Path first = all.getFirst().path();
+      throw new ImportException(
+          "source.unpublished",
+          folder.nameOf(first),
+          folder.exclusionOf(first).orElseThrow().rule());
+    }
     long bytes = 0;
     for (NoteFile file : files) {
       bytes += Files.size(file.path());
@@ -54,9 +66,12 @@ final class NoteReader {
       requireWithinLimit(bytes);
     }
     notes.removeIf(note -> isPartial(note.file()));
-    for (NoteFile file : files) {
+    for (NoteFile file : all) {
+      Optional<Exclusion> exclusion = folder.exclusionOf(file.path());
       if (isPartial(file)) {
         report(file, "file.partial");
+      } else if (exclusion.isPresent()) {
+        report(file, "file.unpublished", exclusion.get().rule());
       } else if (file.placement() == NoteFile.Placement.UNLISTED) {
         report(file, "nav.unlisted");
       }
@@ -72,11 +87,12 @@ final class NoteReader {
       if (decoded.isBlank()) {
         report(file, "file.empty");
         return Optional.empty();
-      } else if (text.isDraft()) {
+      } else if (text.draftSetting().isPresent()) {
         report(file, "file.draft");
       }
       NoteBuffer buffer = new NoteBuffer(name, text.body(), notices);
-      MarkupConverter.convert(buffer, file, includes);
+      MarkupConverter.convert(
+          buffer, new TemplateContext(folder, file.site(), text.fields()), file, includes);
       return Optional.of(new Note(file, text, buffer));
     } catch (IOException | StackOverflowError e) {
       // The Markdown parser is recursive, so thousands of levels of nesting exhaust the stack.

@@ -86,7 +86,9 @@ final class ComponentConverter {
             NoteBuffer.comment(note.text().substring(tag.start(), hiddenUntil)));
       } else if (HtmlSanitiser.isAuthorElement(tag.name())) {
         note.replace(tag.start(), tag.end(), converter.asHtml(tag).source());
-      } else if (closing != null || tag.isSelfClosing()) {
+      } else if (closing != null
+          || tag.isSelfClosing()
+          || (tag.name().equals("source") && !tag.attribute("src").isEmpty())) {
         converter.component(tag, closing);
       }
     }
@@ -110,7 +112,8 @@ final class ComponentConverter {
     } else if (address.matches("(?i).*\\.(png|jpe?g|gif|webp|svg)")) {
       start = "<img src=\"%s\" alt=\"%s\">".formatted(address, title.replace("\"", "&quot;"));
     } else if (!TAB_GROUPS.contains(tag.name())) {
-      boolean isPlayer = PLAYERS.contains(tag.name()) && !address.isEmpty();
+      boolean isPlayer =
+          PLAYERS.contains(tag.name()) && (!address.isEmpty() || tag.name().matches("video|audio"));
       note.reportAt(tag.start(), isPlayer ? "markup.player" : "markup.component", tag.name());
       String text = (title.isEmpty() ? address : title).replace("<", "&lt;");
       start =

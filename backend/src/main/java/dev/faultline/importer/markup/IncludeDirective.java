@@ -33,7 +33,7 @@ record IncludeDirective(
           "(?<!`)<!-- *+@include: *+([^\\s<#{]+?)(?:#([\\w-]+?)|\\{([0-9,-]++)})? *+-->");
   private static final Pattern LIQUID =
       Pattern.compile(
-          "\\{%\\s*+include(?:-markdown|_relative)?\\s++[\"']?([^\"'%\\s]++)[\"']?\\s*+%}");
+          "\\{%-?\\s*+include(?:-markdown|_relative)?\\s++[\"']?([^\"'%\\s]++)[\"']?\\s*+-?%}");
   private static final Pattern MARKDOWN_INCLUDE =
       Pattern.compile("(?m)^[ \\t]*+(\\{!>? *+([^\\s!{}]++) *+!}) *$");
   private static final Pattern FILE_FENCE =

@@ -1,6 +1,7 @@
 package dev.faultline.importer.markup;
 
 import dev.faultline.importer.report.ImportException;
+import dev.faultline.importer.source.Exclusion;
 import dev.faultline.importer.source.NoteFile;
 import dev.faultline.importer.source.NoteText;
 import dev.faultline.importer.source.SiteLayout;
@@ -41,8 +42,8 @@ public final class IncludeResolver {
     return included.contains(file);
   }
 
-  void resolve(NoteBuffer note, NoteFile file) throws IOException {
-    Expansion expansion = new Expansion(note, file.site());
+  void resolve(NoteBuffer note, NoteFile file, TemplateContext templates) throws IOException {
+    Expansion expansion = new Expansion(note, templates);
     for (IncludeDirective directive : IncludeDirective.allIn(note.text())) {
       expansion.line = note.lineOf(directive.start());
       note.replace(
@@ -58,13 +59,15 @@ public final class IncludeResolver {
 
     private final NoteBuffer note;
     private final SiteLayout site;
+    private final TemplateContext templates;
     private int line;
     private int count;
     private long characters;
 
-    Expansion(NoteBuffer note, SiteLayout site) {
+    Expansion(NoteBuffer note, TemplateContext templates) {
       this.note = note;
-      this.site = site;
+      this.templates = templates;
+      site = templates.site();
     }
 
     /// @param chain the note, and the included files that lead to `text`
@@ -72,7 +75,16 @@ public final class IncludeResolver {
         throws IOException {
       try {
         requireWithinLimits(++count <= MAX_PER_NOTE && chain.size() <= MAX_DEPTH);
-        String content = content(directive, chain);
+        boolean isTemplate =
+            site.dialect() == SiteLayout.Dialect.JEKYLL
+                && text.substring(directive.start(), directive.end())
+                    .matches("(?s)\\{%-?\\s*include\\s.*");
+        Path file =
+            find(
+                (isTemplate ? site.settings().get("includes_dir").textOr("_includes") + "/" : "")
+                    + directive.path(),
+                chain.getLast());
+        String content = content(file, directive, chain);
         Matcher before =
             MARGIN
                 .matcher(text)
@@ -87,9 +99,13 @@ public final class IncludeResolver {
       }
     }
 
-    private String content(IncludeDirective directive, List<Path> chain)
+    private String content(Path file, IncludeDirective directive, List<Path> chain)
         throws IOException, ImportException {
-      Path file = find(directive.path(), chain.getLast());
+
+      Optional<Exclusion> exclusion = folder.exclusionOf(file).filter(it -> !it.isIncludable());
+      if (exclusion.isPresent()) {
+        throw new ImportException("include.unpublished", directive.path(), exclusion.get().rule());
+      }
       boolean isWhole = directive.selection().isEmpty();
       if (isWhole && directive.codeInfo().isEmpty() && chain.contains(file)) {
         throw new ImportException("include.cycle", directive.path());
@@ -108,6 +124,11 @@ public final class IncludeResolver {
       } else if (isWhole && NoteFile.isMarkdown(file)) {
         included.add(file);
         selected = NoteText.of(selected + "\n").body().stripTrailing();
+      }
+      if (NoteFile.isMarkdown(file) || site.isHugoOrJekyll()) {
+        NoteBuffer part = note.forIncluded(folder.nameOf(file), selected);
+        templates.convert(part);
+        selected = part.text().substring(0, part.text().length() - 1);
       }
       return expanded(selected, Stream.concat(chain.stream(), Stream.of(file)).toList());
     }

@@ -6,12 +6,14 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
 
-/// Runs the conversions in their order. Includes come first, so that their text is converted too.
+/// Runs the conversions in their order. Template tags come first, so that no include in a comment
+/// is read. Includes follow, so that their text is converted too.
 public final class MarkupConverter {
 
   private MarkupConverter() {}
 
-  public static void convert(NoteBuffer note, NoteFile file, IncludeResolver includes)
+  public static void convert(
+      NoteBuffer note, TemplateContext templates, NoteFile file, IncludeResolver includes)
       throws IOException {
     boolean isMdx =
         file.site().dialect() == SiteLayout.Dialect.MDX
@@ -20,7 +22,9 @@ public final class MarkupConverter {
                 .anyMatch(
                     path -> path.matches("@(theme|site|docusaurus)/.*|.*/components/.*|.*\\.mdx?"));
     MdxStatements.unwrap(note);
-    includes.resolve(note, file);
+    templates.convert(note);
+    includes.resolve(note, file, templates);
+    MediaMarkup.addVideos(note, templates.page());
     ComponentConverter.convertDiagrams(note);
     if (isMdx) {
       Map<String, String> imports = MdxStatements.imports(MarkdownLines.prose(note.text()));
@@ -32,6 +36,9 @@ public final class MarkupConverter {
       ComponentConverter.convert(note, note.syntax().prose(), Map.of());
     } else {
       MarkdownInHtml.separate(note, false);
+      if (file.site().isHugoOrJekyll()) {
+        ComponentConverter.convert(note, note.syntax().prose(), Map.of());
+      }
     }
     AdmonitionConverter.convert(note);
     ContainerConverter.convert(note);

@@ -101,6 +101,22 @@ public final class NoteBuffer {
     }
   }
 
+  /// Like [#replace] with nothing, but leaves no blank line, which would end a list or a table.
+  void remove(int start, int end) {
+    boolean isAlone = before(start).isBlank() && text.startsWith("\n", end);
+    replace(isAlone ? lineStarts[lineOf(start)] : start, isAlone ? end + 1 : end, "");
+  }
+
+  /// The text between the start of its line and `offset`.
+  String before(int offset) {
+    return text.substring(lineStarts[lineOf(offset)], offset);
+  }
+
+  /// A buffer for a file that this note includes.
+  NoteBuffer forIncluded(String fileName, String content) {
+    return new NoteBuffer(fileName, content + "\n", notices);
+  }
+
   /// Replaces all lines immediately. Each element stands for one line, and may hold several.
   void setLines(List<String> lines) {
     for (int line = 0; line < lines.size(); line++) {

@@ -60,7 +60,7 @@ final class FolderOrder {
         : NavigationEntry.page("", Optional.of(path));
   }
 
-  private double rank(Path path, boolean isTop) {
+  double rank(Path path, boolean isTop) {
     boolean isIndex = NoteFile.isIndex(path);
     return positions(path)
         .filter(it -> (isTop || !isIndex) && it.matches("-?[0-9]+(\\.[0-9]+)?"))
@@ -87,12 +87,16 @@ final class FolderOrder {
         .orElse("");
   }
 
-  /// Sorts 2 before 10.
   private String sortKey(Path path) {
-    String name = String.valueOf(path.getFileName()).toLowerCase(Locale.ROOT);
-    name = CHINESE_ORDINAL.matcher(name).replaceAll(it -> String.valueOf(valueOf(it.group())));
     return (foldersLast && Files.isDirectory(path) ? "b" : "a")
-        + NUMBER.matcher(name).replaceAll(it -> "0".repeat(12 - it.group().length()) + "$0");
+        + naturalKey(String.valueOf(path.getFileName()));
+  }
+
+  /// Sorts 2 before 10.
+  static String naturalKey(String text) {
+    String name = text.toLowerCase(Locale.ROOT);
+    name = CHINESE_ORDINAL.matcher(name).replaceAll(it -> String.valueOf(valueOf(it.group())));
+    return NUMBER.matcher(name).replaceAll(it -> "0".repeat(12 - it.group().length()) + "$0");
   }
 
   /// The value of a Chinese numeral below 100.

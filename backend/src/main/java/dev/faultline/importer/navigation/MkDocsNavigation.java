@@ -1,12 +1,14 @@
 package dev.faultline.importer.navigation;
 
 import dev.faultline.importer.source.SiteLayout;
+import dev.faultline.importer.source.SiteSettings;
 import dev.faultline.importer.source.YamlNodes;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,7 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
-/// Reads `nav` in `mkdocs.yml`.
+/// Reads `nav` and the excluded files in `mkdocs.yml`.
 final class MkDocsNavigation {
 
   private static final int MAX_DEPTH = 10;
@@ -45,19 +47,66 @@ final class MkDocsNavigation {
   }
 
   private static Optional<SiteNavigation> read(NavigationFiles files, Path project, Path config) {
-    Map<String, Node> settings = files.yaml(config);
+    Map<String, Node> settings = settings(files, project, config, 0);
     String named = YamlNodes.text(settings.get("docs_dir"));
     Node nav = settings.getOrDefault("nav", settings.get("pages"));
-    return files
-        .folder()
-        .resolve(project, named.isEmpty() ? "docs" : named)
-        .map(pages ->
-            new SiteNavigation(
-                new SiteLayout(project, pages, SiteLayout.Dialect.PLAIN),
-                YamlNodes.text(settings.get("site_name")),
-                nav == null
-                    ? SummaryNavigation.entries(files, pages)
-                    : new MkDocsNavigation(files, config, pages).entry("", nav, 0).children()));
+    Optional<Path> folder = files.folder().resolve(project, named.isEmpty() ? "docs" : named);
+    folder.ifPresent(pages -> new MkDocsNavigation(files, config, pages).exclude(settings));
+    return folder.map(pages ->
+        new SiteNavigation(
+            new SiteLayout(project, pages, SiteLayout.Dialect.PLAIN),
+            YamlNodes.text(settings.get("site_name")),
+            nav == null
+                ? SummaryNavigation.entries(files, pages)
+                : new MkDocsNavigation(files, config, pages).entry("", nav, 0).children()));
+  }
+
+  private static Map<String, Node> settings(
+      NavigationFiles files, Path project, Path config, int depth) {
+    Map<String, Node> settings = YamlNodes.entries(files.settings(project, config).node());
+    String inherited = YamlNodes.text(settings.get("INHERIT"));
+    if (!inherited.isEmpty()) {
+      files
+          .folder()
+          .resolve(NavigationFiles.parent(config), inherited)
+          .filter(_ -> depth < MAX_DEPTH)
+          .ifPresentOrElse(
+              it -> settings(files, project, it, depth + 1).forEach(settings::putIfAbsent),
+              () -> files.report(config, 1, "nav.config-outside", inherited));
+    }
+    return settings;
+  }
+
+  private void exclude(Map<String, Node> settings) {
+    for (String key : List.of("exclude_docs", "draft_docs")) {
+      Map<String, Path> all = files.filesBelow(pages);
+      Map<Path, String> excluded = new HashMap<>();
+      List<String> lines =
+          new ArrayList<>(key.equals("exclude_docs") ? List.of("/templates/") : List.of());
+      lines.addAll(new SiteSettings(settings.get(key)).lines());
+      lines.removeIf(line -> line.startsWith("#"));
+      for (String line : lines) {
+        PathPattern pattern = PathPattern.gitignore(line.replaceAll("^!|\\s++#.*", ""));
+        all.forEach((name, file) -> {
+          if (pattern.matches(name)) {
+            excluded.put(file, line);
+          }
+        });
+      }
+      excluded.values().removeIf(line -> line.startsWith("!"));
+      excluded.forEach((file, line) -> files.withhold(file, key + ": " + line));
+    }
+    for (SiteSettings plugin : new SiteSettings(settings.get("plugins")).items()) {
+      plugin
+          .get("exclude.glob")
+          .lines()
+          .forEach(it -> files.withhold(pages, PathPattern.glob(it), "exclude.glob: " + it));
+      plugin
+          .get("exclude.regex")
+          .lines()
+          .forEach(it ->
+              files.withhold(pages, PathPattern.regex("^(?:" + it + ")"), "exclude.regex: " + it));
+    }
   }
 
   private NavigationEntry entry(String label, Node node, int depth) {

@@ -3,15 +3,19 @@ package dev.faultline.importer.navigation;
 import dev.faultline.importer.report.ImportException;
 import dev.faultline.importer.report.ImportMessage;
 import dev.faultline.importer.report.ImportNotice;
+import dev.faultline.importer.source.Exclusion;
 import dev.faultline.importer.source.NoteFile;
 import dev.faultline.importer.source.NoteText;
+import dev.faultline.importer.source.SiteSettings;
 import dev.faultline.importer.source.SourceFolder;
 import dev.faultline.importer.source.YamlNodes;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,13 +29,15 @@ final class NavigationFiles {
 
   private final SourceFolder folder;
   private final List<ImportNotice> notices;
-  private final Map<Path, Map<String, String>> frontMatter = new HashMap<>();
+  private final List<Path> all;
+  private final Map<Path, NoteText> frontMatter = new HashMap<>();
   private final Map<Path, Set<Path>> children = new HashMap<>();
 
   NavigationFiles(SourceFolder folder, List<ImportNotice> notices) throws IOException {
     this.folder = folder;
     this.notices = notices;
-    for (Path note : folder.files().stream().filter(NoteFile::isMarkdown).toList()) {
+    all = folder.files().stream().sorted().toList();
+    for (Path note : all.stream().filter(NoteFile::isMarkdown).toList()) {
       for (Path path = note; !path.equals(folder.root()); path = parent(path)) {
         children.computeIfAbsent(parent(path), _ -> new HashSet<>()).add(path);
       }
@@ -55,6 +61,47 @@ final class NavigationFiles {
     return childrenOf(directory).stream()
         .sorted()
         .flatMap(path -> children.containsKey(path) ? notesBelow(path) : Stream.of(path));
+  }
+
+  /// The files of all types below `directory`, by their path from there.
+  Map<String, Path> filesBelow(Path directory) {
+    Map<String, Path> named = new LinkedHashMap<>();
+    all.stream()
+        .filter(it -> it.startsWith(directory))
+        .forEach(it ->
+            named.put(directory.relativize(it).toString().replace(File.separatorChar, '/'), it));
+    return named;
+  }
+
+  /// Keeps a file or folder out of the lessons, their attachments and their includes.
+  void withhold(Path path, String rule) {
+    folder.exclude(path, new Exclusion(rule, false));
+  }
+
+  void withhold(Path directory, PathPattern pattern, String rule) {
+    filesBelow(directory)
+        .forEach((name, file) -> {
+          if (pattern.matches(name)) {
+            withhold(file, rule);
+          }
+        });
+  }
+
+  /// The same, except that a page may include it.
+  void markPartial(Path path, String rule) {
+    folder.exclude(path, new Exclusion(rule, true));
+  }
+
+  /// Skips a page in another format. As an attachment, its source would show its comments.
+  void skipPage(Path page) {
+    if (isPublished(page)) {
+      report(page, 1, "file.not-markdown");
+      markPartial(page, folder.nameOf(page));
+    }
+  }
+
+  boolean isPublished(Path file) {
+    return folder.exclusionOf(file).isEmpty();
   }
 
   /// Keeps a table of contents from becoming a lesson.
@@ -96,9 +143,42 @@ final class NavigationFiles {
     }
   }
 
+  /// The settings of the site in `project`. If they are invalid and may exclude files, the whole
+  /// site is withheld.
+  SiteSettings settings(Path project, Path config) {
+    String text = text(config);
+    try {
+      return SiteSettings.parse(text, config.toString().endsWith(".toml"));
+    } catch (YAMLException e) {
+      String problem = String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
+      report(config, 1, "nav.unreadable", problem);
+      if (text.matches("(?is).*(exclude|draft|ignoreFiles|published|cascade|disable|inherit).*")) {
+        withhold(project, folder.nameOf(config) + ": " + problem);
+      }
+      return SiteSettings.EMPTY;
+    }
+  }
+
+  /// The front matter of `note`, without its body.
+  NoteText head(Path note) {
+    return frontMatter.computeIfAbsent(note, NavigationFiles::headOf);
+  }
+
   /// A value in the front matter of `note`, or empty.
   String field(Path note, String key) {
-    return frontMatter.computeIfAbsent(note, NavigationFiles::fieldsOf).getOrDefault(key, "");
+    return head(note).fields().text(key);
+  }
+
+  /// The date in the front matter of `note` or at the start of its name, in ISO order; or empty.
+  String date(Path note) {
+    return Stream.of(
+            field(note, "date"),
+            field(note, "publishDate"),
+            String.valueOf(note.getFileName()).replaceFirst("^(\\d+-\\d+-\\d+).*", "$1"))
+        .map(it -> it.replace('T', ' ').replaceAll("\\b(?=\\d\\b)", "0"))
+        .filter(it -> it.matches("\\d{4}-\\d\\d-\\d\\d.*"))
+        .findFirst()
+        .orElse("");
   }
 
   /// The note that `link` in `config` leads to from `base`; empty, with a notice, if there is none.
@@ -121,12 +201,13 @@ final class NavigationFiles {
     notices.add(new ImportNotice(folder.nameOf(file), line, ImportMessage.of(key, arguments)));
   }
 
-  private static Map<String, String> fieldsOf(Path note) {
+  private static NoteText headOf(Path note) {
     try {
-      return NoteText.of(NoteText.decode(note, "")).fields();
+      NoteText text = NoteText.of(NoteText.decode(note, ""));
+      return new NoteText("", text.title(), "", text.otherFields(), text.fields());
     } catch (IOException | ImportException _) {
       // It is reported when the note is converted.
-      return Map.of();
+      return NoteText.of("");
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Finds the notes of a source, with their order and their parts. A folder with a table of contents
 /// follows it. In any other, each subfolder is a part.
@@ -43,20 +44,39 @@ public final class NoteOrder {
               NoteFile.Placement.BY_FOLDER));
     }
     NoteOrder reader = new NoteOrder(new NavigationFiles(folder, notices));
+    new DraftRules(reader.files).apply();
     reader.addFolder(source, NoteFile.stem(source));
+    reader.reportEnclosingSite();
     return List.copyOf(reader.notes.values());
   }
 
+  /// A configuration above the source is not read, although it may exclude some of the notes.
+  private void reportEnclosingSite() {
+    notes.values().stream()
+        .filter(it -> it.site().project().equals(root) && !it.site().isHugoOrJekyll())
+        .findFirst()
+        .ifPresent(note ->
+            Stream.of("../", "../../", "../../../")
+                .flatMap(up ->
+                    Stream.of("mkdocs.yml", "_config.yml", "hugo.toml", "hugo.yaml")
+                        .map(up::concat))
+                .filter(it -> Files.exists(root.resolve(it)))
+                .forEach(it -> files.report(note.path(), 1, "nav.config-outside", it)));
+  }
+
   private void addFolder(Path directory, String part) {
-    Optional<SiteNavigation> site = siteIn(directory);
-    if (site.isPresent()) {
-      addSite(site.get(), site.get().title().isBlank() ? part : site.get().title());
+    List<SiteNavigation> sites = sitesIn(directory);
+    if (!sites.isEmpty()) {
+      sites.forEach(site -> addSite(site, site.title().isBlank() ? part : site.title()));
       files
           .notesBelow(directory)
           .filter(note -> !notes.containsKey(note))
           .forEach(note ->
               files.report(
-                  note, 1, "nav.outside", files.folder().nameOf(site.get().layout().pages())));
+                  note,
+                  1,
+                  "nav.outside",
+                  files.folder().nameOf(sites.getFirst().layout().pages())));
       return;
     }
     for (Path path : order.sorted(directory, directory.equals(root))) {
@@ -72,9 +92,12 @@ public final class NoteOrder {
     }
   }
 
-  private Optional<SiteNavigation> siteIn(Path directory) {
-    return SITE_FOLDERS.stream()
-        .flatMap(name -> files.folder().resolve(directory, name).stream())
+  private List<SiteNavigation> sitesIn(Path directory) {
+    List<Path> projects =
+        SITE_FOLDERS.stream()
+            .flatMap(name -> files.folder().resolve(directory, name).stream())
+            .toList();
+    return projects.stream()
         .flatMap(project ->
             MkDocsNavigation.read(files, project)
                 .or(() -> SummaryNavigation.readMdBook(files, project))
@@ -86,11 +109,32 @@ public final class NoteOrder {
             directory.equals(root)
                 ? MkDocsNavigation.read(files, NavigationFiles.parent(root))
                 : Optional.empty())
-        .or(() -> SummaryNavigation.read(files, directory));
+        .map(List::of)
+        .or(() ->
+            projects.stream()
+                .map(it -> HugoNavigation.read(files, it))
+                .filter(it -> !it.isEmpty())
+                .findFirst())
+        .or(() ->
+            projects.stream()
+                .flatMap(it -> JekyllNavigation.read(files, it).stream())
+                .findFirst()
+                .map(List::of))
+        .orElseGet(() -> SummaryNavigation.read(files, directory).stream().toList());
   }
 
   private void addSite(SiteNavigation site, String title) {
     add(site.entries(), title, site.layout(), NoteFile.Placement.LISTED);
+    boolean isMdBook =
+        !site.entries().isEmpty() && files.config(site.layout().project(), "book.toml").isPresent();
+    for (Path note : files.notesBelow(site.layout().pages()).toList()) {
+      if (isMdBook && !notes.containsKey(note)) {
+        files.markPartial(note, "SUMMARY.md");
+      } else if (site.layout().dialect() == SiteLayout.Dialect.MDX
+          && site.layout().pages().relativize(note).toString().matches("(.*[/\\\\])?_.*")) {
+        files.markPartial(note, "_*");
+      }
+    }
     add(
         order.entries(site.layout().pages()),
         title,

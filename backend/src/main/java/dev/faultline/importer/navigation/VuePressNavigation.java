@@ -1,5 +1,6 @@
 package dev.faultline.importer.navigation;
 
+import dev.faultline.importer.source.NoteFile;
 import dev.faultline.importer.source.SiteLayout;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -37,6 +38,21 @@ final class VuePressNavigation {
     ScriptLiteralParser script =
         new ScriptLiteralParser(config.equals(settings) ? "" : files.text(config));
     Path pages = files.folder().resolve(project, script.text("srcDir")).orElse(project);
+    for (ScriptValue globs : script.properties("srcExclude")) {
+      for (ScriptValue item :
+          globs instanceof ScriptValue.ArrayLiteral array ? array.items() : List.of(globs)) {
+        if (item instanceof ScriptValue.StringLiteral glob) {
+          PathPattern pattern = PathPattern.gitignore("/" + glob.text().replaceFirst("^\\.?/", ""));
+          files
+              .filesBelow(pages)
+              .forEach((name, file) -> {
+                if (NoteFile.isMarkdown(file) && pattern.matches(name)) {
+                  files.markPartial(file, "srcExclude: " + glob.text());
+                }
+              });
+        }
+      }
+    }
     List<ScriptValue> sidebars = script.properties("sidebar");
     Optional<Path> module = files.script(settings, "sidebar");
     if (module.isPresent() && sidebars.stream().allMatch(ScriptValue.Computed.class::isInstance)) {

@@ -40,7 +40,7 @@ public record NoteFile(Path path, String part, String label, SiteLayout site, Pl
 
   /// Whether `file` is the front page of its folder.
   public static boolean isIndex(Path file) {
-    return stem(file).matches("(?i)readme|_?index");
+    return stem(file).matches("(?i)readme|_?index(\\.[a-z]{2}(-\\w+)?)?");
   }
 
   /// The name of a file or folder without its extension and without a number that only sorts it.

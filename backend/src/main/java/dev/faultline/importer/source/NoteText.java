@@ -6,12 +6,12 @@ import dev.faultline.importer.report.ImportException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -25,16 +25,22 @@ import org.yaml.snakeyaml.nodes.Node;
 /// @param otherFields the remaining lines of the front matter
 /// @param fields the values in the front matter
 public record NoteText(
-    String body,
-    String title,
-    String summary,
-    List<String> otherFields,
-    Map<String, String> fields) {
+    String body, String title, String summary, List<String> otherFields, SiteSettings fields) {
   static final int MAX_BYTES = 8 << 20;
 
-  private static final Pattern FRONT_MATTER =
+  /// YAML, empty YAML, TOML and JSON. Group 1 is the content.
+  private static final List<Pattern> FRONT_MATTER =
+      Stream.of(
+              "---[ \\t]*\\n((?=[\\p{L}_#][^\\n]*:|(?:#[^\\n]*+|\\s)*+[\"']?[a-z][\\w-]*+[\"']?:\\s).*?)\\n(?:---|\\.\\.\\.)",
+              "---[ \\t]*\\n()---",
+              "\\+{3}[ \\t]*\\n(.*?)\\+{3}(?<=\\n...)",
+              "(\\{(?=\\s*+\")(?=.{0,2000}?\"(?:title|draft)\" *:)(?:[^\\n]*|.*?\\n)})")
+          .map(it -> Pattern.compile("(?s)\\A\\n*" + it + "[ \\t]*(?=\\n)"))
+          .toList();
+
+  private static final Pattern DRAFT =
       Pattern.compile(
-          "(?s)\\A\\n*---[ \\t]*\\n((?=[\\p{L}_#][^\\n]*:).*?)\\n(?:---|\\.\\.\\.)[ \\t]*(?=\\n)");
+          "(?i)(?:(?:draft|private) *[:=] *[\"']?(?:true|yes)|publish(?:ed)? *[:=] *[\"']?(?:false|no))\\b");
 
   /// Reads a file in any encoding that editors use, with `\n` at the end of each line.
   ///
@@ -60,19 +66,24 @@ public record NoteText(
   public static NoteText of(String decoded) {
     // The lesson reader does the same, which turns Typora's zero-width space and tab into code.
     String text = WhitespaceNormalizer.normalize(decoded);
-    Matcher front = FRONT_MATTER.matcher(text);
-    if (!front.lookingAt()) {
-      return new NoteText(text, "", "", List.of(), Map.of());
+    Matcher front =
+        FRONT_MATTER.stream()
+            .map(it -> it.matcher(text))
+            .filter(Matcher::lookingAt)
+            .findFirst()
+            .orElse(null);
+    if (front == null) {
+      return new NoteText(text, "", "", List.of(), SiteSettings.EMPTY);
     }
-    Map<String, Node> fields;
+    SiteSettings fields;
     try {
-      fields = YamlNodes.parse(front.group(1));
+      fields = SiteSettings.parse(front.group(1), front.group().strip().startsWith("+"));
     } catch (YAMLException _) {
       // All its lines are kept as comments.
-      fields = Map.of();
+      fields = SiteSettings.EMPTY;
     }
-    Node title = fields.get("title");
-    Node summary = fields.getOrDefault("summary", fields.get("description"));
+    Node title = fields.get("title").node();
+    Node summary = fields.get("summary").or(fields.get("description")).node();
     List<String> lines = front.group(1).lines().toList();
     List<String> others =
         IntStream.range(0, lines.size())
@@ -80,19 +91,22 @@ public record NoteText(
             .mapToObj(lines::get)
             .toList();
     String body = front.group().replaceAll("[^\\n]", "") + text.substring(front.end());
-    Map<String, String> values = new HashMap<>();
-    fields.forEach((key, value) -> values.put(key, YamlNodes.text(value)));
-    return new NoteText(body, YamlNodes.text(title), YamlNodes.text(summary), others, values);
+
+    return new NoteText(body, YamlNodes.text(title), YamlNodes.text(summary), others, fields);
   }
 
-  /// Whether the front matter says that the note is not for readers.
-  public boolean isDraft() {
-    return otherFields.stream()
-        .anyMatch(line -> line.matches("(?i)(draft|private): *true *|publish(ed)?: *false *"));
+  /// The setting which says that the note is not for readers. It counts in invalid YAML too.
+  public Optional<String> draftSetting() {
+    return Stream.concat(
+            Stream.of("draft", "private", "publish", "published")
+                .map(key -> key + ": " + fields.text(key)),
+            otherFields.stream())
+        .filter(line -> DRAFT.matcher(line).lookingAt())
+        .findFirst();
   }
 
   private static boolean covers(@Nullable Node value, int line) {
-    if (value == null || YamlNodes.text(value).isEmpty()) {
+    if (value == null || value.getEndMark() == null || YamlNodes.text(value).isEmpty()) {
       return false;
     }
     // A block scalar ends at the start of the next line.

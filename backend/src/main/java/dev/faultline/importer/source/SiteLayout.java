@@ -7,7 +7,12 @@ import java.util.List;
 ///
 /// @param project the folder of the generator's configuration
 /// @param pages the folder of the Markdown files
-public record SiteLayout(Path project, Path pages, Dialect dialect) {
+/// @param settings the configuration that a page's template tags can read
+public record SiteLayout(
+    Path project, Path pages, Dialect dialect, SiteAddresses addresses, SiteSettings settings) {
+  public SiteLayout(Path project, Path pages, Dialect dialect) {
+    this(project, pages, dialect, new SiteAddresses(""), SiteSettings.EMPTY);
+  }
 
   /// How non-HTML tags are interpreted.
   public enum Dialect {
@@ -16,7 +21,15 @@ public record SiteLayout(Path project, Path pages, Dialect dialect) {
     /// It is a Vue component.
     VUE,
     /// It is a JSX component, and the indented lines in it are not code.
-    MDX
+    MDX,
+    /// As [#VUE], with shortcodes, which also run in code.
+    HUGO,
+    /// As [#VUE], with Liquid, which also runs in code.
+    JEKYLL
+  }
+
+  public boolean isHugoOrJekyll() {
+    return dialect == Dialect.HUGO || dialect == Dialect.JEKYLL;
   }
 
   public static SiteLayout plain(Path folder) {

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,6 +42,7 @@ public final class SourceFolder {
 
   private final Path root;
   private final int depth;
+  private final Map<Path, Exclusion> exclusions = new HashMap<>();
   private @Nullable Map<String, List<Path>> byName;
 
   private SourceFolder(Path root, int depth) {
@@ -62,6 +64,23 @@ public final class SourceFolder {
   /// The path of `file` below this folder, with `/` as the separator.
   public String nameOf(Path file) {
     return root.relativize(file).toString().replace(File.separatorChar, '/');
+  }
+
+  /// Marks a file, or all files in a folder, as not published.
+  public void exclude(Path path, Exclusion exclusion) {
+    exclusions.merge(path, exclusion, (first, second) -> first.isIncludable() ? second : first);
+  }
+
+  /// The strictest reason not to publish `file`, or the file that it is a symbolic link to.
+  public Optional<Exclusion> exclusionOf(Path file) {
+    try {
+      return Stream.of(file, file.toRealPath())
+          .flatMap(it -> Stream.iterate(it, Objects::nonNull, Path::getParent))
+          .flatMap(it -> Stream.ofNullable(exclusions.get(it)))
+          .min(Comparator.comparing(Exclusion::isIncludable));
+    } catch (IOException e) {
+      return Optional.of(new Exclusion(e.getClass().getSimpleName(), false));
+    }
   }
 
   /// All visible files, in no particular order.
@@ -123,6 +142,8 @@ public final class SourceFolder {
                 path.replaceFirst("(/|\\.html)?$", ".md"),
                 path.replaceFirst("/?$", "/README.md"),
                 path.replaceFirst("/?$", "/index.md"),
+                path.replaceFirst("/?$", "/_index.md"),
+                path + ".markdown",
                 path.replaceFirst("(/|\\.html|\\.md)?$", ".mdx"),
                 path.replaceFirst("/?$", "/index.mdx"),
                 path.replaceFirst("index\\.(html|md)$", "README.md")))

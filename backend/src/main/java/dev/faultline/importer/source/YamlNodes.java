@@ -19,9 +19,13 @@ public final class YamlNodes {
   ///
   /// @throws YAMLException if `text` is not YAML
   public static Map<String, Node> parse(String text) {
+    return entries(compose(text));
+  }
+
+  static @Nullable Node compose(String text) {
     LoaderOptions options = new LoaderOptions();
     options.setTagInspector(_ -> true);
-    return entries(new Yaml(options).compose(new StringReader(text)));
+    return new Yaml(options).compose(new StringReader(text));
   }
 
   public static Map<String, Node> entries(@Nullable Node node) {

@@ -1,0 +1,115 @@
+package dev.faultline.importer.navigation;
+
+import dev.faultline.importer.source.NoteFile;
+import dev.faultline.importer.source.SiteSettings;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/// Withholds the notes that their front matter marks as drafts, as scheduled or as expired.
+final class DraftRules {
+  private static final Pattern DATE =
+      Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ](\\d\\d:\\d\\d)[:.\\d]*+ ?([+-][\\d:]++)?)?");
+
+  private final NavigationFiles files;
+  private final Instant now = Instant.now();
+
+  DraftRules(NavigationFiles files) {
+    this.files = files;
+  }
+
+  /// Applies the rules that need no configuration, so that they also hold for a part of a site.
+  void apply() {
+    Path root = files.folder().root();
+    files.withhold(root, PathPattern.gitignore("_drafts/"), "_drafts");
+    for (Path note : files.notesBelow(root).toList()) {
+      SiteSettings fields = files.head(note).fields();
+      files
+          .head(note)
+          .draftSetting()
+          .or(() -> ruleIn(fields))
+          .ifPresent(rule -> files.withhold(note, rule));
+      cascade(NavigationFiles.parent(note), fields.get("cascade"));
+    }
+  }
+
+  /// Applies Hugo's `cascade`. Of its target, only the path narrows it.
+  void cascade(Path directory, SiteSettings cascade) {
+    for (SiteSettings values : cascade.items()) {
+      String path = values.get("target.path").or(values.get("_target.path")).text();
+      PathPattern target =
+          PathPattern.glob(
+              path.isEmpty() || path.contains("{")
+                  ? "**"
+                  : "**/" + path.replaceFirst("^/", "") + "*");
+      ruleIn(values)
+          .ifPresent(rule ->
+              files.filesBelow(directory).values().stream()
+                  .filter(it -> target.matches(files.folder().nameOf(it).toLowerCase(Locale.ROOT)))
+                  .filter(it ->
+                      !(rule.startsWith("draft")
+                          && NoteFile.isMarkdown(it)
+                          && files.head(it).fields().get("draft").isFalse()))
+                  .forEach(it -> files.withhold(it, "cascade: " + rule)));
+    }
+  }
+
+  /// Withholds the pages with a future date. If that is all of them, the site is a course that has
+  /// not begun, and they are imported with a notice.
+  ///
+  /// @param isScheduled whether the generator looks at the date of a page
+  void withholdFuture(Path pages, Predicate<Path> isScheduled) {
+    List<Path> published = files.notesBelow(pages).filter(files::isPublished).toList();
+    List<Path> future =
+        published.stream()
+            .filter(isScheduled)
+            .filter(it -> compareToNow(files.date(it)) > 0)
+            .toList();
+    for (Path page : future) {
+      if (future.size() == published.size()) {
+        files.report(page, 1, "file.future", files.date(page));
+      } else {
+        files.withhold(page, "date: " + files.date(page));
+      }
+    }
+  }
+
+  private Optional<String> ruleIn(SiteSettings fields) {
+    return Stream.of(
+            Stream.of("draft", "headless").filter(key -> fields.get(key).isTrue()),
+            Stream.of("build.render", "_build.render")
+                .filter(key -> fields.text(key).matches("never|link|false")),
+            Stream.of("publishDate", "pubDate", "published")
+                .filter(key -> compareToNow(fields.text(key)) > 0),
+            Stream.of("expiryDate", "unpublishDate")
+                .filter(key -> compareToNow(fields.text(key)) < 0))
+        .flatMap(keys -> keys)
+        .findFirst()
+        .map(key -> key + ": " + fields.text(key));
+  }
+
+  /// Zero if `text` is not a date. A date without an offset is in UTC.
+  private int compareToNow(String text) {
+    Matcher date = DATE.matcher(text);
+    try {
+      return !date.lookingAt()
+          ? 0
+          : LocalDateTime.parse(
+                  date.group(1) + "T" + Objects.requireNonNullElse(date.group(2), "00:00"))
+              .toInstant(ZoneOffset.of(Objects.requireNonNullElse(date.group(3), "Z")))
+              .compareTo(now);
+    } catch (DateTimeException _) {
+      return 0;
+    }
+  }
+}
