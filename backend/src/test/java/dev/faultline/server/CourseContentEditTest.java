@@ -108,6 +108,28 @@ class CourseContentEditTest extends WithServer {
   }
 
   @Test
+  void unpublishedFilesOfAnUploadedSiteAreNotStored() throws IOException {
+    TestAuthor author = new TestAuthor(server, TestCourse.create(server));
+    Map<String, String> site =
+        Map.of(
+            "site/_config.yml",
+            "exclude: [keys]",
+            "site/locks.md",
+            "[Key](/keys/a.txt){% comment %}7{% endcomment %}",
+            "site/keys/a.txt",
+            "7",
+            "site/keys/b.md",
+            "7");
+
+    String notices = author.send("/upload?name=site.zip", zip(site)).getResponseBody();
+
+    assertThat(notices)
+        .contains("exclude: keys", "neither copied nor linked", "comment was removed");
+    assertThat(author.draft().files())
+        .containsOnlyKeys("outline.yaml", "lessons/1-my-site/01-my-locks/lesson.en.md");
+  }
+
+  @Test
   void importsBookWithSidebarImagesAndUnusualFileNames() throws IOException {
     TestAuthor author = new TestAuthor(server, TestCourse.create(server));
     Map<String, String> book =
