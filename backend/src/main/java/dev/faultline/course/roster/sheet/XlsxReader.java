@@ -1,13 +1,11 @@
 package dev.faultline.course.roster.sheet;
 
+import dev.faultline.exercise.upload.ZipEntries;
 import dev.faultline.web.RequestRefusedException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,9 +13,6 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.xml.stream.XMLStreamException;
-import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
-import org.apache.commons.compress.archivers.zip.ZipFile;
-import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
@@ -30,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class XlsxReader {
 
   private static final int MAX_SHEETS = 100;
+  private static final int MAX_PARTS = 5_000;
   private static final int MAX_UNZIPPED_MEBIBYTES = 20;
 
   /// Bounds the text after shared strings and merged cells are expanded.
@@ -49,12 +45,17 @@ final class XlsxReader {
 
   static List<Worksheet> read(byte[] file) throws IOException, XMLStreamException {
     XlsxReader reader = new XlsxReader();
-    Map<String, byte[]> parts = unzip(file);
+    Map<String, byte[]> parts =
+        ZipEntries.unpack(file, MAX_PARTS, MAX_UNZIPPED_MEBIBYTES << 20)
+            .orElseThrow(XlsxReader::tooLarge);
+    // The library's zip reader has no limits and verifies no checksums, so it never gets the
+    // upload.
+    byte[] verified = ZipEntries.pack(parts);
     List<Worksheet> sheets = new ArrayList<>();
     boolean hasFormats = parts.keySet().stream().anyMatch(it -> it.endsWith("styles.xml"));
     try (ReadableWorkbook workbook =
         new ReadableWorkbook(
-            new ByteArrayInputStream(file), new ReadingOptions(hasFormats, true))) {
+            new ByteArrayInputStream(verified), new ReadingOptions(hasFormats, true))) {
       requireSmall(workbook.getSheets().count() <= MAX_SHEETS);
       for (Sheet sheet : workbook.getSheets().toList()) {
         MergedCells merged = MergedCells.of(parts, sheet.getId());
@@ -68,23 +69,6 @@ final class XlsxReader {
       }
     }
     return sheets;
-  }
-
-  private static Map<String, byte[]> unzip(byte[] zip) throws IOException {
-    Map<String, byte[]> parts = new HashMap<>();
-    try (ZipFile entries =
-        ZipFile.builder().setSeekableByteChannel(new SeekableInMemoryByteChannel(zip)).get()) {
-      int left = MAX_UNZIPPED_MEBIBYTES << 20;
-      for (ZipArchiveEntry entry : Collections.list(entries.getEntries())) {
-        try (InputStream in = entries.getInputStream(entry)) {
-          byte[] part = in.readNBytes(left + 1);
-          left -= part.length;
-          requireSmall(left >= 0);
-          parts.put(entry.getName(), part);
-        }
-      }
-    }
-    return parts;
   }
 
   private SheetRow row(Row row, MergedCells merged) {
@@ -141,8 +125,12 @@ final class XlsxReader {
 
   private static void requireSmall(boolean isSmall) {
     if (!isSmall) {
-      throw RequestRefusedException.field(
-          "file", "roster-workbook", MAX_SHEETS, MAX_UNZIPPED_MEBIBYTES);
+      throw tooLarge();
     }
+  }
+
+  private static RequestRefusedException tooLarge() {
+    return RequestRefusedException.field(
+        "file", "roster-workbook", MAX_SHEETS, MAX_UNZIPPED_MEBIBYTES, MAX_PARTS);
   }
 }
