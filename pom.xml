@@ -68,7 +68,7 @@
     <junit.version>6.0.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <mock-oauth2-server.version>6.0.2</mock-oauth2-server.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <greenmail.version>2.1.13</greenmail.version>

@@ -87,6 +87,13 @@
       <groupId>io.lettuce</groupId>
       <artifactId>lettuce-core</artifactId>
     </dependency>
+    <!-- Lettuce needs epoll for TCP_USER_TIMEOUT, and Reactor Netty brings it only for x86-64. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-native-epoll</artifactId>
+      <classifier>linux-aarch_64</classifier>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
@@ -152,7 +159,6 @@
       <artifactId>spring-boot-webtestclient</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A client that nobody here wrote, to hold the authorization server to. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
@@ -191,6 +197,7 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- An independent client, to test the authorization server with. -->
     <dependency>
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-oauth2-client</artifactId>
