@@ -2,7 +2,7 @@
 #
 #   docker build -f docker/Dockerfile -t faultline:0.1.0 .
 
-FROM eclipse-temurin:25.0.3_9-jdk-noble AS build
+FROM eclipse-temurin:25.0.5.1_2-jdk-noble AS build
 RUN apt-get update \
     && apt-get install -y --no-install-recommends maven \
     && rm -rf /var/lib/apt/lists/*
@@ -12,9 +12,12 @@ RUN --mount=type=cache,target=/maven \
     MAVEN_OPTS=-Dmaven.repo.local=/maven ./faultline package /package.tar.gz \
     && mkdir -p /package/traces \
     && tar -xzf /package.tar.gz -C /package --strip-components=1
+# Netty would unpack its epoll library into /tmp, and could not load it there: a tmpfs is mounted noexec.
+WORKDIR /netty
+RUN for jar in /package/lib/netty-transport-native-epoll-*.jar; do jar -xf "$jar" META-INF/native; done
 
 # A JDK, not a JRE: submissions are compiled here.
-FROM eclipse-temurin:25.0.3_9-jdk-noble
+FROM eclipse-temurin:25.0.5.1_2-jdk-noble
 RUN groupadd --system --gid 10001 faultline \
     && useradd --system --uid 10001 --gid faultline --home-dir /data --no-create-home \
          --shell /usr/sbin/nologin faultline \
@@ -22,6 +25,7 @@ RUN groupadd --system --gid 10001 faultline \
 WORKDIR /opt/faultline
 # Layers are ordered from least to most often changed, so a new lesson replaces only a small layer.
 COPY --from=build /package/traces/ traces/
+COPY --from=build /netty/META-INF/native/ native/
 COPY --from=build /package/lib/ lib/
 COPY --from=build /package/LICENSE /package/NOTICE ./
 COPY --from=build /package/content/ content/
@@ -33,6 +37,6 @@ EXPOSE 8080
 # The management port listens on loopback, so it is reachable only inside the container.
 HEALTHCHECK --interval=30s --timeout=5s --start-period=60s --retries=3 \
   CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/8081 && printf 'GET /actuator/health HTTP/1.0\\r\\nHost: 127.0.0.1\\r\\n\\r\\n' >&3 && grep -q '^HTTP/1.[01] 200' <&3"]
-ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED", "-Dfaultline.home=/opt/faultline", "-cp", "/opt/faultline/lib/*", "dev.faultline.cli.Main"]
+ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED", "-Djava.library.path=/opt/faultline/native", "-Dfaultline.home=/opt/faultline", "-cp", "/opt/faultline/lib/*", "dev.faultline.cli.Main"]
 # If a layer of the jail is missing, the server rejects this --host unless --allow-weaker-jail is given.
 CMD ["serve", "--host", "0.0.0.0", "--port", "8080", "--data", "/data"]

@@ -101,7 +101,7 @@ services:
       - source: nginx
         target: /etc/nginx/nginx.conf
     ports: ["127.0.0.1:8080:8080"]
-    tmpfs: ["/var/cache/nginx:mode=1777"]
+    tmpfs: ["/tmp:mode=1777"]
     mem_limit: 200m
     depends_on:
       web1: {condition: service_started, restart: true}

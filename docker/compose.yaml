@@ -12,7 +12,7 @@ services:
     build:
       context: ..
       dockerfile: docker/Dockerfile
-    # Inside the container it has to listen to others; the port below keeps strangers out.
+    # It listens on all of the container's addresses; `ports` publishes it only on the host's loopback.
     command: ["serve", "--host", "0.0.0.0", "--port", "8080", "--data", "/data"]
     environment:
       # X-Forwarded-For is trusted only from the network below: from its gateway, which is how a
@@ -47,7 +47,7 @@ services:
       - no-new-privileges:true
     # Raise it for a class: each active learner keeps a runner (docs/operating.md#sizing).
     mem_limit: ${FAULTLINE_MEMORY:-2500m}
-    # What is counted is threads: some forty of the application, fourteen of each other process.
+    # This counts threads: about 40 for the server, and 14 for each other process.
     pids_limit: 4096
     # Collects the runners that end.
     init: true

@@ -30,6 +30,38 @@ record Compose(Map<String, Map<String, Object>> services, Map<String, Object> vo
     return problems;
   }
 
+  /// The options of `podman run` for a service, with the defaults of its variables. Ports, volumes,
+  /// dependencies and the restart policy are left to the caller.
+  List<String> runOptions(String name) {
+    Map<String, Object> service = services.getOrDefault(name, Map.of());
+    List<String> options = new ArrayList<>();
+    service.forEach((key, value) -> {
+      String option = "--" + key.replace('_', '-') + "=";
+      switch (key) {
+        case "read_only", "init", "pids_limit" -> options.add(option + value);
+        case "cap_drop", "security_opt" ->
+            strings(service, key).forEach(it -> options.add(option + it.replace(":true", "")));
+        // Unlike Podman, Docker mounts a tmpfs noexec by default.
+        case "tmpfs" -> strings(service, key).forEach(it -> options.add(option + it + ",noexec"));
+        case "mem_limit" -> options.add("--memory=" + value);
+        case "stop_grace_period" ->
+            options.add("--stop-timeout=" + value.toString().replace("s", ""));
+        case "environment" ->
+            ((Map<?, ?>) value)
+                .entrySet().stream()
+                    .filter(it -> it.getValue() != null)
+                    .forEach(it -> options.add("--env=" + it));
+        case "image", "build", "command", "ports", "volumes", "restart", "depends_on" -> {}
+        default -> throw new IllegalArgumentException("add '" + key + "' to Compose.runOptions");
+      }
+    });
+    return options.stream().map(it -> it.replaceAll("\\$\\{\\w+:-(.*)}", "$1")).toList();
+  }
+
+  List<String> command(String name) {
+    return strings(services.getOrDefault(name, Map.of()), "command");
+  }
+
   private List<String> problemsOf(Map<String, Object> service) {
     List<String> problems = new ArrayList<>();
     String image = String.valueOf(service.get("image"));

@@ -93,6 +93,20 @@ class ImageTest {
   }
 
   @Test
+  void proxyMayOpenAFileForEveryConnection() throws IOException {
+    int connections = Integer.parseInt(find("docker/nginx.conf", "worker_connections (\\d+);"));
+
+    assertThat(find("docker/nginx.conf", "worker_rlimit_nofile (\\d+);"))
+        .asInt()
+        .isGreaterThanOrEqualTo(2 * connections);
+  }
+
+  @Test
+  void imageHasTheJdkThatTheLauncherDownloads() throws IOException {
+    assertThat(dockerfile().last("FROM")).contains(find("faultline", "jdk_release=(.+)"));
+  }
+
+  @Test
   void composeFileBuildsThisImage() throws IOException {
     Object build = compose().services().getOrDefault("app", Map.of()).get("build");
 
@@ -157,5 +171,11 @@ class ImageTest {
 
   private static Compose compose() throws IOException {
     return Compose.parse(Files.readString(ROOT.resolve("docker/compose.yaml")));
+  }
+
+  private static String find(String file, String regex) throws IOException {
+    Matcher matcher = Pattern.compile(regex).matcher(Files.readString(ROOT.resolve(file)));
+    assertThat(matcher.find()).as("%s in %s", regex, file).isTrue();
+    return matcher.group(1);
   }
 }

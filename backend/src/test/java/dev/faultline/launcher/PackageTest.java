@@ -2,6 +2,7 @@ package dev.faultline.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.image.PodmanContainer;
 import dev.faultline.tidy.Tree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,9 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 /// The archive from `./faultline package` is self-contained. Maven runs this after building the
 /// jars.
@@ -22,6 +27,8 @@ class PackageTest {
 
   /// The only tools that the packaged launcher needs for grading, besides a JDK and a shell.
   private static final List<String> TOOLS = List.of("dirname", "readlink");
+
+  private static final String PASSED = "\"verdict\":\"passed\"";
 
   @TempDir private Path folder;
 
@@ -64,6 +71,53 @@ class PackageTest {
 
     assertThat(verdict).startsWith("hello-fault/coffee: passed");
     assertThat(home.resolve("data/grading.secret")).exists();
+  }
+
+  /// `-Dpodman.base=IMAGE` enables this; see `docker/README.md`.
+  @Test
+  @Tag("full")
+  @EnabledIfSystemProperty(named = "podman.base", matches = ".+")
+  void imageGradesInTheWholeJailAndRestoresABackup() throws IOException {
+    String source =
+        Files.readString(
+            Tree.root().resolve("content/lessons/0-start/01-hello-fault/coffee/Reference.java"));
+    String json =
+        JsonMapper.shared().writeValueAsString(Map.of("source", source, "mode", "submit"));
+    try (PodmanContainer container = new PodmanContainer(folder)) {
+      container.build(System.getProperty("podman.base"), JARS);
+      container.start();
+
+      String accepted =
+          container.request(8080, "POST /api/exercises/hello-fault/coffee/submissions", "", json);
+      String submission = "GET " + header(accepted, "Location");
+      String cookies = header(accepted, "Set-Cookie");
+
+      assertThat(container.request(8080, submission + "/events", cookies, "")).contains(PASSED);
+      assertThat(container.request(8081, "GET /actuator/health", "", ""))
+          .contains("\"jailWhole\":true");
+      assertThat(container.exec("grep -hs netty /proc/[0-9]*/maps || :"))
+          .contains("libnetty_transport_native_epoll");
+
+      String file = container.faultline("backup", "--data", "/data");
+      byte[] backup = container.shell("cat " + file, new byte[0]);
+      container.remove();
+      container.shell("cat >/data/restore.zip", backup);
+      container.faultline("restore", "--data", "/data", "--copy", "/data/restore.zip");
+      container.start();
+
+      assertThat(container.request(8080, submission, cookies, "")).contains(PASSED);
+    }
+  }
+
+  /// The values of a header, without their attributes.
+  private static String header(String response, String name) {
+    Pattern header = Pattern.compile("(?im)^" + name + ": ([^;\r]*)");
+    assertThat(response).containsPattern(header);
+    return header
+        .matcher(response)
+        .results()
+        .map(it -> it.group(1))
+        .collect(Collectors.joining("; "));
   }
 
   /// Runs `command` with exactly `environment`, and returns its standard output.

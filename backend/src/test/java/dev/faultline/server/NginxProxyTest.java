@@ -29,12 +29,6 @@ import org.springframework.test.web.reactive.server.EntityExchangeResult;
 @EnabledIfSystemProperty(named = "nginx", matches = ".+")
 class NginxProxyTest extends WithServer {
 
-  private static final String TEMPORARY_PATHS =
-      """
-      client_body_temp_path tmp; proxy_temp_path tmp; fastcgi_temp_path tmp;
-      uwsgi_temp_path tmp; scgi_temp_path tmp;
-      """;
-
   private static Process nginx;
   private static String proxy;
   private static Path log;
@@ -46,9 +40,8 @@ class NginxProxyTest extends WithServer {
     Files.writeString(
         folder.resolve("nginx.conf"),
         Files.readString(Tree.root().resolve("docker/nginx.conf"))
-            .replace("/var/cache/nginx/", "")
+            .replace("/tmp/", "")
             .replace("error_log stderr;", "error_log stderr warn;")
-            .replace("http {", "http {" + TEMPORARY_PATHS)
             .replace("listen 8080", "listen " + proxy)
             .replaceAll("web\\d:8080", server.address().getAuthority()));
     nginx =
