@@ -247,8 +247,8 @@ class JudgeTest {
   @Test
   @EnabledOnOs(
       value = OS.LINUX,
-      architectures = "amd64",
-      disabledReason = "the jail needs Linux on x86-64")
+      architectures = {"amd64", "aarch64"},
+      disabledReason = "the jail needs Linux on x86-64 or arm64")
   void allJailLayersAreActive() throws Exception {
     SharedJudge.requireJail();
 

@@ -5,6 +5,7 @@ import dev.faultline.runner.jail.InProcessJail;
 import dev.faultline.runner.jail.InheritedProcessJail;
 import dev.faultline.runner.jail.JailLayer;
 import dev.faultline.runner.jail.LinuxSyscalls;
+import dev.faultline.runner.jail.Syscall;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,12 +14,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /// Applies all jail layers that this system supports. Missing layers are reported, and processes
@@ -41,6 +44,12 @@ final class LinuxProcessJail implements ProcessJail {
 
   private final Map<String, JailLayer> outer = new ConcurrentSkipListMap<>();
   private final Map<String, List<JailLayer>> inner = new ConcurrentHashMap<>();
+  private final CompletableFuture<List<JailLayer>> selfTest;
+
+  /// @param selfTest the layers that failed to stop a forbidden call
+  LinuxProcessJail(CompletableFuture<List<JailLayer>> selfTest) {
+    this.selfTest = selfTest;
+  }
 
   @Override
   public List<String> arguments() {
@@ -71,7 +80,8 @@ final class LinuxProcessJail implements ProcessJail {
   /// If the system calls are unavailable, the process keeps normal priority.
   private static void lowerPriority() {
     try {
-      LinuxSyscalls.link().call(LinuxSyscalls.SETPRIORITY, 0, 0, LOW_PRIORITY_NICENESS);
+      // With `which` and `who` both 0, it applies to the calling thread and its future children.
+      LinuxSyscalls.link().call(Syscall.SETPRIORITY, 0, 0, LOW_PRIORITY_NICENESS);
     } catch (UnsupportedOperationException e) {
       LOG.log(
           System.Logger.Level.DEBUG, "process priorities cannot be lowered: {0}", e.getMessage());
@@ -111,14 +121,26 @@ final class LinuxProcessJail implements ProcessJail {
         break;
       }
     }
+    try {
+      selfTest.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException _) {
+      // The status says that it is not known yet.
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the jail's self-test could not run", e.getCause());
+    }
     return status();
   }
 
   @Override
   public JailStatus status() {
+    boolean isKnown = selfTest.isDone() && inner.keySet().containsAll(reported.keySet());
     Map<String, List<JailLayer>> all = new ConcurrentSkipListMap<>(inner);
     outer.forEach(
         (program, outerLayer) -> all.merge(program, List.of(outerLayer), LinuxProcessJail::concat));
+    // A layer that could not be applied fails the self-test too, which is not worth reporting.
+    if (isKnown && all.values().stream().flatMap(List::stream).allMatch(JailLayer::isActive)) {
+      all.put(ForbiddenCallCheck.PROGRAM, selfTest.join());
+    }
     Collection<List<JailLayer>> layers = all.values();
     List<JailLayer.Kind> lacking =
         layers.stream()
@@ -139,7 +161,7 @@ final class LinuxProcessJail implements ProcessJail {
         each.stream()
             .filter(layer -> !layer.isActive())
             .forEach(layer -> missing.add(program + ": " + layer)));
-    return new JailStatus(inner.keySet().containsAll(reported.keySet()), active, missing);
+    return new JailStatus(isKnown, active, missing);
   }
 
   private static List<JailLayer> concat(List<JailLayer> first, List<JailLayer> second) {

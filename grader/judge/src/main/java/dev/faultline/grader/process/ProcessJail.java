@@ -3,8 +3,11 @@ package dev.faultline.grader.process;
 import dev.faultline.runner.ProcessReadyMessage;
 import dev.faultline.runner.jail.JailPathGrant;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// Applies the operating system's jail layers to child processes.
 ///
@@ -41,7 +44,15 @@ public interface ProcessJail {
 
   /// A jail with all layers that this system supports.
   static ProcessJail system() {
-    return new LinuxProcessJail();
+    return new LinuxProcessJail(CompletableFuture.completedFuture(List.of()));
+  }
+
+  /// Like [#system], but its status is complete only if forbidden calls were attempted and stopped.
+  /// For servers, which use the status to decide whose code may run.
+  ///
+  /// @param cacheFolder the grader's cache folder, if any
+  static ProcessJail selfTested(Optional<Path> cacheFolder) {
+    return new LinuxProcessJail(ForbiddenCallCheck.shared(cacheFolder));
   }
 
   /// The files that the outer jail layer lets a process access.

@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// supervisor is not.
 @EnabledOnOs(
     value = OS.LINUX,
-    architectures = "amd64",
-    disabledReason = "the jail needs Linux on x86-64")
+    architectures = {"amd64", "aarch64"},
+    disabledReason = "the jail needs Linux on x86-64 or arm64")
 @Tag("slow")
 class OuterJailLayerTest {
 

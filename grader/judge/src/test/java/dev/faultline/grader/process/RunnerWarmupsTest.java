@@ -158,7 +158,9 @@ class RunnerWarmupsTest {
   }
 
   @Test
-  @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  @EnabledOnOs(
+      value = OS.LINUX,
+      architectures = {"amd64", "aarch64"})
   void lowPriorityProcessIsNotLimitedToIdleCores() throws ChildProcessException, IOException {
     RecordingJail jail = new RecordingJail();
     ProcessJail.Policy policy =

@@ -18,7 +18,7 @@ public final class InProcessJail {
     /// Parses learners' code. The outer layer limits the files that it can read.
     HELPER(256);
 
-    private final int openFiles;
+    final int openFiles;
 
     Profile(int openFiles) {
       this.openFiles = openFiles;
@@ -38,10 +38,10 @@ public final class InProcessJail {
       };
     }
 
-    private long[] filter() {
+    private long[] filter(CpuArchitecture architecture) {
       return switch (this) {
-        case RUNNER -> Seccomp.forRunner();
-        case HELPER -> Seccomp.forHelper();
+        case RUNNER -> Seccomp.forRunner(architecture);
+        case HELPER -> Seccomp.forHelper(architecture);
       };
     }
   }
@@ -92,7 +92,7 @@ public final class InProcessJail {
             case RLIMITS -> Rlimits.apply(syscalls, profile.openFiles);
             case NO_NEW_PRIVILEGES -> Landlock.noNewPrivileges(syscalls);
             case LANDLOCK -> new Landlock(syscalls).restrict(kind, List.of());
-            case SECCOMP -> Seccomp.apply(syscalls, profile.filter());
+            case SECCOMP -> Seccomp.apply(syscalls, profile.filter(syscalls.architecture()));
             case OUTER_LANDLOCK -> throw new IllegalStateException("the parent applies this layer");
           });
     }

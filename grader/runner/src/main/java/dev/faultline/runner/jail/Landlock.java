@@ -32,13 +32,6 @@ final class Landlock {
   /// Rights that a rule about a plain file may name.
   private static final long FILE_RIGHTS = EXECUTE | WRITE_FILE | READ_FILE | TRUNCATE | IOCTL_DEV;
 
-  private static final long CLOSE = 3;
-  private static final long PRCTL = 157;
-  private static final long OPENAT = 257;
-  private static final long CREATE_RULESET = 444;
-  private static final long ADD_RULE = 445;
-  private static final long RESTRICT_SELF = 446;
-
   private static final long QUERY_VERSION = 1;
   private static final long PATH_BENEATH = 1;
   private static final long SET_NO_NEW_PRIVS = 38;
@@ -57,7 +50,7 @@ final class Landlock {
 
   /// Unprivileged processes need this for Landlock and seccomp.
   static JailLayer noNewPrivileges(LinuxSyscalls calls) {
-    long result = calls.call(PRCTL, SET_NO_NEW_PRIVS, 1);
+    long result = calls.call(Syscall.PRCTL, SET_NO_NEW_PRIVS, 1);
     return result < 0
         ? JailLayer.missing(JailLayer.Kind.NO_NEW_PRIVILEGES, "errno " + -result)
         : JailLayer.active(JailLayer.Kind.NO_NEW_PRIVILEGES);
@@ -65,7 +58,7 @@ final class Landlock {
 
   /// Permanently restricts the calling thread.
   JailLayer restrict(JailLayer.Kind kind, List<JailPathGrant> grants) {
-    long abi = calls.call(CREATE_RULESET, 0, 0, QUERY_VERSION);
+    long abi = calls.call(Syscall.LANDLOCK_CREATE_RULESET, 0, 0, QUERY_VERSION);
     if (abi < 0) {
       return JailLayer.missing(kind, describeErrno(-abi));
     }
@@ -80,12 +73,12 @@ final class Landlock {
           return JailLayer.missing(kind, "no rule for " + grant.path() + ", errno " + -added);
         }
       }
-      long result = calls.call(RESTRICT_SELF, ruleset);
+      long result = calls.call(Syscall.LANDLOCK_RESTRICT_SELF, ruleset);
       return result < 0
           ? JailLayer.missing(kind, "refused, errno " + -result)
           : JailLayer.active(kind, "ABI " + abi);
     } finally {
-      calls.call(CLOSE, ruleset);
+      calls.call(Syscall.CLOSE, ruleset);
     }
   }
 
@@ -101,7 +94,7 @@ final class Landlock {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment attributes = NativeLongArray.of(arena, filesystemRights(abi), TCP, SCOPES);
       long size = abi >= 6 ? 24 : abi >= 4 ? 16 : 8;
-      return calls.call(CREATE_RULESET, attributes.address(), size, 0);
+      return calls.call(Syscall.LANDLOCK_CREATE_RULESET, attributes.address(), size, 0);
     }
   }
 
@@ -119,7 +112,7 @@ final class Landlock {
     Path path = grant.path();
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment name = arena.allocateFrom(path.toString());
-      long descriptor = calls.call(OPENAT, AT_FDCWD, name.address(), O_PATH_CLOEXEC);
+      long descriptor = calls.call(Syscall.OPENAT, AT_FDCWD, name.address(), O_PATH_CLOEXEC);
       if (descriptor < 0) {
         return descriptor == -ENOENT ? 0 : descriptor;
       }
@@ -129,9 +122,9 @@ final class Landlock {
           NativeLongArray.of(
               arena, Files.isDirectory(path) ? rights : rights & FILE_RIGHTS, descriptor);
       try {
-        return calls.call(ADD_RULE, ruleset, PATH_BENEATH, rule.address(), 0);
+        return calls.call(Syscall.LANDLOCK_ADD_RULE, ruleset, PATH_BENEATH, rule.address(), 0);
       } finally {
-        calls.call(CLOSE, descriptor);
+        calls.call(Syscall.CLOSE, descriptor);
       }
     }
   }

@@ -11,15 +11,10 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
-/// The system calls of Linux, by their numbers on x86-64.
+/// Makes Linux system calls.
 ///
 /// All use one function signature, because linking each signature takes time.
 public final class LinuxSyscalls {
-
-  static final long GETPID = 39;
-
-  /// With `which` and `who` both 0, applies to the calling thread and its future children.
-  public static final long SETPRIORITY = 141;
 
   /// The result of every call in a dry run: positive, so never an error.
   private static final long DRY_RESULT = 1;
@@ -43,11 +38,14 @@ public final class LinuxSyscalls {
   /// Passed to each call, because a bound handle would need linking too.
   private final MemorySegment function;
 
+  private final CpuArchitecture architecture;
   private final boolean isDry;
 
-  private LinuxSyscalls(MethodHandle syscall, MemorySegment function, boolean isDry) {
+  private LinuxSyscalls(
+      MethodHandle syscall, MemorySegment function, CpuArchitecture architecture, boolean isDry) {
     this.syscall = syscall;
     this.function = function;
+    this.architecture = architecture;
     this.isDry = isDry;
   }
 
@@ -55,14 +53,11 @@ public final class LinuxSyscalls {
   ///
   /// @throws UnsupportedOperationException on any other system, with the reason
   public static LinuxSyscalls link() {
-    String system = System.getProperty("os.name");
-    String architecture = System.getProperty("os.arch");
-    if (!system.equals("Linux") || !architecture.equals("amd64")) {
-      throw new UnsupportedOperationException(
-          "made for Linux on amd64, not for " + system + " on " + architecture);
-    }
+    CpuArchitecture architecture =
+        CpuArchitecture.of(System.getProperty("os.name"), System.getProperty("os.arch"));
     MemorySegment function = Linker.nativeLinker().defaultLookup().findOrThrow("syscall");
-    return new LinuxSyscalls(downcall(Linker.Option.firstVariadicArg(1)), function, false);
+    return new LinuxSyscalls(
+        downcall(Linker.Option.firstVariadicArg(1)), function, architecture, false);
   }
 
   @SuppressWarnings("restricted") // The only native calls; the virtual machine is told to allow it.
@@ -76,16 +71,24 @@ public final class LinuxSyscalls {
   /// A copy that replaces every call with `getpid`, to load and link the code without restricting
   /// anything.
   LinuxSyscalls dryRun() {
-    return new LinuxSyscalls(syscall, function, true);
+    return new LinuxSyscalls(syscall, function, architecture, true);
+  }
+
+  CpuArchitecture architecture() {
+    return architecture;
   }
 
   /// Makes a system call; on failure, repeats it to obtain errno. Omitted arguments are zero.
   ///
   /// @return the result, or the negated errno
-  public long call(long number, long... arguments) {
+  public long call(Syscall call, long... arguments) {
+    return call(call.number(architecture), arguments);
+  }
+
+  long call(long number, long... arguments) {
     long[] args = Arrays.copyOf(arguments, MAX_ARGUMENTS);
     try {
-      long result = callPlain(isDry ? GETPID : number, args);
+      long result = callPlain(isDry ? Syscall.GETPID.number(architecture) : number, args);
       if (isDry) {
         return DRY_RESULT;
       }

@@ -3,7 +3,7 @@ package dev.faultline.runner.jail;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 
-/// An array of 64-bit words in native memory, little-endian as the kernel uses them on x86-64.
+/// An array of 64-bit words in native memory, little-endian on both supported architectures.
 ///
 /// They are copied in bulk. Element access would make the JDK create handles, which takes longer
 /// than applying the whole jail.

@@ -12,8 +12,6 @@ import java.util.TreeMap;
 /// and threads are bounded by the address space.
 final class Rlimits {
 
-  private static final long PRLIMIT64 = 302;
-
   private static final int FSIZE = 1;
   private static final int CORE = 4;
   private static final int NOFILE = 7;
@@ -45,14 +43,14 @@ final class Rlimits {
   private static long lower(LinuxSyscalls calls, int resource, long max) {
     try (Arena arena = Arena.ofConfined()) {
       MemorySegment limit = NativeLongArray.of(arena, 0, 0);
-      long read = calls.call(PRLIMIT64, 0, resource, 0, limit.address());
+      long read = calls.call(Syscall.PRLIMIT64, 0, resource, 0, limit.address());
       if (read < 0) {
         return read;
       }
       long hard = NativeLongArray.in(limit)[1];
       long wanted = Long.compareUnsigned(hard, max) < 0 ? hard : max;
       MemorySegment lowered = NativeLongArray.of(arena, wanted, wanted);
-      return calls.call(PRLIMIT64, 0, resource, lowered.address(), 0);
+      return calls.call(Syscall.PRLIMIT64, 0, resource, lowered.address(), 0);
     }
   }
 }

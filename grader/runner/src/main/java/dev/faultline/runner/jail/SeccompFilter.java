@@ -24,37 +24,48 @@ final class SeccompFilter {
   private static final int ARCHITECTURE_AT = 4;
   private static final int ARGUMENTS_AT = 16;
 
-  private static final int X86_64 = 0xC000003E;
-
-  /// Higher numbers belong to the x32 ABI, which we do not use.
+  /// On x86-64, higher numbers belong to the x32 ABI, which we do not use. arm64 has none so high.
   private static final int FIRST_OF_X32 = 0x40000000;
 
+  private final CpuArchitecture architecture;
   private long[] instructions = new long[512];
   private int length;
 
   /// Starts a filter that kills the process on calls from another ABI.
-  SeccompFilter() {
+  SeccompFilter(CpuArchitecture architecture) {
+    this.architecture = architecture;
     add(LOAD, 0, 0, ARCHITECTURE_AT);
-    add(JUMP_IF_EQUAL, 1, 0, X86_64);
+    add(JUMP_IF_EQUAL, 1, 0, architecture.auditId);
     add(RETURN, 0, 0, KILL);
     add(LOAD, 0, 0, NUMBER_AT);
     add(JUMP_IF_AT_LEAST, 0, 1, FIRST_OF_X32);
     add(RETURN, 0, 0, KILL);
   }
 
-  /// Applies `action` to the calls in `numbers`.
-  SeccompFilter on(int action, int... numbers) {
-    for (int number : numbers) {
+  /// Applies `action` to the calls in `group`.
+  SeccompFilter on(int action, Syscall.Group group) {
+    for (Syscall call : Syscall.values()) {
+      if (call.group() == group) {
+        on(action, call);
+      }
+    }
+    return this;
+  }
+
+  /// Applies `action` to `call`, if the architecture has it.
+  SeccompFilter on(int action, Syscall call) {
+    int number = call.number(architecture);
+    if (number != Syscall.ABSENT) {
       add(JUMP_IF_EQUAL, 0, 1, number);
       add(RETURN, 0, 0, action);
     }
     return this;
   }
 
-  /// Allows `number` when argument `index` has one of `values` in the bits of `mask`; otherwise it
-  /// is refused.
-  SeccompFilter allowIf(int number, int index, int mask, int... values) {
-    add(JUMP_IF_EQUAL, 0, 3 + 2 * values.length, number);
+  /// Allows `call` when argument `index` has one of `values` in the bits of `mask`; otherwise it is
+  /// refused.
+  SeccompFilter allowIf(Syscall call, int index, int mask, int... values) {
+    add(JUMP_IF_EQUAL, 0, 3 + 2 * values.length, call.number(architecture));
     add(LOAD, 0, 0, ARGUMENTS_AT + 8 * index);
     add(AND, 0, 0, mask);
     for (int value : values) {

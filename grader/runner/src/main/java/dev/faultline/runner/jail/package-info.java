@@ -2,8 +2,8 @@
 /// process or by the thread that starts it: resource limits, no new privileges, Landlock and
 /// seccomp.
 ///
-/// Linux on x86-64 has them all. Calls go through the foreign-function API; no external program is
-/// needed. An unsupported layer is reported, but is not an error.
+/// Linux on x86-64 and arm64 has them all. Calls go through the foreign-function API; no external
+/// program is needed. An unsupported layer is reported, but is not an error.
 ///
 /// Sources: the manual pages landlock(7), seccomp(2), prctl(2), getrlimit(2), bpf(4) of Linux.
 @NullMarked

@@ -30,8 +30,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// A jailed process's forbidden system calls are denied in all of its threads.
 @EnabledOnOs(
     value = OS.LINUX,
-    architectures = "amd64",
-    disabledReason = "the jail is made for Linux on x86-64")
+    architectures = {"amd64", "aarch64"},
+    disabledReason = "the jail is made for Linux on x86-64 or arm64")
 @Tag("slow")
 class InProcessJailTest {
 
@@ -75,7 +75,7 @@ class InProcessJailTest {
 
   @BeforeEach
   void requireLandlock() {
-    abi = LinuxSyscalls.link().call(444, 0, 0, 1);
+    abi = LinuxSyscalls.link().call(Syscall.LANDLOCK_CREATE_RULESET, 0, 0, 1);
     require(abi > 0, "this kernel has no Landlock");
   }
 
@@ -95,7 +95,7 @@ class InProcessJailTest {
 
   @Test
   void helperReadsFilesAndHasNoLandlockOfItsOwn() throws Exception {
-    Result helper = start(List.of(), "HELPER", "257,-100,path,0");
+    Result helper = start(List.of(), "HELPER", "openat,-100,path,0");
 
     assertThat(helper.lines().getFirst()).isEqualTo("[rlimits, no-new-privileges, seccomp]");
     assertThat(numbers(helper.lines().get(1))).allMatch(descriptor -> descriptor > 2);
@@ -106,50 +106,58 @@ class InProcessJailTest {
   void callsAreRefused() throws Exception {
     assertRefused(
         "RUNNER",
-        "2,path,0", // open
-        "257,-100,path,0", // openat
-        "437,-100,path,0,0", // openat2
-        "4,path,0", // stat
-        "262,-100,path,0,0", // newfstatat, as stat
-        "262,-100,path,0,0x100", // newfstatat, as lstat
-        "21,path,0", // access
-        "85,path,0", // creat
-        "87,path", // unlink
-        "82,path,path", // rename
-        "83,path,0", // mkdir
-        "90,path,0", // chmod
-        "80,path", // chdir
-        "89,path,0,0", // readlink
-        "319,path,0", // memfd_create
-        "62,parent,0", // kill of another process
-        "62,self,0", // kill of itself
-        "200,parent,0", // tkill
-        "234,parent,parent,0", // tgkill of another process
-        "56,17,0,0,0,0", // clone of a process, as fork does
-        "56,0x10010100,0,0,0,0", // clone of a thread in a new user namespace
-        "157,4,1,0,0,0", // prctl: dumpable
-        "157,22,2,0,0,0", // prctl: another filter
-        "157,38,1,0,0,0", // prctl: no new privileges
-        "160,7,0", // setrlimit
-        "302,0,7,0,0", // prlimit64
-        "16,1,0x5412,0", // ioctl: as if typed at a terminal
-        "72,1,1", // fcntl
-        "32,1", // dup
-        "29,0,4096,512", // shmget
-        "68,0,512", // msgget
-        "291,0", // epoll_create1
-        "105,0", // setuid
-        "106,0", // setgid
-        "126,0,0", // capset
-        "317,1,1,0", // seccomp
-        "222,0,0,0", // timer_create
-        "444,0,0,1" // Landlock's own version
+        "open,path,0",
+        "openat,-100,path,0",
+        "openat2,-100,path,0,0",
+        "stat,path,0",
+        "newfstatat,-100,path,0,0", // as stat
+        "newfstatat,-100,path,0,0x100", // as lstat
+        "access,path,0",
+        "creat,path,0",
+        "unlink,path",
+        "rename,path,path",
+        "mkdir,path,0",
+        "chmod,path,0",
+        "chdir,path",
+        "readlink,path,0,0",
+        "unlinkat,-100,path,0",
+        "renameat,-100,path,-100,path",
+        "mkdirat,-100,path,0",
+        "fchmodat,-100,path,0",
+        "faccessat,-100,path,0",
+        "readlinkat,-100,path,0,0",
+        "statx,-100,path,0,0,0",
+        "memfd_create,path,0",
+        "kill,parent,0", // kill of another process
+        "kill,self,0", // kill of itself
+        "tkill,parent,0",
+        "tgkill,parent,parent,0", // tgkill of another process
+        "clone,17,0,0,0,0", // clone of a process, as fork does
+        "clone,0x10010100,0,0,0,0", // clone of a thread in a new user namespace
+        "prctl,4,1,0,0,0", // dumpable
+        "prctl,22,2,0,0,0", // another filter
+        "prctl,38,1,0,0,0", // no new privileges
+        "setrlimit,7,0",
+        "prlimit64,0,7,0,0",
+        "ioctl,1,0x5412,0", // as if typed at a terminal
+        "fcntl,1,1",
+        "dup,1",
+        "shmget,0,4096,512",
+        "msgget,0,512",
+        "epoll_create1,0",
+        "setuid,0",
+        "setgid,0",
+        "capset,0,0",
+        "seccomp,1,1,0",
+        "timer_create,0,0,0",
+        "landlock_create_ruleset,0,0,1" // Landlock's own version
         );
   }
 
   @Test
   void callsThatAreRefusedWorkOutsideOfTheJail() throws Exception {
-    Result unjailed = start(List.of(), "free", "257,-100,path,0", "62,parent,0", "41,1,1,0");
+    Result unjailed =
+        start(List.of(), "free", "openat,-100,path,0", "kill,parent,0", "socket,1,1,0");
 
     assertThat(unjailed.lines())
         .allMatch(line -> numbers(line).stream().allMatch(each -> each >= 0));
@@ -157,48 +165,50 @@ class InProcessJailTest {
 
   @Test
   void clone3ReturnsEnosys() throws Exception {
-    assertThat(numbers(start(List.of(), "RUNNER", "435,0,0").lines().get(1))).containsOnly(-38L);
+    assertThat(numbers(start(List.of(), "RUNNER", "clone3,0,0").lines().get(1))).containsOnly(-38L);
   }
 
   /// The C library uses either call, depending on its version. Both pass the filter, then fail with
   /// EFAULT on the null buffer.
   @ParameterizedTest(name = "{0}")
-  @ValueSource(strings = {"5,0,0", "262,0,path,0,0x1000"})
+  @ValueSource(strings = {"fstat,0,0", "newfstatat,0,path,0,0x1000"})
   void allowsFstatAndNewfstatatOnDescriptors(String call) throws Exception {
     assertThat(numbers(start(List.of(), "RUNNER", call).lines().get(1))).containsOnly(-14L);
   }
 
   @Test
   void signalToItselfIsAllowed() throws Exception {
-    assertThat(numbers(start(List.of(), "RUNNER", "234,self,self,0").lines().get(1)))
+    assertThat(numbers(start(List.of(), "RUNNER", "tgkill,self,self,0").lines().get(1)))
         .containsOnly(0L);
   }
 
   @ParameterizedTest(name = "{0}")
   @ValueSource(
       strings = {
-        "57", // fork
-        "58", // vfork
-        "22,0", // pipe
-        "293,0,0", // pipe2
-        "59,path,0,0", // execve
-        "322,-100,path,0,0,0", // execveat
-        "101,0,0,0,0", // ptrace
-        "310,parent,0,0,0,0", // process_vm_readv
-        "41,2,1,0", // socket
-        "42,0,0,0", // connect
-        "53,1,1,0,0", // socketpair
-        "165,path,path,0,0,0", // mount
-        "272,0x10000000", // unshare
-        "298,0,0,0,0,0", // perf_event_open
-        "304,0,0,0", // open_by_handle_at
-        "321,0,0,0", // bpf
-        "323,0", // userfaultfd
-        "425,1,0", // io_uring_setup
-        "434,parent,0", // pidfd_open
+        "fork",
+        "vfork",
+        "pipe,0",
+        "pipe2,0,0",
+        "execve,path,0,0",
+        "execveat,-100,path,0,0,0",
+        "ptrace,0,0,0,0",
+        "process_vm_readv,parent,0,0,0,0",
+        "socket,2,1,0",
+        "connect,0,0,0",
+        "socketpair,1,1,0,0",
+        "mount,path,path,0,0,0",
+        "unshare,0x10000000",
+        "perf_event_open,0,0,0,0,0",
+        "open_by_handle_at,0,0,0",
+        "bpf,0,0,0",
+        "userfaultfd,0",
+        "io_uring_setup,1,0",
+        "pidfd_open,parent,0",
         "0x40000027" // getpid by the x32 interface
       })
   void callEndsTheProcess(String call) throws Exception {
+    assumeTrue(exists(call), "this architecture has no such call");
+
     Result runner = start(List.of(), "RUNNER", call);
 
     assertThat(runner.lines()).containsExactly(ALL.formatted(abi));
@@ -206,14 +216,18 @@ class InProcessJailTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @ValueSource(strings = {"59,path,0,0", "57", "101,0,0,0,0", "425,1,0", "321,0,0,0"})
+  @ValueSource(
+      strings = {"execve,path,0,0", "fork", "ptrace,0,0,0,0", "io_uring_setup,1,0", "bpf,0,0,0"})
   void callEndsAHelperToo(String call) throws Exception {
+    assumeTrue(exists(call), "this architecture has no such call");
+
     assertThat(start(List.of(), "HELPER", call).exit()).isEqualTo(KILLED_BY_SIGSYS);
   }
 
   @Test
   void callsAreRefusedToAHelperToo() throws Exception {
-    assertRefused("HELPER", "41,2,1,0", "56,17,0,0,0,0", "62,parent,0", "234,parent,parent,0");
+    assertRefused(
+        "HELPER", "socket,2,1,0", "clone,17,0,0,0,0", "kill,parent,0", "tgkill,parent,parent,0");
   }
 
   /// Only root can change its user or drop capabilities. For other users, every test runs that way.
@@ -234,7 +248,7 @@ class InProcessJailTest {
     List<String> words = List.of(launcher.split(" "));
     require(works(words), "'" + launcher + "' does not run here");
 
-    Result runner = start(words, "RUNNER", "257,-100,path,0");
+    Result runner = start(words, "RUNNER", "openat,-100,path,0");
 
     assertThat(runner.lines().getFirst()).isEqualTo(ALL.formatted(abi));
     assertThat(numbers(runner.lines().get(1))).containsOnly(-1L);
@@ -244,13 +258,14 @@ class InProcessJailTest {
   @ValueSource(strings = {"-XX:+UseG1GC", "-XX:+UseParallelGC", "-XX:+UseZGC", "-Xint"})
   @Tag("integration")
   void jailWorksWithOtherJvmOptions(String option) throws Exception {
-    Result runner = run(List.of(), option, "RUNNER", "257,-100,path,0");
+    Result runner = run(List.of(), option, "RUNNER", "openat,-100,path,0");
 
     assertThat(runner.lines().getFirst()).isEqualTo(ALL.formatted(abi));
     assertThat(numbers(runner.lines().get(1))).containsOnly(-1L);
   }
 
-  private static void assertRefused(String profile, String... calls) throws Exception {
+  private static void assertRefused(String profile, String... candidates) throws Exception {
+    String[] calls = Stream.of(candidates).filter(InProcessJailTest::exists).toArray(String[]::new);
     String[] arguments = Stream.concat(Stream.of(profile), Stream.of(calls)).toArray(String[]::new);
     List<String> lines = start(List.of(), arguments).lines();
 
@@ -258,6 +273,19 @@ class InProcessJailTest {
     for (int i = 0; i < calls.length; i++) {
       assertThat(numbers(lines.get(1 + i))).as(calls[i]).containsOnly(-1L);
     }
+  }
+
+  private static boolean exists(String call) {
+    return !withNumber(call).startsWith("-");
+  }
+
+  /// Replaces a system call's name at the start of `argument` with its number on this machine.
+  private static String withNumber(String argument) {
+    String name = argument.split(",", 2)[0];
+    ExpectedSyscall call = ExpectedSyscall.BY_NAME.get(name);
+    return call == null
+        ? argument
+        : call.number(LinuxSyscalls.link().architecture()) + argument.substring(name.length());
   }
 
   /// Skips the test if a prerequisite is missing. In CI the test fails instead.
@@ -301,7 +329,7 @@ class InProcessJailTest {
             "-cp",
             classes.toString(),
             SyscallProbeMain.class.getName()));
-    Stream.of(arguments).forEach(command::add);
+    Stream.of(arguments).map(InProcessJailTest::withNumber).forEach(command::add);
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return new Result(process.waitFor(), output.lines().toList());

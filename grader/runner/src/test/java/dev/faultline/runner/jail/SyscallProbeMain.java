@@ -47,7 +47,7 @@ public final class SyscallProbeMain {
 
   /// Loads the classes needed later, since class folders are unreadable in the jail.
   private void warmUp(ExecutorService before) throws Exception {
-    attempt("39", before);
+    attempt(String.valueOf(Syscall.GETPID.number(calls.architecture())), before);
     attempt("4095", before); // A nonexistent call, to link the errno handle.
     var _ = JailLayer.missing(JailLayer.Kind.SECCOMP, "warm-up").toString();
   }
