@@ -35,6 +35,7 @@ x-node: &node
   depends_on:
     postgres: {condition: service_healthy}
     redis: {condition: service_healthy}
+    jail-check: {condition: service_completed_successfully}
 
 x-web: &web
   <<: *node
@@ -64,6 +65,15 @@ services:
   web2: *web
   worker1: *worker
   worker2: *worker
+
+  # Checks the jail with a worker's command and restrictions, and exits. If a layer is missing, its
+  # last line gives the fix, and the nodes, which would restart forever, are not started.
+  jail-check:
+    <<: *worker
+    environment:
+      FAULTLINE_CHECK_JAIL_ONLY: "true"
+    restart: "no"
+    depends_on: {}
 
   postgres:
     <<: *restricted

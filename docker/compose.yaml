@@ -7,7 +7,7 @@
 name: faultline
 
 services:
-  app:
+  app: &app
     image: faultline:0.1.0
     build:
       context: ..
@@ -53,6 +53,20 @@ services:
     init: true
     restart: unless-stopped
     stop_grace_period: 30s
+    depends_on:
+      jail-check: {condition: service_completed_successfully}
+
+  # Checks the jail with the command and restrictions of `app`, and exits. If a layer is missing, its
+  # last line gives the fix, and `app`, which would restart forever, is not started.
+  jail-check:
+    <<: *app
+    # A second name for the same layers: two builds must not write the same one.
+    image: faultline-jail-check:0.1.0
+    environment:
+      FAULTLINE_CHECK_JAIL_ONLY: "true"
+    restart: "no"
+    depends_on: {}
+    ports: []
 
 networks:
   default:

@@ -7,6 +7,7 @@ import dev.faultline.content.ContentLoader;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
 import dev.faultline.grader.process.JailStatus;
+import dev.faultline.grader.process.ProcessJail;
 import dev.faultline.server.FaultlineServer;
 import dev.faultline.storage.EmbeddedDatabase;
 import dev.faultline.storage.PostgresDatabase;
@@ -50,6 +51,10 @@ final class ServeCommand {
               "--management-port", "--management-host", "--data", "--content", "--db", "--redis"),
           Set.of("--allow-weaker-jail"));
 
+  /// Makes the command check the jail and exit. No restart policy of Docker both survives a reboot
+  /// and depends on the exit code, so the compose files check in a container that never restarts.
+  private static final String CHECK_JAIL_ONLY = "FAULTLINE_CHECK_JAIL_ONLY";
+
   private static final int MAX_CONNECTIONS = 10;
 
   private static final int DEFAULT_PORT = 8080;
@@ -82,6 +87,10 @@ final class ServeCommand {
 
   private OptionalInt run(CommandArguments arguments, boolean isWorker)
       throws UsageException, ServerStartException {
+    if (Boolean.parseBoolean(System.getenv(CHECK_JAIL_ONLY))) {
+      requireJailInContainer(arguments.has("--allow-weaker-jail"), this::probeJail);
+      return OptionalInt.of(ExitCode.OK);
+    }
     NodeOptions node = ClusterArguments.node(arguments, isWorker);
     ServerOptions options = options(arguments, node);
     if (node.isClustered()) {
@@ -246,37 +255,49 @@ final class ServeCommand {
   /// @param jailStatus called only if needed
   static void requireLoopbackOrFullJail(ServerOptions options, JailCheck jailStatus)
       throws UsageException, ServerStartException {
-    if (address(options.host()).isLoopbackAddress() || options.weakerJailAllowed()) {
-      return;
-    }
-    JailStatus status = jailStatus.get();
-    if (!status.isComplete()) {
-      throw new UsageException(
-          "--host "
-              + options.host()
-              + " would let other machines run code here, and the jail is incomplete (missing: "
-              + String.join("; ", status.missing())
-              + "). Serve on 127.0.0.1, or accept the risk with --allow-weaker-jail");
+    if (!address(options.host()).isLoopbackAddress() && !options.weakerJailAllowed()) {
+      requireComplete(
+          jailStatus.get(),
+          "--host " + options.host() + " would let other machines run code here, and the jail",
+          "Serve on 127.0.0.1 outside a container, or accept the risk with --allow-weaker-jail");
     }
   }
 
   /// A node runs code that arrives through other nodes, whatever address it listens on.
   private void requireFullJail(ServerOptions options) throws UsageException, ServerStartException {
-    if (options.weakerJailAllowed()) {
-      return;
+    if (!options.weakerJailAllowed()) {
+      requireComplete(
+          probeJail(),
+          "a node of a cluster runs code from other machines, and this one's jail",
+          "Use another machine, or accept the risk with --allow-weaker-jail");
     }
-    JailStatus status = probeJail();
+  }
+
+  static void requireJailInContainer(boolean isWeakerJailAllowed, JailCheck jailStatus)
+      throws UsageException, ServerStartException {
+    if (!isWeakerJailAllowed) {
+      requireComplete(
+          jailStatus.get(),
+          "the jail in this container",
+          "Update the container engine or its kernel, or accept the risk: add \"--allow-weaker-jail\" to each serve and worker command in the compose file");
+    }
+  }
+
+  private static void requireComplete(JailStatus status, String subject, String fix)
+      throws UsageException {
     if (!status.isComplete()) {
       throw new UsageException(
-          "a node of a cluster runs code from other machines, and this one's jail is incomplete (missing: "
-              + String.join("; ", status.missing())
-              + "). Use another machine, or accept the risk with --allow-weaker-jail");
+          "%s is incomplete (missing: %s). It needs Linux 5.13 or later on x86-64 or arm64, with Landlock enabled. %s"
+              .formatted(subject, String.join("; ", status.missing()), fix));
     }
   }
 
   /// Starts a grader to determine this machine's jail status.
   private JailStatus probeJail() throws ServerStartException {
-    try (Judge judge = Judge.start(JudgeOptions.oneAtATime())) {
+    try (Judge judge =
+        Judge.start(
+            JudgeOptions.oneAtATime(),
+            ProcessJail.selfTested(JudgeOptions.defaults().cacheFolder()))) {
       return JailStatusWaiter.await(judge::jailStatus, JAIL_TIMEOUT, console);
     }
   }

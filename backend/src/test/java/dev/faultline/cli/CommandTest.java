@@ -106,6 +106,19 @@ class CommandTest {
   }
 
   @Test
+  void containerCheckGivesTheFixForTheComposeFile() {
+    JailStatus partial = new JailStatus(true, List.of(), List.of("runner: landlock (errno 1)"));
+
+    assertThatThrownBy(() -> ServeCommand.requireJailInContainer(false, () -> partial))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContainingAll(
+            "runner: landlock (errno 1)", "--allow-weaker-jail", "compose file")
+        .hasMessageNotContainingAny("127.0.0.1", "\n");
+    assertThatCode(() -> ServeCommand.requireJailInContainer(true, () -> partial))
+        .doesNotThrowAnyException();
+  }
+
+  @Test
   void loopbackServerNeedsNoJail() {
     assertThatCode(() ->
             ServeCommand.requireLoopbackOrFullJail(

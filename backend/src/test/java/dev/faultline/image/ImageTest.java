@@ -48,7 +48,30 @@ class ImageTest {
 
     assertThat(cluster.problems()).isEmpty();
     assertThat(cluster.services())
-        .containsOnlyKeys("postgres", "redis", "web1", "web2", "worker1", "worker2", "proxy");
+        .containsOnlyKeys(
+            "postgres", "redis", "web1", "web2", "worker1", "worker2", "proxy", "jail-check");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"compose.yaml, app", "compose.cluster.yaml, worker1"})
+  void nodesRestartButOnlyAfterAJailCheckThatDoesNot(String file, String node) throws IOException {
+    var services = Compose.parse(Files.readString(ROOT.resolve("docker").resolve(file))).services();
+    Map<String, Object> check = services.getOrDefault("jail-check", Map.of());
+
+    assertThat(check)
+        .containsEntry("restart", "no")
+        .containsEntry("environment", Map.of("FAULTLINE_CHECK_JAIL_ONLY", "true"));
+    for (String key : List.of("build", "command", "security_opt", "cap_drop", "tmpfs")) {
+      assertThat(check.get(key)).as(key).isEqualTo(services.getOrDefault(node, Map.of()).get(key));
+    }
+    services.forEach((name, service) -> {
+      if (name.matches("app|web.|worker.")) {
+        assertThat(service).containsEntry("restart", "unless-stopped");
+        assertThat(service.get("depends_on"))
+            .asInstanceOf(InstanceOfAssertFactories.MAP)
+            .containsEntry("jail-check", Map.of("condition", "service_completed_successfully"));
+      }
+    });
   }
 
   @Test

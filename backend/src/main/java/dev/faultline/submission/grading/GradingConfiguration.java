@@ -4,6 +4,7 @@ import dev.faultline.cluster.NodeOptions;
 import dev.faultline.cluster.ServerKeys;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
+import dev.faultline.grader.process.ProcessJail;
 import dev.faultline.submission.job.GradingSettings;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import org.springframework.beans.factory.ObjectProvider;
@@ -40,7 +41,8 @@ class GradingConfiguration {
                 JudgeOptions.defaults()
                     .withPrestartedRunners(node.grades() ? settings.slots() : 1)
                     .withMaxIdleRunners(settings.idleRunners())
-                    .withCompilers(warmsUp ? 2 : 1)),
+                    .withCompilers(warmsUp ? 2 : 1),
+                ProcessJail.selfTested(JudgeOptions.defaults().cacheFolder())),
         keys.grading(),
         () -> contentHolder.current().catalogue().exercises().stream().findFirst(),
         warmsUp,
