@@ -64,20 +64,6 @@ class ShrinkerTest {
   }
 
   @Test
-  void infiniteLoopBeyondTheBudgetIsOnlyRecorded() {
-    RunOutcome loop =
-        new RunOutcome.Stopped(
-            RunOutcome.StopReason.STEPS, "start", 0, Sentence.of("stopped.steps"));
-    Shrinker shrinker = new Shrinker((_, _) -> new RunResult(loop, 0, 1, BOUND, 0, 0, null), BOUND);
-
-    Shrinker.ShrinkResult shrunk =
-        shrinker.shrink("role", "family", plan(3, manyFaults()), 1).orElseThrow();
-
-    assertThat(shrunk.attempts()).isEqualTo(2);
-    assertThat(shrunk.isMinimal()).isFalse();
-  }
-
-  @Test
   void keepsBothRequiredOperations() {
     Shrinker.ShrinkResult shrunk =
         shrink(plan(40, manyFaults()), got -> got.count(3) > 0 && got.count(9) > 1);

@@ -1,4 +1,4 @@
-package dev.faultline.compatibility;
+package dev.faultline.sim.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

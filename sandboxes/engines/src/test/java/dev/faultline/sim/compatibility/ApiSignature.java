@@ -1,4 +1,4 @@
-package dev.faultline.compatibility;
+package dev.faultline.sim.compatibility;
 
 import java.io.IOException;
 import java.lang.reflect.Executable;
