@@ -52,7 +52,6 @@
     <flexmark.version>0.64.8</flexmark.version>
     <autolink.version>0.12.0</autolink.version>
     <katex.version>0.18.11</katex.version>
-    <mermaid.version>11.14.0</mermaid.version>
     <snakeyaml.version>2.6</snakeyaml.version>
     <sanitizer.version>20260313.1</sanitizer.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>

@@ -114,5 +114,8 @@ for (const file of result.outputFiles) {
   }
 }
 await writeFile(path.join(out, "mark.svg"), await readFile(path.join(here, "src/mark.svg")));
-await writeFile(path.join(out, "NOTICE"), await notice(here, Object.keys(result.metafile.inputs)));
+// Mermaid publishes its own bundle, which is copied unchanged.
+const mermaid = "node_modules/mermaid/dist/mermaid.min.js";
+await writeFile(path.join(out, "mermaid.min.js"), await readFile(path.join(here, mermaid)));
+await writeFile(path.join(out, "NOTICE"), await notice(here, [mermaid, ...Object.keys(result.metafile.inputs)]));
 process.exitCode = failed ? 1 : 0;

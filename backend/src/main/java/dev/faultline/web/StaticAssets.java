@@ -20,11 +20,7 @@ final class StaticAssets {
 
   /// The only files of the WebJars that are served, as `library/path`.
   private static final List<String> WEBJAR_FILES =
-      List.of(
-          "katex/katex.min.js",
-          "katex/katex.min.css",
-          "katex/fonts/*.woff2",
-          "mermaid/mermaid.min.js");
+      List.of("katex/katex.min.js", "katex/katex.min.css", "katex/fonts/*.woff2");
 
   private static final int HASH_CHARACTERS = 12;
 
