@@ -28,6 +28,11 @@ public final class CodeProbes {
   private static int sessionLines;
   private static @Nullable IntConsumer profiler;
 
+  /// The probe that the profiler last received, and its real entry in [#LINES].
+  private static int profiledProbe;
+
+  private static byte profiledEntry;
+
   private CodeProbes() {}
 
   /// The line with this probe is about to be executed.
@@ -84,16 +89,25 @@ public final class CodeProbes {
     return executed;
   }
 
-  /// Reports every execution of a line probe to `listener`, until it is set to null. This ends the
-  /// current session.
+  /// Reports each line probe that follows a different one to `listener`, until it is set to null.
+  /// This ends the current session.
   public static void setProfiler(@Nullable IntConsumer listener) {
+    if (profiler != null) {
+      LINES[profiledProbe] = profiledEntry;
+    }
     profiler = listener;
     beginSession();
+    profiledEntry = LINES[profiledProbe];
   }
 
-  /// While profiling, every visit counts as a first one, so that [#line] needs no second check.
+  /// While profiling, only the latest line counts as visited, so that [#line] needs no second
+  /// check.
   private static void firstVisit(int probe) {
     if (profiler != null) {
+      LINES[profiledProbe] = profiledEntry;
+      profiledProbe = probe;
+      profiledEntry = LINES[probe];
+      LINES[probe] = IN_BOTH;
       profiler.accept(probe);
       return;
     }
