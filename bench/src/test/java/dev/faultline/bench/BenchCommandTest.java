@@ -20,7 +20,7 @@ class BenchCommandTest {
       delimiter = '|',
       value = {
         "cold              | there is no benchmark 'cold'",
-        "alternating       | 'bench alternating' and --baseline go together",
+        "alternating       | go together: bench alternating --baseline FOLDER",
         "rush --only paxos | --only goes with 'bench exercises' alone"
       })
   void invalidArgumentsPrintUsageError(String line, String message) {
