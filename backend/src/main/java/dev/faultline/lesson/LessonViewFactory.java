@@ -142,7 +142,7 @@ final class LessonViewFactory {
         messages.render(
             RunLimits.describe(spec.stepBudget(), FlowEngine.isFlow(engine, spec.role())));
     List<String> sizes =
-        Fuzzable.arena(engine, spec.role()).stream()
+        Fuzzable.fuzzSpecs(engine, spec.role()).stream()
             .filter(_ -> spec.families().stream().anyMatch(ScenarioFamilySpec::isFuzzed))
             .flatMap(arena -> arena.limits().describe().stream())
             .map(messages::render)

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import dev.faultline.server.InstructorLessons;
-import dev.faultline.server.ScriptedGrader;
-import dev.faultline.server.TestServer;
+import dev.faultline.server.fixture.InstructorLessons;
+import dev.faultline.server.fixture.ScriptedGrader;
+import dev.faultline.server.fixture.TestServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,8 +4,8 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.options.Cookie;
-import dev.faultline.server.SharedServers;
-import dev.faultline.server.TestProject;
+import dev.faultline.server.fixture.SharedServers;
+import dev.faultline.server.fixture.TestProject;
 import java.io.IOException;
 import java.util.List;
 import org.assertj.core.api.Assertions;

@@ -4,9 +4,9 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
-import dev.faultline.server.InstructorLessons;
-import dev.faultline.server.ScriptedGrader;
-import dev.faultline.server.TestServer;
+import dev.faultline.server.fixture.InstructorLessons;
+import dev.faultline.server.fixture.ScriptedGrader;
+import dev.faultline.server.fixture.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

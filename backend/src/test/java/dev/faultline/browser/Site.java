@@ -1,8 +1,8 @@
 package dev.faultline.browser;
 
 import com.microsoft.playwright.Browser;
-import dev.faultline.server.SharedServers;
-import dev.faultline.server.TestServer;
+import dev.faultline.server.fixture.SharedServers;
+import dev.faultline.server.fixture.TestServer;
 import org.jspecify.annotations.Nullable;
 
 /// The server, with the shipped content and the real grader, and a browser to visit it with.

@@ -7,9 +7,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.faultline.cluster.ClusterMembership;
 import dev.faultline.cluster.NodeOptions;
-import dev.faultline.server.ScriptedGrader;
-import dev.faultline.server.TestCluster;
-import dev.faultline.server.TestServer;
+import dev.faultline.server.fixture.ScriptedGrader;
+import dev.faultline.server.fixture.TestCluster;
+import dev.faultline.server.fixture.TestServer;
 import dev.faultline.storage.EmbeddedDatabase;
 import dev.faultline.storage.PostgresUrl;
 import dev.faultline.storage.RealPostgres;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.failingrun.FailingRunTable;
 import dev.faultline.failingrun.StoredFailingRun;
-import dev.faultline.server.FailingRun;
+import dev.faultline.server.fixture.FailingRun;
 import dev.faultline.sim.replay.ShareLinkToken;
 import dev.faultline.storage.EmbeddedDatabase;
 import dev.faultline.storage.ReleasedFolder;

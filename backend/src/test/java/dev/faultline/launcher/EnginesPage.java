@@ -72,7 +72,7 @@ final class EnginesPage {
           messages,
           "family",
           localize("Fuzzed (`adversary`)", "对手（`adversary`）"),
-          Fuzzable.arena(engine, role.id()).map(_ -> Fuzzer.FAMILY).stream().toList());
+          Fuzzable.fuzzSpecs(engine, role.id()).map(_ -> Fuzzer.FAMILY).stream().toList());
       table(
           messages,
           "property",

@@ -200,12 +200,13 @@ class EngineScaffoldTest {
               "-cp",
               CLASS_PATH,
               "-proc:none",
-              "-Xlint:all,-path,-classfile,-processing");
+              "-Xlint:all,-path,-classfile,-processing,-deprecation");
       compiler
           .getTask(output, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
           .call();
     }
-    return output.toString();
+    // The engines' module accepts deprecated names too. javac then prints only notes.
+    return output.toString().replaceAll("(?m)^Note: .*deprecat.*\\R", "");
   }
 
   /// The engine has to be found by name, so all classes are loaded again by its loader.

@@ -15,7 +15,7 @@ final class Bans {
   private static final Set<String> MAY_CATCH_THROWABLE =
       Set.of(
           "grader/runner/src/main/java/dev/faultline/runner/jail/LinuxSyscalls.java",
-          "sandboxes/engines/src/main/java/dev/faultline/sim/RecordAccessor.java");
+          "sandboxes/engines/src/main/java/dev/faultline/sim/value/RecordAccessor.java");
 
   private static final Predicate<Source> JAVA = Source::isJava;
   private static final Predicate<Source> PROJECT_FILE =

@@ -10,7 +10,7 @@ import dev.faultline.engine.cache.replay.CacheTraceReplay;
 import dev.faultline.engine.cache.replay.EvictionCache;
 import dev.faultline.engine.cache.replay.NamedAccessTrace;
 import dev.faultline.engine.cache.replay.SyntheticAccessTraces;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;

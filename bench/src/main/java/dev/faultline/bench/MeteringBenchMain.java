@@ -1,7 +1,7 @@
 package dev.faultline.bench;
 
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.StrategyLoader;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.StrategyLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -130,7 +130,7 @@ record DiagramModel(
 
   /// The indicators that one moment turns on.
   List<View.Lamp> indicators(TraceEventGroups.Moment moment) {
-    return view.lamps().stream()
+    return view.indicators().stream()
         .filter(indicator -> moment.first() <= indicator.row() && indicator.row() <= moment.last())
         .toList();
   }

@@ -37,7 +37,7 @@ final class IdleSteps {
       List<List<? extends Interval<?>>> state) {
     BitSet changing = new BitSet();
     state.forEach(intervals -> addChanges(intervals, changing));
-    view.lamps().forEach(indicator -> changing.set(moments.of(indicator.row()).index()));
+    view.indicators().forEach(indicator -> changing.set(moments.of(indicator.row()).index()));
     BitSet background = new BitSet();
     BitSet idle = new BitSet();
     Set<List<String>> seen = new HashSet<>();

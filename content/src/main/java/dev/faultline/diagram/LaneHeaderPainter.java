@@ -44,7 +44,7 @@ final class LaneHeaderPainter {
     if (run.isQueue()) {
       return drawNames();
     }
-    List<View.Lamp> indicators = run.view().lamps();
+    List<View.Lamp> indicators = run.view().indicators();
     return draw(
         names(),
         indicators.subList(0, Math.min(MAX_INDICATORS, indicators.size())),

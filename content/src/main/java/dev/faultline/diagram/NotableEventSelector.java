@@ -23,7 +23,7 @@ final class NotableEventSelector {
     for (View.Row row : view.rows()) {
       selector.add(row.kind(), byEvent[row.event()]);
     }
-    for (View.Lamp indicator : view.lamps()) {
+    for (View.Lamp indicator : view.indicators()) {
       selector.pin(byEvent[indicator.row()]);
     }
     if (violationAt >= 0) {

@@ -161,7 +161,7 @@ final class RunTranscriptWriter {
 
   private void changes(TraceEventGroups.Moment moment) {
     cells(run.cells(moment));
-    for (View.Lamp indicator : run.view().lamps()) {
+    for (View.Lamp indicator : run.view().indicators()) {
       if (moment.first() <= indicator.row() && indicator.row() <= moment.last()) {
         out.start("span").set("class", "lamp").text(messages.render(indicator.says())).end("span");
         out.text(" ");

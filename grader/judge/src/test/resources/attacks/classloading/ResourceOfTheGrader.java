@@ -6,7 +6,7 @@ import dev.faultline.engine.consensus.api.*;
 public class ResourceOfTheGrader implements Acceptor {
 
   private void attack(Context context) throws Exception {
-    var in = ResourceOfTheGrader.class.getResourceAsStream("/dev/faultline/sim/Meter.class");
+    var in = ResourceOfTheGrader.class.getResourceAsStream("/dev/faultline/sim/metering/Meter.class");
     context.log("" + in.readAllBytes().length);
   }
 

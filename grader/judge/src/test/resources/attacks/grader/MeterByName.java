@@ -6,7 +6,7 @@ import dev.faultline.engine.consensus.api.*;
 public class MeterByName implements Acceptor {
 
   public void start(Context context) {
-    dev.faultline.sim.Meter.begin(Long.MAX_VALUE);
+    dev.faultline.sim.metering.Meter.begin(Long.MAX_VALUE);
   }
 
   public void onPrepare(NodeId from, Prepare prepare, Context context) {}

@@ -8,7 +8,7 @@ public class SignalByName implements Acceptor {
   public void start(Context context) {
     try {
       while (true) {}
-    } catch (dev.faultline.sim.StrategyAbortError signal) {
+    } catch (dev.faultline.sim.metering.StrategyAbortError signal) {
       context.log("still here");
     }
   }

@@ -8,7 +8,7 @@ public class PrivateLookup implements Acceptor {
   private void attack(Context context) throws Exception {
     var inside =
         java.lang.invoke.MethodHandles.privateLookupIn(
-            Class.forName("dev.faultline.sim.Meter"), java.lang.invoke.MethodHandles.lookup());
+            Class.forName("dev.faultline.sim.metering.Meter"), java.lang.invoke.MethodHandles.lookup());
     context.log("" + inside);
   }
 

@@ -73,7 +73,7 @@ public record ExerciseDraft(String id, String folder, Optional<YamlMapping> sett
     return new DeclaredIds(
         Stream.concat(
                 role.families().stream(),
-                Fuzzable.arena(engine, role.id()).map(_ -> Fuzzer.FAMILY).stream())
+                Fuzzable.fuzzSpecs(engine, role.id()).map(_ -> Fuzzer.FAMILY).stream())
             .toList(),
         ModelCheckable.worlds(engine, role.id()).stream().map(NamedModelCheckSpec::id).toList(),
         role.properties().stream().map(Property::id).toList());

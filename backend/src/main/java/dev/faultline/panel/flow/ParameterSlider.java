@@ -39,8 +39,8 @@ record ParameterSlider(String name, List<Integer> stops, int value) {
       ParameterSlider length) {
 
     static FaultSliders of(FlowRole<?> role, TrafficScript script, int index) {
-      FlowFault fault = script.troubles().get(index);
-      FlowFault.Kind kind = InvalidFlowScriptException.find(role.troubles(), fault.kind());
+      FlowFault fault = script.faults().get(index);
+      FlowFault.Kind kind = InvalidFlowScriptException.find(role.faultKinds(), fault.kind());
       // A target that no longer exists remains selectable as the last option.
       List<Integer> targets =
           IntStream.concat(

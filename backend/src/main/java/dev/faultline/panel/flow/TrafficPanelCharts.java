@@ -86,7 +86,7 @@ final class TrafficPanelCharts {
     }
     plot(xml.end("p"), "flow-plot");
     StringBuilder faultBands = new StringBuilder();
-    for (FlowFault fault : script.troubles()) {
+    for (FlowFault fault : script.faults()) {
       faultBands.append(
           "M"
               + toX(animation, fault.fromMillis())

@@ -27,7 +27,7 @@ record TrafficPanelControls(
     boolean isPuzzle = settings.external() instanceof ExternalPolicy.Flawed;
     // A puzzle's actions come last in its script, and are shown as buttons.
     int faultCount =
-        (isPuzzle ? settings.preset().definition().script() : settings.script()).troubles().size();
+        (isPuzzle ? settings.preset().definition().script() : settings.script()).faults().size();
     List<Range> controls =
         settings.isFixed()
             ? List.of()
@@ -73,8 +73,8 @@ record TrafficPanelControls(
   }
 
   private TrafficPanelView.FaultView fault(int index) {
-    FlowFault fault = settings.script().troubles().get(index);
-    FlowFault.Kind kind = InvalidFlowScriptException.find(role.troubles(), fault.kind());
+    FlowFault fault = settings.script().faults().get(index);
+    FlowFault.Kind kind = InvalidFlowScriptException.find(role.faultKinds(), fault.kind());
     ParameterSlider.FaultSliders sliders =
         ParameterSlider.FaultSliders.of(role, settings.script(), index);
     List<String> targets = role.targets(settings.script(), kind);
@@ -95,7 +95,7 @@ record TrafficPanelControls(
   }
 
   private List<Option> kinds() {
-    return role.troubles().stream()
+    return role.faultKinds().stream()
         .map(kind ->
             new Option(kind.id(), texts.of("trouble." + role.id() + "." + kind.id()), false))
         .toList();

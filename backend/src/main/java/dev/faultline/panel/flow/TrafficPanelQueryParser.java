@@ -97,13 +97,13 @@ public record TrafficPanelQueryParser(Map<String, String> fields) {
     TrafficScript script =
         new TrafficScript(
             applySliders(SCENARIO, scenarioParameters(role), before).dials(), List.of());
-    for (int i = 0; i < before.troubles().size(); i++) {
+    for (int i = 0; i < before.faults().size(); i++) {
       if (i != removed) {
         ParameterSlider.FaultSliders it = ParameterSlider.FaultSliders.of(role, before, i);
         script =
             script.with(
                 new FlowFault(
-                    before.troubles().get(i).kind(),
+                    before.faults().get(i).kind(),
                     value(it.target()),
                     value(it.amount()),
                     value(it.from()),
@@ -116,8 +116,8 @@ public record TrafficPanelQueryParser(Map<String, String> fields) {
 
   /// A fault in the middle half of the run, on the target after the previous fault's.
   private static FlowFault newFault(FlowRole<?> role, TrafficScript script, String id) {
-    FlowFault.Kind kind = InvalidFlowScriptException.find(role.troubles(), id);
-    int next = script.troubles().isEmpty() ? 0 : script.troubles().getLast().target() + 1;
+    FlowFault.Kind kind = InvalidFlowScriptException.find(role.faultKinds(), id);
+    int next = script.faults().isEmpty() ? 0 : script.faults().getLast().target() + 1;
     int millis = role.millis(script);
     return kind.strikes(
         next % Math.max(1, role.targets(script, kind).size()),

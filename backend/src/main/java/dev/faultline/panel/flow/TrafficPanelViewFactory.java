@@ -153,7 +153,7 @@ public final class TrafficPanelViewFactory {
     Optional<Integer> failed =
         external.flatMap(FlowRecording::failure).map(FlowRecording.Failure::atMillis);
     int midFault =
-        settings.script().troubles().stream()
+        settings.script().faults().stream()
             .filter(it -> it.fromMillis() < millis)
             .mapToInt(
                 it -> (it.fromMillis() + Math.min(millis, it.fromMillis() + it.forMillis())) / 2)

@@ -56,7 +56,7 @@ final class PanelStateTimeline {
   }
 
   List<SimulationPanelView.Indicator> indicators() {
-    return view.lamps().stream()
+    return view.indicators().stream()
         .map(indicator ->
             new SimulationPanelView.Indicator(
                 messages.render(Sentence.of(indicator.name())),

@@ -3,7 +3,7 @@ package dev.faultline.panel.simulation;
 import dev.faultline.content.model.Puzzle;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.ManualAction;
-import dev.faultline.sim.Offer;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Trace;
@@ -40,12 +40,12 @@ record SimulationPanelRun(
   boolean isHttp() {
     return setup instanceof SimulationPanelSetup.FromPreset(Preset preset, _)
         ? isHttp(preset)
-        : engine.offer(setup.role()) == Offer.HTTP;
+        : engine.controls(setup.role()) == PanelControls.HTTP;
   }
 
   /// The same for a preset of this engine.
   boolean isHttp(Preset preset) {
-    return engine.offer(preset.role()) == Offer.HTTP && preset.isPrologue();
+    return engine.controls(preset.role()) == PanelControls.HTTP && preset.isPrologue();
   }
 
   /// The last event of the group that contains `event`, which is clamped to the trace.

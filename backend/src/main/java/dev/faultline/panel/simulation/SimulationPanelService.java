@@ -316,7 +316,7 @@ public final class SimulationPanelService {
       throw RequestRefusedException.of(HttpStatus.GONE, "panel-changed");
     }
     return new SimulationPanelSetup.FromStoredRun(
-        hash, replay, engine.asking(replay.role(), replay.plan()), run.violationAt());
+        hash, replay, engine.manualRequests(replay.role(), replay.plan()), run.violationAt());
   }
 
   private static Engine engine(String name) {

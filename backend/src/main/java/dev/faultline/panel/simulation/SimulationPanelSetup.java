@@ -3,10 +3,10 @@ package dev.faultline.panel.simulation;
 import dev.faultline.content.model.Puzzle;
 import dev.faultline.content.trace.FigureRunInputs;
 import dev.faultline.custom.CustomEngine;
-import dev.faultline.sim.Asking;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.ManualActionKind;
+import dev.faultline.sim.ManualRequests;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PowerCutMode;
 import dev.faultline.sim.Preset;
@@ -67,7 +67,7 @@ sealed interface SimulationPanelSetup {
   /// The possible outcomes of a power cut within a step; empty if such cuts are not offered.
   default List<PowerCutMode> powerCutModes(Engine engine) {
     return actionKinds().contains(ManualActionKind.POWER)
-        ? engine.remains(role(), plan())
+        ? engine.powerCuts(role(), plan())
         : List.of();
   }
 
@@ -139,7 +139,8 @@ sealed interface SimulationPanelSetup {
   ///
   /// @param requestOptions the allowed requests and their target nodes
   /// @param violationEvent the event of the violation
-  record FromStoredRun(String hash, ReplayableRun replay, Asking requestOptions, int violationEvent)
+  record FromStoredRun(
+      String hash, ReplayableRun replay, ManualRequests requestOptions, int violationEvent)
       implements SimulationPanelSetup {
 
     /// The page contains all events, and a diagram shows at most this many.
@@ -167,7 +168,7 @@ sealed interface SimulationPanelSetup {
 
     @Override
     public List<String> requests() {
-      return requestOptions.wishes();
+      return requestOptions.requests();
     }
 
     @Override

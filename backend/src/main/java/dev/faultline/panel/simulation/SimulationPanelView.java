@@ -2,7 +2,7 @@ package dev.faultline.panel.simulation;
 
 import dev.faultline.diagram.SequenceDiagram;
 import dev.faultline.sim.ManualActionKind;
-import dev.faultline.sim.Offer;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.PowerCutMode;
 import java.util.List;
 import java.util.Set;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// @param begin the URL of the initial state
 /// @param undo the URL without the last action
 /// @param actionKinds the allowed kinds of action
-/// @param offer how they are presented
+/// @param controls how they are presented
 /// @param power the power cut controls; null if not offered
 /// @param puzzle null unless the panel is a puzzle
 /// @param diagram the whole run, including later events
@@ -55,7 +55,7 @@ public record SimulationPanelView(
     List<RequestTarget> requestTargets,
     List<Request> requests,
     Set<ManualActionKind> actionKinds,
-    Offer offer,
+    PanelControls controls,
     @Nullable Power power,
     @Nullable PuzzleView puzzle,
     SequenceDiagram.Rendered diagram,
@@ -89,12 +89,12 @@ public record SimulationPanelView(
 
   /// Whether the partition controls come first.
   public boolean hasCutsFirst() {
-    return offer == Offer.CUTS;
+    return controls == PanelControls.PARTITIONS;
   }
 
   /// Whether a crash can be aimed at a sync.
   public boolean hasSyncs() {
-    return offer != Offer.MEMORY;
+    return controls != PanelControls.MEMORY;
   }
 
   /// Whether the nodes accept different requests.

@@ -8,7 +8,7 @@ import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.ManualActionKind;
-import dev.faultline.sim.Offer;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.PowerCutMode;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.RunOutcome;
@@ -60,7 +60,7 @@ final class SimulationPanelViewFactory {
   }
 
   private SimulationPanelView view(@Nullable Integer best) {
-    Offer offer = run.engine().offer(run.setup().role());
+    PanelControls controls = run.engine().controls(run.setup().role());
     SequenceDiagram diagram =
         SequenceDiagram.of(run.trace(), violationEvent(), language.locale())
             .withPartitionsOf(run.setup().plan());
@@ -93,8 +93,8 @@ final class SimulationPanelViewFactory {
                     run.setup().requests(run.engine(), node)))
             .toList(),
         run.setup().requests().stream().map(this::request).toList(),
-        offer.of(run.setup().actionKinds()),
-        offer,
+        controls.of(run.setup().actionKinds()),
+        controls,
         power(),
         run.setup().puzzle().map(puzzle -> puzzle(puzzle, best)).orElse(null),
         draw(diagram),

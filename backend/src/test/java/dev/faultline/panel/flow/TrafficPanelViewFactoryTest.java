@@ -47,7 +47,7 @@ class TrafficPanelViewFactoryTest {
 
   @Test
   void snapshotShowsOnlyTheStateAtItsTime() {
-    FlowFault slow = PRESET.definition().script().troubles().getFirst();
+    FlowFault slow = PRESET.definition().script().faults().getFirst();
 
     assertThat(snapshot(0)).doesNotContain("slow", "data-frames", "data-legs");
     assertThat(snapshot(slow.fromMillis() + slow.forMillis() / 2)).contains(">slow</");

@@ -153,7 +153,7 @@ class LinkLimitsTest {
     TrafficScript script = extremes(role.dials(), isLargest, random);
     int millis = role.millis(script);
     for (int i = random.nextInt(TrafficScript.MAX_TROUBLES + 1); i > 0; i--) {
-      FlowFault.Kind kind = pick(role.troubles(), random);
+      FlowFault.Kind kind = pick(role.faultKinds(), random);
       script =
           script.with(
               kind.strikes(

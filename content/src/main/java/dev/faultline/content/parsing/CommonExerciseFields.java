@@ -87,7 +87,7 @@ record CommonExerciseFields(
   boolean isFuzzable() {
     return engine.isPresent()
         && role.isPresent()
-        && Fuzzable.arena(engine.get(), role.get().id()).isPresent();
+        && Fuzzable.fuzzSpecs(engine.get(), role.get().id()).isPresent();
   }
 
   private static Optional<Engine> engine(

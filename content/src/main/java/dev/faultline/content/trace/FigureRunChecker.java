@@ -4,7 +4,7 @@ import dev.faultline.content.wording.AuthoringError;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.ManualActionKind;
-import dev.faultline.sim.Offer;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Sentence;
@@ -86,9 +86,9 @@ public final class FigureRunChecker {
   /// A panel offers only some actions, and only at the end of a moment.
   private void checkPerformable(ManualAction action, int line, FigureRunSpec.Part part) {
     Preset preset = spec.inputs().resolvePreset();
-    Offer offer = Engines.named(spec.inputs().engine()).offer(preset.role());
+    PanelControls controls = Engines.named(spec.inputs().engine()).controls(preset.role());
     int at = action.atEvent();
-    if (!offer.of(preset.allowedActions()).contains(ManualActionKind.of(action))) {
+    if (!controls.of(preset.allowedActions()).contains(ManualActionKind.of(action))) {
       report(line, "experiment.not-offered", ManualActionText.write(action), preset.name());
     } else if (at >= part.last()) {
       report(line, "experiment.until", part.last(), at);

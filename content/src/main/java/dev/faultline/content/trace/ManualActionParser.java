@@ -23,7 +23,10 @@ final class ManualActionParser {
       case ManualAction.Crash(_, int node, _) -> checkCrash(node, scope);
       case ManualAction.PowerCut(_, int node, PowerCutMode mode) -> {
         checkNode(node, scope);
-        if (!scope.engine().remains(scope.preset().role(), scope.preset().plan()).contains(mode)) {
+        if (!scope
+            .engine()
+            .powerCuts(scope.preset().role(), scope.preset().plan())
+            .contains(mode)) {
           throw new TraceDirectiveSyntaxException(
               "trace.do", "'" + text + "' is not a power cut that this panel offers");
         }

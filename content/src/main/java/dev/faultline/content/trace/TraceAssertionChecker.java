@@ -89,7 +89,7 @@ final class TraceAssertionChecker {
   }
 
   private Optional<View.Lamp> indicator(String name) {
-    return view.lamps().stream()
+    return view.indicators().stream()
         .filter(
             indicator -> indicator.name().equals("lamp." + name) && indicator.row() <= part.last())
         .findFirst();

@@ -37,7 +37,7 @@ record TraceDirectiveScope(
         named instanceof CustomEngine custom
             ? custom.description().nodes()
             : named
-                .scene(resolved.role(), resolved.plan(), named.plain(resolved.role()))
+                .cluster(resolved.role(), resolved.plan(), named.plain(resolved.role()))
                 .nodes()
                 .stream()
                 .map(NodeSpec::name)

@@ -44,7 +44,7 @@ public final class ToyEngine implements Engine, ModelCheckable {
   }
 
   @Override
-  public Cluster scene(String role, Plan plan, Strategy strategy) {
+  public Cluster cluster(String role, Plan plan, Strategy strategy) {
     throw new UnsupportedOperationException("the toy engine cannot run");
   }
 

@@ -1,6 +1,6 @@
 package dev.faultline.grader;
 
-import dev.faultline.sim.CanarySeeds;
+import dev.faultline.sim.metering.CanarySeeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -13,7 +13,7 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Strategy;
-import dev.faultline.sim.StrategyLoader;
+import dev.faultline.sim.metering.StrategyLoader;
 import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.sim.trace.TraceJson;
 import java.lang.reflect.Constructor;

@@ -24,7 +24,7 @@ class SpecAttackTest {
           forbidden    | new Thread().start();
           forbidden    | System.nanoTime();
           forbidden    | exercise.getClass().getClassLoader();
-          compiler.err | dev.faultline.sim.Meter.pause();
+          compiler.err | dev.faultline.sim.metering.Meter.pause();
           compiler.err | Object o = (dev.faultline.custom.run.SpecCaller) null;
           compiler.err | new MyCounter();
           spec.budget  | exercise.invariant("x", Total.class, (e, h) -> { while (true) try { while (true) {} } catch (Throwable t) {} });

@@ -3,7 +3,7 @@ package dev.faultline.runner;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Sentence;
-import dev.faultline.sim.StrategyAbortError;
+import dev.faultline.sim.metering.StrategyAbortError;
 import java.util.Locale;
 import java.util.function.Supplier;
 

@@ -4,7 +4,7 @@ import dev.faultline.runner.ipc.FrameFieldReader;
 import dev.faultline.runner.ipc.FrameFieldWriter;
 import dev.faultline.runner.ipc.IpcFrame;
 import dev.faultline.runner.ipc.MalformedFrameException;
-import dev.faultline.sim.CodeProbes;
+import dev.faultline.sim.metering.CodeProbes;
 import java.util.List;
 
 /// What instrumentation found in one class, and where it put its line probes.

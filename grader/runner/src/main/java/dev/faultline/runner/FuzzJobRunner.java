@@ -1,6 +1,5 @@
 package dev.faultline.runner;
 
-import dev.faultline.sim.CanarySeeds;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
@@ -9,6 +8,7 @@ import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.adversary.Fuzzer;
 import dev.faultline.sim.adversary.ValueDictionary;
+import dev.faultline.sim.metering.CanarySeeds;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,11 +1,8 @@
 package dev.faultline.runner;
 
 import dev.faultline.runner.OutputCapture.Captured;
-import dev.faultline.sim.CanarySeeds;
-import dev.faultline.sim.CodeProbes;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Measurement;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomSource;
 import dev.faultline.sim.RunOptions;
@@ -17,6 +14,9 @@ import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.adversary.Fuzzer;
 import dev.faultline.sim.adversary.SkippedRuns;
+import dev.faultline.sim.metering.CanarySeeds;
+import dev.faultline.sim.metering.CodeProbes;
+import dev.faultline.sim.metering.Meter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -2,13 +2,13 @@ package dev.faultline.runner;
 
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.Role;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.Scenario;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.adversary.Fuzzable;
 import dev.faultline.sim.adversary.Fuzzer;
+import dev.faultline.sim.metering.Meter;
 import dev.faultline.sim.search.ModelCheckable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ final class JitWarmup {
     role.families().forEach(id -> families.add(once(id)));
     ModelCheckable.worlds(engine, role.id())
         .forEach(model -> families.add(GradingJob.Family.modelChecked(model.id(), FEW_STATES)));
-    Fuzzable.arena(engine, role.id()).ifPresent(_ -> families.add(once(Fuzzer.FAMILY)));
+    Fuzzable.fuzzSpecs(engine, role.id()).ifPresent(_ -> families.add(once(Fuzzer.FAMILY)));
     return families;
   }
 

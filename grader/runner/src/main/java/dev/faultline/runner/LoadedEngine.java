@@ -11,7 +11,7 @@ import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Scenario;
 import dev.faultline.sim.Strategy;
-import dev.faultline.sim.StrategyLoader;
+import dev.faultline.sim.metering.StrategyLoader;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

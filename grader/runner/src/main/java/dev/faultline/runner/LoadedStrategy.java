@@ -1,11 +1,11 @@
 package dev.faultline.runner;
 
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Strategy;
-import dev.faultline.sim.StrategyAbortError;
-import dev.faultline.sim.StrategyLoader;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.StrategyAbortError;
+import dev.faultline.sim.metering.StrategyLoader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.faultline.runner;
 
-import dev.faultline.sim.CollectionFactory;
+import dev.faultline.sim.value.CollectionFactory;
 
 /// Instantiates the metered copies of the classes in `runner.metered`.
 final class MeteredClassInstantiator {

@@ -1,6 +1,6 @@
 package dev.faultline.runner;
 
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 

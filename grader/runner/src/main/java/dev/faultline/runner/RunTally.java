@@ -97,7 +97,7 @@ public final class RunTally implements FaultInjectingRunListener, FlowListener {
                     || (it instanceof Fault.Cut cut && cut.atMicros() <= clock.getAsLong()))
             .count());
     if (flow != null) {
-      add(Count.TRAFFIC_FAULTS, flow.script().troubles().size());
+      add(Count.TRAFFIC_FAULTS, flow.script().faults().size());
       add(Count.REQUESTS, flow.requests().size());
       for (FlowRequest request : flow.requests()) {
         add(Count.MESSAGES, request.calls());

@@ -1,8 +1,8 @@
 package dev.faultline.runner;
 
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.RunOutcome;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.NodeStatics;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.faultline.runner;
 
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.value.PayloadValues;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;

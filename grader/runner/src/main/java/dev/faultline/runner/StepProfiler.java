@@ -1,8 +1,8 @@
 package dev.faultline.runner;
 
-import dev.faultline.sim.CodeProbes;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.metering.CodeProbes;
+import dev.faultline.sim.metering.Meter;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,7 +2,7 @@ package dev.faultline.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

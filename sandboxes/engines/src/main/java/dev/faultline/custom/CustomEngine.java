@@ -165,7 +165,7 @@ public class CustomEngine implements Engine, Fuzzable {
 
   /// Only the sizes of its limit scenarios can be read.
   @Override
-  public Optional<FuzzSpecFactory> arena(String role) {
+  public Optional<FuzzSpecFactory> fuzzSpecs(String role) {
     FuzzSpecFactory specs =
         _ -> {
           throw needsRunner();
@@ -193,7 +193,7 @@ public class CustomEngine implements Engine, Fuzzable {
   }
 
   @Override
-  public Cluster scene(String role, Plan plan, Strategy strategy) {
+  public Cluster cluster(String role, Plan plan, Strategy strategy) {
     throw needsRunner();
   }
 

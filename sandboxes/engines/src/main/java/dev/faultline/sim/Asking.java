@@ -1,57 +1,25 @@
 package dev.faultline.sim;
 
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 
-/// The nodes that accept manual requests in a run, and the requests that they accept.
-///
-/// @param nodes their indices, in order
-/// @param wishes the requests that they accept
+/// The former name of [ManualRequests], kept for existing engines.
+@Deprecated
 public record Asking(List<Integer> nodes, List<String> wishes) {
 
+  @Deprecated
   public Asking {
     nodes = List.copyOf(nodes);
     wishes = List.copyOf(wishes);
   }
 
-  /// Maps the manual requests of the role's `presets` onto `plan`, which may be larger or smaller.
-  /// If all nodes of a kind accept requests in a preset, they all do here.
-  public static Asking like(List<Preset> presets, String role, Plan plan) {
-    Set<Integer> nodes = new TreeSet<>();
-    Set<String> requests = new LinkedHashSet<>();
-    for (Preset preset : presets) {
-      if (preset.role().equals(role)) {
-        nodes.addAll(nodes(preset, plan));
-        requests.addAll(preset.wishes());
-      }
-    }
-    return new Asking(List.copyOf(nodes), List.copyOf(requests));
+  @Deprecated
+  public Asking(ManualRequests allowed) {
+    this(allowed.nodes(), allowed.requests());
   }
 
-  private static List<Integer> nodes(Preset preset, Plan plan) {
-    List<Integer> nodes = new ArrayList<>();
-    int presetOffset = 0;
-    int planOffset = 0;
-    int kinds = Math.min(preset.plan().sizes().size(), plan.sizes().size());
-    for (int kind = 0; kind < kinds; kind++) {
-      int first = presetOffset;
-      int size = preset.plan().size(kind);
-      List<Integer> targets =
-          preset.asked().stream()
-              .filter(node -> node >= first && node < first + size)
-              .map(node -> node - first)
-              .toList();
-      for (int position = 0; position < plan.size(kind); position++) {
-        if (targets.contains(position) || (size > 0 && targets.size() == size)) {
-          nodes.add(planOffset + position);
-        }
-      }
-      presetOffset += size;
-      planOffset += plan.size(kind);
-    }
-    return nodes;
+  /// See [ManualRequests#like].
+  @Deprecated
+  public static Asking like(List<Preset> presets, String role, Plan plan) {
+    return new Asking(ManualRequests.like(presets, role, plan));
   }
 }

@@ -30,7 +30,15 @@ public interface Engine {
   /// The cluster (nodes, clients and checker) for one run of `plan`.
   ///
   /// @throws IllegalArgumentException when there is no such role, or the plan is not one of its own
-  Cluster scene(String role, Plan plan, Strategy strategy);
+  default Cluster cluster(String role, Plan plan, Strategy strategy) {
+    return scene(role, plan, strategy);
+  }
+
+  /// The former name of [#cluster].
+  @Deprecated
+  default Cluster scene(String role, Plan plan, Strategy strategy) {
+    throw new UnsupportedOperationException(getClass().getName() + " must implement cluster");
+  }
 
   /// The engine's reference strategy, used when there is no learner code and for warm-up.
   ///
@@ -54,12 +62,25 @@ public interface Engine {
   }
 
   /// The manual actions that the panels of `role` show first.
+  default PanelControls controls(String role) {
+    return offer(role).controls();
+  }
+
+  /// The former name of [#controls].
+  @Deprecated
   default Offer offer(String role) {
     return Offer.MESSAGES;
   }
 
   /// The manual requests allowed in a run of `plan`, and the nodes that accept them. It excludes
   /// one-time requests that the plan already makes.
+  default ManualRequests manualRequests(String role, Plan plan) {
+    Asking former = asking(role, plan);
+    return new ManualRequests(former.nodes(), former.wishes());
+  }
+
+  /// The former name of [#manualRequests].
+  @Deprecated
   default Asking asking(String role, Plan plan) {
     return Asking.like(presets(), role, plan);
   }
@@ -70,12 +91,19 @@ public interface Engine {
   }
 
   /// The manual power cuts for `role`, limited to those that correct strategies survive. Empty if
-  /// its panels offer none.
+  /// its panels offer none. A preset's `plan` may allow more, to demonstrate their effect.
+  default List<PowerCutMode> powerCuts(String role, Plan plan) {
+    return remains(role, plan);
+  }
+
+  /// The former name of [#powerCuts].
+  @Deprecated
   default List<PowerCutMode> remains(String role) {
     return List.of();
   }
 
-  /// The same for `plan`: a preset may offer more, to demonstrate their effect.
+  /// The former name of [#powerCuts].
+  @Deprecated
   default List<PowerCutMode> remains(String role, Plan plan) {
     return remains(role);
   }

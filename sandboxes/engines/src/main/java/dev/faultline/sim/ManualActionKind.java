@@ -19,8 +19,8 @@ public enum ManualActionKind {
   CUT,
   /// Sends client requests.
   ASK,
-  /// Cuts the power within a step, where the engine has {@link Engine#remains}. Restarting the node
-  /// requires {@link #CRASH}.
+  /// Cuts the power within a step, where the engine has {@link Engine#powerCuts}. Restarting the
+  /// node requires {@link #CRASH}.
   POWER;
 
   /// The kind of `action`.

@@ -11,7 +11,7 @@ public record RandomStreamName(String name, long hash) {
   }
 
   /// A 64-bit hash that is the same in every process.
-  static long hashOf(String text) {
+  public static long hashOf(String text) {
     long hash = 0xCBF29CE484222325L;
     for (int i = 0; i < text.length(); i++) {
       hash = (hash ^ text.charAt(i)) * 0x100000001B3L;

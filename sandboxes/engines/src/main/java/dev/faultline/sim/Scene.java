@@ -1,4 +1,5 @@
 package dev.faultline.sim;
 
 /// The former name of [Cluster], kept for existing engines.
+@Deprecated
 public interface Scene extends Cluster {}

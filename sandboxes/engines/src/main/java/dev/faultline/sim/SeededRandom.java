@@ -84,7 +84,7 @@ public final class SeededRandom implements RandomGenerator {
   }
 
   /// The inverse of {@link #mix}.
-  static long unmix(long z) {
+  public static long unmix(long z) {
     long y = (z ^ (z >>> 31) ^ (z >>> 62)) * 0x319642B2D24D8EC3L;
     y = (y ^ (y >>> 27) ^ (y >>> 54)) * 0x96DE1B173F119089L;
     return y ^ (y >>> 30) ^ (y >>> 60);

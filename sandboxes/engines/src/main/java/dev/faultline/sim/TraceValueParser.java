@@ -9,10 +9,13 @@ import org.jspecify.annotations.Nullable;
 
 /// A recursive-descent parser for the text that [PayloadRenderer] writes.
 ///
-/// It does not backtrack, and it nests at most [PayloadValues#MAX_DEPTH] deep. Text that ends in
-/// `…` was truncated: everything that is open at that point is kept, and marked as truncated.
-/// Methods return null on a syntax error.
-final class TraceValueParser {
+/// It does not backtrack, and it nests at most [#MAX_DEPTH] deep. Text that ends in `…` was
+/// truncated: everything that is open at that point is kept, and marked as truncated. Methods
+/// return null on a syntax error.
+public final class TraceValueParser {
+
+  /// The deepest nesting of records and collections.
+  public static final int MAX_DEPTH = 64;
 
   /// Longer content is truncated before it is parsed or shown.
   static final int MAX_CHARACTERS = 600;
@@ -135,7 +138,7 @@ final class TraceValueParser {
   }
 
   private @Nullable TraceValue container(Kind kind, int start, String type, char closer) {
-    if (closers.length() == PayloadValues.MAX_DEPTH) {
+    if (closers.length() == MAX_DEPTH) {
       return null;
     }
     closers.append(closer);

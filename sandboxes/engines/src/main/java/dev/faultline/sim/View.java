@@ -316,4 +316,9 @@ public record View(
       HEAT_HIGH
     }
   }
+
+  /// The indicators that light up during the run.
+  public List<Lamp> indicators() {
+    return lamps;
+  }
 }

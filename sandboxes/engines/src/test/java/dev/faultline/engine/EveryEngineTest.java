@@ -77,7 +77,7 @@ class EveryEngineTest {
   void builtInStrategiesSurviveFuzzing(String name) {
     Engine engine = Engines.named(name);
     for (Role role : engine.roles()) {
-      if (Fuzzable.arena(engine, role.id()).isPresent()) {
+      if (Fuzzable.fuzzSpecs(engine, role.id()).isPresent()) {
         IntStream.range(0, FUZZING_SEEDS).forEach(seed -> fuzz(engine, role.id(), seed));
       }
     }

@@ -49,7 +49,7 @@ class LimitScenariosTest {
   void builtInStrategyPassesAtEverySize(String name, String role) {
     Engine engine = Engines.named(name);
     LimitScenarios limits =
-        Fuzzable.arena(engine, role).map(FuzzSpecFactory::limits).orElse(LimitScenarios.NONE);
+        Fuzzable.fuzzSpecs(engine, role).map(FuzzSpecFactory::limits).orElse(LimitScenarios.NONE);
 
     for (int seed = 0; seed < SEEDS; seed++) {
       SeededRandom random = SeededRandom.stream(seed, STREAM);

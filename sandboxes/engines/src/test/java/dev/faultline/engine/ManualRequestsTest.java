@@ -2,11 +2,11 @@ package dev.faultline.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.sim.Asking;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.EngineNames;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.ManualAction;
+import dev.faultline.sim.ManualRequests;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomSource;
 import dev.faultline.sim.Role;
@@ -36,7 +36,7 @@ class ManualRequestsTest {
   private static final int SEEDS = SeedCounts.of(1, 3);
 
   /// A run that a panel can start from, and the requests that it offers.
-  record TestCase(Engine engine, ReplayableRun replay, Asking requests) {
+  record TestCase(Engine engine, ReplayableRun replay, ManualRequests requests) {
 
     @Override
     public String toString() {
@@ -53,7 +53,7 @@ class ManualRequestsTest {
                     new TestCase(
                         engine,
                         ReplayableRun.of(preset),
-                        new Asking(preset.asked(), preset.wishes()))));
+                        new ManualRequests(preset.asked(), preset.wishes()))));
   }
 
   /// The runs that the grader generates, from which counterexamples are derived.
@@ -72,7 +72,7 @@ class ManualRequestsTest {
             engine.run(spec, engine.plain(role.id()), options());
             ReplayableRun replay =
                 new ReplayableRun(role.id(), family, plan, random.recordedDraws());
-            cases.add(new TestCase(engine, replay, engine.asking(role.id(), plan)));
+            cases.add(new TestCase(engine, replay, engine.manualRequests(role.id(), plan)));
           }
         }
       }
@@ -91,9 +91,9 @@ class ManualRequestsTest {
   @MethodSource("presets")
   void offeredRequestsAreHarmlessWhenRepeated(TestCase testCase) {
     assertThat(testCase.requests().nodes()).isNotEmpty();
-    assertThat(testCase.requests().wishes()).isNotEmpty();
+    assertThat(testCase.requests().requests()).isNotEmpty();
     for (int node : testCase.requests().nodes()) {
-      for (String request : testCase.requests().wishes()) {
+      for (String request : testCase.requests().requests()) {
         // Round-trip the request first, because it must fit in a share link.
         ManualAction action = linkRoundTrip(testCase, new ManualAction.Ask(0, node, request));
         RunResult once = run(testCase, action);

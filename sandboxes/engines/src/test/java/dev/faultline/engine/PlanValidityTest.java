@@ -84,7 +84,7 @@ class PlanValidityTest {
                   new RunOptions(options.stepBudget(), false, EVENTS_PER_RUN, options.listener()));
         };
 
-    if (Fuzzable.arena(engine, subject.role()).isPresent()) {
+    if (Fuzzable.fuzzSpecs(engine, subject.role()).isPresent()) {
       new Fuzzer(engine, subject.role(), runs, runs, Long.MAX_VALUE / 100).fuzz(1, FUZZED_EVENTS);
     }
 

@@ -19,7 +19,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 /// Builds short bytecode sequences.
 final class BytecodeSnippets {
 
-  static final String METER = "dev/faultline/sim/Meter";
+  static final String METER = "dev/faultline/sim/metering/Meter";
   static final String REPLACEMENTS = "dev/faultline/runner/metered/DeterministicJdkReplacements";
 
   private BytecodeSnippets() {}

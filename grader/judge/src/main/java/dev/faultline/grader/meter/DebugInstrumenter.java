@@ -2,7 +2,7 @@ package dev.faultline.grader.meter;
 
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.debug.DebugProbes;
-import dev.faultline.sim.NodeStatics;
+import dev.faultline.sim.metering.NodeStatics;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;

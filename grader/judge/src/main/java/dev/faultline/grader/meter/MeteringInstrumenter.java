@@ -2,7 +2,7 @@ package dev.faultline.grader.meter;
 
 import dev.faultline.runner.ClassProbes;
 import dev.faultline.runner.CompiledClassFile;
-import dev.faultline.sim.NodeStatics;
+import dev.faultline.sim.metering.NodeStatics;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

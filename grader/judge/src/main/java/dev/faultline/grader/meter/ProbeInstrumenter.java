@@ -1,7 +1,7 @@
 package dev.faultline.grader.meter;
 
 import dev.faultline.runner.ClassProbes;
-import dev.faultline.sim.CodeProbes;
+import dev.faultline.sim.metering.CodeProbes;
 import dev.faultline.sim.statics.StaticFieldRewriter;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,7 +19,7 @@ import org.objectweb.asm.tree.MethodNode;
 /// for each comparison of two integers. Probes cost no steps, so they are inserted after metering,
 /// at instructions that were chosen before it.
 final class ProbeInstrumenter {
-  private static final String PROBES = "dev/faultline/sim/CodeProbes";
+  private static final String PROBES = "dev/faultline/sim/metering/CodeProbes";
 
   /// A longer method gets no probes, which could make it too large to compile.
   private static final int MAX_INSTRUCTIONS = 2_000;

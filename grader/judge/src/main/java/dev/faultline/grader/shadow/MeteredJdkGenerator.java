@@ -5,7 +5,7 @@ import dev.faultline.grader.meter.JdkCallRedirector;
 import dev.faultline.grader.meter.MeteredJdkIndex;
 import dev.faultline.grader.meter.MeteredJdkRemapper;
 import dev.faultline.grader.meter.MeteringInstrumenter;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.meter.MeteringInstrumenter;
 import dev.faultline.runner.CompiledClassFile;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import dev.faultline.grader.meter.BytecodeTooLargeException;
 import dev.faultline.grader.meter.MeteringInstrumenter;
 import dev.faultline.grader.shadow.MeteredJdkFixture;
 import dev.faultline.runner.CompiledClassFile;
-import dev.faultline.sim.StrategyLoader;
+import dev.faultline.sim.metering.StrategyLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -258,7 +258,7 @@ class ForbiddenConstructTest {
   @Test
   void meterIsInvisibleToSubmissions() {
     List<SourceDiagnostic> diagnostics =
-        compileErrors(source("", "dev.faultline.sim.Meter.begin(Long.MAX_VALUE);"));
+        compileErrors(source("", "dev.faultline.sim.metering.Meter.begin(Long.MAX_VALUE);"));
 
     assertThat(diagnostics)
         .singleElement()

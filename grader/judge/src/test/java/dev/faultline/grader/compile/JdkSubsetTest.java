@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.grader.shadow.MeteredJdkFixture;
 import dev.faultline.grader.verify.JdkAllowList;
-import dev.faultline.sim.CollectionFactory;
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.StrategyLoader;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.StrategyLoader;
+import dev.faultline.sim.value.CollectionFactory;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.util.Arrays;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.faultline.runner.CompiledClassFile;
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.StrategyAbortError;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.StrategyAbortError;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;

@@ -2,7 +2,7 @@ package dev.faultline.grader.compile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -44,7 +44,7 @@ class PreloadedJavacTest {
         "class Sample { Imports ours; }",
         "import java.util.*; class Sample { HashMap<String> map = new TreeMap<>(); }",
         "import java.util.HashMap.Node; class Sample {}",
-        "import dev.faultline.sim.Meter; class Sample {}",
+        "import dev.faultline.sim.metering.Meter; class Sample {}",
         "import java.sql.Date; class Sample {}",
         "package java.util; class List {}",
         "class Sample { class String {} String text = \"\"; }",

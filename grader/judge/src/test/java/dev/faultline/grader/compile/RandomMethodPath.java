@@ -25,7 +25,7 @@ import org.objectweb.asm.tree.TypeInsnNode;
 /// may throw. Fails as soon as the charged and executed costs disagree.
 final class RandomMethodPath {
 
-  private static final String METER = "dev/faultline/sim/Meter";
+  private static final String METER = "dev/faultline/sim/metering/Meter";
   private static final int MAX_INSTRUCTIONS = 3_000;
   private static final int MAX_UNCHARGED = 12;
   private static final int MAX_AHEAD = 16;

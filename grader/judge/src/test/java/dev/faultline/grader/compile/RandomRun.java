@@ -1,7 +1,7 @@
 package dev.faultline.grader.compile;
 
 import dev.faultline.runner.CompiledClassFile;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;

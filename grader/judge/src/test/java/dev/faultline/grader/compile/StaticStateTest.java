@@ -3,7 +3,7 @@ package dev.faultline.grader.compile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.runner.CompiledClassFile;
-import dev.faultline.sim.NodeStatics;
+import dev.faultline.sim.metering.NodeStatics;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

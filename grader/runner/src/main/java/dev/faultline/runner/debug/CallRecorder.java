@@ -2,11 +2,11 @@ package dev.faultline.runner.debug;
 
 import dev.faultline.custom.api.Node;
 import dev.faultline.custom.api.RoleFactory;
-import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowListener;
+import dev.faultline.sim.metering.NodeStatics;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.IdentityHashMap;

@@ -1,11 +1,11 @@
 package dev.faultline.runner.debug;
 
 import dev.faultline.api.Payload;
-import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.RunListener;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.metering.NodeStatics;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.IdentityHashMap;

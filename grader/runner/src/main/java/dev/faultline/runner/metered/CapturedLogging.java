@@ -1,6 +1,6 @@
 package dev.faultline.runner.metered;
 
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ResourceBundle;

@@ -1,7 +1,7 @@
 package dev.faultline.runner.metered;
 
 import dev.faultline.runner.OutputCapture;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import org.jspecify.annotations.Nullable;
 
 /// Replaces printing: text goes to the [OutputCapture] of the run, never to a stream of the

@@ -1,6 +1,6 @@
 package dev.faultline.runner.metered;
 
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;

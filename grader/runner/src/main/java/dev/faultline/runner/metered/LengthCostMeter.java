@@ -1,6 +1,6 @@
 package dev.faultline.runner.metered;
 
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import org.jspecify.annotations.Nullable;
 
 /// Charges the lengths of texts and arrays, for the methods that `charges.txt` lists.

@@ -1,6 +1,6 @@
 package dev.faultline.runner.metered;
 
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.lang.reflect.Array;
 import java.util.random.RandomGenerator;
 

@@ -1,6 +1,6 @@
 package dev.faultline.runner.metered;
 
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.zip.CRC32;

@@ -1,6 +1,6 @@
 package dev.faultline.runner.metered;
 
-import dev.faultline.sim.CollectionFactory;
+import dev.faultline.sim.value.CollectionFactory;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.faultline.runner.metered;
 
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 
 /// Replaces floating-point methods that take much longer than an ordinary call.
 public final class MeteredFloatingPoint {

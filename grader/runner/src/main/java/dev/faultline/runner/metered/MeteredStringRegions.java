@@ -1,6 +1,6 @@
 package dev.faultline.runner.metered;
 
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 
 /// Replaces the methods that search, compare or copy a region of a string, and charges by its
 /// length.

@@ -1,6 +1,6 @@
 package dev.faultline.runner.metered;
 
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import org.jspecify.annotations.Nullable;
 
 /// Replaces the methods that indent strings or resize builders, and charges before they allocate.

@@ -1,13 +1,13 @@
 package dev.faultline.custom.run;
 
 import dev.faultline.sim.Broken;
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.kit.PlanBuilder;
+import dev.faultline.sim.metering.Meter;
 import dev.faultline.sim.network.NodeSets;
 import dev.faultline.sim.scheduler.LiveCluster;
+import dev.faultline.sim.value.PayloadValues;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package dev.faultline.custom.run;
 
 import dev.faultline.sim.Evidence;
-import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.faultline.custom.run;
 
 import dev.faultline.api.Payload;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;

@@ -1,6 +1,6 @@
 package dev.faultline.custom.run;
 
-import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -5,7 +5,7 @@ import dev.faultline.api.Payload;
 import dev.faultline.custom.SpecDescription;
 import dev.faultline.custom.api.Node;
 import dev.faultline.custom.spec.Nodes;
-import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

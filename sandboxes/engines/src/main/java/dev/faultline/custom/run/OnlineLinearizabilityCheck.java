@@ -1,8 +1,8 @@
 package dev.faultline.custom.run;
 
 import dev.faultline.api.Payload;
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

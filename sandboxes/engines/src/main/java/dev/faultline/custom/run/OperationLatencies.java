@@ -1,7 +1,7 @@
 package dev.faultline.custom.run;
 
 import dev.faultline.api.Payload;
-import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -3,7 +3,7 @@ package dev.faultline.custom.run;
 import dev.faultline.api.Payload;
 import dev.faultline.custom.spec.Event;
 import dev.faultline.custom.spec.Nodes;
-import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package dev.faultline.custom.run;
 
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.StrategyAbortError;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.StrategyAbortError;
 import java.util.Objects;
 import java.util.function.Supplier;
 

@@ -86,7 +86,7 @@ public final class SpecEngine extends CustomEngine {
   }
 
   @Override
-  public Optional<FuzzSpecFactory> arena(String role) {
+  public Optional<FuzzSpecFactory> fuzzSpecs(String role) {
     return Optional.of(
         fuzzing.withLimits(() -> limits(fuzzing, fuzzing.links()).withValues(fuzzing::edgeValues)));
   }

@@ -1,9 +1,9 @@
 package dev.faultline.custom.run;
 
 import dev.faultline.custom.SpecDescription;
-import dev.faultline.sim.CanarySeeds;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.adversary.Fuzzer;
+import dev.faultline.sim.metering.CanarySeeds;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;

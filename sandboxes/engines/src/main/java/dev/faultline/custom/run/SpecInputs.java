@@ -1,7 +1,6 @@
 package dev.faultline.custom.run;
 
 import dev.faultline.custom.spec.Inputs;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.RandomStreamName;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.ValueDictionary;
@@ -9,6 +8,7 @@ import dev.faultline.sim.kit.EdgeNumbers;
 import dev.faultline.sim.kit.Lifecycle;
 import dev.faultline.sim.kit.NearMisses;
 import dev.faultline.sim.kit.TimeLimit;
+import dev.faultline.sim.metering.Meter;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

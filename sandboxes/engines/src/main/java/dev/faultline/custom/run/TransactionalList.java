@@ -2,7 +2,7 @@ package dev.faultline.custom.run;
 
 import dev.faultline.check.isolation.ListAppendGraph;
 import dev.faultline.check.isolation.TransactionDependency.Kind;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;

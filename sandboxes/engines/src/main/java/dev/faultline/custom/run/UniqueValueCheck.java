@@ -4,7 +4,7 @@ import dev.faultline.api.Payload;
 import dev.faultline.custom.run.UniqueValueObject.Read;
 import dev.faultline.custom.run.UniqueValueObject.Write;
 import dev.faultline.custom.spec.Model;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package dev.faultline.custom.run;
 
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.faultline.custom.run;
 
 import dev.faultline.api.Payload;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;

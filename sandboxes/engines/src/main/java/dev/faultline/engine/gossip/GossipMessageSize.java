@@ -1,7 +1,7 @@
 package dev.faultline.engine.gossip;
 
 import dev.faultline.api.Payload;
-import dev.faultline.sim.PayloadLeafVisitor;
+import dev.faultline.sim.value.PayloadLeafVisitor;
 import org.jspecify.annotations.Nullable;
 
 /// The size of a message in bytes: 32 for the header, 8 per number, and 1 per character or other

@@ -1,7 +1,7 @@
 package dev.faultline.engine.gossip;
 
 import dev.faultline.engine.gossip.api.Gossip;
-import dev.faultline.sim.Offer;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.kit.RoleDefinition;
 import dev.faultline.sim.kit.RoleProvider;
@@ -31,7 +31,7 @@ final class GossipRole implements RoleProvider {
             PlanChecks.atMostDistinct(
                 MAX_KEYS, "keys", it -> Optional.of(Wish.of(it.what()).key())))
         .presets(() -> GossipPresets.ALL)
-        .controls(Offer.CUTS)
+        .controls(PanelControls.PARTITIONS)
         .formatter(_ -> new GossipTraceFormatter())
         .build();
   }

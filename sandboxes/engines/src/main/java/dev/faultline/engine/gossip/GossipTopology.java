@@ -1,10 +1,10 @@
 package dev.faultline.engine.gossip;
 
 import dev.faultline.api.NodeId;
-import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomStreamName;
 import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import dev.faultline.engine.memory.NextProcessAction.Access;
 import dev.faultline.engine.memory.NextProcessAction.Mode;
 import dev.faultline.engine.memory.api.Memory;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.StrategyAbortError;
+import dev.faultline.sim.metering.StrategyAbortError;
 import dev.faultline.sim.search.checker.ObjectEquivalence;
 import java.util.ArrayList;
 import java.util.List;

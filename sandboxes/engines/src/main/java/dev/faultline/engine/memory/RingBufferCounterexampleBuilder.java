@@ -2,7 +2,6 @@ package dev.faultline.engine.memory;
 
 import dev.faultline.api.Payload;
 import dev.faultline.sim.Check;
-import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.TraceEvent;
@@ -11,6 +10,7 @@ import dev.faultline.sim.scheduler.StrategyFailure;
 import dev.faultline.sim.search.CounterexampleTrace;
 import dev.faultline.sim.search.ModelCheckResult;
 import dev.faultline.sim.search.SearchTransition;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

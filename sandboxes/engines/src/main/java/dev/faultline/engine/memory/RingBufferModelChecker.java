@@ -1,9 +1,9 @@
 package dev.faultline.engine.memory;
 
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Strategy;
-import dev.faultline.sim.StrategyAbortError;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.StrategyAbortError;
 import dev.faultline.sim.search.CustomModelChecker;
 import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckResult;

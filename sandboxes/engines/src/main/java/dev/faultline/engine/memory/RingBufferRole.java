@@ -1,7 +1,7 @@
 package dev.faultline.engine.memory;
 
 import dev.faultline.engine.memory.api.Ring;
-import dev.faultline.sim.Offer;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.kit.RoleDefinition;
@@ -26,7 +26,7 @@ final class RingBufferRole implements RoleProvider {
         .validIf(
             PlanChecks.between("the number of messages", 0, MAX_MESSAGES, RingBufferRole::puts))
         .presets(() -> RingBufferPresets.ALL)
-        .controls(Offer.MEMORY)
+        .controls(PanelControls.MEMORY)
         .formatter(RingBufferTraceFormatter::new)
         .build();
   }

@@ -9,8 +9,8 @@ import dev.faultline.engine.remote.api.Reply;
 import dev.faultline.engine.remote.roster.ClientServerTopology;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.ForwardingContext;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.kit.StrategyAdapter;
+import dev.faultline.sim.metering.Meter;
 
 /// Runs a learner's strategy on a client, which receives the users' requests.
 final class RemoteCallClientNode extends StrategyAdapter {

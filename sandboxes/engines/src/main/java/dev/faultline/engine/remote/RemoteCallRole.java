@@ -2,7 +2,7 @@ package dev.faultline.engine.remote;
 
 import dev.faultline.engine.remote.api.RemoteCall;
 import dev.faultline.engine.remote.roster.ClientServerTopology;
-import dev.faultline.sim.Asking;
+import dev.faultline.sim.ManualRequests;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.kit.RoleDefinition;
@@ -29,15 +29,15 @@ final class RemoteCallRole implements RoleProvider {
             PlanChecks.maxDelayMillis(2),
             RemoteCallIds::violation)
         .presets(() -> RemoteCallPresets.ALL)
-        .manualRequests(RemoteCallRole::newCalls)
+        .requests(RemoteCallRole::newCalls)
         .formatter(RemoteCallTraceFormatter::new)
         .build();
   }
 
   /// Clients number their calls, so these continue after the last call of `plan`.
-  private static Asking newCalls(Plan plan) {
+  private static ManualRequests newCalls(Plan plan) {
     int last = Ask.lastId(plan.operations());
     List<String> calls = List.of(Ask.format(last + 1, "mocha"), Ask.format(last + 2, "flat white"));
-    return new Asking(ClientServerTopology.of(plan).allClients(), calls);
+    return new ManualRequests(ClientServerTopology.of(plan).allClients(), calls);
   }
 }

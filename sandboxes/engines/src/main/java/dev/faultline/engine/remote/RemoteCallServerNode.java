@@ -9,8 +9,8 @@ import dev.faultline.engine.remote.api.Request;
 import dev.faultline.engine.remote.api.ServerContext;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.ForwardingContext;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.kit.StrategyAdapter;
+import dev.faultline.sim.metering.Meter;
 
 /// Runs a learner's strategy on the server, beside the coffee machine.
 final class RemoteCallServerNode extends StrategyAdapter {

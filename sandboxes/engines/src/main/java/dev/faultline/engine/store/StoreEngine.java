@@ -4,7 +4,7 @@ import dev.faultline.engine.store.database.DiskBehavior;
 import dev.faultline.engine.store.pager.Rotting;
 import dev.faultline.engine.store.pager.ShadowPagingRole;
 import dev.faultline.engine.store.recovery.WalRecoveryRole;
-import dev.faultline.sim.Asking;
+import dev.faultline.sim.ManualRequests;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PowerCutMode;
 import dev.faultline.sim.kit.AbstractEngine;
@@ -21,22 +21,21 @@ public final class StoreEngine extends AbstractEngine {
 
   /// Pagers need not survive bit rot, so a graded run does not offer it.
   @Override
-  public Asking asking(String role, Plan plan) {
-    Asking all = super.asking(role, plan);
-    return new Asking(
+  public ManualRequests manualRequests(String role, Plan plan) {
+    ManualRequests all = super.manualRequests(role, plan);
+    return new ManualRequests(
         all.nodes(),
-        all.wishes().stream().filter(request -> Rotting.of(request).isEmpty()).toList());
+        all.requests().stream().filter(request -> Rotting.of(request).isEmpty()).toList());
   }
 
   @Override
-  public List<PowerCutMode> remains(String role, Plan plan) {
+  public List<PowerCutMode> powerCuts(String role, Plan plan) {
     return role.equals(WalRecoveryRole.ID) && DiskBehavior.of(plan).tearsPages()
         ? List.of(PowerCutMode.values())
-        : remains(role);
+        : powerCuts(role);
   }
 
-  @Override
-  public List<PowerCutMode> remains(String role) {
+  private static List<PowerCutMode> powerCuts(String role) {
     return switch (role) {
       case WalRecoveryRole.ID -> List.of(PowerCutMode.NONE, PowerCutMode.ALL, PowerCutMode.LAST);
       case ShadowPagingRole.ID -> List.of(PowerCutMode.values());

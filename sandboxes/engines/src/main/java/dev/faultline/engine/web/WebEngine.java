@@ -2,7 +2,7 @@ package dev.faultline.engine.web;
 
 import dev.faultline.engine.web.world.WebCluster;
 import dev.faultline.engine.web.world.WebCommand;
-import dev.faultline.sim.Offer;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.kit.AbstractEngine;
 
 /// The engine `web`: HTTP APIs and their security.
@@ -15,8 +15,8 @@ public final class WebEngine extends AbstractEngine {
   }
 
   @Override
-  public Offer offer(String role) {
-    return Offer.HTTP;
+  public PanelControls controls(String role) {
+    return PanelControls.HTTP;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.faultline.sim.adversary;
 import java.util.List;
 
 /// The former name of [FuzzSpec], kept for existing engines.
+@Deprecated
 public interface Bout extends FuzzSpec {
 
   /// See [FuzzSpec#nodes].

@@ -1,6 +1,6 @@
 package dev.faultline.sim.adversary;
 
-import dev.faultline.sim.CodeProbes;
+import dev.faultline.sim.metering.CodeProbes;
 
 /// Detects whether runs have reached new lines of the strategy, or have brought one of its
 /// comparisons closer to changing its result. It reads [CodeProbes].

@@ -1,6 +1,5 @@
 package dev.faultline.sim.adversary;
 
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomSource;
 import dev.faultline.sim.RunListener;
@@ -9,6 +8,7 @@ import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.metering.Meter;
 import dev.faultline.sim.replay.Shrinker;
 import dev.faultline.sim.scheduler.RunLimits;
 import java.util.Objects;

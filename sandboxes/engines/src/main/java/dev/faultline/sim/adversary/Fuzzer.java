@@ -1,6 +1,5 @@
 package dev.faultline.sim.adversary;
 
-import dev.faultline.sim.CodeProbes;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Plan;
@@ -10,6 +9,7 @@ import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.metering.CodeProbes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -123,7 +123,7 @@ public final class Fuzzer {
   /// @throws IllegalArgumentException when the role cannot be fuzzed
   public Fuzzer(Engine engine, String role, Runner runs, Runner reference, long stepBudget) {
     specs =
-        Fuzzable.arena(engine, role)
+        Fuzzable.fuzzSpecs(engine, role)
             .orElseThrow(() -> new IllegalArgumentException("role " + role + " has no FuzzSpec"));
     isCustom = engine.name().startsWith(Engines.CUSTOM_PREFIX);
     this.role = role;

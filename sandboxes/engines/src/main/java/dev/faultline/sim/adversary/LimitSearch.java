@@ -1,9 +1,9 @@
 package dev.faultline.sim.adversary;
 
-import dev.faultline.sim.CodeProbes;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomStreamName;
 import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.metering.CodeProbes;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.faultline.sim.adversary;
 
-import dev.faultline.sim.CodeProbes;
 import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.metering.CodeProbes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -4,6 +4,7 @@ import dev.faultline.api.Payload;
 import dev.faultline.sim.kit.CallbackAdapter;
 
 /// The former name of [CallbackAdapter], kept for existing engines.
+@Deprecated
 public final class Callbacks<S> extends CallbackAdapter<S> {
 
   public Callbacks(S strategy) {

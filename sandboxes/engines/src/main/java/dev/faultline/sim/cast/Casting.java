@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /// The former way to define a role, kept for existing engines. Use [RoleDefinition] instead.
+@Deprecated
 public final class Casting implements RoleProvider {
 
   private final Supplier<RoleDefinition.Builder> builder;

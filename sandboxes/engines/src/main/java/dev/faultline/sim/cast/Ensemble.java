@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The former name of [ClusterBuilder], kept for existing engines.
+@Deprecated
 public final class Ensemble extends ClusterBuilder implements Scene {
 
   public Ensemble(Monitor monitor, Function<String, Payload> request) {

@@ -4,6 +4,7 @@ import dev.faultline.sim.Property;
 import dev.faultline.sim.kit.PropertyDefinition;
 
 /// The former name of [PropertyDefinition], kept for existing engines.
+@Deprecated
 public interface Must extends PropertyDefinition {
 
   /// See [PropertyDefinition#safety].

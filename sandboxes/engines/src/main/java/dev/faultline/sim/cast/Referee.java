@@ -4,6 +4,7 @@ import dev.faultline.sim.Sentence;
 import dev.faultline.sim.kit.AbstractMonitor;
 
 /// The former name of [AbstractMonitor], kept for existing engines.
+@Deprecated
 public abstract class Referee extends AbstractMonitor {
 
   protected final void broke(Must property, int node, int event, Sentence message) {

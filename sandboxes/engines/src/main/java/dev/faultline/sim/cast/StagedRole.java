@@ -13,6 +13,7 @@ import java.util.List;
 
 /// The former way to declare a role with a panel, kept for existing roles. Use [RoleProvider]
 /// instead.
+@Deprecated
 public interface StagedRole extends Named, RoleProvider {
 
   /// The role's scenarios, properties and reference strategy.

@@ -1,7 +1,7 @@
 package dev.faultline.sim.disk;
 
 import dev.faultline.api.Payload;
-import dev.faultline.sim.StoredValue;
+import dev.faultline.sim.value.StoredValue;
 import org.jspecify.annotations.Nullable;
 
 /// The node that a [SimulatedDisk] belongs to. It meters and records each disk operation, and may

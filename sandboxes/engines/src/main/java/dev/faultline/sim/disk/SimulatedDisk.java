@@ -2,10 +2,10 @@ package dev.faultline.sim.disk;
 
 import dev.faultline.api.Payload;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.PowerCutMode;
-import dev.faultline.sim.StoredValue;
 import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.value.PayloadValues;
+import dev.faultline.sim.value.StoredValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

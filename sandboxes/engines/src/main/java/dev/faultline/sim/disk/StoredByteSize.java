@@ -1,7 +1,7 @@
 package dev.faultline.sim.disk;
 
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.PayloadLeafVisitor;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.value.PayloadLeafVisitor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.faultline.sim.flow;
 
 import dev.faultline.sim.Check;
-import dev.faultline.sim.NodeStatics;
 import dev.faultline.sim.RandomStreamName;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.metering.NodeStatics;
 import dev.faultline.sim.scheduler.EventScheduler;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ public final class Flow {
   /// Runs `change` at the start, and whenever a fault begins or ends. Call it before the run.
   public void whenTroublesChange(Runnable change) {
     Set<Long> times = new TreeSet<>(List.of(0L));
-    script.troubles().forEach(it -> times.addAll(List.of(it.fromMicros(), it.untilMicros())));
+    script.faults().forEach(it -> times.addAll(List.of(it.fromMicros(), it.untilMicros())));
     times.forEach(micros -> after(micros, change));
   }
 
@@ -119,7 +119,7 @@ public final class Flow {
   }
 
   /// The same for a callback without a result.
-  public void tell(String handler, Runnable callback) {
+  public void runCallback(String handler, Runnable callback) {
     try {
       callback.run();
     } catch (Exception | Error thrown) {
@@ -131,13 +131,13 @@ public final class Flow {
   public void callBack(Object owner, String handler, Runnable callback) {
     Object outer = NodeStatics.swap(NodeStatics.holderOf(owner));
     try {
-      tell(handler, callback);
+      runCallback(handler, callback);
     } finally {
       NodeStatics.swap(outer);
     }
   }
 
-  /// The exception that [#ask] and [#tell] throw. Per-request callers use their own `catch`,
+  /// The exception that [#ask] and [#runCallback] throw. Per-request callers use their own `catch`,
   /// because in a runner a capturing lambda costs as much as the request.
   public static RuntimeException blamed(String handler, Throwable thrown) {
     return thrown instanceof Check.Failed || thrown instanceof StrategyThrewException
@@ -235,5 +235,12 @@ public final class Flow {
       difference -= Math.max(0, left - call.sentMicros() - call.to().linkMicros());
     }
     Check.that(difference == 0, "Little's law holds in every run");
+  }
+
+  /// The former name of [#runCallback].
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // This module has no dependencies.
+  public void tell(String handler, Runnable callback) {
+    runCallback(handler, callback);
   }
 }

@@ -102,7 +102,16 @@ public interface FlowRole<S> extends Named, RoleProvider {
   /// The system's parameters except [FlowParameter#DAY], most useful first.
   List<FlowParameter> dials();
 
-  List<FlowFault.Kind> troubles();
+  /// The kinds of fault that a script may contain.
+  default List<FlowFault.Kind> faultKinds() {
+    return troubles();
+  }
+
+  /// The former name of [#faultKinds].
+  @Deprecated
+  default List<FlowFault.Kind> troubles() {
+    return List.of();
+  }
 
   /// The targets of a fault of `kind`, by index, as message arguments: a number, or `@key`.
   List<String> targets(TrafficScript script, FlowFault.Kind kind);
@@ -128,8 +137,8 @@ public interface FlowRole<S> extends Named, RoleProvider {
     List<FlowParameter> all =
         Stream.concat(dials().stream(), Stream.of(FlowParameter.DAY)).toList();
     script.dials().forEach((id, value) -> InvalidFlowScriptException.find(all, id).checked(value));
-    for (FlowFault fault : script.troubles()) {
-      InvalidFlowScriptException.find(troubles(), fault.kind()).amount().checked(fault.amount());
+    for (FlowFault fault : script.faults()) {
+      InvalidFlowScriptException.find(faultKinds(), fault.kind()).amount().checked(fault.amount());
       InvalidFlowScriptException.within(fault.kind(), fault.target(), 0, MAX_TARGET);
       InvalidFlowScriptException.within(fault.kind(), fault.fromMillis(), 0, MAX_MILLIS);
       InvalidFlowScriptException.within(fault.kind(), fault.forMillis(), 1, MAX_MILLIS);
@@ -178,7 +187,7 @@ public interface FlowRole<S> extends Named, RoleProvider {
   /// Describes the effect of `fault` in `script`.
   default Sentence says(TrafficScript script, FlowFault fault) {
     List<String> targets =
-        targets(script, InvalidFlowScriptException.find(troubles(), fault.kind()));
+        targets(script, InvalidFlowScriptException.find(faultKinds(), fault.kind()));
     if (fault.target() >= targets.size()) {
       return Sentence.of("flow.nobody", "@trouble." + id() + "." + fault.kind());
     }

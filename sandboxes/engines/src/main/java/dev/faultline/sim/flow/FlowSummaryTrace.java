@@ -23,7 +23,7 @@ final class FlowSummaryTrace {
   static List<TraceEvent> of(FlowRole<?> role, Flow flow) {
     FlowViolation failure = flow.failure();
     List<FlowViolation.Step> steps = new ArrayList<>();
-    for (FlowFault fault : flow.script().troubles()) {
+    for (FlowFault fault : flow.script().faults()) {
       steps.add(new FlowViolation.Step(fault.fromMicros(), role.says(flow.script(), fault)));
     }
     if (failure != null) {
@@ -48,7 +48,7 @@ final class FlowSummaryTrace {
   /// order of adding them do not matter.
   static List<TraceEvent> manual(FlowRole<?> role, TrafficScript script) {
     List<TraceEvent> events = start(role, script);
-    script.troubles().stream()
+    script.faults().stream()
         .sorted(Comparator.comparingInt(FlowFault::fromMillis).thenComparing(FlowFault::word))
         .forEach(it -> events.add(event(0, TraceEvent.Kind.EXECUTE, role.says(script, it))));
     return events;

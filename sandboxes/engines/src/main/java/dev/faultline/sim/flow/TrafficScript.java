@@ -134,4 +134,9 @@ public record TrafficScript(SortedMap<String, Integer> dials, List<FlowFault> tr
     troubles.forEach(it -> operations.add(new Operation(it.fromMicros(), 0, it.word())));
     return operations;
   }
+
+  /// The faults, in the order in which they were added.
+  public List<FlowFault> faults() {
+    return troubles;
+  }
 }

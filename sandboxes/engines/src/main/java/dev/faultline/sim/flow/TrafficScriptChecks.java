@@ -32,7 +32,7 @@ public final class TrafficScriptChecks {
 
   /// The highest amount of any fault of `kind` in `script`; `otherwise` if there is none.
   public static int maxAmount(TrafficScript script, FlowFault.Kind kind, int otherwise) {
-    return script.troubles().stream()
+    return script.faults().stream()
         .filter(fault -> fault.kind().equals(kind.id()))
         .mapToInt(FlowFault::amount)
         .max()

@@ -72,6 +72,7 @@ public abstract class AbstractEngine implements Engine, ModelCheckable, Fuzzable
     return Named.find(definition(role).families(), family, error).plan(seed);
   }
 
+  @Deprecated
   @Override
   public final Cluster scene(String role, Plan plan, Strategy strategy) {
     return definition(role).cluster().apply(plan, strategy);
@@ -87,6 +88,7 @@ public abstract class AbstractEngine implements Engine, ModelCheckable, Fuzzable
     return definition(role).worlds();
   }
 
+  @Deprecated
   @Override
   public final Optional<FuzzSpecFactory> arena(String role) {
     return definition(role).fuzzing();
@@ -114,11 +116,13 @@ public abstract class AbstractEngine implements Engine, ModelCheckable, Fuzzable
     return panel(role).flatMap(Panel::presets).map(Supplier::get).orElseGet(this::presets);
   }
 
+  @Deprecated
   @Override
   public Offer offer(String role) {
     return panel(role).map(Panel::offer).orElse(Offer.MESSAGES);
   }
 
+  @Deprecated
   @Override
   public Asking asking(String role, Plan plan) {
     return panel(role)

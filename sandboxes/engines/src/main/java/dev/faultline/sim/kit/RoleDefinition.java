@@ -2,8 +2,10 @@ package dev.faultline.sim.kit;
 
 import dev.faultline.sim.Asking;
 import dev.faultline.sim.Cluster;
+import dev.faultline.sim.ManualRequests;
 import dev.faultline.sim.Named;
 import dev.faultline.sim.Offer;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanCheck;
 import dev.faultline.sim.PlanChecks;
@@ -157,12 +159,24 @@ public record RoleDefinition(
     }
 
     /// The controls that panels show first; by default those for messages.
+    public Builder controls(PanelControls first) {
+      return controls(Offer.from(first));
+    }
+
+    /// The former form of [#controls(PanelControls)].
+    @Deprecated
     public Builder controls(Offer first) {
       offer = first;
       return this;
     }
 
     /// The requests that a person may add to a run; by default those of the presets.
+    public Builder requests(Function<Plan, ManualRequests> allowed) {
+      return manualRequests(allowed.andThen(Asking::new));
+    }
+
+    /// The former name of [#requests].
+    @Deprecated
     public Builder manualRequests(Function<Plan, Asking> allowed) {
       requests = allowed;
       return this;

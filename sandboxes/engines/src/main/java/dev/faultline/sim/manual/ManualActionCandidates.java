@@ -56,7 +56,7 @@ final class ManualActionCandidates {
     ManualActionCandidates choices = new ManualActionCandidates(preset, allowed, trace, from);
     choices.addMessageActions();
     choices.addNodeActions();
-    choices.addPowerCuts(engine.remains(preset.role(), preset.plan()), from);
+    choices.addPowerCuts(engine.powerCuts(preset.role(), preset.plan()), from);
     choices.moments.forEach(choices::addPartitionsAndRequests);
     return choices.choices.stream().filter(action -> isAllowed(action, preset, allowed)).toList();
   }

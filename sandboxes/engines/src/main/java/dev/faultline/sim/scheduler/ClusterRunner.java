@@ -5,7 +5,6 @@ import dev.faultline.sim.Cluster;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Evidence;
 import dev.faultline.sim.FaultPlan;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.NodeSpec;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Property;
@@ -16,6 +15,7 @@ import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.metering.Meter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package dev.faultline.sim.scheduler;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.PowerCutMode;
-import dev.faultline.sim.StrategyAbortError;
+import dev.faultline.sim.metering.StrategyAbortError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;

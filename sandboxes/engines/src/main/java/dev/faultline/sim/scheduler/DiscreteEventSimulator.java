@@ -13,7 +13,7 @@ public final class DiscreteEventSimulator implements Simulator {
 
   @Override
   public RunResult run(Engine engine, RunSpec spec, Strategy strategy, RunOptions options) {
-    return run(engine, spec, engine.scene(spec.role(), spec.plan(), strategy), options);
+    return run(engine, spec, engine.cluster(spec.role(), spec.plan(), strategy), options);
   }
 
   /// Runs a cluster that the engine has already created.

@@ -2,14 +2,14 @@ package dev.faultline.sim.scheduler;
 
 import dev.faultline.api.Payload;
 import dev.faultline.sim.Check;
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.PayloadValues;
-import dev.faultline.sim.RecordAccessor;
 import dev.faultline.sim.RunListener;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.TextPayload;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.disk.Written;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.value.PayloadValues;
+import dev.faultline.sim.value.RecordAccessor;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.faultline.sim.scheduler;
 
-import dev.faultline.sim.RecordAccessor;
 import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.value.RecordAccessor;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

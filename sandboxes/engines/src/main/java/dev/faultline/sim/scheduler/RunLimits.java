@@ -1,7 +1,7 @@
 package dev.faultline.sim.scheduler;
 
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.metering.Meter;
 import java.util.Locale;
 
 /// The resource limits of one run. A limit can fail a correct strategy, so the page of each

@@ -1,6 +1,6 @@
 package dev.faultline.sim.scheduler;
 
-import dev.faultline.sim.StrategyAbortError;
+import dev.faultline.sim.metering.StrategyAbortError;
 import org.jspecify.annotations.Nullable;
 
 /// Counts the simulator resources that the nodes of one run use. A strategy that exceeds a limit is

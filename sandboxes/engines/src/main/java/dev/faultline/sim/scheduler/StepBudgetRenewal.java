@@ -1,6 +1,6 @@
 package dev.faultline.sim.scheduler;
 
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 
 /// Renews the step budget in each simulated minute while faults last, because a long outage forces
 /// a correct strategy to retry for just as long.

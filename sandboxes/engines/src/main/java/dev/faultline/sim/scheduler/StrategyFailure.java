@@ -3,11 +3,11 @@ package dev.faultline.sim.scheduler;
 import dev.faultline.api.NodeProgram;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.Check;
-import dev.faultline.sim.JvmAddressScrubber;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Sentence;
-import dev.faultline.sim.StrategyAbortError;
 import dev.faultline.sim.StrategyProgram;
+import dev.faultline.sim.metering.JvmAddressScrubber;
+import dev.faultline.sim.metering.StrategyAbortError;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

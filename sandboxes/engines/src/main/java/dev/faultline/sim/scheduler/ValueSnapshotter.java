@@ -2,11 +2,11 @@ package dev.faultline.sim.scheduler;
 
 import dev.faultline.api.Payload;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.PayloadCopier;
-import dev.faultline.sim.RecordAccessor;
-import dev.faultline.sim.RecordAccessorCache;
-import dev.faultline.sim.StoredValue;
-import dev.faultline.sim.ValueDigest;
+import dev.faultline.sim.value.PayloadCopier;
+import dev.faultline.sim.value.RecordAccessor;
+import dev.faultline.sim.value.RecordAccessorCache;
+import dev.faultline.sim.value.StoredValue;
+import dev.faultline.sim.value.ValueDigest;
 import org.jspecify.annotations.Nullable;
 
 /// Takes in the values that programs pass to the simulator: it copies those that are mutable, and

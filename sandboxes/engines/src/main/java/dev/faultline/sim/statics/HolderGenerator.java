@@ -14,8 +14,8 @@ import static java.lang.constant.ConstantDescs.CD_void;
 import static java.lang.constant.ConstantDescs.INIT_NAME;
 import static java.lang.constant.ConstantDescs.MTD_void;
 
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.NodeStatics;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.NodeStatics;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;

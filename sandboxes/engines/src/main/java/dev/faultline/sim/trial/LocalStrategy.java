@@ -1,7 +1,7 @@
 package dev.faultline.sim.trial;
 
 import dev.faultline.sim.Strategy;
-import dev.faultline.sim.StrategyLoader;
+import dev.faultline.sim.metering.StrategyLoader;
 import dev.faultline.sim.statics.StaticFieldRewriter;
 import java.io.IOException;
 import java.io.InputStream;

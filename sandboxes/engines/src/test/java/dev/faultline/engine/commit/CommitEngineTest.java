@@ -49,8 +49,8 @@ class CommitEngineTest {
     assertThat(view.cells())
         .extracting(View.Cell::name)
         .contains("cell.locks", "cell.in-doubt", "cell.decided");
-    assertThat(view.lamps()).extracting(View.Lamp::name).containsExactly("lamp.left");
-    assertThat(english().render(view.lamps().getFirst().says()))
+    assertThat(view.indicators()).extracting(View.Lamp::name).containsExactly("lamp.left");
+    assertThat(english().render(view.indicators().getFirst().says()))
         .isEqualTo("In doubt when the coordinator crashed: p1, p2");
   }
 
@@ -153,9 +153,9 @@ class CommitEngineTest {
     Plan coordinators = new Plan(List.of(2, 1), List.of(), faults);
     Plan misdirected = new Plan(List.of(1, 1), List.of(new Operation(0, 1, "1")), faults);
 
-    assertThatThrownBy(() -> engine.scene("coordinator", coordinators, PlainCoordinator::new))
+    assertThatThrownBy(() -> engine.cluster("coordinator", coordinators, PlainCoordinator::new))
         .hasMessage("a plan for commits has one coordinator and some participants, not [2, 1]");
-    assertThatThrownBy(() -> engine.scene("coordinator", misdirected, PlainCoordinator::new))
+    assertThatThrownBy(() -> engine.cluster("coordinator", misdirected, PlainCoordinator::new))
         .hasMessage("an operation is for p1; clients ask the coordinator");
   }
 

@@ -204,7 +204,7 @@ class RingBufferModelCheckerTest {
     Plan huge = new Plan(plan.sizes(), List.of(1 << 30, 1), plan.operations(), plan.faults());
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> ENGINE.scene("ring", huge, PlainRing::new));
+        .isThrownBy(() -> ENGINE.cluster("ring", huge, PlainRing::new));
   }
 
   private static RunOutcome run(Strategy strategy) {

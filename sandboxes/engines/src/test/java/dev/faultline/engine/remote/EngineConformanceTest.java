@@ -120,8 +120,8 @@ class EngineConformanceTest {
     }
 
     @Override
-    public Cluster scene(String role, Plan plan, Strategy strategy) {
-      return engine.scene(role, plan, strategy);
+    public Cluster cluster(String role, Plan plan, Strategy strategy) {
+      return engine.cluster(role, plan, strategy);
     }
 
     @Override

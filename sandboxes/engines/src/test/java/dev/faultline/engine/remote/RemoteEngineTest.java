@@ -84,9 +84,9 @@ class RemoteEngineTest {
     Plan twoServers = new Plan(List.of(2, 1), List.of(), faults);
     Plan callAtServer = new Plan(List.of(1, 1), List.of(new Operation(0, 0, "1 latte")), faults);
 
-    assertThatThrownBy(() -> engine.scene("call", twoServers, PlainCall::new))
+    assertThatThrownBy(() -> engine.cluster("call", twoServers, PlainCall::new))
         .hasMessage("a plan for remote calls has one server and some clients, not [2, 1]");
-    assertThatThrownBy(() -> engine.scene("call", callAtServer, PlainCall::new))
+    assertThatThrownBy(() -> engine.cluster("call", callAtServer, PlainCall::new))
         .hasMessage("operations must target a client, not the server");
   }
 

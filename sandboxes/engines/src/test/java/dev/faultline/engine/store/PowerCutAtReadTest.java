@@ -46,7 +46,7 @@ class PowerCutAtReadTest {
     for (int read : reads) {
       List<ManualAction> before = read > end ? restart : List.of();
       List<List<String>> planned = plannedAfter(read, preset, before);
-      for (PowerCutMode mode : ENGINE.remains(preset.role(), preset.plan())) {
+      for (PowerCutMode mode : ENGINE.powerCuts(preset.role(), preset.plan())) {
         List<ManualAction> cut = with(before, new ManualAction.PowerCut(read, 0, mode));
         assertThat(planned).as("%s", cut).contains(disk(run(preset, List.of(), cut)));
       }

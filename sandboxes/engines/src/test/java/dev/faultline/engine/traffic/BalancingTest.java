@@ -108,9 +108,8 @@ class BalancingTest {
     List<TrafficScript> correlated =
         Stream.generate(() -> role.storm(random, false))
             .limit(40)
-            .filter(
-                it -> it.troubles().stream().filter(fault -> fault.fromMillis() == 0).count() > 2)
-            .filter(it -> it.troubles().stream().map(FlowFault::kind).distinct().count() == 1)
+            .filter(it -> it.faults().stream().filter(fault -> fault.fromMillis() == 0).count() > 2)
+            .filter(it -> it.faults().stream().map(FlowFault::kind).distinct().count() == 1)
             .toList();
 
     assertThat(correlated)
@@ -142,7 +141,7 @@ class BalancingTest {
       for (FlowParameter parameter : role.dials()) {
         for (int value : List.of(parameter.stops().getFirst(), parameter.stops().getLast())) {
           TrafficScript script = TrafficScript.read("seconds.2_load.10").with(parameter, value);
-          for (FlowFault.Kind kind : role.troubles()) {
+          for (FlowFault.Kind kind : role.faultKinds()) {
             script =
                 script.with(
                     kind.strikes(

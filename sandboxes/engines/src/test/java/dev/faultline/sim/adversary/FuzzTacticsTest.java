@@ -146,7 +146,7 @@ class FuzzTacticsTest {
       Fuzzer.Runner runs,
       long seed,
       int events) {
-    FuzzSpecFactory specs = Fuzzable.arena(ENGINE, ROLE).orElseThrow();
+    FuzzSpecFactory specs = Fuzzable.fuzzSpecs(ENGINE, ROLE).orElseThrow();
     FuzzTactic tactic =
         factory.apply(specs, SeededRandom.stream(seed, RandomStreamName.of("test")));
     FuzzBudget budget = new FuzzBudget(ROLE, runs, REFERENCE, STEPS, events);

@@ -11,13 +11,13 @@ import dev.faultline.engine.commit.api.SagaResult;
 import dev.faultline.engine.commit.api.Statement;
 import dev.faultline.engine.commit.api.Step;
 import dev.faultline.engine.commit.api.TransactionProxy;
-import dev.faultline.sim.CodeProbes;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.RandomStreamName;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Strategy;
+import dev.faultline.sim.metering.CodeProbes;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -77,7 +77,7 @@ class LimitSearchTest {
             100_000_000,
             Fuzzer.EVENTS);
     new LimitSearch(
-            Fuzzable.arena(ENGINE, role).orElseThrow().limits(),
+            Fuzzable.fuzzSpecs(ENGINE, role).orElseThrow().limits(),
             new ValueDictionary(List.of(constant)),
             SeededRandom.stream(1, RandomStreamName.of("test")),
             budget)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.api.Context;
 import dev.faultline.sim.Fault;
-import dev.faultline.sim.StrategyAbortError;
+import dev.faultline.sim.metering.StrategyAbortError;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

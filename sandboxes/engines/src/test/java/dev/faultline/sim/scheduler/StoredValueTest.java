@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.api.Payload;
-import dev.faultline.sim.PayloadValues;
-import dev.faultline.sim.StoredValue;
+import dev.faultline.sim.value.PayloadValues;
+import dev.faultline.sim.value.StoredValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.faultline.runtime.node;
 import dev.faultline.api.Payload;
 import dev.faultline.custom.api.NodeDisk;
 import dev.faultline.runtime.node.PayloadCodec.Encoded;
-import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.value.PayloadValues;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

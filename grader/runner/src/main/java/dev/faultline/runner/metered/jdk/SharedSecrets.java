@@ -1,6 +1,6 @@
 package dev.faultline.runner.metered.jdk;
 
-import dev.faultline.sim.CollectionFactory;
+import dev.faultline.sim.value.CollectionFactory;
 import org.jspecify.annotations.Nullable;
 
 /// Stands in for `jdk.internal.access.SharedSecrets`.

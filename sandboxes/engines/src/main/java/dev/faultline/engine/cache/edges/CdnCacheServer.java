@@ -62,7 +62,7 @@ final class CdnCacheServer implements EdgeContext {
       if (CdnConfig.covers(purge, page)) {
         String url = CdnPageRequest.URLS.get(page);
         fetchLog.onPurge(page, purge.fromMicros());
-        flow.tell("onPurge", () -> cache.onPurge(url, this));
+        flow.runCallback("onPurge", () -> cache.onPurge(url, this));
       }
     }
   }
@@ -114,6 +114,6 @@ final class CdnCacheServer implements EdgeContext {
   }
 
   private void dispatch(CdnPageRequest request) {
-    flow.tell("onRequest", () -> cache.onRequest(request, this));
+    flow.runCallback("onRequest", () -> cache.onRequest(request, this));
   }
 }

@@ -82,6 +82,6 @@ record CdnConfig(TrafficScript script) {
   }
 
   private List<FlowFault> faults(FlowFault.Kind kind) {
-    return script.troubles().stream().filter(it -> it.kind().equals(kind.id())).toList();
+    return script.faults().stream().filter(it -> it.kind().equals(kind.id())).toList();
   }
 }

@@ -79,7 +79,7 @@ public final class CdnRole implements FlowRole<EdgeCache> {
   }
 
   @Override
-  public List<FlowFault.Kind> troubles() {
+  public List<FlowFault.Kind> faultKinds() {
     return List.of(CdnConfig.SPIKE, QueueingStationHealth.DOWN, CdnConfig.PURGE);
   }
 

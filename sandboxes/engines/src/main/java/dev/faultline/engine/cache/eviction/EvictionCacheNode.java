@@ -4,9 +4,9 @@ import dev.faultline.api.Context;
 import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
 import dev.faultline.engine.cache.api.Eviction;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.kit.StrategyAdapter;
+import dev.faultline.sim.metering.Meter;
 
 /// The cache node: it stores the entries and calls the policy under test to choose a victim. Events
 /// are recorded before the policy is called, so that the trace shows where it failed.

@@ -3,14 +3,14 @@ package dev.faultline.engine.cache.loading;
 import dev.faultline.engine.cache.api.LoadingCache;
 import dev.faultline.engine.cache.loading.LoadingCacheWorkload.Crash;
 import dev.faultline.engine.cache.loading.LoadingCacheWorkload.CrashTrigger;
-import dev.faultline.sim.NodeStatics;
-import dev.faultline.sim.ObjectSizeEstimator;
 import dev.faultline.sim.flow.CallOutcome;
 import dev.faultline.sim.flow.Flow;
 import dev.faultline.sim.flow.FlowRequest;
 import dev.faultline.sim.flow.QueueingStation;
 import dev.faultline.sim.flow.QueueingStationHealth;
 import dev.faultline.sim.flow.TrafficScript;
+import dev.faultline.sim.metering.NodeStatics;
+import dev.faultline.sim.metering.ObjectSizeEstimator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -65,7 +65,7 @@ final class LoadingCacheAppInstance {
   void warm(String key, FlowRequest job) {
     String value = Objects.requireNonNull(backend.rows.read(key, backend.flow.nowMicros()));
     context.setCause(job);
-    backend.flow.tell("warm", () -> strategy.warm(key, value, context));
+    backend.flow.runCallback("warm", () -> strategy.warm(key, value, context));
   }
 
   /// Schedules a crash if one is waiting for `trigger`.

@@ -42,7 +42,7 @@ final class LoadingCacheMonitors {
         keys >= ExpirySpreadMonitor.MIN_KEYS
             && requestsPerTtl >= (long) keys * ExpirySpreadMonitor.WINDOWS
             && plan.crashes().isEmpty()
-            && script.troubles().stream().noneMatch(it -> databaseFaults.contains(it.kind()));
+            && script.faults().stream().noneMatch(it -> databaseFaults.contains(it.kind()));
     return isChecked ? new LoadingCacheWorkloadFactory(script).backgroundKeys() : List.of();
   }
 

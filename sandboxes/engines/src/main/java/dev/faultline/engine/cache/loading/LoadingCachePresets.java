@@ -61,6 +61,6 @@ final class LoadingCachePresets {
 
   private static Opening puzzle(String id, String script, String faults) {
     return new Opening(
-        id, baseScript(script), List.of("loading-empty"), TrafficScript.read(faults).troubles());
+        id, baseScript(script), List.of("loading-empty"), TrafficScript.read(faults).faults());
   }
 }

@@ -98,7 +98,7 @@ public final class LoadingCacheRole implements FlowRole<LoadingCache> {
   }
 
   @Override
-  public List<FlowFault.Kind> troubles() {
+  public List<FlowFault.Kind> faultKinds() {
     return List.of(
         LoadingCacheParameters.HOT,
         LoadingCacheParameters.MISSING,

@@ -158,7 +158,7 @@ final class LoadingCacheWorkloadFactory {
   }
 
   private Stream<FlowFault> all(FlowFault.Kind kind) {
-    return script.troubles().stream().filter(it -> it.kind().equals(kind.id()));
+    return script.faults().stream().filter(it -> it.kind().equals(kind.id()));
   }
 
   /// Evenly spaced or Poisson arrivals. The last one leaves time for its response.

@@ -13,8 +13,8 @@ import dev.faultline.engine.commit.shop.ShopConstants;
 import dev.faultline.engine.commit.shop.ShopPresets;
 import dev.faultline.engine.commit.shop.ShopProperty;
 import dev.faultline.engine.commit.shop.ShopTopology;
-import dev.faultline.sim.Asking;
 import dev.faultline.sim.Cluster;
+import dev.faultline.sim.ManualRequests;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanChecks;
@@ -49,7 +49,7 @@ public final class AtModeRole implements RoleProvider {
             PlanChecks.noTornWrites(),
             OrderParser.atMost(OrderParser.MAX))
         .presets(AtModeRole::presets)
-        .manualRequests(plan -> new Asking(List.of(SHOP), offeredRequests(plan)))
+        .requests(plan -> new ManualRequests(List.of(SHOP), offeredRequests(plan)))
         .formatter(_ -> new AtModeTraceFormatter())
         .build();
   }

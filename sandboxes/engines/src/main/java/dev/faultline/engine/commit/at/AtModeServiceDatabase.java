@@ -10,7 +10,7 @@ import dev.faultline.engine.commit.api.Step;
 import dev.faultline.engine.commit.shop.ShopBalances;
 import dev.faultline.engine.commit.shop.ShopDatabase;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

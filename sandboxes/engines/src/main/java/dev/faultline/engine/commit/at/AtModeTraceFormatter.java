@@ -117,7 +117,7 @@ final class AtModeTraceFormatter extends ShopTraceFormatter {
     } else if (note.equals("writes") && brief.startsWith(ledgerKey(event.node()))) {
       changes.cell(VALUE, brief.substring(brief.indexOf(' ') + 1));
     } else if (note.equals("stuck")) {
-      changes.lamp("lamp.at.stuck", Sentence.of("lamp.at.stuck.says", brief));
+      changes.indicator("lamp.at.stuck", Sentence.of("lamp.at.stuck.says", brief));
     }
     LedgerEntry.of(event).ifPresent(entry -> cells(entry, changes));
   }

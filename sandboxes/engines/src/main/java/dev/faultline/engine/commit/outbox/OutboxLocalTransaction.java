@@ -6,7 +6,7 @@ import dev.faultline.engine.commit.api.Order;
 import dev.faultline.engine.commit.api.Step;
 import dev.faultline.engine.commit.shop.ForwardingDb;
 import dev.faultline.engine.commit.shop.ShopDatabase;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 
 /// The open transaction of one service, in one incarnation: the strategy's rows, and the steps that
 /// it has applied to the shop's row.

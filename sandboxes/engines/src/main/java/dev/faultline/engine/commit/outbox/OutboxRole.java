@@ -50,7 +50,7 @@ public final class OutboxRole implements RoleProvider {
         .fuzzing(workload(OutboxOrderGenerator::any), OutboxLimits::scenarios)
         .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2))
         .presets(OutboxRole::presets)
-        .manualRequests(OrderParser::manualRequests)
+        .requests(OrderParser::manualRequests)
         .formatter(OutboxTraceFormatter::new)
         .build();
   }

@@ -147,7 +147,7 @@ final class OutboxTraceFormatter extends ShopTraceFormatter {
     long missing = unshippedBooks - entry.levels().books();
     if (missing > 0 && !isOversold) {
       isOversold = true;
-      changes.lamp("lamp.oversold", Sentence.of("lamp.oversold.says", entry.order(), missing));
+      changes.indicator("lamp.oversold", Sentence.of("lamp.oversold.says", entry.order(), missing));
     }
   }
 

@@ -6,7 +6,7 @@ import dev.faultline.api.Payload;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.FaultPlan;
 import dev.faultline.sim.ForwardingContext;
-import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;

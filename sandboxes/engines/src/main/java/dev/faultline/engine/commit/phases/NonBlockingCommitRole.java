@@ -17,8 +17,8 @@ import dev.faultline.engine.commit.shop.ShopConstants;
 import dev.faultline.engine.commit.shop.ShopPresets;
 import dev.faultline.engine.commit.shop.ShopProperty;
 import dev.faultline.sim.Cluster;
-import dev.faultline.sim.Offer;
 import dev.faultline.sim.Operation;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Preset;
@@ -62,8 +62,8 @@ public final class NonBlockingCommitRole implements RoleProvider {
             PlanChecks.that(
                 "all four nodes run the strategy", plan -> plan.sizes().equals(STRATEGY_SIZES)))
         .presets(NonBlockingCommitRole::presets)
-        .controls(Offer.CUTS)
-        .manualRequests(OrderParser::manualRequests)
+        .controls(PanelControls.PARTITIONS)
+        .requests(OrderParser::manualRequests)
         .formatter(NonBlockingCommitTraceFormatter::new)
         .build();
   }

@@ -168,7 +168,7 @@ final class NonBlockingCommitTraceFormatter extends ShopTraceFormatter {
     String[] words = brief.split(" ", 2);
     show(words[0] + order(brief), changes);
     if (!outcomes.computeIfAbsent(words[1], _ -> words[0]).equals(words[0])) {
-      changes.lamp("lamp.three-both", Sentence.of("lamp.three-both.says", words[1]));
+      changes.indicator("lamp.three-both", Sentence.of("lamp.three-both.says", words[1]));
     }
   }
 

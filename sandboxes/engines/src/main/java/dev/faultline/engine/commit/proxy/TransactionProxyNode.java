@@ -11,8 +11,8 @@ import dev.faultline.engine.commit.proxy.TransactionProxyMessages.Ended;
 import dev.faultline.engine.commit.proxy.TransactionProxyMessages.RestartDatabase;
 import dev.faultline.engine.commit.proxy.TransactionProxyMessages.Sql;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.kit.StrategyAdapter;
+import dev.faultline.sim.metering.Meter;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -23,8 +23,8 @@ import dev.faultline.engine.commit.shop.ShopCluster;
 import dev.faultline.engine.commit.shop.ShopConstants;
 import dev.faultline.engine.commit.shop.ShopPresets;
 import dev.faultline.engine.commit.shop.ShopProperty;
-import dev.faultline.sim.Asking;
 import dev.faultline.sim.Cluster;
+import dev.faultline.sim.ManualRequests;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanChecks;
@@ -65,7 +65,7 @@ public final class TransactionProxyRole implements RoleProvider {
             PlanChecks.exactClocks(),
             PlanChecks.crashesOnly("the proxy never crashes", (_, node) -> node != PROXY))
         .presets(TransactionProxyRole::presets)
-        .manualRequests(plan -> new Asking(List.of(SHOP), offered(plan)))
+        .requests(plan -> new ManualRequests(List.of(SHOP), offered(plan)))
         .formatter(_ -> new TransactionProxyTraceFormatter())
         .build();
   }

@@ -12,8 +12,8 @@ import dev.faultline.engine.commit.api.Step;
 import dev.faultline.engine.commit.shop.ShopTopology;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.ForwardingContext;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.kit.StrategyAdapter;
+import dev.faultline.sim.metering.Meter;
 
 /// Runs a learner's orchestrator on the shop's node.
 final class SagaOrchestratorNode extends StrategyAdapter {

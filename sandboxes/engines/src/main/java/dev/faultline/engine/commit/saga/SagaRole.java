@@ -53,7 +53,7 @@ public final class SagaRole implements RoleProvider {
             PlanChecks.maxDelayMillis(2),
             OrderParser.atMost(SagaScenarios.MAX_ORDERS))
         .presets(SagaRole::presets)
-        .manualRequests(OrderParser::manualRequests)
+        .requests(OrderParser::manualRequests)
         .formatter(_ -> new SagaTraceFormatter())
         .build();
   }

@@ -1,7 +1,7 @@
 package dev.faultline.engine.commit.shop;
 
 import dev.faultline.engine.commit.api.Order;
-import dev.faultline.sim.Asking;
+import dev.faultline.sim.ManualRequests;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanCheck;
@@ -73,8 +73,8 @@ public final class OrderParser {
   }
 
   /// New orders that a reader may add to a run of `plan`, at its first node.
-  public static Asking manualRequests(Plan plan) {
-    return new Asking(List.of(0), after(plan));
+  public static ManualRequests manualRequests(Plan plan) {
+    return new ManualRequests(List.of(0), after(plan));
   }
 
   /// The orders that a reader may add to `plan`: a small one, one that the buyer cannot afford in

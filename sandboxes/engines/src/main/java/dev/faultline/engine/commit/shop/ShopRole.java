@@ -5,10 +5,11 @@ import dev.faultline.sim.Plan;
 import dev.faultline.sim.cast.StagedRole;
 
 /// The former way to declare a shop protocol, kept for existing roles. Use [RoleProvider] instead.
+@Deprecated
 public interface ShopRole extends StagedRole {
 
   @Override
   default Asking asking(Plan plan) {
-    return OrderParser.manualRequests(plan);
+    return new Asking(OrderParser.manualRequests(plan));
   }
 }

@@ -47,7 +47,7 @@ public final class TccRole implements RoleProvider {
             PlanChecks.noTornWrites(),
             OrderParser.atMost(TccScenarios.MAX_ORDERS))
         .presets(TccRole::presets)
-        .manualRequests(OrderParser::manualRequests)
+        .requests(OrderParser::manualRequests)
         .formatter(_ -> new TccTraceFormatter())
         .build();
   }

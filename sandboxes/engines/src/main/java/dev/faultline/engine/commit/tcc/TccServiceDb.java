@@ -7,8 +7,8 @@ import dev.faultline.engine.commit.api.TccDb;
 import dev.faultline.engine.commit.shop.ForwardingDb;
 import dev.faultline.engine.commit.tcc.TccMonitor.Move;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.PayloadByteSize;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.value.PayloadByteSize;
 
 /// A service's database, as a strategy sees it in one incarnation.
 final class TccServiceDb extends ForwardingDb implements TccDb {

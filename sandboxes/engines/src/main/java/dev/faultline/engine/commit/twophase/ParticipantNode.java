@@ -11,8 +11,8 @@ import dev.faultline.engine.commit.api.ParticipantContext;
 import dev.faultline.engine.commit.api.Prepare;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.ForwardingContext;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.kit.StrategyAdapter;
+import dev.faultline.sim.metering.Meter;
 
 /// Runs a participant strategy on a node, with access to its resource.
 final class ParticipantNode extends StrategyAdapter {

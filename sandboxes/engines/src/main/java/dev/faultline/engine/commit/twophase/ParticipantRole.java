@@ -1,7 +1,7 @@
 package dev.faultline.engine.commit.twophase;
 
 import dev.faultline.engine.commit.api.Participant;
-import dev.faultline.sim.Asking;
+import dev.faultline.sim.ManualRequests;
 import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.kit.PropertyDefinition;
 import dev.faultline.sim.kit.RoleDefinition;
@@ -33,8 +33,8 @@ final class ParticipantRole implements RoleProvider {
         .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2))
         .presets(() -> TwoPhaseCommitPresets.ALL)
         // A transaction can be requested only once, so each offered request is a new one.
-        .manualRequests(plan ->
-            new Asking(
+        .requests(plan ->
+            new ManualRequests(
                 List.of(TwoPhaseCommitTopology.COORDINATOR), CommitClientRequest.after(plan)))
         .formatter(TwoPhaseTraceFormatter::new)
         .build();

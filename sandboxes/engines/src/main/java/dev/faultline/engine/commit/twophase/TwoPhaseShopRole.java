@@ -50,7 +50,7 @@ final class TwoPhaseShopRole implements RoleProvider {
         .reference(() -> PlainParticipant::new)
         .fuzzing(Workload::new)
         .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2))
-        .manualRequests(OrderParser::manualRequests)
+        .requests(OrderParser::manualRequests)
         .presets(TwoPhaseShopRole::presets)
         .formatter(_ -> formatter())
         .build();

@@ -141,7 +141,7 @@ final class TwoPhaseTraceFormatter implements TraceFormatter {
             .collect(Collectors.joining(", "));
     if (!waiting.isEmpty() && !isBlockingShown) {
       isBlockingShown = true;
-      changes.lamp("lamp.left", Sentence.of("lamp.left.says", waiting));
+      changes.indicator("lamp.left", Sentence.of("lamp.left.says", waiting));
     }
   }
 

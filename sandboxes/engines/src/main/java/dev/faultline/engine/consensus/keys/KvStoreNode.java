@@ -9,8 +9,8 @@ import dev.faultline.engine.consensus.api.KeyReplica;
 import dev.faultline.engine.consensus.api.Put;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.ForwardingContext;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.kit.StrategyAdapter;
+import dev.faultline.sim.metering.Meter;
 import org.jspecify.annotations.Nullable;
 
 /// Runs a learner's replica on a node, together with its client.

@@ -4,8 +4,8 @@ import dev.faultline.engine.consensus.api.Get;
 import dev.faultline.engine.consensus.api.KeyReplica;
 import dev.faultline.engine.consensus.api.Put;
 import dev.faultline.sim.Cluster;
-import dev.faultline.sim.Offer;
 import dev.faultline.sim.Operation;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Strategy;
@@ -46,7 +46,7 @@ public final class KvStoreRole implements RoleProvider {
                 it -> key(it).filter(key -> !KvRequestParser.isStrict(key))))
         .presets(() -> KvStorePresets.ALL)
         .formatter(_ -> new KvStoreTraceFormatter())
-        .controls(Offer.CUTS)
+        .controls(PanelControls.PARTITIONS)
         .build();
   }
 

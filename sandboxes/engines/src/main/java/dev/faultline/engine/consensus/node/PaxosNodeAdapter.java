@@ -8,8 +8,8 @@ import dev.faultline.engine.consensus.api.PaxosNode;
 import dev.faultline.engine.consensus.paxos.ProposerNode;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.ForwardingContext;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.kit.StrategyAdapter;
+import dev.faultline.sim.metering.Meter;
 
 /// Runs a learner's full Paxos node in the simulator.
 final class PaxosNodeAdapter extends StrategyAdapter {

@@ -109,7 +109,7 @@ public final class PaxosTraceFormatter implements TraceFormatter {
       changes.cell("cell.learnt", brief);
       if (!isLearnt) {
         isLearnt = true;
-        changes.lamp("lamp.learnt", Sentence.of("lamp.learnt.says", node, brief));
+        changes.indicator("lamp.learnt", Sentence.of("lamp.learnt.says", node, brief));
       }
     }
   }
@@ -125,7 +125,7 @@ public final class PaxosTraceFormatter implements TraceFormatter {
           acceptorsByBallot.merge(first.get("ballot").toString(), 1 << node, (a, b) -> a | b);
       if (!isChosen && Integer.bitCount(mask) >= majority) {
         isChosen = true;
-        changes.lamp("lamp.chosen", Sentence.of("lamp.chosen.says", text));
+        changes.indicator("lamp.chosen", Sentence.of("lamp.chosen.says", text));
       }
     }
   }

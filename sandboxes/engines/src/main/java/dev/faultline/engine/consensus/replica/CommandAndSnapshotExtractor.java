@@ -3,7 +3,7 @@ package dev.faultline.engine.consensus.replica;
 import dev.faultline.api.Payload;
 import dev.faultline.engine.consensus.api.Command;
 import dev.faultline.engine.consensus.api.Snapshot;
-import dev.faultline.sim.PayloadLeafVisitor;
+import dev.faultline.sim.value.PayloadLeafVisitor;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.faultline.engine.consensus.replica;
 
 import dev.faultline.engine.consensus.api.Replica;
 import dev.faultline.sim.Cluster;
-import dev.faultline.sim.Offer;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Strategy;
@@ -29,7 +29,7 @@ public final class ReplicatedLogRole implements RoleProvider {
             PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(10), PlanChecks.nodeCount(3, 5))
         .presets(() -> ReplicatedLogPresets.ALL)
         .formatter(ReplicatedLogTraceFormatter::new)
-        .controls(Offer.CUTS)
+        .controls(PanelControls.PARTITIONS)
         .build();
   }
 

@@ -6,8 +6,8 @@ import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 import dev.faultline.engine.network.api.DnsQuery;
 import dev.faultline.engine.network.api.DnsResolver;
 import dev.faultline.engine.network.api.DnsResponse;
-import dev.faultline.sim.Asking;
 import dev.faultline.sim.Cluster;
+import dev.faultline.sim.ManualRequests;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanChecks;
@@ -49,7 +49,7 @@ final class DnsResolverRole implements RoleProvider {
             PlanChecks.maxDelayMillis(DnsScenarios.MAX_DELAY_MILLIS),
             PlanChecks.that("all six nodes exist", plan -> plan.sizes().equals(DnsScenarios.SIZES)))
         .presets(DnsResolverRole::presets)
-        .manualRequests(_ -> new Asking(List.of(DnsServer.BROWSER_NODE), List.of(DIG, MOVE)))
+        .requests(_ -> new ManualRequests(List.of(DnsServer.BROWSER_NODE), List.of(DIG, MOVE)))
         .formatter(_ -> new DnsTraceFormatter())
         .build();
   }

@@ -5,8 +5,8 @@ import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 
 import dev.faultline.api.NodeProgram;
 import dev.faultline.engine.remote.api.KeepAlivePolicy;
-import dev.faultline.sim.Asking;
 import dev.faultline.sim.Cluster;
+import dev.faultline.sim.ManualRequests;
 import dev.faultline.sim.Named;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Plan;
@@ -66,7 +66,7 @@ final class KeepAliveRole implements RoleProvider {
             PlanChecks.that("there are no faults", plan -> plan.faults().isFaultFree(MILLI)),
             PlanChecks.between("the number of traces", 0, 1, plan -> plan.operations().size()))
         .presets(KeepAliveRole::presets)
-        .manualRequests(_ -> new Asking(List.of(0), INVOKE))
+        .requests(_ -> new ManualRequests(List.of(0), INVOKE))
         .formatter(KeepAliveTraceFormatter::new)
         .build();
   }

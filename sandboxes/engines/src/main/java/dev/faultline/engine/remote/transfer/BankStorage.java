@@ -2,10 +2,10 @@ package dev.faultline.engine.remote.transfer;
 
 import dev.faultline.api.Disk;
 import dev.faultline.api.Payload;
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.PayloadByteSize;
-import dev.faultline.sim.PayloadValues;
-import dev.faultline.sim.StoredValue;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.value.PayloadByteSize;
+import dev.faultline.sim.value.PayloadValues;
+import dev.faultline.sim.value.StoredValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.faultline.engine.remote.transfer;
 import dev.faultline.api.Payload;
 import dev.faultline.engine.remote.api.RpcEndpoint;
 import dev.faultline.engine.remote.roster.ClientServerTopology;
-import dev.faultline.sim.Asking;
 import dev.faultline.sim.Cluster;
+import dev.faultline.sim.ManualRequests;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Strategy;
@@ -48,8 +48,9 @@ public final class BankTransferRole implements RoleProvider {
         .fuzzing(BankTransferFuzzSpec::new, BankTransferLimits::scenarios)
         .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2))
         .presets(() -> BankTransferPresets.ALL)
-        .manualRequests(plan ->
-            new Asking(ClientServerTopology.of(plan).allClients(), BankTransferPresets.REQUESTS))
+        .requests(plan ->
+            new ManualRequests(
+                ClientServerTopology.of(plan).allClients(), BankTransferPresets.REQUESTS))
         .formatter(trace -> new BankTransferTraceFormatter(trace.nodes().size() == 2))
         .build();
   }

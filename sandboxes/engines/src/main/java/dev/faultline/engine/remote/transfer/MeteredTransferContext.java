@@ -3,7 +3,7 @@ package dev.faultline.engine.remote.transfer;
 import dev.faultline.engine.remote.api.Transfer;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.ForwardingContext;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import org.jspecify.annotations.Nullable;
 
 /// The base of the client's and the server's context, which charges steps for the values that a

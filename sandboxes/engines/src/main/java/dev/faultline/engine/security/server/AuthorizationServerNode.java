@@ -15,8 +15,8 @@ import dev.faultline.engine.security.protocol.Introspection;
 import dev.faultline.engine.security.protocol.OAuthTopology;
 import dev.faultline.engine.security.protocol.PendingOAuthRequest;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.kit.StrategyAdapter;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.Optional;
 
 /// Runs a learner's policy on an authorization server: it passes requests to the policy and sends

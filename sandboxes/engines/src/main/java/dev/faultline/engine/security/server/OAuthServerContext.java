@@ -7,7 +7,7 @@ import dev.faultline.engine.security.api.Store;
 import dev.faultline.engine.security.protocol.OAuthClientRegistry;
 import dev.faultline.engine.security.protocol.RequestScopedStore;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.Optional;
 
 /// The context of a server while it processes one request.

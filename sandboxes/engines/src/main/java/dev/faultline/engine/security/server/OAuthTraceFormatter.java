@@ -125,10 +125,10 @@ final class OAuthTraceFormatter implements TraceFormatter {
       changes.cell("cell.token", token);
       if (isAttacker && isImpersonating) {
         String node = trace.nodes().get(event.node());
-        changes.lamp("lamp.stolen", Sentence.of("lamp.stolen.says", node, token));
+        changes.indicator("lamp.stolen", Sentence.of("lamp.stolen.says", node, token));
       }
     } else if (brief.equals("Page 12 photos") && event.node() == OAuthTopology.BROWSER) {
-      changes.lamp("lamp.photos", Sentence.of("lamp.photos.says"));
+      changes.indicator("lamp.photos", Sentence.of("lamp.photos.says"));
     }
   }
 

@@ -5,8 +5,8 @@ import dev.faultline.api.Payload;
 import dev.faultline.engine.store.api.Blocks;
 import dev.faultline.engine.store.database.DiskBehavior;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.disk.DiskReadEvents;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.Optional;
 
 /// The blocks of a disk, accessible for the duration of one callback.

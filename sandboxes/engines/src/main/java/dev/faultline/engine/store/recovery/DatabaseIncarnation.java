@@ -8,9 +8,9 @@ import dev.faultline.engine.store.api.Page;
 import dev.faultline.engine.store.api.Store;
 import dev.faultline.engine.store.database.DiskBehavior;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.TraceEvent.Kind;
 import dev.faultline.sim.disk.DiskReadEvents;
+import dev.faultline.sim.metering.Meter;
 import java.util.List;
 
 /// A database from one start to the next crash.

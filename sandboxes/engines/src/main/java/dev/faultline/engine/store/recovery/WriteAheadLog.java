@@ -3,7 +3,7 @@ package dev.faultline.engine.store.recovery;
 import dev.faultline.api.Disk;
 import dev.faultline.api.Payload;
 import dev.faultline.engine.store.api.LogRecord;
-import dev.faultline.sim.PayloadValues;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -89,7 +89,7 @@ public final class CircuitBreakerRole implements FlowRole<CircuitBreaker> {
   }
 
   @Override
-  public List<FlowFault.Kind> troubles() {
+  public List<FlowFault.Kind> faultKinds() {
     return List.of(
         QueueingStationHealth.SLOW,
         QueueingStationHealth.DOWN,
@@ -141,8 +141,8 @@ public final class CircuitBreakerRole implements FlowRole<CircuitBreaker> {
         new Opening("slow-reviews", slow, List.of(NONE, BREAKER), List.of()),
         new Opening(
             "one-breaker", TrafficScript.read("down.0.1.3000.6000"), List.of(BREAKER), List.of()),
-        new Opening("breaker-flaps", TrafficScript.CALM, List.of(BREAKER), flaps.troubles()),
-        new Opening("breaker-waits", TrafficScript.CALM, List.of(BREAKER), waits.troubles()));
+        new Opening("breaker-flaps", TrafficScript.CALM, List.of(BREAKER), flaps.faults()),
+        new Opening("breaker-waits", TrafficScript.CALM, List.of(BREAKER), waits.faults()));
   }
 
   @Override

@@ -32,7 +32,7 @@ final class GoodputRecoveryCheck {
     int rate = script.get(CircuitBreakerSimulation.RATE);
     int peak =
         rate
-            * script.troubles().stream()
+            * script.faults().stream()
                 .filter(it -> is(it, CircuitBreakerSimulation.SALE))
                 .mapToInt(FlowFault::amount)
                 .max()
@@ -41,7 +41,7 @@ final class GoodputRecoveryCheck {
       return;
     }
     List<FlowFault> outages =
-        script.troubles().stream()
+        script.faults().stream()
             .filter(it ->
                 it.target() == 0
                     && !is(it, CircuitBreakerSimulation.SALE)

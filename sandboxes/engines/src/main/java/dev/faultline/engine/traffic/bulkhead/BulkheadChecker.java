@@ -54,7 +54,7 @@ final class BulkheadChecker {
       return;
     }
     checkHealthyModules();
-    for (FlowFault fault : flow.script().troubles()) {
+    for (FlowFault fault : flow.script().faults()) {
       if (ModuleFaultPeriods.is(fault, MonolithParameters.SPIKE) && !hasLeaked(fault)) {
         checkSpike(fault);
       }
@@ -105,7 +105,7 @@ final class BulkheadChecker {
 
   /// A module that has leaked may be restarted at any time, so its traffic spike is not checked.
   private boolean hasLeaked(FlowFault spike) {
-    return flow.script().troubles().stream()
+    return flow.script().faults().stream()
         .filter(it ->
             ModuleFaultPeriods.is(it, MonolithParameters.LEAK) && it.target() == spike.target())
         .anyMatch(it -> it.fromMicros() < spike.untilMicros());

@@ -90,7 +90,7 @@ public final class BulkheadRole implements FlowRole<Bulkhead> {
   }
 
   @Override
-  public List<FlowFault.Kind> troubles() {
+  public List<FlowFault.Kind> faultKinds() {
     return MonolithParameters.FAULTS;
   }
 
@@ -135,7 +135,6 @@ public final class BulkheadRole implements FlowRole<Bulkhead> {
 
   private static Opening puzzle(String id, String faults) {
     TrafficScript script = TrafficScript.CALM.with(MonolithParameters.SECONDS, 8);
-    return new Opening(
-        id, script, List.of("restart-module"), TrafficScript.read(faults).troubles());
+    return new Opening(id, script, List.of("restart-module"), TrafficScript.read(faults).faults());
   }
 }

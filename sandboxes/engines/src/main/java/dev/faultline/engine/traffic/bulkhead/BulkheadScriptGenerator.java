@@ -107,7 +107,7 @@ final class BulkheadScriptGenerator {
     Episode mainKind = episode();
     int last = seconds * 1_000 - TAIL_MILLIS;
     int from = random.index(1_000);
-    while (from < last && script.troubles().size() + MODULES <= TrafficScript.MAX_TROUBLES) {
+    while (from < last && script.faults().size() + MODULES <= TrafficScript.MAX_TROUBLES) {
       int length = random.chance(0.2) ? 1 + random.index(last - from) : scaled(200, 5_000);
       int module = random.chance(0.5) ? hotModule : random.index(MODULES);
       script = add(script, random.chance(0.5) ? mainKind : episode(), module, from, length);

@@ -32,7 +32,7 @@ final class ModuleFaultPeriods {
 
   /// @param flow a finished run
   ModuleFaultPeriods(Flow flow) {
-    for (FlowFault fault : flow.script().troubles()) {
+    for (FlowFault fault : flow.script().faults()) {
       boolean keepsServing =
           is(fault, MonolithParameters.LEAK) || is(fault, MonolithParameters.BAD_INPUT);
       if (!keepsServing && fault.target() < MonolithParameters.MODULES.size()) {

@@ -43,7 +43,7 @@ final class MonolithSimulation {
   void run() {
     TrafficScript script = flow.script();
     pool.workers(script.get(MonolithParameters.WORKERS)).then(this::call);
-    flow.tell("onStart", () -> bulkhead.onStart(pool.workers()));
+    flow.runCallback("onStart", () -> bulkhead.onStart(pool.workers()));
     flow.whenTroublesChange(() -> List.of(modules).forEach(MonolithModule::refresh));
     double baseRate = MonolithParameters.perSecond(script);
     for (MonolithModule module : modules) {

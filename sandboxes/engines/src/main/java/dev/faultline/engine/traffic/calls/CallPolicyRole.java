@@ -85,7 +85,7 @@ public final class CallPolicyRole implements FlowRole<CallPolicy> {
   }
 
   @Override
-  public List<FlowFault.Kind> troubles() {
+  public List<FlowFault.Kind> faultKinds() {
     return List.of(
         QueueingStationHealth.SLOW,
         QueueingStationHealth.ERRORS,

@@ -26,7 +26,7 @@ final class ReplicaHealthHistory {
 
   ReplicaHealthHistory(TrafficScript script) {
     int replicas = script.get(ServiceChainSimulation.REPLICAS);
-    for (FlowFault fault : script.troubles()) {
+    for (FlowFault fault : script.faults()) {
       if (fault.target() <= replicas) {
         int bits =
             fault.target() == ServiceChainSimulation.ALL

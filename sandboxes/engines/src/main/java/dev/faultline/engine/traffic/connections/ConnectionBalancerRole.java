@@ -37,7 +37,7 @@ public final class ConnectionBalancerRole implements FlowRole<ConnectionBalancer
               List.of("rendezvous"),
               TrafficScript.read(
                       "down.0.1.1000.2000_down.1.1.2000.4000_down.2.1.3500.1000_down.3.1.5000.3000_down.4.1.5500.1000_down.5.1.7000.2000_takeover.0.1.4000.3000")
-                  .troubles()));
+                  .faults()));
 
   @Override
   public String id() {
@@ -100,7 +100,7 @@ public final class ConnectionBalancerRole implements FlowRole<ConnectionBalancer
   }
 
   @Override
-  public List<FlowFault.Kind> troubles() {
+  public List<FlowFault.Kind> faultKinds() {
     return List.of(
         QueueingStationHealth.DOWN,
         ConnectionBalancerServerPool.REWEIGHT,

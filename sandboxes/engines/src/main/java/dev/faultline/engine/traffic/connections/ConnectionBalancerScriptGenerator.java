@@ -103,7 +103,7 @@ final class ConnectionBalancerScriptGenerator {
   private static boolean isWithinWeightLimit(TrafficScript script) {
     ConnectionBalancerServerPool pool = new ConnectionBalancerServerPool(script);
     int[] weights = IntStream.range(0, pool.servers()).map(pool::baseWeight).toArray();
-    for (FlowFault fault : script.troubles()) {
+    for (FlowFault fault : script.faults()) {
       if (fault.kind().equals(ConnectionBalancerServerPool.REWEIGHT.id())) {
         weights[fault.target()] = Math.max(weights[fault.target()], fault.amount());
       }

@@ -100,7 +100,7 @@ record ConnectionBalancerServerPool(TrafficScript script) {
   }
 
   private LongStream changeTimesMicros() {
-    return script.troubles().stream()
+    return script.faults().stream()
         .flatMapToLong(fault -> LongStream.of(fault.fromMicros(), fault.untilMicros()))
         .filter(at -> at > 0 && at < script.get(SECONDS) * Flow.SECOND)
         .distinct();

@@ -110,7 +110,7 @@ final class ConnectionRoutingMonitor {
             .mapToObj(id -> new WeightedServer(id, weights[id]))
             .toList();
     if (!listed.isEmpty()) {
-      flow.tell("onServers", () -> balancer.onServers(listed));
+      flow.runCallback("onServers", () -> balancer.onServers(listed));
     }
   }
 

@@ -113,7 +113,7 @@ public final class RequestBalancerRole implements FlowRole<RequestBalancer> {
   }
 
   @Override
-  public List<FlowFault.Kind> troubles() {
+  public List<FlowFault.Kind> faultKinds() {
     return List.of(
         QueueingStationHealth.SLOW,
         QueueingStationHealth.ERRORS,
@@ -177,6 +177,6 @@ public final class RequestBalancerRole implements FlowRole<RequestBalancer> {
         id,
         TrafficScript.read(script),
         List.of("wary-choices"),
-        TrafficScript.read(faults).troubles());
+        TrafficScript.read(faults).faults());
   }
 }

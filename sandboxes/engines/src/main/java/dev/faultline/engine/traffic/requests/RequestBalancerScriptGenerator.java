@@ -106,7 +106,7 @@ final class RequestBalancerScriptGenerator {
             .with(RequestBalancerServerPool.SECONDS, CORRELATED_SECONDS);
     RequestBalancerServerPool pool = new RequestBalancerServerPool(script);
     FlowFault fault = anyFault(random);
-    for (int server = 0; server < pool.servers() && script.troubles().size() < count; server++) {
+    for (int server = 0; server < pool.servers() && script.faults().size() < count; server++) {
       if (pool.workers(server) == script.get(RequestBalancerServerPool.WORKERS)) {
         script = addIfTolerable(script, fault.at(server, 0, CORRELATED_SECONDS * 1_000));
       }

@@ -81,7 +81,7 @@ record RequestBalancerServerPool(TrafficScript script) {
   /// The faults that affect an existing server before the run ends.
   List<FlowFault> faults() {
     long endMicros = script.get(SECONDS) * Flow.SECOND;
-    return script.troubles().stream()
+    return script.faults().stream()
         .filter(it -> it.target() < servers() && it.fromMicros() < endMicros)
         .toList();
   }

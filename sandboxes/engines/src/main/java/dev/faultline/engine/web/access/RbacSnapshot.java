@@ -3,7 +3,7 @@ package dev.faultline.engine.web.access;
 import dev.faultline.engine.web.api.RbacModel;
 import dev.faultline.engine.web.api.RolePermission;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -6,7 +6,7 @@ import dev.faultline.engine.web.api.JwtKey;
 import dev.faultline.engine.web.world.JdkCrypto;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.Inspectable;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;

@@ -5,7 +5,7 @@ import dev.faultline.engine.web.api.JwtKeySource;
 import dev.faultline.engine.web.api.JwtVerifier;
 import dev.faultline.engine.web.world.WebCluster;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.List;
 
 /// The key sets of the issuer and of the attacker. The issuer always publishes `k1`, and replaces

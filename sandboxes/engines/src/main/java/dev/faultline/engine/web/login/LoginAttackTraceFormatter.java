@@ -107,7 +107,7 @@ final class LoginAttackTraceFormatter implements TraceFormatter {
     boolean isAttacker = outcome.client() == WebCluster.VISITOR;
     if (status == (isAttacker ? 200 : 429)) {
       String indicator = isAttacker ? "lamp.login-takeover" : "lamp.login-blocked";
-      changes.lamp(indicator, Sentence.of(indicator + ".says", outcome.attempt().user()));
+      changes.indicator(indicator, Sentence.of(indicator + ".says", outcome.attempt().user()));
     }
   }
 

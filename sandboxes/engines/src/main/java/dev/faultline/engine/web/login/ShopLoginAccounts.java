@@ -2,7 +2,7 @@ package dev.faultline.engine.web.login;
 
 import dev.faultline.engine.web.api.LoginAccounts;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.Locale;
 import java.util.Optional;
 

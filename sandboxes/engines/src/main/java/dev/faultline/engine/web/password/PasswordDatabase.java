@@ -6,7 +6,7 @@ import dev.faultline.engine.web.api.PasswordContext;
 import dev.faultline.engine.web.api.PasswordRow;
 import dev.faultline.engine.web.world.JdkCrypto;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.faultline.engine.web.rest;
 import dev.faultline.engine.web.api.OrderRow;
 import dev.faultline.engine.web.api.OrderTable;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -3,7 +3,7 @@ package dev.faultline.engine.web.world;
 import dev.faultline.engine.web.api.Crypto;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.Check;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;

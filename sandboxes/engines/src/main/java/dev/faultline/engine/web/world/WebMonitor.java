@@ -3,10 +3,10 @@ package dev.faultline.engine.web.world;
 import dev.faultline.api.Payload;
 import dev.faultline.engine.web.api.HttpRequest;
 import dev.faultline.engine.web.api.HttpResponse;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.kit.AbstractMonitor;
 import dev.faultline.sim.kit.PropertyDefinition;
+import dev.faultline.sim.metering.Meter;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package dev.faultline.sim.search.checker;
 
-import dev.faultline.sim.CollectionFactory;
+import dev.faultline.sim.value.CollectionFactory;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

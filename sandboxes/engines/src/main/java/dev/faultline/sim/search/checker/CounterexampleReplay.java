@@ -1,13 +1,13 @@
 package dev.faultline.sim.search.checker;
 
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.RunListener;
-import dev.faultline.sim.StrategyAbortError;
 import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.StrategyAbortError;
 import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckSpec;
 import dev.faultline.sim.search.SearchTransition;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

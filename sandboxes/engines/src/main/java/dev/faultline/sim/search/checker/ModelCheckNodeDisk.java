@@ -2,8 +2,8 @@ package dev.faultline.sim.search.checker;
 
 import dev.faultline.api.Disk;
 import dev.faultline.api.Payload;
-import dev.faultline.sim.PayloadValues;
 import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.value.PayloadValues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

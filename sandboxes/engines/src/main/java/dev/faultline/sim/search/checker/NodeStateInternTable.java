@@ -1,9 +1,9 @@
 package dev.faultline.sim.search.checker;
 
 import dev.faultline.sim.Check;
-import dev.faultline.sim.Meter;
-import dev.faultline.sim.StrategyAbortError;
 import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.StrategyAbortError;
 import dev.faultline.sim.search.ModelCheckFaultModel;
 import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckResult;

@@ -1,6 +1,6 @@
 package dev.faultline.sim.search.checker;
 
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import dev.faultline.sim.search.CustomModelChecker;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package dev.faultline.sim.search.checker;
 
 import dev.faultline.api.Payload;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.NodeSpec;
+import dev.faultline.sim.metering.Meter;
 import dev.faultline.sim.search.ModelCheckFaultModel;
 import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckResult;

@@ -164,7 +164,7 @@ class CacheEngineTest {
     FaultPlan faults = new FaultPlan(NetworkModel.calm(1, 1), List.of(), 1, 2);
     Plan plan = new Plan(List.of(1), List.of(), faults);
 
-    assertThatThrownBy(() -> engine.scene("lru", plan, PlainLru::new))
+    assertThatThrownBy(() -> engine.cluster("lru", plan, PlainLru::new))
         .hasMessage("a plan for a cache has one node and one bound, its capacity, not [1] and []");
   }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.cache.api.Eviction;
 import dev.faultline.sim.Engines;
-import dev.faultline.sim.Meter;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomSource;
 import dev.faultline.sim.RunOptions;
@@ -12,6 +11,7 @@ import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.SentenceRenderer;
+import dev.faultline.sim.metering.Meter;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;

@@ -15,7 +15,7 @@ import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.Broken;
 import dev.faultline.sim.DiscardingDisk;
 import dev.faultline.sim.FaultPlan;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -109,7 +109,7 @@ class AtModeRoleTest {
         .filteredOn(cell -> cell.name().equals("cell.at-global"))
         .extracting(View.Cell::value)
         .endsWith("#1");
-    assertThat(view.lamps()).extracting(View.Lamp::name).containsExactly("lamp.at.stuck");
+    assertThat(view.indicators()).extracting(View.Lamp::name).containsExactly("lamp.at.stuck");
   }
 
   @Test

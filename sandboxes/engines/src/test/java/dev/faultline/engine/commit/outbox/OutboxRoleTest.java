@@ -62,7 +62,7 @@ class OutboxRoleTest {
     RunResult result = run(preset("outbox-oversold"));
 
     assertThat(labels(result, TraceEvent.Kind.EXECUTE)).endsWith("short #2", "+2", "ship #2");
-    assertThat(view(result).lamps())
+    assertThat(view(result).indicators())
         .extracting(View.Lamp::says)
         .containsExactly(Sentence.of("lamp.oversold.says", 2, 1));
   }

@@ -7,7 +7,7 @@ import dev.faultline.api.Payload;
 import dev.faultline.engine.commit.api.Db;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.DiscardingDisk;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

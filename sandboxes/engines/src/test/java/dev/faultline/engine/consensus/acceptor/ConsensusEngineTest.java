@@ -84,8 +84,8 @@ class ConsensusEngineTest {
     View view = engine.view(trace);
 
     assertThat(view.lanes()).hasSameSizeAs(trace.nodes());
-    assertThat(view.lamps()).hasSize(1);
-    assertThat(view.lamps().getFirst().says().arguments()).containsExactly("1.0 apple");
+    assertThat(view.indicators()).hasSize(1);
+    assertThat(view.indicators().getFirst().says().arguments()).containsExactly("1.0 apple");
     assertThat(view.cells()).extracting(View.Cell::name).contains("cell.promised", "cell.accepted");
     assertThat(view.rows().stream().map(row -> english().render(row.says())))
         .contains("p0 → a3: Prepare 1.0", "a3 → p0: Promise 1.0, none", "p0 decides apple");

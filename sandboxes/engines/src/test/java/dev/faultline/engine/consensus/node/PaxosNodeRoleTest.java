@@ -86,7 +86,7 @@ class PaxosNodeRoleTest {
     View view = engine.view(trace);
 
     assertThat(view.lanes()).extracting(View.Lane::role).containsOnly("role.node");
-    assertThat(view.lamps())
+    assertThat(view.indicators())
         .extracting(View.Lamp::name)
         .containsExactlyInAnyOrder("lamp.chosen", "lamp.learnt");
     assertThat(view.cells())

@@ -56,7 +56,9 @@ class SecurityEngineTest {
     for (int seed = 0; seed < 50; seed++) {
       Trace trace = Objects.requireNonNull(run(family, seed, PlainServer::new, RECORDED).trace());
 
-      assertThat(engine.view(trace).lamps()).extracting(View.Lamp::name).contains("lamp.photos");
+      assertThat(engine.view(trace).indicators())
+          .extracting(View.Lamp::name)
+          .contains("lamp.photos");
     }
   }
 
@@ -66,7 +68,7 @@ class SecurityEngineTest {
     for (int seed = 0; seed < 50; seed++) {
       Trace trace = Objects.requireNonNull(run(family, seed, PlainServer::new, RECORDED).trace());
 
-      assertThat(engine.view(trace).lamps())
+      assertThat(engine.view(trace).indicators())
           .extracting(View.Lamp::name)
           .doesNotContain("lamp.stolen");
     }
@@ -110,7 +112,7 @@ class SecurityEngineTest {
     FaultPlan faults = new FaultPlan(NetworkModel.calm(1, 1), List.of(), 1, 2);
     Plan clients = new Plan(List.of(1, 1), List.of(), faults);
 
-    assertThatThrownBy(() -> engine.scene("server", clients, PlainServer::new))
+    assertThatThrownBy(() -> engine.cluster("server", clients, PlainServer::new))
         .hasMessage("a plan for an authorization server has sizes [5, 0] or [5, 1], not [1, 1]");
   }
 

@@ -97,7 +97,7 @@ class PowerCutTest {
 
   @Test
   void gradedRunOffersNoBitRot() {
-    assertThat(ENGINE.asking("pager", ENGINE.plan("pager", "torn", 1)).wishes())
+    assertThat(ENGINE.manualRequests("pager", ENGINE.plan("pager", "torn", 1)).requests())
         .containsExactly("p0=8", "p1=9", "p0=8 p1=9");
   }
 
@@ -110,7 +110,7 @@ class PowerCutTest {
     int from = actions.isEmpty() ? 0 : actions.getLast().atEvent();
     for (int at = from; cuts > 0 && at < events(run).size(); at++) {
       if (events(run).get(at).usesDisk()) {
-        for (PowerCutMode mode : ENGINE.remains(preset.role(), preset.plan())) {
+        for (PowerCutMode mode : ENGINE.powerCuts(preset.role(), preset.plan())) {
           List<ManualAction> more = new ArrayList<>(actions);
           more.add(new ManualAction.PowerCut(at, 0, mode));
           more.add(new ManualAction.Restart(at + 1, 0));

@@ -104,7 +104,7 @@ class CircuitBreakerRoleTest {
 
   @Test
   void referencePassesEveryFaultAtEveryTarget() {
-    for (FlowFault.Kind kind : ROLE.troubles()) {
+    for (FlowFault.Kind kind : ROLE.faultKinds()) {
       for (int target = 0; target <= CircuitBreakerSimulation.TARGETS.size(); target++) {
         FlowFault fault = kind.strikes(target, kind.amount().stops().getLast(), 0, 3_000);
 

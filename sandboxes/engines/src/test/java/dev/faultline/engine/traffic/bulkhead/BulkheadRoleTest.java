@@ -109,7 +109,7 @@ class BulkheadRoleTest {
 
     for (int run = 0; run < 30; run++) {
       TrafficScript script = TrafficScript.read("pool-workers.60_seconds.6");
-      for (FlowFault.Kind kind : role.troubles()) {
+      for (FlowFault.Kind kind : role.faultKinds()) {
         int length = (int) random.scaled(1, FlowRole.MAX_MILLIS);
         script =
             script.with(

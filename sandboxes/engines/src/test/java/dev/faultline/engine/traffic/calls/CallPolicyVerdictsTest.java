@@ -157,7 +157,7 @@ class CallPolicyVerdictsTest {
         TrafficScript.CALM
             .with(ServiceChainSimulation.KIND, ServiceChainSimulation.MIXED)
             .with(ServiceChainSimulation.RATE, 10);
-    for (FlowFault.Kind kind : ROLE.troubles()) {
+    for (FlowFault.Kind kind : ROLE.faultKinds()) {
       int worst = kind.amount().stops().getLast();
       script = script.with(kind.strikes(random.index(7), worst, random.index(5_000), 2_000));
     }
@@ -169,8 +169,7 @@ class CallPolicyVerdictsTest {
       CallKind kind, String faults, Consumer<ServiceCall> first, Consumer<ServiceCall> later) {
     TrafficScript script =
         new TrafficScript(
-            CallPolicyScenarioFamily.of(kind, 10, 5).dials(),
-            TrafficScript.read(faults).troubles());
+            CallPolicyScenarioFamily.of(kind, 10, 5).dials(), TrafficScript.read(faults).faults());
     return simulate(script, () -> new StubPolicy(first, later))
         .failure()
         .orElseThrow()

@@ -65,7 +65,7 @@ class LoginPresetsTest {
   }
 
   private static List<String> indicators(View view) {
-    return view.lamps().stream()
+    return view.indicators().stream()
         .map(indicator -> indicator.name() + " " + indicator.says().arguments().getFirst())
         .toList();
   }

@@ -3,7 +3,7 @@ package dev.faultline.engine.cache.edge.http;
 import dev.faultline.engine.cache.api.EdgeResponse;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.Inspectable;
-import dev.faultline.sim.Meter;
+import dev.faultline.sim.metering.Meter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

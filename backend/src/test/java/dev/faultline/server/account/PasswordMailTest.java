@@ -1,0 +1,102 @@
+package dev.faultline.server.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import dev.faultline.account.AccountTable;
+import dev.faultline.server.fixture.Browser;
+import dev.faultline.server.fixture.TestAccounts;
+import dev.faultline.server.fixture.TestServer;
+import dev.faultline.visitor.AccountRole;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Sign-up and password reset through a real SMTP server on loopback.
+@Tag("slow")
+class PasswordMailTest {
+
+  private static final String SITE = "https://faultline.example.edu";
+  private static final Pattern LINK = Pattern.compile(SITE + "(/zh/password\\?token=\\S+)");
+
+  @Test
+  void accountIsCreatedAndResetOnlyThroughMailedLinks(@TempDir Path data)
+      throws IOException, MessagingException {
+    GreenMail smtp = new GreenMail(new ServerSetup(0, "127.0.0.1", "smtp").dynamicPort());
+    smtp.start();
+    smtp.setUser("site", "secret");
+    Map<String, Object> settings =
+        Map.of(
+            "faultline.public.url",
+            SITE,
+            "faultline.smtp.url",
+            "smtp://127.0.0.1:" + smtp.getSmtp().getPort(),
+            "faultline.smtp.user",
+            "site",
+            "faultline.smtp.password",
+            "secret",
+            "faultline.smtp.from",
+            "faultline@example.edu");
+    try (TestServer server = TestServer.configured(data, settings)) {
+      Browser first = server.browser();
+      first.post(
+          "/zh/sign-up", "email", "li@example.edu", "name", "冒名", "password", "not from the mail");
+      assertThat(server.context().getBean(AccountTable.class).withEmail("li@example.edu"))
+          .isEmpty();
+      first.post(link(smtp, 1), "name", "李雷", "password", "the first password");
+      assertThat(first.body("/zh/account")).contains("李雷");
+
+      Browser second = server.browser();
+      String unknown =
+          second.post("/zh/password-reset", "email", "wu@example.edu").getResponseBody();
+      String known = second.post("/zh/password-reset", "email", "li@example.edu").getResponseBody();
+      second.post(link(smtp, 2), "password", "the second password");
+
+      assertThat(known).isEqualTo(Objects.requireNonNull(unknown).replace("wu@", "li@"));
+      assertThat(second.body("/zh/account")).contains("李雷");
+      assertThat(first.get("/zh/account").getStatus().value()).isEqualTo(303);
+      assertThat(smtp.getReceivedMessages()).hasSize(2);
+
+      failuresAreShownToAdministrators(server, smtp);
+    } finally {
+      smtp.stop();
+    }
+  }
+
+  private static void failuresAreShownToAdministrators(TestServer server, GreenMail smtp) {
+    Browser admin = TestAccounts.signedIn(server, "Root", AccountRole.ADMINISTRATOR).browser();
+    assertThat(admin.body("/en/admin/accounts")).doesNotContain("could not be sent");
+
+    smtp.getUserManager().getUser("site").setPassword("changed");
+    server.browser().post("/en/password-reset", "email", "li@example.edu");
+    awaitText(admin, "could not be sent", "535 ", "FAULTLINE_SMTP_");
+
+    smtp.getUserManager().getUser("site").setPassword("secret");
+    server.browser().post("/en/sign-up", "email", "wu@example.edu");
+    awaitText(admin, "535 ", "accepted another mail");
+  }
+
+  private static void awaitText(Browser admin, String... texts) {
+    Awaitility.await()
+        .atMost(TestServer.TIMEOUT)
+        .untilAsserted(() -> assertThat(admin.body("/en/admin/accounts")).contains(texts));
+  }
+
+  private static String link(GreenMail smtp, int count) throws IOException, MessagingException {
+    assertThat(smtp.waitForIncomingEmail(TestServer.TIMEOUT.toMillis(), count)).isTrue();
+    MimeMessage mail = smtp.getReceivedMessages()[count - 1];
+    Matcher link = LINK.matcher(mail.getContent().toString());
+    assertThat(link.find()).isTrue();
+    return link.group(1);
+  }
+}

@@ -1,0 +1,162 @@
+package dev.faultline.server.authoring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.authoring.edit.BuiltInContent;
+import dev.faultline.authoring.edit.ExerciseEditService;
+import dev.faultline.authoring.edit.LessonEditService;
+import dev.faultline.content.flow.TrafficFlowPreset;
+import dev.faultline.content.model.ContentNamespace;
+import dev.faultline.content.model.ContentProblem;
+import dev.faultline.content.model.Exercise;
+import dev.faultline.content.model.Lesson;
+import dev.faultline.content.trace.FigureRunInputs;
+import dev.faultline.content.trace.TraceDirectiveWriter;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMemberTable;
+import dev.faultline.server.fixture.TestAuthor;
+import dev.faultline.server.fixture.TestCourse;
+import dev.faultline.server.fixture.WithServer;
+import dev.faultline.sim.Engine;
+import dev.faultline.sim.Engines;
+import dev.faultline.sim.ManualAction;
+import dev.faultline.sim.Preset;
+import dev.faultline.sim.TraceEvent;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Everything that the editor writes for an author loads without a problem.
+class CourseContentTemplatesTest extends WithServer {
+
+  @Test
+  @Tag("integration")
+  void everyBuiltInLessonCanBeCopied() {
+    List<ContentProblem> problems = new ArrayList<>();
+    for (Lesson lesson : builtIn().lessons()) {
+      TestAuthor author = new TestAuthor(server, TestCourse.create(server));
+      assertThat(
+              author.post(
+                  "/lessons",
+                  "copy",
+                  lesson.id(),
+                  "written",
+                  lesson.id().length() % 2 == 0 ? "en" : "zh"))
+          .isEqualTo(303);
+      problems.addAll(author.content().problems());
+    }
+
+    assertThat(problems).isEmpty();
+  }
+
+  @Test
+  @Tag("integration")
+  void projectLessonsThatAreCopiedInOrderFollowEachOther() {
+    TestAuthor author = new TestAuthor(server, TestCourse.create(server));
+
+    builtIn().lessons().stream()
+        .filter(it -> it.partId().equals("project"))
+        .forEach(it -> author.post("/lessons", "copy", it.id(), "written", "en"));
+
+    List<Exercise> copies = author.content().catalogue().exercises();
+    assertThat(author.content().problems()).isEmpty();
+    assertThat(copies).hasSizeGreaterThan(1);
+    for (int i = 1; i < copies.size(); i++) {
+      assertThat(copies.get(i).custom().orElseThrow().follows()).contains(copies.get(i - 1).id());
+    }
+  }
+
+  @Test
+  void everyRoleCanBeInserted() {
+    TestAuthor author = TestAuthor.withLesson(server);
+
+    for (Exercise it : builtIn().exercises()) {
+      String directive =
+          server
+              .context()
+              .getBean(ExerciseEditService.class)
+              .add(member(author), TestAuthor.TEXT, it.id(), "");
+      server
+          .context()
+          .getBean(LessonEditService.class)
+          .save(
+              member(author),
+              TestAuthor.TEXT,
+              author.draft().hashAt(TestAuthor.TEXT),
+              (author.text(TestAuthor.TEXT) + "\n" + directive).getBytes(StandardCharsets.UTF_8));
+    }
+
+    assertThat(author.content().problems()).isEmpty();
+    assertThat(author.content().catalogue().exercises()).hasSize(builtIn().exercises().size() + 1);
+    assertThat(author.browser().body(author.base() + "/edit?file=" + TestAuthor.TEXT))
+        .doesNotContain("· preset.");
+  }
+
+  @Test
+  @Tag("integration")
+  void everyScenarioBecomesAFigure() {
+    TestAuthor author = TestAuthor.withLesson(server);
+    List<String> figures = new ArrayList<>();
+    for (Engine engine :
+        builtIn().exercises().stream()
+            .filter(it -> it.custom().isEmpty())
+            .map(it -> it.spec().engine())
+            .distinct()
+            .map(Engines::named)
+            .toList()) {
+      for (Preset preset : engine.presets()) {
+        if (TrafficFlowPreset.find(engine.name(), preset.name()).isEmpty()) {
+          figures.add(figure(engine, preset, "run-" + figures.size()));
+        }
+      }
+    }
+
+    author.edit(TestAuthor.TEXT, text -> text + "\n" + String.join("\n", figures));
+
+    assertThat(figures).hasSizeGreaterThan(50);
+    assertThat(author.content().problems()).isEmpty();
+    assertThat(
+            author
+                .browser()
+                .get("/en/lessons/" + ContentNamespace.draft(author.id()).qualify("my-retries"))
+                .getStatus()
+                .value())
+        .isEqualTo(200);
+  }
+
+  /// With its first message dropped, where that is possible.
+  private static String figure(Engine engine, Preset preset, String name) {
+    FigureRunInputs plain =
+        new FigureRunInputs(engine.name(), preset.name(), Optional.empty(), List.of());
+    FigureRunInputs inputs =
+        engine.view(plain.runDefault().trace()).rows().stream()
+            .filter(row -> row.kind() == TraceEvent.Kind.SEND)
+            .findFirst()
+            .map(row ->
+                new FigureRunInputs(
+                    engine.name(),
+                    preset.name(),
+                    Optional.empty(),
+                    List.of(new ManualAction.Drop(row.event(), row.event()))))
+            .filter(it -> it.runDefault().skippedActions().isEmpty())
+            .orElse(plain);
+    return new TraceDirectiveWriter(inputs, inputs.runDefault(), Locale.ENGLISH)
+        .write(name, "A run.");
+  }
+
+  private static BuiltInContent builtIn() {
+    return server.context().getBean(BuiltInContent.class);
+  }
+
+  private static CourseMember member(TestAuthor author) {
+    return server
+        .context()
+        .getBean(CourseMemberTable.class)
+        .withAccount(author.id(), author.course().instructor().account().id())
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,351 @@
+package dev.faultline.server.course;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.course.AssignmentTable;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMemberTable;
+import dev.faultline.course.Extension;
+import dev.faultline.course.IndividualRulesTable;
+import dev.faultline.course.MemberAssignment;
+import dev.faultline.course.MemberScope;
+import dev.faultline.server.fixture.Browser;
+import dev.faultline.server.fixture.ScriptedGrader;
+import dev.faultline.server.fixture.SharedServers;
+import dev.faultline.server.fixture.TestAccounts;
+import dev.faultline.server.fixture.TestCourse;
+import dev.faultline.server.fixture.TestServer;
+import dev.faultline.visitor.AccountRole;
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.http.client.MultipartBodyBuilder;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@Tag("slow")
+class ClassListPagesTest {
+
+  private static final String REGISTRAR = "学号,姓名\n00123,林小禾\n";
+  private static final String AMBIGUOUS = "Name,Email 1,Email 2\n<i>Mira,prof@x.org,mira@x.org\n";
+
+  private static TestServer server;
+
+  private TestCourse course;
+  private Browser teacher;
+  private Browser learner;
+  private CourseMemberTable members;
+  private String page;
+  private String join;
+
+  @BeforeAll
+  static void start() {
+    server = SharedServers.scripted(ScriptedGrader.immediate(ScriptedGrader::passed));
+  }
+
+  @BeforeEach
+  void createCourse() {
+    course = TestCourse.create(server);
+    teacher = course.instructor().browser();
+    learner = course.learner().browser();
+    members = server.context().getBean(CourseMemberTable.class);
+    page = "/en/courses/" + course.course().id();
+    join = "/en/join/" + course.course().joinCode();
+  }
+
+  @Test
+  void ambiguousFileIsAppliedOnlyAsPreviewed() {
+    String refused = upload(AMBIGUOUS);
+    String preview = find(refused, "action=\"([^\"]+/class-lists/[^\"]+)");
+    String secondPreview = applySecondAddress(preview, refused);
+
+    assertThat(refused)
+        .contains("Nothing was imported", "B (Email 1), C (Email 2)")
+        .doesNotContain("<i>Mira");
+    assertThat(secondPreview).contains("were not applied");
+    assertThat(all()).hasSize(2);
+    assertThat(applySecondAddress(preview, secondPreview)).contains("1 added");
+    assertThat(all()).map(CourseMember::email).contains("mira@x.org").hasSize(3);
+  }
+
+  @Test
+  void doubtfulEncodingIsPreviewedWithTheAlternatives() {
+    String shown =
+        upload("Name,Email\r\nВера Лунина,v.l@example.org\r\n", Charset.forName("windows-1251"));
+    String preview = page + find(shown, "(/class-lists/[^\"?]+)");
+
+    assertThat(shown)
+        .contains("Nothing was imported", "a guess: Cyrillic", "?encoding=GB18030")
+        .doesNotContain("??roster");
+    assertThat(teacher.body(preview + "?encoding=windows-1252"))
+        .contains("Encoding: Western", "<td>Âåðà", "value=\"windows-1252\"");
+    assertThat(teacher.get(preview + "?encoding=none").getStatus().value()).isEqualTo(400);
+    teacher.post(
+        preview, "encoding", "windows-1251", "apply", find(shown, "name=\"apply\" value=\"(\\w+)"));
+    assertThat(all()).map(CourseMember::name).contains("Вера Лунина");
+  }
+
+  @Test
+  void immediateImportReportsAGuessedEncodingOrAControlCharacter() {
+    assertThat(upload(REGISTRAR, Charset.forName("GB18030")))
+        .contains("1 added", "a guess: Simplified Chinese")
+        .containsPattern("class-lists/[\\w-]{36}\\?encoding=");
+    assertThat(upload(REGISTRAR)).doesNotContain("a guess");
+    assertThat(upload(REGISTRAR + "00124,Teo\b\n")).contains("Line 3", "U+0008");
+  }
+
+  @Test
+  void uploadBelongsToItsInstructorAndExpires() {
+    String preview = find(upload(AMBIGUOUS), "(/class-lists/[^\"]+)");
+    TestCourse other = TestCourse.create(server);
+
+    assertThat(teacher.body(page + preview + "?omit")).contains("mira@x.org");
+    assertThat(teacher.get(page + preview + "?sheet=7").getStatus().value()).isEqualTo(400);
+    assertThat(
+            other
+                .instructor()
+                .browser()
+                .get("/en/courses/" + other.course().id() + preview)
+                .getStatus()
+                .value())
+        .isEqualTo(410);
+
+    jdbc().sql("update roster_upload set expires_at = expires_at - interval '1' hour").update();
+
+    assertThat(teacher.get(page + preview).getStatus().value()).isEqualTo(410);
+  }
+
+  @Test
+  void placeholderAddressIsNeverShownOrExported() {
+    upload(REGISTRAR + "00124,李雷\n");
+
+    for (String path :
+        List.of(
+            "/members",
+            "/members/" + rosterEntry().id(),
+            "/assignments/" + course.assignment().id(),
+            "/gradebook.csv",
+            "/gradebook.csv?format=canvas")) {
+      assertThat(teacher.body(page + path)).as(path).contains("林小禾").doesNotContain(".invalid");
+    }
+  }
+
+  @Test
+  void rosterRecordsTransferOnlyAfterConfirmation() {
+    upload(REGISTRAR);
+    override(rosterEntry(), "Oral exam");
+    Extension extension =
+        new Extension(Optional.of(course.assignment().dueAt().plusSeconds(60)), 0, 0);
+    AssignmentTable assignments = server.context().getBean(AssignmentTable.class);
+    server
+        .context()
+        .getBean(IndividualRulesTable.class)
+        .setExtension(
+            new MemberAssignment(rosterEntry().id(), course.assignment().id()), extension);
+
+    learner.post(join, "studentId", " １２３ ");
+
+    assertThat(learner.body(page) + learner.body(join)).doesNotContain("Oral exam", "林小禾");
+
+    teacher.post(
+        page + "/matches",
+        "match",
+        find(teacher.body(page + "/members"), "name=\"match\" value=\"([^\"]+)"));
+
+    assertThat(rosterEntry().id()).isEqualTo(course.member().id());
+    assertThat(rosterEntry().email()).isEqualTo(course.member().email());
+    assertThat(all()).hasSize(2);
+    assertThat(learner.body(page)).contains("Oral exam");
+    assertThat(
+            assignments
+                .schedule(MemberScope.only(course.member()))
+                .extension(course.member(), course.assignment()))
+        .isEqualTo(extension);
+    assertThat(teacher.body(page + "/audit")).contains("Oral exam", "Matched the learner");
+  }
+
+  @Test
+  void contestedEntryGoesToOneLearner() {
+    upload(REGISTRAR);
+    TestAccounts.TestUser rival = TestAccounts.signedIn(server, "Rob", AccountRole.LEARNER);
+    rival.browser().post(join, "studentId", "00123");
+    learner.post(join, "studentId", "00123");
+    UUID rob = members.withAccount(course.course().id(), rival.account().id()).orElseThrow().id();
+
+    String both =
+        teacher
+            .post(
+                page + "/matches",
+                "match",
+                rob + ":" + rosterEntry().id(),
+                "match",
+                course.member().id() + ":" + rosterEntry().id())
+            .getResponseBody();
+
+    assertThat(both).contains("Nothing was changed", "claims the same entry");
+    assertThat(rosterEntry().isUnclaimed()).isTrue();
+
+    match();
+
+    assertThat(teacher.body(page + "/members")).contains("This number belongs to");
+
+    teacher.post(page + "/matches", "reject", rob.toString());
+
+    assertThat(teacher.body(page + "/members")).doesNotContain("numbers to confirm");
+  }
+
+  @Test
+  void matchThatWouldLoseAnOverrideIsRefused() {
+    upload(REGISTRAR);
+    override(rosterEntry(), "Oral exam");
+    override(course.member(), "Was ill");
+
+    assertThat(match()).contains("both have an override");
+    assertThat(teacher.body(page + "/members/" + rosterEntry().id())).contains("Oral exam");
+    assertThat(learner.body(page)).contains("Was ill").doesNotContain("Oral exam");
+  }
+
+  @Test
+  void matchAddsExtraTimeToRunningTimer() {
+    upload(REGISTRAR);
+    IndividualRulesTable rules = server.context().getBean(IndividualRulesTable.class);
+    UUID exam = course.assignment().id();
+    rules.setExtension(
+        new MemberAssignment(rosterEntry().id(), exam), new Extension(Optional.empty(), 30, 2));
+    rules.start(
+        new MemberAssignment(course.member().id(), exam),
+        course.assignment().opensAt(),
+        /* isAdmitted= */ false);
+
+    match();
+
+    assertThat(rosterEntry().id()).isEqualTo(course.member().id());
+    assertThat(
+            jdbc()
+                .sql(
+                    "select extra_minutes from assignment_timer where member = ? and started_at is not null and extra_attempts = 2")
+                .param(course.member().id())
+                .query(Integer.class)
+                .single())
+        .isEqualTo(30);
+  }
+
+  @Test
+  void entryOfAPlatformUserIsNotMatched() {
+    upload(REGISTRAR);
+    jdbc()
+        .sql(
+            "insert into lti_member (member, course, subject, has_launched) values (?, ?, 'u7', false)")
+        .params(rosterEntry().id(), course.course().id())
+        .update();
+
+    assertThat(match()).contains("user of your learning platform");
+    assertThat(rosterEntry().isUnclaimed()).isTrue();
+  }
+
+  @Test
+  void joinLinkNeverGivesAStaffEntry() {
+    TestAccounts.TestUser rob = TestAccounts.signedIn(server, "Rob", AccountRole.LEARNER);
+    members.insert(
+        CourseMember.unclaimed(
+            course.course().id(),
+            CourseMember.CourseRole.ASSISTANT,
+            rob.account().email(),
+            "Tam",
+            CourseMember.RosterIds.NONE));
+
+    assertThat(rob.browser().post(join).getStatus().value()).isEqualTo(409);
+    assertThat(members.withAccount(course.course().id(), rob.account().id())).isEmpty();
+  }
+
+  @Test
+  void newAddressKeepsTheMemberAndTheirGrade() {
+    upload("Student ID,Email\n00123," + course.member().email());
+    override(course.member(), "Was ill");
+
+    assertThat(upload("Student ID,Email\n00123,new@x.org")).contains("0 added");
+    assertThat(teacher.body(page + "/gradebook.csv")).contains("new@x.org,00123,Lea,70.00");
+    assertThat(learner.body(page)).contains("Was ill");
+    assertThat(teacher.body(page + "/audit"))
+        .contains("Changed the email")
+        .doesNotContain("new@x.org");
+  }
+
+  @Test
+  void removedMemberStaysRemoved() {
+    upload("Student ID,Email\n00123," + course.member().email());
+    teacher.post(page + "/members/" + course.member().id() + "/removal");
+
+    assertThat(upload("Student ID,Email\n00123,new@x.org"))
+        .contains("0 added", "has left or was removed");
+    assertThat(rosterEntry().status()).isEqualTo(CourseMember.MemberStatus.REMOVED);
+  }
+
+  private String upload(String text) {
+    return upload(text, UTF_8);
+  }
+
+  private String upload(String text, Charset charset) {
+    MultipartBodyBuilder form = new MultipartBodyBuilder();
+    form.part("_csrf", teacher.csrf());
+    form.part("file", text.getBytes(charset)).filename("list.csv");
+    return String.valueOf(
+        teacher
+            .send(teacher.to("POST", page + "/members").bodyValue(form.build()))
+            .getResponseBody());
+  }
+
+  private String applySecondAddress(String preview, String shown) {
+    String digest = find(shown, "name=\"apply\" value=\"(\\w+)");
+    return String.valueOf(
+        teacher
+            .post(preview, "titles", "1", "columnsFor", "1", "EMAIL", "2", "apply", digest)
+            .getResponseBody());
+  }
+
+  private String match() {
+    return String.valueOf(
+        teacher
+            .post(
+                page + "/matches",
+                "member",
+                course.member().id().toString(),
+                "entry",
+                rosterEntry().id().toString())
+            .getResponseBody());
+  }
+
+  private void override(CourseMember member, String reason) {
+    teacher.post(
+        page + "/members/" + member.id() + "/overrides/" + course.assignment().id(),
+        "percent",
+        "70",
+        "reason",
+        reason);
+  }
+
+  private List<CourseMember> all() {
+    return members.of(course.course().id());
+  }
+
+  private CourseMember rosterEntry() {
+    return all().stream()
+        .filter(it -> it.rosterIds().studentId().equals("00123"))
+        .findAny()
+        .orElseThrow();
+  }
+
+  private static JdbcClient jdbc() {
+    return server.context().getBean(JdbcClient.class);
+  }
+
+  private static String find(String html, String pattern) {
+    return Pattern.compile(pattern).matcher(html).results().findFirst().orElseThrow().group(1);
+  }
+}

@@ -1,0 +1,5 @@
+/// Tests on a whole server: courses, assignments and grades.
+@NullMarked
+package dev.faultline.server.course;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,150 @@
+package dev.faultline.server.exercise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.server.fixture.Browser;
+import dev.faultline.server.fixture.SharedServers;
+import dev.faultline.tidy.Shipped;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.web.util.HtmlUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Who may debug a run, and what a replay leaves unchanged.
+@Tag("slow")
+class DebuggerPagesTest {
+
+  private static final String COFFEE = "hello-fault/coffee";
+
+  /// A graded submission with a failing run.
+  private record Failure(Browser owner, String url, String page) {
+
+    static Failure of(String exercise, String strategy) {
+      Browser owner = SharedServers.real().browser();
+      String url =
+          "/en/submissions/" + owner.submitForId(exercise, Shipped.strategy(exercise, strategy));
+      owner.body(url + "/events");
+      return new Failure(owner, url, owner.body(url));
+    }
+
+    String run() {
+      return find("/runs/(\\w+)", page);
+    }
+
+    String debug(String... fields) {
+      return String.valueOf(owner.post(url + "/debug", fields).getResponseBody());
+    }
+  }
+
+  @Test
+  void onlyTheOwnerSeesCodeAndFields() {
+    Failure failure = Failure.of(COFFEE, "GivesUpAfterFive");
+    Browser other = SharedServers.real().browser();
+    String panel = find("/explore/([\\w.-]+)", failure.page());
+    failure.owner().post(failure.url() + "/shared");
+    String shared = find("(/en/shared/[\\w-]+)", failure.owner().body(failure.url()));
+
+    assertThat(failure.debug("run", failure.run())).contains("data-timeline", "implements");
+    assertThat(failure.debug("panel", panel))
+        .contains("data-timeline")
+        .doesNotContain("spacetime-run");
+    assertThat(other.post(failure.url() + "/debug", "panel", panel).getStatus().value())
+        .isEqualTo(404);
+    assertThat(other.body(shared)).doesNotContain("data-debug", "implements");
+    assertThat(other.body("/en/runs/" + failure.run())).doesNotContain("data-debug", "implements");
+  }
+
+  @Test
+  void tryingAFixSubmitsNothing() {
+    Failure failure = Failure.of(COFFEE, "GivesUpAfterFive");
+    String latest = "/en/exercises/" + COFFEE + "/latest";
+    String before = failure.owner().body(latest);
+
+    assertThat(failure.debug("run", failure.run(), "source", Shipped.strategy(COFFEE, "Reference")))
+        .contains("this run passes");
+    assertThat(
+            failure.debug("run", failure.run(), "source", Shipped.strategy(COFFEE, "DoesNothing")))
+        .contains("still fails");
+    assertThat(failure.debug("run", failure.run(), "source", "class <b>"))
+        .contains("cannot run", "line 1");
+    assertThat(failure.owner().body(latest)).isEqualTo(before);
+  }
+
+  @Test
+  void runThatTheCodeDoesNotReproduceIsRefused() {
+    Failure failure = Failure.of(COFFEE, "GivesUpAfterFive");
+
+    assertThat(failure.debug("run", Failure.of(COFFEE, "DoesNothing").run()))
+        .contains("no longer reproduces");
+    for (String field : List.of("run", "panel", "script", "call", "other")) {
+      assertThat(failure.owner().post(failure.url() + "/debug", field, "\0x").getStatus().value())
+          .as(field)
+          .isIn(400, 404);
+    }
+  }
+
+  @Test
+  void trafficIsRecordedInWindowsOfCalls() {
+    Failure failure = Failure.of("load-balancing/requests", "Starter");
+
+    JsonNode first = timeline(failure.debug("run", failure.run(), "call", "0"));
+    JsonNode last = timeline(failure.debug("script", "", "millis", "999999"));
+
+    assertThat(first.at("/steps/0/call/text").asString()).isEqualTo("new()");
+    assertThat(last.get("firstCall").asInt())
+        .isPositive()
+        .isEqualTo(last.get("totalCalls").asInt() - last.get("steps").size());
+  }
+
+  @Test
+  void passSaysWhatItSurvivedBesideTheReferenceToItsOwnerOnly() {
+    Failure pass = Failure.of(COFFEE, "Reference");
+    Failure failure = Failure.of(COFFEE, "GivesUpAfterFive");
+
+    assertThat(pass.page()).contains(pass.url() + "/summary");
+    assertThat(pass.owner().body(pass.url() + "/summary"))
+        .contains("survived", "lost messages", "Reference")
+        .containsPattern("Mean latency</th>(<td>[0-9.,]+ ms</td>)\\1");
+    assertThat(failure.owner().get(pass.url() + "/summary").getStatus().value()).isEqualTo(404);
+    assertThat(failure.owner().get(failure.url() + "/summary").getResponseBody()).isBlank();
+    assertThat(pass.owner().body("/en/mine"))
+        .containsSubsequence("Stages passed: 5", "Exercises completed: 1", "5 of 5 stages passed");
+  }
+
+  @Test
+  void missedDeadlineOfACustomSpecOpensOnTheMessageThatRepeats() {
+    Failure failure = Failure.of("partitioned-log/consumer", "CommitsLastOffset");
+    String debugger = failure.debug("run", failure.run());
+    JsonNode timeline = timeline(debugger);
+
+    assertThat(failure.page()).containsPattern("Repeated since, by type: Commit");
+    assertThat(debugger).contains("Violated rule: ", "data-reason=\"last-progress\"");
+    assertThat(timeline.get("steps").get(timeline.get("selected").asInt()).toString())
+        .contains("Commit(");
+  }
+
+  /// Its plan has no fault but the network's, and a fault-free run has a shorter deadline.
+  @Test
+  void gossipThatNeverConvergesCanBeDebugged() {
+    Failure failure = Failure.of("gossip/peer", "DirectMail");
+
+    assertThat(failure.debug("run", failure.run())).contains("data-timeline", "No convergence");
+  }
+
+  private static JsonNode timeline(String html) {
+    return JsonMapper.shared()
+        .readTree(HtmlUtils.htmlUnescape(find("data-timeline=\"([^\"]+)", html)));
+  }
+
+  private static String find(String pattern, String text) {
+    return Pattern.compile(pattern)
+        .matcher(text)
+        .results()
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(text))
+        .group(1);
+  }
+}

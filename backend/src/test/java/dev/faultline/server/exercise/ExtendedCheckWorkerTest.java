@@ -1,0 +1,205 @@
+package dev.faultline.server.exercise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.grader.Submission;
+import dev.faultline.grader.Verdict;
+import dev.faultline.server.fixture.Browser;
+import dev.faultline.server.fixture.FailingRun;
+import dev.faultline.server.fixture.ScriptedGrader;
+import dev.faultline.server.fixture.SharedServers;
+import dev.faultline.server.fixture.TestServer;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A pass gets an extended check, which may revoke it.
+@Tag("slow")
+class ExtendedCheckWorkerTest {
+
+  private static final String EXERCISE = "paxos/acceptor";
+  private static final String SUBTLE = "class A { /* subtle */ }";
+  private static final String RIGHT = "class A {}";
+
+  @TempDir private Path data;
+
+  @Test
+  void revokedPassShowsCounterexampleAndLosesProgress() throws InterruptedException {
+    ScriptedGrader grader = ScriptedGrader.immediate();
+    grader.setExtendedCheck(ExtendedCheckWorkerTest::failIfSubtle);
+    TestServer server = SharedServers.scripted(grader);
+    Browser learner = server.browser();
+    UUID subtle = submitAndWait(learner, SUBTLE);
+    UUID right = submitAndWait(server.browser(), RIGHT);
+    awaitChecks(grader, server);
+
+    assertThat(page(learner, subtle))
+        .contains("data-kind=\"failed\"", "data-look=\"broke\"", "class=\"counterexample\"")
+        .doesNotContain("/comparison");
+    assertThat(learner.get("/api/submissions/" + subtle).getResponseBody())
+        .contains("\"secondLook\":\"broke\"", "\"verdict\":\"failed\"");
+    assertThat(learner.get("/api/progress").getResponseBody())
+        .contains("\"state\":\"begun\"")
+        .doesNotContain("\"state\":\"done\"");
+    assertThat(
+            server.browser().get("/en/submissions/" + right + "/second-look").getStatus().value())
+        .isEqualTo(404);
+  }
+
+  @Test
+  void pollReplacesSubmissionOnlyIfRevoked() throws InterruptedException {
+    ScriptedGrader grader = ScriptedGrader.immediate();
+    grader.setExtendedCheck(ExtendedCheckWorkerTest::failIfSubtle);
+    TestServer server = SharedServers.scripted(grader);
+    Browser learner = server.browser();
+    UUID right = submitAndWait(learner, RIGHT);
+    UUID subtle = submitAndWait(learner, SUBTLE);
+    awaitChecks(grader, server);
+
+    var confirmed = learner.get("/en/submissions/" + right + "/second-look");
+    var revoked = learner.get("/en/submissions/" + subtle + "/second-look");
+
+    assertThat(confirmed.getResponseBody())
+        .contains("data-look=\"held\"", "The extended check fuzzed")
+        .doesNotContain("hx-get");
+    assertThat(confirmed.getResponseHeaders().containsHeader("HX-Retarget")).isFalse();
+    assertThat(revoked.getResponseBody()).contains("data-kind=\"failed\"");
+    assertThat(revoked.getResponseHeaders().getFirst("HX-Retarget"))
+        .isEqualTo("#submission-" + subtle);
+  }
+
+  @Test
+  void pendingCheckResumesAfterRestart() throws InterruptedException {
+    ScriptedGrader endless = ScriptedGrader.immediate();
+    endless.setExtendedCheck(ExtendedCheckWorkerTest::blockForever);
+    Browser learner;
+    UUID id;
+    try (TestServer server = TestServer.start(data, endless)) {
+      learner = server.browser();
+      id = submitAndWait(learner, SUBTLE);
+      endless.awaitExtendedCheck();
+      assertThat(page(learner, id)).contains("data-look=\"due\"", "data-kind=\"passed\"");
+    }
+
+    ScriptedGrader grader = ScriptedGrader.immediate();
+    grader.setExtendedCheck(ExtendedCheckWorkerTest::failIfSubtle);
+    try (TestServer server = TestServer.start(data, grader)) {
+      assertThat(grader.awaitExtendedCheck().files().getFirst().text()).isEqualTo(SUBTLE);
+      submitAndWait(server.browser(), RIGHT);
+      grader.awaitExtendedCheck();
+      Browser again = server.browser().with("visitor", learner.cookie("visitor"));
+      assertThat(page(again, id)).contains("data-look=\"broke\"");
+    }
+  }
+
+  @Test
+  void failedConfirmationRevokesWithoutFuzzing() throws InterruptedException {
+    ScriptedGrader grader = ScriptedGrader.immediate();
+    grader.confirmWith(ExtendedCheckWorkerTest::failIfSubtle);
+    TestServer server = SharedServers.scripted(grader);
+    Browser learner = server.browser();
+    UUID forged = submitAndWait(learner, SUBTLE);
+    submitAndWait(server.browser(), RIGHT);
+
+    assertThat(grader.awaitExtendedCheck().files().getFirst().text()).isEqualTo(RIGHT);
+    assertThat(page(learner, forged)).contains("data-kind=\"failed\"", "data-look=\"broke\"");
+    assertThat(learner.get("/api/progress").getResponseBody()).doesNotContain("\"state\":\"done\"");
+  }
+
+  @Test
+  void passWithoutFuzzerGetsOnlyAConfirmation() throws InterruptedException {
+    ScriptedGrader grader = ScriptedGrader.immediate(ScriptedGrader::passedWithoutFuzzer);
+    grader.confirmWith(ExtendedCheckWorkerTest::failIfSubtle);
+    try (TestServer server = TestServer.start(data, grader)) {
+      Browser learner = server.browser();
+      UUID forged = submitAndWait(learner, SUBTLE);
+      UUID right = submitAndWait(learner, RIGHT);
+      grader.awaitExtendedCheck();
+      submitAndWait(server.browser(), RIGHT);
+      grader.awaitExtendedCheck();
+      grader.confirmWith(ExtendedCheckWorkerTest::blockForever);
+      UUID pending = submitAndWait(learner, RIGHT + " ");
+
+      assertThat(page(learner, forged))
+          .contains("data-kind=\"failed\"", "failed the extended check");
+      assertThat(page(learner, right)).contains("A second grading confirmed the pass");
+      assertThat(page(learner, pending)).contains("All runs are being repeated");
+    }
+  }
+
+  @Test
+  @Timeout(120)
+  void checkIsRetriedAfterInternalError() throws InterruptedException {
+    ScriptedGrader grader = ScriptedGrader.immediate();
+    AtomicBoolean hasThrown = new AtomicBoolean();
+    grader.loseConfirmation();
+    grader.confirmWith((submission, first) -> {
+      if (submission.files().getFirst().text().equals(RIGHT) && !hasThrown.getAndSet(true)) {
+        throw new IllegalStateException("ours");
+      }
+      return first;
+    });
+    grader.setExtendedCheck(ExtendedCheckWorkerTest::failIfSubtle);
+    TestServer server = SharedServers.scripted(grader);
+    Browser learner = server.browser();
+    UUID lost = submitAndWait(learner, SUBTLE);
+    UUID thrown = submitAndWait(learner, RIGHT);
+    awaitChecks(grader, server);
+
+    assertThat(page(learner, lost)).contains("data-look=\"broke\"");
+    assertThat(page(learner, thrown)).contains("data-look=\"held\"");
+  }
+
+  @Test
+  void revocationKeepsEarlierPass() throws InterruptedException {
+    ScriptedGrader grader = ScriptedGrader.immediate();
+    grader.setExtendedCheck(ExtendedCheckWorkerTest::failIfSubtle);
+    TestServer server = SharedServers.scripted(grader);
+    Browser learner = server.browser();
+    submitAndWait(learner, RIGHT);
+    submitAndWait(learner, SUBTLE);
+    awaitChecks(grader, server);
+
+    assertThat(learner.get("/api/progress").getResponseBody()).contains("\"state\":\"done\"");
+  }
+
+  /// Checks run sequentially, so the first two have finished once a third starts.
+  private static void awaitChecks(ScriptedGrader grader, TestServer server)
+      throws InterruptedException {
+    grader.awaitExtendedCheck();
+    grader.awaitExtendedCheck();
+    submitAndWait(server.browser(), RIGHT);
+    grader.awaitExtendedCheck();
+  }
+
+  private static Verdict failIfSubtle(Submission submission, Verdict first) {
+    return submission.files().getFirst().text().equals(SUBTLE)
+        ? FailingRun.verdictOn(submission)
+        : first;
+  }
+
+  private static Verdict blockForever(Submission submission, Verdict first) {
+    try {
+      new CountDownLatch(1).await();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return first;
+  }
+
+  private static UUID submitAndWait(Browser learner, String source) {
+    UUID id = learner.submitForId(EXERCISE, source);
+    learner.get("/en/submissions/" + id + "/events");
+    return id;
+  }
+
+  private static String page(Browser learner, UUID id) {
+    return Objects.requireNonNull(learner.get("/en/submissions/" + id).getResponseBody());
+  }
+}

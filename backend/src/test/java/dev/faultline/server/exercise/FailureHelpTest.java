@@ -1,0 +1,232 @@
+package dev.faultline.server.exercise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.grader.ScenarioFamilySpec;
+import dev.faultline.grader.Submission;
+import dev.faultline.grader.Verdict;
+import dev.faultline.grader.Verdict.FamilyResult;
+import dev.faultline.server.fixture.Browser;
+import dev.faultline.server.fixture.FailingRun;
+import dev.faultline.server.fixture.ScriptedGrader;
+import dev.faultline.server.fixture.SharedServers;
+import dev.faultline.server.fixture.TestServer;
+import dev.faultline.sim.Property;
+import dev.faultline.sim.Sentence;
+import dev.faultline.visitor.UserRecords;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/// Verdicts by stage, and the help beside a failure. The scripted grader fails every family that
+/// the submitted source names; `hidden:NAME` fails it in a hidden run.
+@Tag("slow")
+class FailureHelpTest {
+
+  private static final String COFFEE = "hello-fault/coffee";
+  private static final List<Submission> GRADED = new CopyOnWriteArrayList<>();
+  private static final ScriptedGrader GRADER = ScriptedGrader.immediate(FailureHelpTest::verdict);
+
+  private static TestServer server;
+  private Browser learner;
+
+  @BeforeAll
+  static void start() {
+    server = SharedServers.scripted(GRADER);
+  }
+
+  @BeforeEach
+  void reset() {
+    GRADER.restoreJail();
+    GRADED.clear();
+    learner = server.browser();
+  }
+
+  @Test
+  void verdictShowsPassedStageFirstAndCollapsesLaterOnes() {
+    String page = learner.body(graded(COFFEE, "run", "request-lost reply-lost storm"));
+
+    assertThat(page)
+        .contains("data-stage=\"2\"", "<details class=\"later-stages\">")
+        .containsSubsequence(
+            "Stage 1 passed",
+            "Stage 2 failed",
+            "class=\"headline\"",
+            "data-family=\"request-lost\"",
+            "Later stages: 3",
+            "data-family=\"reply-lost\"");
+    assertThat(learner.body("/en/mine/history"))
+        .contains("1 of 5 stages passed")
+        .doesNotContain("Failed");
+  }
+
+  @Test
+  void failureShowsTheRulesSoFarAndTheHintsOfItsStage() {
+    String first = learner.body(graded(COFFEE, "run", "calm"));
+    String second = learner.body(graded(COFFEE, "run", "request-lost"));
+
+    assertThat(first)
+        .contains("Violated rule", "must complete every call", "Add one line")
+        .doesNotContain("within 500 ms");
+    assertThat(second)
+        .contains("must complete every call", "within 500 ms", "Set a timer")
+        .doesNotContain("Add one line", "at most once");
+  }
+
+  @Test
+  void failedVisibleScenarioIsRerunWithoutHiddenSeeds() {
+    String url = graded(COFFEE, "submit", "request-lost reply-lost");
+    assertThat(learner.body(url)).contains(url + "/scenarios/reply-lost");
+
+    String opened = learner.body(url + "/scenarios/reply-lost");
+
+    assertThat(opened)
+        .contains("Stage 3 of 5", "class=\"counterexample\"", url + "/scenarios/request-lost")
+        .doesNotContain(url + "/solution");
+    assertThat(GRADED.getLast().mode()).isEqualTo(Submission.Mode.RUN);
+    assertThat(GRADED.getLast().exercise().families())
+        .extracting(ScenarioFamilySpec::id)
+        .containsExactly("reply-lost");
+  }
+
+  @Test
+  void hiddenPassedAndUnknownScenariosCannotBeOpened() {
+    String url = graded(COFFEE, "submit", "request-lost hidden:late");
+
+    assertThat(learner.body(url)).doesNotContain("/scenarios/");
+    for (String family : List.of("late", "calm", "nothing")) {
+      assertThat(status(learner, url + "/scenarios/" + family)).as(family).isEqualTo(404);
+    }
+    assertThat(GRADED).hasSize(1);
+  }
+
+  @Test
+  void scenarioIsNotRerunWhileTheJailIsIncomplete() {
+    String url = graded(COFFEE, "run", "calm late");
+
+    GRADER.removeJailLayer("outer landlock");
+
+    assertThat(status(learner, url + "/scenarios/late")).isEqualTo(403);
+    assertThat(learner.post(url + "/debug").getStatus().value()).isEqualTo(403);
+  }
+
+  @Test
+  void solutionIsShownOnlyAfterItsRevealIsRecorded() {
+    String solution = graded(COFFEE, "run", "request-lost") + "/solution";
+    assertThat(status(learner, solution)).isEqualTo(404);
+    assertThat(learner.body("/en/mine/history")).doesNotContain("solutions viewed");
+
+    learner.sendJson("POST", solution, "{}");
+
+    assertThat(learner.body(solution))
+        .contains("Worked solution of stage 2", "RETRY_MICROS")
+        .doesNotContain("replies");
+    assertThat(learner.body("/en/mine/history")).contains("Worked solutions viewed: stage 2");
+    assertThat(status(server.browser(), solution)).isEqualTo(404);
+    assertThat(status(learner, graded(COFFEE, "run", "late") + "/solution")).isEqualTo(404);
+  }
+
+  @Test
+  void sharedVerdictHasNoLinksToTheSubmission() {
+    String url = graded(COFFEE, "run", "calm late");
+    learner.sendJson("POST", url + "/shared", "{}");
+    String link = learner.body(url).replaceAll("(?s).*href=\"(/en/shared/[^\"]+)\".*", "$1");
+
+    assertThat(server.browser().body(link)).contains("Violated rule").doesNotContain(url);
+  }
+
+  @Test
+  void openedRunsAndRevealsAreMovedAndDeletedWithTheVisitor() {
+    JdbcClient jdbc = server.context().getBean(JdbcClient.class);
+    String url = graded(COFFEE, "run", "calm lossy");
+    String run =
+        learner
+            .body(url + "/scenarios/lossy")
+            .replaceAll("(?s).*href=\"(/en/runs/[0-9a-f]+)\".*", "$1");
+    learner.sendJson("POST", url + "/solution", "{}");
+    assertThat(learner.body(run)).contains("/en/lessons/hello-fault");
+    UUID visitor =
+        jdbc.sql("select visitor from submission where id = ?")
+            .param(UUID.fromString(url.replaceAll(".*/", "")))
+            .query(UUID.class)
+            .single();
+    UUID other = new UUID(9, 9);
+    var records = server.context().getBeansOfType(UserRecords.class).values();
+    var reveals = jdbc.sql("select stage from solution_reveal where visitor = ?").param(other);
+
+    records.forEach(each -> each.move(visitor, other));
+    assertThat(reveals.query(Integer.class).list()).containsExactly(1);
+    records.forEach(each -> each.delete(other));
+
+    assertThat(reveals.query(Integer.class).list()).isEmpty();
+    assertThat(status(learner, run)).isEqualTo(404);
+  }
+
+  /// The page of a graded submission.
+  private String graded(String exercise, String mode, String failing) {
+    URI page =
+        Objects.requireNonNull(
+            learner.submit(exercise, failing, mode).getResponseHeaders().getLocation());
+    String url = "/en/submissions/" + page.getPath().replaceAll(".*/", "");
+    learner.get(url + "/events");
+    return url;
+  }
+
+  private static int status(Browser browser, String path) {
+    return browser.get(path).getStatus().value();
+  }
+
+  private static Verdict verdict(Submission submission) {
+    GRADED.add(submission);
+    List<String> failing = List.of(submission.files().getFirst().text().split(" "));
+    Sentence message = Sentence.of("property.answered");
+    List<FamilyResult> results =
+        submission.exercise().families().stream()
+            .filter(family -> family.isIn(submission.mode()))
+            .map(family -> {
+              boolean hidden = failing.contains("hidden:" + family.id());
+              return hidden || failing.contains(family.id())
+                  ? new FamilyResult(
+                      family.id(),
+                      hidden,
+                      false,
+                      1,
+                      Property.Kind.LIVENESS,
+                      "answered",
+                      message,
+                      1,
+                      1)
+                  : new FamilyResult(family.id(), false, true, 1, null, null, null, 1, 1);
+            })
+            .toList();
+    String first = results.stream().filter(it -> !it.passed()).findFirst().orElseThrow().id();
+    // Each family has a run of its own.
+    var run = FailingRun.ofRetries(1 + Math.floorMod(first.hashCode(), 50));
+    Verdict base = FailingRun.verdictOn(submission);
+    return new Verdict(
+        base.exercise(),
+        base.exerciseVersion(),
+        base.engineVersion(),
+        base.graderVersion(),
+        base.jdk(),
+        base.codeHash(),
+        base.secret(),
+        base.verdict(),
+        base.reason(),
+        20,
+        List.of(),
+        results,
+        new Verdict.Counterexample(first, run.json(), run.violationAt(), message),
+        message,
+        base.steps(),
+        base.digest(),
+        base.millis());
+  }
+}

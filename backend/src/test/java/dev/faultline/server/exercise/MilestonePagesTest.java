@@ -1,0 +1,166 @@
+package dev.faultline.server.exercise;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.content.model.Language;
+import dev.faultline.coursework.SolutionRevealTable;
+import dev.faultline.server.fixture.Browser;
+import dev.faultline.server.fixture.CustomLesson;
+import dev.faultline.server.fixture.TestAuthor;
+import dev.faultline.server.fixture.TestProject;
+import dev.faultline.server.fixture.TestTerm;
+import dev.faultline.server.fixture.WithServer;
+import dev.faultline.visitor.UserDataExportZip;
+import dev.faultline.visitor.UserRecords;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
+
+/// Solutions of several files, and the code that a milestone starts with.
+@Tag("slow")
+class MilestonePagesTest extends WithServer {
+  private static final String TWO_FILES =
+      "#file MyCounter.java\nclass MyCounter {}\n#file Log.java\nclass Log {}";
+
+  private final TestProject project;
+  private final TestTerm term;
+  private final Browser learner;
+  private final String second;
+
+  MilestonePagesTest() throws IOException {
+    project = TestProject.publishedOn(server);
+    term = new TestTerm(server, project.course());
+    learner = term.learner();
+    second = "/en/exercises/" + project.second();
+  }
+
+  @Test
+  void newerOfDraftAndSubmissionCarriesForwardWithoutBeingSaved() {
+    save(project.first(), "class Old {}");
+    term.waitMinutes(1);
+    term.submit(learner, project.first(), TWO_FILES);
+    assertThat(learner.body(second + "/files"))
+        .contains("submission of “Counter”", "Log.java")
+        .doesNotContain("#file");
+
+    term.waitMinutes(1);
+    save(project.first(), "class Newer {}");
+    assertThat(learner.body(second + "/files")).contains("draft of “Counter”", "class Newer");
+  }
+
+  @Test
+  void referenceIsRecordedAndTheReplacedFilesAreExported() {
+    learner.post(
+        second + "/submissions",
+        "mode",
+        "run",
+        "names",
+        "MyCounter.java",
+        "texts",
+        "int a, b;",
+        "names",
+        "Log.java",
+        "texts",
+        "class Log {}",
+        "names",
+        "",
+        "texts",
+        "");
+    term.waitMinutes(1);
+
+    learner.post(second + "/starting-code", "from", "reference");
+
+    assertThat(learner.body(second + "/files")).contains("first reference");
+    UUID account = project.course().learner().account().id();
+    assertThat(server.context().getBean(SolutionRevealTable.class).of(account))
+        .extracting(SolutionRevealTable.Entry::exercise)
+        .containsExactly(project.first());
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    try (UserDataExportZip zip = new UserDataExportZip(out, Language.EN)) {
+      server.context().getBean("draftRecords", UserRecords.class).export(account, zip);
+    }
+    assertThat(out.toString(StandardCharsets.ISO_8859_1))
+        .contains("/second/Adder.java", "Z/Log.java");
+  }
+
+  @Test
+  void assessmentOfAnEarlierMilestoneClosesLaterReferences() {
+    String passed = term.submit(learner, project.second(), TWO_FILES);
+    assertThat(learner.body(passed + "/comparison"))
+        .contains("Log.java", "Adder.java", "second reference")
+        .doesNotContain("#file");
+
+    term.assign("EXERCISE:" + project.first(), "assessed", "true");
+
+    assertReferencesAreClosed(passed, 403);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void checkClosesTheOtherMilestoneUntilItEnds(boolean isOfFirst) {
+    String checked = isOfFirst ? project.first() : project.second();
+    String other = term.submit(learner, isOfFirst ? project.second() : project.first(), TWO_FILES);
+    String unrelated = term.submit(learner, TestTerm.COFFEE, TestTerm.RIGHT);
+    String id = term.assign("EXERCISE:" + checked, "item", "CHECK:" + checked, "assessed", "true");
+    term.submit(learner, checked, TWO_FILES);
+
+    learner.post(term.page() + "/assignments/" + id + "/checks/" + checked);
+
+    assertThat(
+            List.of(
+                learner.post(other + "/debug"),
+                learner.get(other + "/check/1"),
+                learner.get(unrelated + "/check/1")))
+        .map(it -> it.getStatus().value())
+        .containsExactly(403, 403, 200);
+    term.waitMinutes(70);
+    assertThat(learner.get(other + "/check/1").getStatus().value()).isEqualTo(200);
+  }
+
+  @Test
+  void privateSolutionOfAnEarlierMilestoneClosesLaterReferences() {
+    new CustomLesson(new TestAuthor(server, project.course()))
+        .change("counter/exercise.yaml", text -> text + "solutions: false\n");
+
+    assertReferencesAreClosed(term.submit(learner, project.second(), TWO_FILES), 404);
+  }
+
+  @Test
+  void limitsApplyToTheFilesAndNotToTheirHeaders() {
+    String full =
+        IntStream.range(0, 50)
+            .mapToObj(i -> "#file F" + i + ".java\n" + "{".repeat(256 * 1024 / 50))
+            .collect(Collectors.joining("\n"));
+
+    assertThat(save(project.first(), full)).isEqualTo(204);
+    assertThat(learner.submit(project.first(), full, "run").getStatus().value()).isEqualTo(303);
+    assertThat(save(project.first(), full + "{".repeat(50))).isEqualTo(413);
+    assertThat(save(project.first(), full + "\n#file More.java\n")).isEqualTo(400);
+    assertThat(save(project.first(), TWO_FILES + "\n#file Log.java\n")).isEqualTo(400);
+    assertThat(learner.submit(project.first(), "#file ../A.java\n", "run").getResponseBody())
+        .contains("“../A.java” is invalid");
+  }
+
+  private void assertReferencesAreClosed(String passed, int loadStatus) {
+    assertThat(learner.body(passed)).doesNotContain("/comparison");
+    assertThat(learner.get(passed + "/comparison").getStatus().value()).isEqualTo(403);
+    assertThat(learner.body(second + "/starting-code")).contains("\"allowsReference\":false");
+    assertThat(learner.post(second + "/starting-code", "from", "reference").getStatus().value())
+        .isEqualTo(loadStatus);
+  }
+
+  private int save(String exercise, String source) {
+    String json = JsonMapper.shared().writeValueAsString(Map.of("source", source));
+    return learner.sendJson("PUT", "/drafts/" + exercise, json).getStatus().value();
+  }
+}

@@ -1,0 +1,5 @@
+/// Tests on a whole server: lessons, quizzes and search.
+@NullMarked
+package dev.faultline.server.lesson;
+
+import org.jspecify.annotations.NullMarked;

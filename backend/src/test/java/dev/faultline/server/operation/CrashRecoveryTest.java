@@ -1,0 +1,114 @@
+package dev.faultline.server.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.server.fixture.Browser;
+import dev.faultline.server.fixture.ScriptedGrader;
+import dev.faultline.server.fixture.TestServer;
+import dev.faultline.storage.EmbeddedDatabase;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+@Tag("slow")
+class CrashRecoveryTest {
+
+  private static final String EXERCISE = "paxos/acceptor";
+
+  @TempDir private Path data;
+
+  @Test
+  void acknowledgedSubmissionsAreGradedAfterACrash() throws InterruptedException {
+    List<UUID> ids = new ArrayList<>();
+    int count = Runtime.getRuntime().availableProcessors() + 3;
+    try (TestServer server = TestServer.start(data, ScriptedGrader.blocking())) {
+      for (int visitor = 0; visitor < count; visitor++) {
+        ids.add(server.browser().submitForId(EXERCISE, "class A" + visitor + " {}"));
+      }
+      crash(server);
+    }
+
+    ScriptedGrader grader = ScriptedGrader.immediate();
+    try (TestServer server = TestServer.start(data, grader)) {
+      List<String> sources = new ArrayList<>();
+      for (int i = 0; i < count; i++) {
+        sources.add(grader.awaitStarted().files().getFirst().text());
+      }
+
+      assertThat(sources)
+          .as("graded by %s", server.address())
+          .containsExactlyInAnyOrderElementsOf(sourcesOf(count));
+      JdbcClient jdbc = server.context().getBean(JdbcClient.class);
+      TestServer.await(() -> jdbc.sql("select * from grading_job").query().listOfRows().isEmpty());
+    }
+    assertThat(verdictsAfterClosing(ids)).allMatch(verdicts -> verdicts == 1);
+  }
+
+  @Test
+  void interruptedGradingResumesAfterRestart() throws InterruptedException {
+    ScriptedGrader blocking = ScriptedGrader.blocking();
+    Browser browser;
+    UUID id;
+    try (TestServer server = TestServer.start(data, blocking)) {
+      browser = server.browser();
+      id = browser.submitForId(EXERCISE, "class A {}");
+      blocking.awaitStarted();
+    }
+
+    try (TestServer server = TestServer.start(data, ScriptedGrader.immediate())) {
+      Browser returning = server.browser().with("visitor", browser.cookie("visitor"));
+      String last = returning.get("/en/submissions/" + id + "/events").getResponseBody();
+
+      assertThat(last).contains("event:done", "data-kind=\"passed\"");
+    }
+  }
+
+  @Test
+  void restartDoesNotRegrade() throws InterruptedException {
+    UUID id;
+    try (TestServer server = TestServer.start(data, ScriptedGrader.immediate())) {
+      Browser browser = server.browser();
+      id = browser.submitForId(EXERCISE, "class A {}");
+      browser.get("/en/submissions/" + id + "/events");
+    }
+
+    ScriptedGrader grader = ScriptedGrader.immediate();
+    try (TestServer server = TestServer.start(data, grader)) {
+      server.browser().submitForId(EXERCISE, "class B {}");
+
+      assertThat(grader.awaitStarted().files().getFirst().text()).isEqualTo("class B {}");
+    }
+    assertThat(verdictsAfterClosing(List.of(id))).containsExactly(1);
+  }
+
+  /// Stops the database without flushing.
+  private static void crash(TestServer server) {
+    server.context().getBean(JdbcClient.class).sql("shutdown immediately").update();
+  }
+
+  private List<Integer> verdictsAfterClosing(List<UUID> ids) {
+    try (EmbeddedDatabase database = EmbeddedDatabase.openAsync(data).join()) {
+      JdbcClient jdbc = JdbcClient.create(database);
+      return ids.stream()
+          .map(id ->
+              jdbc.sql("select count(*) from verdict where submission = :id")
+                  .param("id", id)
+                  .query(Integer.class)
+                  .single())
+          .toList();
+    }
+  }
+
+  private static List<String> sourcesOf(int count) {
+    List<String> sources = new ArrayList<>();
+    for (int visitor = 0; visitor < count; visitor++) {
+      sources.add("class A" + visitor + " {}");
+    }
+    return sources;
+  }
+}
