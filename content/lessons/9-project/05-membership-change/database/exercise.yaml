@@ -31,7 +31,9 @@ stages:
       - zh: "把统计选票和确认的代码集中到一个方法里，再让日志条目改变它所统计的成员。"
         en: "Move every count of votes and acknowledgements into one method. Then let log entries change the members that it counts."
     families:
-      - { id: replace-dead, visible: 1, hidden: 2, points: 25 }
+      - { id: replace-dead, visible: 1, hidden: 2, points: 20 }
+      - { id: replace-stale, visible: 1, hidden: 3, points: 2 }
+      - { id: replace-busy, visible: 1, hidden: 29, points: 3 }
   - title: { zh: "变更期间的故障", en: "Faults during a change" }
     task:
       zh: "运维客户端也会替换仍在运行的服务器，甚至领导者。变更期间可能发生网络分区，旧的 `Replace` 也可能再次到达。"
@@ -49,7 +51,8 @@ stages:
       - zh: "新领导者在日志中发现未完成的变更时，必须完成它或丢弃它。"
         en: "A new leader must finish or discard the change that it finds in its log."
     families:
-      - { id: replace-split, visible: 6, hidden: 54, points: 15 }
+      - { id: replace-split, visible: 6, hidden: 54, points: 10 }
+      - { id: replace-elections, visible: 4, hidden: 60, points: 5 }
       - { id: replace-often, visible: 1, hidden: 3, points: 5 }
       - { id: replace-late-copy, visible: 1, hidden: 1, points: 5 }
       - { id: replace-then-fail, visible: 3, hidden: 37, points: 5 }
@@ -65,7 +68,8 @@ stages:
       - zh: "在快照中保存其最后一个下标处生效的成员配置。"
         en: "Store the membership that applied at the last index of the snapshot."
     families:
-      - { id: replace-restart, visible: 1, hidden: 1, points: 15 }
+      - { id: replace-restart, visible: 1, hidden: 1, points: 10 }
+      - { id: replace-behind, visible: 1, hidden: 7, points: 5 }
   - title: { zh: "此前的保证", en: "Earlier guarantees" }
     task:
       zh: "此前的规则仍然适用，请求中还会夹杂替换操作。现在只有四个客户端，所以上限是每个操作 14 条消息。"
@@ -105,6 +109,14 @@ texts:
   family.replace-often: { zh: "连续替换", en: "Repeated replacements" }
   family.replace-restart: { zh: "变更之后重启", en: "A restart after a change" }
   family.replace-restart.about: { zh: "变更之后是大量写入、第二次失效和重启。", en: "A change is followed by many writes, a second failure and a restart." }
+  family.replace-elections: { zh: "变更期间的选举", en: "Elections during a change" }
+  family.replace-elections.about: { zh: "变更尚未完成时领导者重启，网络分区的两侧都发起选举。", en: "The leader restarts before a change is complete, and both sides of a partition hold elections." }
+  family.replace-behind: { zh: "错过变更的服务器", en: "A server that missed a change" }
+  family.replace-behind.about: { zh: "一台服务器从快照中得知新的成员，随后多数派需要它。", en: "A server learns the new members from a snapshot, and is then needed for a majority." }
+  family.replace-busy: { zh: "高负载下的变更", en: "A change under load" }
+  family.replace-busy.about: { zh: "变更期间生成快照，随后所有服务器重启。", en: "Snapshots are taken during a change, and then all servers restart." }
+  family.replace-stale: { zh: "变更之后的旧领导者", en: "An old leader after a change" }
+  family.replace-stale.about: { zh: "旧领导者只能联系到已离开的服务器和一个读取的客户端。", en: "The old leader reaches only the server that has left, and a client that reads." }
   preset.replace: { zh: "替换服务器", en: "A replacement" }
   preset.replace.about: { zh: "服务器 3 失效并被替换，随后服务器 2 失效。", en: "Server 3 fails and is replaced. Then Server 2 fails." }
   preset.split: { zh: "变更期间的网络分区", en: "A partition during a change" }

@@ -64,8 +64,10 @@ stages:
       - zh: "尚未确认的传输也是需要复制的状态。每个新领导者都必须重新发送它。"
         en: "An unacknowledged transfer is replicated state. Every new leader must send it again."
     families:
-      - { id: lossy-moves, visible: 2, hidden: 4, points: 8 }
-      - { id: late-transfers, visible: 1, hidden: 5, points: 7 }
+      - { id: lossy-moves, visible: 2, hidden: 4, points: 6 }
+      - { id: deposed-midway, visible: 1, hidden: 7, points: 2 }
+      - { id: late-transfers, visible: 1, hidden: 5, points: 5 }
+      - { id: behind-midway, visible: 1, hidden: 4, points: 2 }
       - { id: interrupted-move, visible: 1, hidden: 6, points: 5 }
       - { id: move-then-fail, visible: 2, hidden: 5, points: 5 }
   - title: { zh: "此前的保证", en: "Earlier guarantees" }
@@ -106,6 +108,10 @@ texts:
   family.lossy-moves: { zh: "不可靠网络上的迁移", en: "Moves on an unreliable network" }
   family.interrupted-move: { zh: "迁移期间重启", en: "A restart during a move" }
   family.interrupted-move.about: { zh: "迁移期间两个组失去联系，经历大量写入后重启。", en: "The groups lose contact during a move, get many writes, and restart." }
+  family.deposed-midway: { zh: "跨组操作期间更换领导者", en: "A leader change during an operation across groups" }
+  family.deposed-midway.about: { zh: "领导者还能联系另一个组，却无法提交，随后被取代。", en: "A leader still reaches the other group but cannot commit, and is then replaced." }
+  family.behind-midway: { zh: "落后的服务器成为领导者", en: "A lagging server becomes the leader" }
+  family.behind-midway.about: { zh: "一台服务器错过了跨组操作的后半段，通过快照追上，随后当选。", en: "A server misses the end of an operation across groups, catches up from a snapshot, and is elected." }
   preset.move: { zh: "迁移分片", en: "A move" }
   preset.move.about: { zh: "客户端把 a 加 1 的同时，分片 0 迁往组 1。", en: "Shard 0 moves to group 1 while a client increments a." }
 wrong:

@@ -55,11 +55,14 @@ stages:
       - zh: "迁移可以像写操作一样等待锁。"
         en: "A move can wait for the lock, like a write."
     families:
-      - { id: stalled-commit, visible: 1, hidden: 5, points: 6 }
+      - { id: stalled-commit, visible: 1, hidden: 5, points: 3 }
+      - { id: stalled-read, visible: 1, hidden: 15, points: 3 }
       - { id: lossy-commits, visible: 1, hidden: 4, points: 6 }
       - { id: interrupted-commit, visible: 1, hidden: 5, points: 7 }
       - { id: waiting-commit, visible: 1, hidden: 1, points: 3 }
-      - { id: commits-and-moves, visible: 1, hidden: 3, points: 10 }
+      - { id: commits-and-moves, visible: 1, hidden: 3, points: 6 }
+      - { id: behind-midway, visible: 1, hidden: 4, points: 2 }
+      - { id: deposed-midway, visible: 1, hidden: 7, points: 2 }
   - title: { zh: "此前的保证", en: "Earlier guarantees" }
     task:
       zh: "此前各里程碑的规则仍然适用。模糊测试会组合其中的各种故障。"
@@ -92,6 +95,8 @@ texts:
   family.waiting-commit: { zh: "等待锁期间重启", en: "A restart while waiting for a lock" }
   family.commits-and-moves: { zh: "事务期间的迁移", en: "Moves during transactions" }
   family.commits-and-moves.about: { zh: "事务使用分片期间，它来回迁移。", en: "A shard moves back and forth while transactions use it." }
+  family.stalled-read: { zh: "事务读取之间的写入", en: "Writes between a transaction's reads" }
+  family.stalled-read.about: { zh: "事务只读到部分键时，两个组失去联系，其他客户端继续写入。", en: "The groups lose contact when a transaction has read only some of its keys, and other clients keep writing." }
   property.linearizable: { zh: "严格可串行化", en: "Strict serializability" }
   preset.commit: { zh: "一个事务", en: "A transaction" }
   preset.commit.about: { zh: "一个事务把 a 和 b 各加 1。", en: "One transaction increments a and b." }

@@ -14,9 +14,17 @@ record MembershipSpec(Lab lab, NodeId leader, Workload operator) {
     lab.scripted("replace-restart").script((script, random) -> replaceDead(script, random, true));
     lab.scripted("replace-split").script(this::splitDuringChange);
     lab.scripted("replace-often").duplication().delays().script(this::replaceOften);
-    lab.scripted("replace-late-copy").script(this::delayFirstRequest);
     lab.scripted("replace-then-fail").safetyOnly().script(this::failDuringChange);
     lab.exercise.invariant("done-means-done", Get.class, this::checkServedAfterDone);
+  }
+
+  /// Later milestones omit these scenarios.
+  void defineRareFaults() {
+    lab.scripted("replace-late-copy").script(this::delayFirstRequest);
+    lab.scripted("replace-elections").script(this::electDuringChange);
+    lab.scripted("replace-behind").script(this::missChange);
+    lab.scripted("replace-busy").script(this::restartUnderLoad);
+    lab.scripted("replace-stale").script(this::readAfterChange);
   }
 
   private void replaceDead(Script script, RandomGenerator random, boolean restarts) {
@@ -45,6 +53,67 @@ record MembershipSpec(Lab lab, NodeId leader, Workload operator) {
     script.partition(
         cut + 5, 1_200, leader, lab.servers.get(3), operator.get(0), lab.clients.get(0));
     lab.load(script, random, at + 100, 1_200, 9);
+  }
+
+  /// The last step of a change reaches one other server. Then varying pairs hold elections.
+  private void electDuringChange(Script script, RandomGenerator random) {
+    int at = lab.start - 500;
+    script.request(at - 300, operator.get(0), new Replace(3));
+    script.request(at, operator.get(0), new Replace(random.nextInt(3)));
+    script.request(at + 20, operator.get(0), new Replace(random.nextInt(4)));
+    int cut = at + random.nextInt(1, 13);
+    NodeId partner = lab.servers.get(random.nextBoolean() ? 3 : random.nextInt(3));
+    lab.servers.all().stream()
+        .filter(server -> !server.equals(partner))
+        .forEach(server -> script.cut(leader, server, cut, 10));
+    script.partition(cut + 5, 700, leader, partner, lab.clients.get(0));
+    script.crash(leader, cut + 20, 10);
+    NodeId other = lab.servers.get(random.nextInt(3));
+    script.partition(cut + 705, 700, other, lab.servers.get(3), lab.clients.get(0));
+    for (int i = 0; i < 4; i++) {
+      script.request(cut + 400 + 700 * (i / 2), lab.clients.get(i % 2), new Increment("a"));
+    }
+  }
+
+  /// A member is down during a change and the next snapshots. Later, only it has the last writes,
+  /// so it must be elected with the vote of the former spare.
+  private void missChange(Script script, RandomGenerator random) {
+    int lagging = random.nextInt(3);
+    int leaving = (lagging + 1) % 3;
+    script.crash(lab.servers.get(lagging), 1, 2_500);
+    lab.load(script, random, 500, 300, 30);
+    script.request(900, operator.get(0), new Replace(leaving));
+    lab.load(script, random, 1_500, 600, 60);
+    script.failPermanently(lab.servers.get(leaving), 4_000);
+    script.crash(lab.servers.get(3), 4_000, 800);
+    lab.load(script, random, 4_100, 10, 3);
+    script.failPermanently(lab.servers.get((lagging + 2) % 3), 4_800);
+    lab.load(script, random, 4_900, 10, 3);
+  }
+
+  /// All servers restart at some step of a change, from snapshots that may contain a part of it.
+  private void restartUnderLoad(Script script, RandomGenerator random) {
+    int leaving = random.nextInt(3);
+    int at = 1_000 + random.nextInt(40);
+    script.request(600, operator.get(0), new Replace(3));
+    lab.load(script, random, 600, 10, 3);
+    lab.load(script, random, 1_000, 10, 45);
+    script.request(at, operator.get(0), new Replace(leaving));
+    lab.crashAll(script, at + random.nextInt(4, 20), random);
+    script.failPermanently(lab.servers.get(leaving), 4_300);
+    script.failPermanently(lab.servers.get((leaving + 1) % 3), 4_300);
+    lab.load(script, random, 4_400, 10, 3);
+  }
+
+  /// A server that is no member must not confirm a read.
+  private void readAfterChange(Script script, RandomGenerator random) {
+    int leaving = random.nextInt(4);
+    NodeId reader = lab.clients.get(3);
+    script.request(600, operator.get(0), new Replace(leaving));
+    script.partition(lab.start, 1_500, leader, lab.servers.get(leaving), reader);
+    lab.load(script, random, lab.start, 100, 3);
+    script.request(lab.start + 1_000, reader, new Get("a"));
+    script.request(lab.start + 1_000, reader, new Get("c"));
   }
 
   /// Copies of the first request arrive after the second has been answered, and a snapshot has

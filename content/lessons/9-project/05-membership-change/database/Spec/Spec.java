@@ -10,7 +10,9 @@ public class Spec implements Specification {
     NodeId leader = new ReplicationSpec(lab, /* tolerated= */ 1).leader;
     new SnapshotSpec(lab, leader).define();
     new SpeedSpec(lab).define(/* messages= */ 14);
-    new MembershipSpec(lab, leader, operator).define();
+    MembershipSpec members = new MembershipSpec(lab, leader, operator);
+    members.define();
+    members.defineRareFaults();
     Presets.define(lab, leader, operator);
   }
 }

@@ -5,6 +5,7 @@ import api.Cluster.*;
 import api.Database.*;
 import dev.faultline.api.*;
 import dev.faultline.custom.spec.*;
+import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 
 /// Milestone 6: shards move between two groups. No check sees the owners. A group shows that it
@@ -22,6 +23,58 @@ record ShardSpec(Lab lab, Workload operator) {
     lab.scripted("late-transfers").duplication().delays(ofSeconds(3)).script(this::moveAndRestart);
     lab.scripted("move-then-fail").safetyOnly().script(this::failDuringMove);
     lab.scripted("interrupted-move").script(this::interruptMove);
+  }
+
+  /// Faults within a group, during a series of operations that involve both groups.
+  void defineGroupFaults(NodeId leader, NodeId caller, IntFunction<Payload> nth) {
+    lab.scripted("deposed-midway")
+        .script((script, random) -> {
+          for (int i = 0; i < 3; i++) {
+            int at = 1_100 + 1_100 * i;
+            script.request(at - 500, caller, nth.apply(2 * i));
+            script.request(at, caller, nth.apply(2 * i + 1));
+            deposeLeader(script, random, leader, at + random.nextInt(16));
+          }
+          lab.load(script, random, 600, 3_000, 6);
+          lab.readAll(script, 4_000);
+        });
+    lab.scripted("behind-midway")
+        .script((script, random) -> {
+          script.request(500, caller, nth.apply(0));
+          script.request(1_000, caller, nth.apply(1));
+          promoteLaggingServers(script, random, 1_000 + random.nextInt(20));
+        });
+  }
+
+  /// One group can commit nothing, but still talks to the other. Then it usually changes its leader.
+  private void deposeLeader(Script script, RandomGenerator random, NodeId leader, int at) {
+    int first = 4 * random.nextInt(2);
+    for (int link = 0; link < 16; link++) {
+      if (link / 4 != link % 4) {
+        script.cut(lab.servers.get(first + link / 4), lab.servers.get(first + link % 4), at, 40);
+      }
+    }
+    script.partition(at + 30, 500, leader);
+    script.partition(at + 30, 500, lab.servers.get(first + random.nextInt(3)));
+  }
+
+  /// In each group, a server falls behind and installs a snapshot. Without a restart, it is then
+  /// the only one left with the last writes, so it becomes the leader.
+  private void promoteLaggingServers(Script script, RandomGenerator random, int at) {
+    for (int first = 0; first < 8; first += 4) {
+      int lagging = random.nextInt(3);
+      script.partition(at, 2_200 - at, lab.servers.get(first + lagging));
+      script.crash(lab.servers.get(first + 3), 2_200, 1_000);
+      script.crash(lab.servers.get(first + (lagging + 1) % 3), 2_200, 1_000);
+      script.failPermanently(lab.servers.get(first + (lagging + 2) % 3), 3_200);
+    }
+    for (int i = 0; i < 102; i++) {
+      Op op = new Increment(i % 2 == 0 ? "c" : "d");
+      script.request(i < 100 ? 1_100 : 2_300, lab.clients.get(i % 2), op);
+    }
+    for (int i = 0; i < 8; i++) {
+      script.request(3_800, lab.clients.get(i % 4), new Increment(i < 4 ? "a" : "b"));
+    }
   }
 
   private void failGroup(Script script, RandomGenerator random, boolean movesShard) {

@@ -1,3 +1,4 @@
+import api.Cluster.*;
 import dev.faultline.api.*;
 import dev.faultline.custom.spec.*;
 
@@ -11,7 +12,9 @@ public class Spec implements Specification {
     new SnapshotSpec(lab, leader).define();
     new SpeedSpec(lab).define(/* messages= */ 14);
     new MembershipSpec(lab, leader, operator).define();
-    new ShardSpec(lab, operator).define();
+    ShardSpec shards = new ShardSpec(lab, operator);
+    shards.define();
+    shards.defineGroupFaults(leader, operator.get(0), i -> new Move(0, i % 2));
     Presets.define(lab, leader, operator);
   }
 }

@@ -13,6 +13,8 @@ public class Spec implements Specification {
     ShardSpec shards = new ShardSpec(lab, operator);
     shards.define();
     new TransactionSpec(lab, shards).define();
+    shards.defineGroupFaults(
+        leader, lab.clients.get(3), _ -> TransactionSpec.incrementBoth("a", "b"));
     Presets.define(lab, leader, operator);
   }
 }

@@ -36,6 +36,7 @@ record TransactionSpec(Lab lab, ShardSpec shards) {
         });
     lab.scripted("conflicts").script(this::conflict);
     lab.scripted("stalled-commit").script(this::readDuringCommit);
+    lab.scripted("stalled-read").script(this::writeDuringRead);
     lab.scripted("lossy-commits")
         .loss()
         .duplication()
@@ -76,6 +77,24 @@ record TransactionSpec(Lab lab, ShardSpec shards) {
     }
   }
 
+  /// The groups lose contact while a transaction reads all keys. Clients write some, one by one.
+  private void writeDuringRead(Script script, RandomGenerator random) {
+    List<String> keys = new ArrayList<>(List.of("a", "b", "c", "d"));
+    for (int at = 700; at < 2_500; at += 1_300) {
+      List<Step> steps = new ArrayList<>();
+      keys.forEach(key -> steps.add(new Step(Kind.GET, key, "1")));
+      if (random.nextBoolean()) {
+        steps.add(new Step(Kind.INCREMENT, lab.key(random), "1"));
+      }
+      script.request(at, lab.clients.get(3), new Transaction(steps));
+      shards.separateGroups(script, random, at, 1_000);
+      for (int i = 0; i < 3; i++) {
+        keys.add(keys.remove(random.nextInt(4 - i)));
+        script.request(at + 250 * (i + 1), lab.clients.get(i), new Increment(keys.getLast()));
+      }
+    }
+  }
+
   /// One transaction is stuck with its locks, and a second waits for them during the snapshots.
   private void restartWhileWaiting(Script script, RandomGenerator random) {
     script.request(600, lab.clients.get(2), incrementBoth("b", "c"));
@@ -96,7 +115,7 @@ record TransactionSpec(Lab lab, ShardSpec shards) {
     return new Transaction(steps);
   }
 
-  private static Transaction incrementBoth(String first, String second) {
+  static Transaction incrementBoth(String first, String second) {
     return new Transaction(
         List.of(new Step(Kind.INCREMENT, first, "1"), new Step(Kind.INCREMENT, second, "1")));
   }

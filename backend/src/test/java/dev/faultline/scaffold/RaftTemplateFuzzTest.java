@@ -47,6 +47,22 @@ class RaftTemplateFuzzTest {
         .isInstanceOfAny(RunOutcome.Broken.class, RunOutcome.Stopped.class);
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '~',
+      textBlock =
+          """
+          DropsBeforeSaving ~ snapshot = newer; ~ snapshot = newer; context.disk().delete("raft");
+          InstallsOldSnapshot ~ request.snapshot().index() > applied) { ~ true) { log.clear(); snapshot = request.snapshot();
+          RecoversTermOfSnapshot ~ term = saved.term(); ~ term = saved.snapshot().last().term();
+          """)
+  void snapshotBugIsFound(String name, String text, String replacement) throws Exception {
+    Map<String, String> sources = sources();
+    edit(sources, "MyStore", text, replacement);
+
+    assertThat(fuzz(sources, SESSIONS)).as(name).isInstanceOf(RunOutcome.Broken.class);
+  }
+
   @Test
   void forgottenVoteIsFoundFromRepliesAlone() throws Exception {
     Map<String, String> sources = sources();

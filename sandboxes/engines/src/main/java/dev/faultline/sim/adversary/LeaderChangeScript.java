@@ -7,7 +7,7 @@ import java.util.List;
 
 /// The situations that every protocol with a leader and majorities must survive, with random
 /// details. Each ends with requests that show the damage to a client. Sets of nodes are bit masks.
-final class LeaderChangeScript extends ReplicationSteps {
+final class LeaderChangeScript extends CompactionSituations {
 
   private static final int LONG_TERM_REQUESTS = 16;
 
@@ -17,6 +17,7 @@ final class LeaderChangeScript extends ReplicationSteps {
 
   /// Adds the steps of one situation. Consecutive values of `turn` go through all of them.
   void begin(int turn) {
+    Runnable crash = profile.hasCompactionWrites ? this::crashDuringCompaction : this::bareMajority;
     List<Runnable> situations =
         List.of(
             this::twoLeaders,
@@ -29,6 +30,7 @@ final class LeaderChangeScript extends ReplicationSteps {
             this::alternatingLeaders,
             this::twoLeaders,
             this::divergentFollower,
+            crash,
             this::lateAcknowledgements,
             this::simultaneousCandidates,
             this::uninformedLeader,
@@ -39,6 +41,9 @@ final class LeaderChangeScript extends ReplicationSteps {
             this::reelectedLeader,
             this::suddenElection,
             this::compactionInNextTerm,
+            crash,
+            this::forgottenTerm,
+            this::lateSnapshot,
             this::suddenElection);
     run.prefersWrites = !random.oneIn(8);
     situations.get(turn % situations.size()).run();
@@ -71,6 +76,33 @@ final class LeaderChangeScript extends ReplicationSteps {
           run.awaitHops(REQUEST_HOPS + 2);
         },
         () -> sometimes(2, () -> commit(informed, 2)));
+  }
+
+  /// The followers of a new leader restart, and then hear from the deposed one. Some did not vote,
+  /// so they learned the term only from the leader's messages.
+  private void forgottenTerm() {
+    run.next(
+        () -> elect(pick(all), 0, 0),
+        () -> commit(all, 1),
+        () -> replicate(current(), 2, 1),
+        () -> elect(outsider(), current(), current()),
+        () -> {
+          long quorum = extend(current() | (all & ~informed & ~previous()), informed, majority);
+          // The others would tell the deposed leader the new term.
+          run.crash(all & ~quorum & ~previous());
+          commit(quorum, 1);
+        },
+        () -> sometimes(3, () -> commitUntilCompaction(informed)),
+        () -> commit(informed, 1),
+        () -> {
+          long followers = informed & ~current();
+          long nonVoters = followers & ~elections.voters[leader(0)];
+          run.connect(previous() | (nonVoters == 0 ? followers : nonVoters));
+          run.wake(run.crash(followers));
+          run.await(() -> false, 2 * profile.heartbeatMicros);
+          run.next(() -> elect(outsider(), informed & ~nonVoters, 0));
+        },
+        this::observe);
   }
 
   /// A leader is deposed while responses to it are in flight. They arrive after its next requests.
@@ -137,21 +169,6 @@ final class LeaderChangeScript extends ReplicationSteps {
                             && !profile.startsElection(it.type()))
                     .toList()),
         () -> run.awaitHops(2));
-  }
-
-  /// Followers compact the entries of one term in the next, and then miss a round of messages.
-  private void compactionInNextTerm() {
-    run.next(
-        () -> elect(pick(all), 0, 0),
-        this::commitUntilCompaction,
-        () -> elect(leader(0), all & ~informed, 0),
-        () -> replicate(informed, 0, 1),
-        () -> replicate(current(), 1, 2),
-        this::awaitNextRound,
-        () -> {
-          run.connect(elections.voters[leader(0)] | run.group.callers());
-          run.await(() -> run.busyCallers() == 0, run.deadlineMicros + profile.timeoutMicros);
-        });
   }
 
   /// Two candidates campaign in the same term, and their common voter restarts in between. A
@@ -246,32 +263,6 @@ final class LeaderChangeScript extends ReplicationSteps {
         () -> commit(elections.voters[leader(0)], 2),
         () -> sometimes(2, this::deliverOldestMessages),
         this::deliverOldMessages,
-        this::handOver);
-  }
-
-  /// A minority misses everything up to a compaction of the log, and is then needed.
-  private void laggingFollower() {
-    run.next(
-        () -> elect(pick(all), 0, 0),
-        () -> commit(all, random.index(4)),
-        // The reply is lost, and the caller retries only after the compaction.
-        () -> replicate(all, 1, REQUEST_HOPS - 1),
-        run::pauseCallers,
-        this::commitUntilCompaction,
-        () -> {
-          if (random.oneIn(3)) {
-            run.await(() -> false, profile.heartbeatMicros);
-          } else {
-            run.next(
-                () -> sometimes(2, this::commitUntilCompaction),
-                () -> replicate(informed, 1, REQUEST_HOPS),
-                () -> commit(extend(current() | (all & ~informed), all, majority), 2),
-                this::deliverOldMessages,
-                random.nextBoolean()
-                    ? this::deliverOldestMessages
-                    : this::deliverLeaderMessagesBackwards);
-          }
-        },
         this::handOver);
   }
 

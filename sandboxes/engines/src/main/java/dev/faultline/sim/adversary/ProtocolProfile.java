@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What one run shows about a strategy's protocol: which message types only its leader sends, which
-/// one starts an election, and how long its timeouts are. Messages are never read.
+/// What runs show about a strategy's protocol: which message types only its leader sends, which one
+/// starts an election, and how long its timeouts are. Messages are never read.
 final class ProtocolProfile {
   private static final int SETTLING_HOPS = 12;
   private static final long DEFAULT_HEARTBEAT_MICROS = 100_000;
@@ -31,6 +31,12 @@ final class ProtocolProfile {
 
   /// Whether a campaign begins without a disk write, as a pre-vote does.
   boolean hasPreVote;
+
+  /// How many requests to make while waiting for a compaction. It falls if none is seen.
+  int compactionRequests = 70;
+
+  /// False once a [CompactionCrash] has found no write to interrupt.
+  boolean hasCompactionWrites = true;
 
   /// Adds the steps that fill in this profile: requests without faults, and then the isolation of
   /// the busiest replica.

@@ -7,11 +7,15 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /// The steps of a [LeaderChangeScript]: elections, replication to chosen followers, and late
 /// messages. Sets of nodes are bit masks.
 abstract class ReplicationSteps {
-  private static final int MAX_REQUESTS_UNTIL_COMPACTION = 30;
+
+  /// A strategy may compact without an extra write, so every wait lasts at least this long.
+  private static final int UNSEEN_COMPACTION_REQUESTS = 30;
+
   private static final int MAX_PREFIX_REQUESTS = 8;
 
   /// A request that needs one round trip among the replicas is answered after this many hops.
@@ -85,8 +89,14 @@ abstract class ReplicationSteps {
 
   /// The same until the requests are answered, which may take a few heartbeats.
   final void commit(long followers, int requests) {
+    commitUnless(followers, requests, () -> false);
+  }
+
+  private void commitUnless(long followers, int requests, BooleanSupplier isInterrupted) {
     long callers = request(followers, requests);
-    run.await(() -> (run.busyCallers() & callers) == 0, 5 * profile.heartbeatMicros / 2);
+    run.await(
+        () -> (run.busyCallers() & callers) == 0 || isInterrupted.getAsBoolean(),
+        5 * profile.heartbeatMicros / 2);
   }
 
   /// Makes requests of any kind, whose replies reveal the state.
@@ -120,8 +130,12 @@ abstract class ReplicationSteps {
 
   /// Makes one request at a time, until one takes the leader more disk writes than usual.
   final void commitUntilCompaction() {
-    informed = elections.voters[leader(0)];
-    commitUntilCompaction(MAX_REQUESTS_UNTIL_COMPACTION, Integer.MAX_VALUE);
+    commitUntilCompaction(elections.voters[leader(0)]);
+  }
+
+  final void commitUntilCompaction(long followers) {
+    informed = followers;
+    commitUntilCompaction(profile.compactionRequests, Integer.MAX_VALUE);
   }
 
   private void commitUntilCompaction(int requests, int usualWrites) {
@@ -131,8 +145,21 @@ abstract class ReplicationSteps {
       int writes = run.writes[leader(0)] - before;
       if (requests > 1 && writes <= usualWrites) {
         commitUntilCompaction(requests - 1, writes == 0 ? usualWrites : writes);
+      } else if (writes <= usualWrites) {
+        profile.compactionRequests = UNSEEN_COMPACTION_REQUESTS;
       }
     });
+  }
+
+  /// Makes one request at a time, until `crash` has happened.
+  final void commitUntil(CompactionCrash crash) {
+    for (int i = 0; i < profile.compactionRequests; i++) {
+      run.next(() -> {
+        if (!crash.hasHappened()) {
+          commitUnless(informed, 1, crash::hasHappened);
+        }
+      });
+    }
   }
 
   /// Delivers lost messages that were sent together, usually recent ones.

@@ -56,6 +56,7 @@ final class SteeredRun implements FaultInjectingRunListener {
 
   private final long allNodes;
   private final long crashable;
+  private final boolean tears;
   private final Deque<Runnable> steps = new ArrayDeque<>();
   private final List<Operation> requests = new ArrayList<>();
   private final Map<Integer, LongConsumer> suspended = new TreeMap<>();
@@ -69,6 +70,7 @@ final class SteeredRun implements FaultInjectingRunListener {
   private Consumer<Message> observer = _ -> {};
   private @Nullable FaultControls controls;
   private @Nullable BooleanSupplier awaited;
+  private @Nullable CompactionCrash compactionCrash;
   private LongConsumer partitionEnd = _ -> {};
   private long connected;
   private long lastActionMicros;
@@ -87,6 +89,7 @@ final class SteeredRun implements FaultInjectingRunListener {
     writes = new int[spec.nodeCount()];
     sends = new int[spec.nodeCount()];
     crashable = NodeSets.of(spec.mortal());
+    tears = spec.tears();
     pendingRequests = new int[spec.nodeCount()];
   }
 
@@ -118,6 +121,8 @@ final class SteeredRun implements FaultInjectingRunListener {
       if (message != null && kind == Kind.LOSE && group.delays() && !duplicates) {
         lost.add(message);
       }
+    } else if (kind == Kind.WRITE && compactionCrash != null) {
+      compactionCrash.onWrite(content, node);
     } else if (kind == Kind.COMPLETE || kind == Kind.CRASH) {
       pendingRequests[node] = kind == Kind.CRASH ? 0 : pendingRequests[node] - 1;
     }
@@ -175,6 +180,13 @@ final class SteeredRun implements FaultInjectingRunListener {
       suspended.computeIfAbsent(node, _ -> controls().beginOutage(node, actionMicros()));
     }
     return nodes & crashable;
+  }
+
+  /// Watches the writes of `node` from now on. They cause no crash unless it may crash.
+  CompactionCrash watchWrites(int node, SeededRandom random) {
+    CompactionCrash crash = new CompactionCrash(controls(), node, tears, random);
+    compactionCrash = NodeSets.has(crashable, node) ? crash : null;
+    return crash;
   }
 
   /// Stops the retries of the callers, if that is permitted.
