@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// `./faultline bench`: the benchmarks of `docs/benchmarks.md`. All of them together are also
-/// written there.
+/// `./faultline bench`: the benchmarks of `docs/benchmarks.md`. The results of the default set are
+/// also written there.
 public final class BenchCommand {
 
   private static final CommandArguments.Options OPTIONS =
@@ -60,7 +60,8 @@ public final class BenchCommand {
     for (String name : names) {
       if (!BenchmarkRunner.NAMES.contains(name) && !BenchmarkRunner.OTHER_NAMES.contains(name)) {
         throw new UsageException(
-            "there is no benchmark '" + name + "'; there are " + BenchmarkRunner.NAMES);
+            "there is no benchmark '%s'; there are %s and %s"
+                .formatted(name, BenchmarkRunner.NAMES, BenchmarkRunner.OTHER_NAMES));
       }
     }
     List<String> only =
@@ -88,7 +89,9 @@ public final class BenchCommand {
     if (catalogue.isEmpty()) {
       return ExitCode.FAILED;
     }
-    List<Exercise> chosen = new ExerciseSelector(catalogue.get(), folders).of(only);
+    List<Exercise> chosen =
+        new ExerciseSelector(catalogue.get(), folders)
+            .of(all ? List.of(BenchmarkRunner.RAFT) : only);
     if (chosen.isEmpty()) {
       throw new UsageException("--only %s names no coding exercise; name one".formatted(only));
     }
@@ -97,7 +100,7 @@ public final class BenchCommand {
             InstallationPaths.folder(), catalogue.get(), chosen, baseline, learners);
     try {
       boolean json = arguments.has("--json");
-      String report = bench.run(runnable, json);
+      String report = bench.run(runnable, json, console.err());
       console.out().print(report);
       if (all && !json) {
         bench.write(report);

@@ -4,6 +4,7 @@ import dev.faultline.bench.fixture.BenchWorkload;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.model.Exercise;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -16,50 +17,50 @@ import java.util.Optional;
 /// Runs benchmarks and reports their results.
 final class BenchmarkRunner {
 
-  /// Names of the benchmarks, in the order in which they are run.
+  /// The default set, in the order in which it is run.
   static final List<String> NAMES =
       List.of(
           "simulator",
           "raft",
-          "traffic",
           "meter",
-          "exercises",
-          "rush",
           "runner",
           "shrink",
-          "check",
-          "ping",
-          "diagram",
+          "exercises",
+          "questions",
+          "project",
+          "lab",
+          "redis",
           "panel",
           "flow",
           "frames",
+          "preview",
+          "gradebook",
+          "start");
+
+  /// Those that are run only when they are named.
+  static final List<String> OTHER_NAMES =
+      List.of(
+          "traffic",
+          "rush",
+          "check",
+          "ping",
+          "diagram",
           "replay",
           "explore",
           "linear",
           "store",
           "room",
           "lessons",
-          "preview",
-          "start");
-
-  /// Those that are run only when they are named.
-  static final List<String> OTHER_NAMES =
-      List.of(
           "verdict",
           "throughput",
           "verdicts",
           "submit",
           "debugger",
-          "questions",
-          "project",
-          "gradebook",
           "cluster",
-          "redis",
           "paired",
-          "alternating",
-          "lab");
+          "alternating");
 
-  private static final String RAFT = "multi-paxos-raft/replica";
+  static final String RAFT = "multi-paxos-raft/replica";
   private static final String CHROMIUM = "FAULTLINE_CHROMIUM";
   private static final String PORCUPINE = "FAULTLINE_PORCUPINE";
   private static final String BEGIN = "<!-- bench:begin -->";
@@ -121,11 +122,17 @@ final class BenchmarkRunner {
   }
 
   /// Runs the benchmarks `names` and returns their report, as Markdown or JSON.
-  String run(List<String> names, boolean json)
+  ///
+  /// @param progress gets each result at once, so that an interrupted run loses none
+  String run(List<String> names, boolean json, PrintStream progress)
       throws IOException, ReflectiveOperationException, InterruptedException {
     List<BenchmarkMeasurement> results = new ArrayList<>();
     for (String name : names) {
+      int earlier = results.size();
       measure(name, results);
+      if (names.size() > 1) {
+        results.stream().skip(earlier).map(BenchmarkRunner::row).forEach(progress::print);
+      }
     }
     return json ? json(results) : markdown(results);
   }
@@ -220,21 +227,22 @@ final class BenchmarkRunner {
                 System.getProperty("java.vm.version")));
     out.append("| name | median | 10 % to 90 % | unit | rounds | target | |\n");
     out.append("| --- | ---: | ---: | --- | ---: | ---: | --- |\n");
-    for (BenchmarkMeasurement result : results) {
-      boolean hasGoal = !result.goal().equals(BenchmarkMeasurement.Goal.NONE);
-      out.append(
-          "| `%s` | %s | %s to %s | %s | %d | %s | %s |%n"
-              .formatted(
-                  result.name(),
-                  BenchmarkMeasurement.number(result.median()),
-                  BenchmarkMeasurement.number(result.low()),
-                  BenchmarkMeasurement.number(result.high()),
-                  result.unit(),
-                  result.rounds(),
-                  hasGoal ? BenchmarkMeasurement.number(result.goal().target()) : "",
-                  !hasGoal ? "" : result.meetsTarget() ? "met" : "missed"));
-    }
+    results.forEach(result -> out.append(row(result)));
     return out.toString();
+  }
+
+  private static String row(BenchmarkMeasurement result) {
+    boolean hasGoal = !result.goal().equals(BenchmarkMeasurement.Goal.NONE);
+    return "| `%s` | %s | %s to %s | %s | %d | %s | %s |%n"
+        .formatted(
+            result.name(),
+            BenchmarkMeasurement.number(result.median()),
+            BenchmarkMeasurement.number(result.low()),
+            BenchmarkMeasurement.number(result.high()),
+            result.unit(),
+            result.rounds(),
+            hasGoal ? BenchmarkMeasurement.number(result.goal().target()) : "",
+            !hasGoal ? "" : result.meetsTarget() ? "met" : "missed");
   }
 
   private static String json(List<BenchmarkMeasurement> results) {
@@ -253,6 +261,6 @@ final class BenchmarkRunner {
   }
 
   private List<Exercise> milestones() {
-    return chosen.stream().filter(it -> it.id().endsWith("/database")).toList();
+    return catalogue.exercises().stream().filter(it -> it.id().endsWith("/database")).toList();
   }
 }

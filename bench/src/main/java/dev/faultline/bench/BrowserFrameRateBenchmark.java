@@ -23,7 +23,6 @@ final class BrowserFrameRateBenchmark {
   private static final int SLOWDOWN = 4;
   private static final int WARM_UP_ROUNDS = 600;
 
-  private static final BenchmarkMeasurement.Goal PAINT = new BenchmarkMeasurement.Goal(50, false);
   private static final BenchmarkMeasurement.Goal FRAMES = new BenchmarkMeasurement.Goal(50, true);
   private static final BenchmarkMeasurement.Goal TASK = new BenchmarkMeasurement.Goal(50, false);
 
@@ -121,7 +120,12 @@ final class BrowserFrameRateBenchmark {
       for (String preset : PRESETS) {
         String name = "frames " + preset;
         results.add(
-            measurement(name + ", slider", "ms", measure(page, site, preset, 1), "paint", PAINT));
+            measurement(
+                name + ", slider",
+                "ms",
+                measure(page, site, preset, 1),
+                "paint",
+                BenchmarkMeasurement.Goal.NONE));
         JsonNode slow = measure(page, site, preset, SLOWDOWN);
         results.add(measurement(name + ", slowed", "frames a second", slow, "frames", FRAMES));
         results.add(

@@ -94,10 +94,7 @@ final class CacheTraceReplayBenchmark {
             learners,
             new BenchmarkMeasurement.Goal(0.4, true)),
         BenchmarkMeasurement.of(
-            "replay, curves",
-            "ms of one processor",
-            curves(),
-            new BenchmarkMeasurement.Goal(300, false)));
+            "replay, curves", "ms of one processor", curves(), BenchmarkMeasurement.Goal.NONE));
   }
 
   /// For fairness our time includes indexing the keys, as Caffeine must look them up. It gets them

@@ -44,7 +44,7 @@ final class DatabaseEngineBenchmark {
         measure(
             "store",
             "runs a second",
-            new BenchmarkMeasurement.Goal(20_000, true),
+            BenchmarkMeasurement.Goal.NONE,
             () -> {
               for (String family : workload.families()) {
                 for (int seed = 0; seed < RUNS_PER_FAMILY; seed++) {

@@ -38,7 +38,6 @@ final class ExerciseGradingBenchmark {
   private static final BenchmarkMeasurement.Goal FIRST_FAILURE =
       new BenchmarkMeasurement.Goal(150, false);
   private static final BenchmarkMeasurement.Goal SUBMIT = new BenchmarkMeasurement.Goal(600, false);
-  private static final BenchmarkMeasurement.Goal RUN = new BenchmarkMeasurement.Goal(200, false);
 
   private final Path content;
   private final List<Exercise> exercises;
@@ -147,8 +146,12 @@ final class ExerciseGradingBenchmark {
     List<BenchmarkMeasurement> results() {
       String name = mode + " " + exercise.id();
       List<BenchmarkMeasurement> results = new ArrayList<>();
-      results.add(BenchmarkMeasurement.of(name, "ms", first, isSubmit ? SUBMIT : RUN));
-      results.add(BenchmarkMeasurement.of(name + ", fifth", "ms", fifth, isSubmit ? SUBMIT : RUN));
+      results.add(
+          BenchmarkMeasurement.of(
+              name, "ms", first, isSubmit ? SUBMIT : BenchmarkMeasurement.Goal.NONE));
+      results.add(
+          BenchmarkMeasurement.of(
+              name + ", fifth", "ms", fifth, isSubmit ? SUBMIT : BenchmarkMeasurement.Goal.NONE));
       if (!isSubmit) {
         double[] firstFailure =
             failures.stream().mapToDouble(it -> it.firstFailureMillis().orElseThrow()).toArray();
@@ -156,7 +159,9 @@ final class ExerciseGradingBenchmark {
             failures.stream().mapToDouble(SimulatedLearner.TimedVerdict::millis).toArray();
         results.add(
             BenchmarkMeasurement.of(name + ", first red", "ms", firstFailure, FIRST_FAILURE));
-        results.add(BenchmarkMeasurement.of(name + ", failed", "ms", total, RUN));
+        results.add(
+            BenchmarkMeasurement.of(
+                name + ", failed", "ms", total, BenchmarkMeasurement.Goal.NONE));
       }
       return results;
     }

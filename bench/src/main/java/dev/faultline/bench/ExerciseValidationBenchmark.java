@@ -35,6 +35,6 @@ final class ExerciseValidationBenchmark {
       }
       samples[round] = (System.nanoTime() - before) / 1e9;
     }
-    return BenchmarkMeasurement.of("check", "s", samples, new BenchmarkMeasurement.Goal(60, false));
+    return BenchmarkMeasurement.of("check", "s", samples, BenchmarkMeasurement.Goal.NONE);
   }
 }

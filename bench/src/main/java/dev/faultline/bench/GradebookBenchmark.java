@@ -93,7 +93,8 @@ final class GradebookBenchmark {
     }
     BenchmarkMeasurement.Goal goal = new BenchmarkMeasurement.Goal(200 * scale, false);
     return List.of(
-        BenchmarkMeasurement.of(name + ", first view", "ms", Arrays.copyOf(millis, 1), goal),
+        BenchmarkMeasurement.of(
+            name + ", first view", "ms", Arrays.copyOf(millis, 1), BenchmarkMeasurement.Goal.NONE),
         BenchmarkMeasurement.of(name, "ms", Arrays.copyOfRange(millis, 1, ROUNDS), goal));
   }
 

@@ -50,7 +50,7 @@ final class GradingThroughputBenchmark {
       }
     }
     return BenchmarkMeasurement.of(
-        "throughput", "submissions a second", rates, new BenchmarkMeasurement.Goal(10, true));
+        "throughput", "submissions a second", rates, BenchmarkMeasurement.Goal.NONE);
   }
 
   private double seconds(

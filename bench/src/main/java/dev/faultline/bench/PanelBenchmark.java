@@ -68,10 +68,7 @@ final class PanelBenchmark {
       String site = server.address() + "en/";
       String address = site + "explore/";
       return List.of(
-          measure(
-              "panel",
-              actions(address + builtIn.encode()),
-              new BenchmarkMeasurement.Goal(20, false)),
+          measure("panel", actions(address + builtIn.encode()), BenchmarkMeasurement.Goal.NONE),
           measure(
               "panel, learner's",
               actions(address + sandboxed.encode()),

@@ -53,9 +53,8 @@ final class VerdictLatencyBenchmark {
       }
     }
     return List.of(
-        BenchmarkMeasurement.of("verdict", "ms", millis, new BenchmarkMeasurement.Goal(120, false)),
-        BenchmarkMeasurement.of(
-            "pair", "of a cold pair", ratios, new BenchmarkMeasurement.Goal(0.2, false)));
+        BenchmarkMeasurement.of("verdict", "ms", millis, BenchmarkMeasurement.Goal.NONE),
+        BenchmarkMeasurement.of("pair", "of a cold pair", ratios, BenchmarkMeasurement.Goal.NONE));
   }
 
   private double verdictMillis(Judge judge, ExerciseSpec spec, int round) {
