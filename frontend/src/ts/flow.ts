@@ -1,5 +1,6 @@
 import { copyButtons } from "./copy";
 import { showFigures } from "./film";
+import { FlowRecap } from "./flowrecap";
 import { mend } from "./mend";
 import { Projector } from "./projector";
 
@@ -48,6 +49,7 @@ class FlowPanel {
   private readonly form: HTMLFormElement;
   private readonly failure: HTMLElement;
   private readonly projector: Projector;
+  private readonly recap: FlowRecap;
   private readonly wishes: Wish[] = [];
   private last: Wish = null;
   private busy = false;
@@ -57,6 +59,7 @@ class FlowPanel {
   constructor(private readonly panel: HTMLElement) {
     this.form = panel.querySelector(".flow-form")!;
     this.failure = panel.querySelector(".flow-failure")!;
+    this.recap = new FlowRecap(panel);
     this.projector = new Projector(panel, () => this.followAddress());
     this.form.addEventListener("input", () => void this.wish(null));
     this.form.addEventListener("submit", (event) => {
@@ -138,6 +141,7 @@ class FlowPanel {
       return refusal.map((it) => it.textContent).join(" ") || offline;
     }
     const isSlow = performance.now() - began > SLOW_MILLIS;
+    this.recap.show(fresh);
     for (const step of [() => this.showForm(fresh, sent), () => this.showPictures(fresh)]) {
       if (isSlow) {
         await sleep(0);

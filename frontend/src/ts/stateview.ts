@@ -21,7 +21,7 @@ function start(panel: HTMLElement, replaced?: Replacement): void {
   }
   // Whatever appears during a run goes below the picture, where it moves no control.
   status.prepend(...panel.querySelectorAll(".explore-says, .note:is(.undone, .over, .cut-short)"));
-  status.append(required(panel, ".lamps"));
+  required(status, ".state-recap").before(required(panel, ".lamps"));
   startTabs(panel, replaced?.previous.dataset.view ?? "state");
   new StateView(panel, view).start();
   if (replaced) {

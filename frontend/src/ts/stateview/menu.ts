@@ -14,7 +14,7 @@ export class ActionMenu {
   private readonly messageRows: HTMLElement[];
   private opener: HTMLElement | undefined;
 
-  constructor(private readonly view: HTMLElement, panel: HTMLElement) {
+  constructor(private readonly view: HTMLElement, private readonly panel: HTMLElement) {
     this.element = required(view, ".state-menu");
     this.form = required<HTMLFormElement>(panel, ".explore-form");
     this.messageRows = [...this.form.querySelectorAll<HTMLElement>(".message[data-message]")];
@@ -55,7 +55,8 @@ export class ActionMenu {
     }
     this.opener = target;
     target.ariaExpanded = "true";
-    const title = row.querySelector(".message-says, .node-name")?.textContent?.trim() ?? "";
+    const caption = this.panel.querySelector<HTMLElement>(`.what > [data-event="${target.dataset.send}"]`)?.dataset.caption;
+    const title = caption || (row.querySelector(".message-says, .node-name")?.textContent?.trim() ?? "");
     this.element.replaceChildren();
     this.element.ariaLabel = title;
     append(this.element, "p", "state-menu-title", title);

@@ -76,7 +76,9 @@ export class NodeBox {
     const { outages, roles, cells, strips } = this.timeline;
     const down = valuesAt(outages, step).includes(this.index);
     const [role] = down ? [] : this.own(valuesAt(roles, step));
-    setText(this.role, role?.name ?? this.fixedRole);
+    // A node whose role can change has none while it is down.
+    const hasNoRole = down && roles.some(({ value }) => value.node === this.index);
+    setText(this.role, hasNoRole ? "" : (role?.name ?? this.fixedRole));
     this.element.dataset.role = role?.key ?? "";
     this.element.classList.toggle("active", active);
 

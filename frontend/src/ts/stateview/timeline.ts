@@ -23,6 +23,14 @@ export interface Timeline {
   readonly legend: string;
   /** The timers and heartbeats that change nothing. */
   readonly idleSteps: readonly number[];
+  readonly recap: readonly RecapEntry[];
+}
+
+/** A sentence about an event of `step`. A cause is a fault or a manual action. */
+export interface RecapEntry {
+  readonly step: number;
+  readonly kind: "cause" | "retry" | "result" | "request";
+  readonly text: string;
 }
 
 /** A value that holds from step `start` until before step `end`. */

@@ -1,6 +1,7 @@
 import { Board } from "./board";
 import { append, required } from "./dom";
 import { ActionMenu } from "./menu";
+import { Recap } from "./recap";
 
 const STEP_MILLIS = 350;
 /** A jump over more steps than this is not animated. */
@@ -13,6 +14,7 @@ export class StateView {
   private readonly stage: HTMLElement;
   private readonly menu: ActionMenu;
   private readonly caption: HTMLElement;
+  private readonly recap: Recap;
   private readonly play: HTMLElement;
   /** The transcript's lines, by the last event of their step. */
   private readonly lines = new Map<string | undefined, HTMLElement>();
@@ -27,6 +29,7 @@ export class StateView {
     this.board = new Board(required(view, ".state-picture"), (send) => this.menu.messageRow(send)?.matches(".held") ?? false);
     this.stage = this.board.stage;
     this.caption = required(panel, ".state-caption");
+    this.recap = new Recap(required(panel, ".state-recap"), this.board.timeline);
     this.play = required(panel, ".play");
     // A puzzle's solution may need any step.
     this.idleSteps = panel.querySelector(".puzzle") ? [] : this.board.timeline.idleSteps;
@@ -62,6 +65,7 @@ export class StateView {
     const millis = animated && distance <= MAX_ANIMATED_STEPS ? this.stepMillis() : 0;
     this.step = step;
     this.menu.close();
+    this.recap.show(step);
     this.showCaption(line, animated && distance === 1 ? skipped : 0);
     if (this.panel.dataset.view === "state") {
       this.board.show(step, Number(line.dataset.lane), millis);

@@ -90,8 +90,10 @@ export class Experiment {
       const { top, bottom } = this.band.getBoundingClientRect();
       this.status.focus({ preventScroll: true });
       if (bottom > 0 && top < innerHeight) {
-        this.answer.scrollIntoView({ block: "nearest" });
-        this.status.scrollIntoView({ block: "nearest" });
+        // If not everything fits, the later ones win.
+        for (const part of [this.band.querySelector(".state-status"), this.answer, this.status]) {
+          part?.scrollIntoView({ block: "nearest", behavior: "instant" });
+        }
       }
     }
     await this.save();

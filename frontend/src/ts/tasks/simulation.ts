@@ -1,5 +1,5 @@
 import type { Navigation } from "../explore";
-import { required } from "../stateview/dom";
+import { required, setText } from "../stateview/dom";
 import type { Driver, DriverFactory, Script } from "./driver";
 import { type Action, buttonOf, controlsOf, fieldsOf, fillIn, isOnMessage, parseAction } from "./simulationcontrols";
 
@@ -115,15 +115,40 @@ class SimulationDriver implements Driver {
     }
     const stride = Math.ceil(events.length / MAX_PLAYED_STEPS);
     const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
-    for (const event of events.filter((_, index) => !isStill && index % stride === 0)) {
-      this.seek(event);
-      await new Promise((resolve) => setTimeout(resolve, STEP_MILLIS));
-      this.signal.throwIfAborted();
-    }
+    await this.animate(events.filter((_, index) => !isStill && index % stride === 0));
     // The learner may have acted meanwhile.
     await this.load(count, 0);
     this.seek(until);
     this.panel.dispatchEvent(new Event("paused"));
+  }
+
+  /** Shows `events` in turn. Meanwhile the panel's play button pauses and resumes this playback. */
+  private async animate(events: number[]): Promise<void> {
+    const button = this.panel.querySelector<HTMLElement>(".play");
+    if (!button) {
+      return;
+    }
+    let isPaused = false;
+    const label = (isPlaying: boolean) => setText(button, button.dataset[isPlaying ? "pause" : "play"] ?? "");
+    const toggle = (click: Event) => {
+      click.stopImmediatePropagation();
+      isPaused = !isPaused;
+      label(!isPaused);
+    };
+    button.addEventListener("click", toggle, { capture: true, signal: this.signal });
+    label(true);
+    try {
+      for (const event of events) {
+        this.seek(event);
+        do {
+          await new Promise((resolve) => setTimeout(resolve, STEP_MILLIS));
+          this.signal.throwIfAborted();
+        } while (isPaused && button.isConnected);
+      }
+    } finally {
+      button.removeEventListener("click", toggle, true);
+      label(button.ariaPressed === "true");
+    }
   }
 
   private seek(event: number): void {

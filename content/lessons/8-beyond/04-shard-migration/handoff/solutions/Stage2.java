@@ -76,7 +76,7 @@ public class MyServer implements ShardServer {
   private void show(Shard shard, NodeContext context) {
     State state = shards.get(shard);
     if (state.serving() || state.epoch() > 0) {
-      String count = state.serving() ? "" + state.count() : "(" + state.count() + ")";
+      String count = state.serving() ? "" + state.count() : state.count() + " (frozen)";
       context.show(shard == Shard.A ? "a" : "b", count);
     }
   }

@@ -94,6 +94,9 @@ class StateViewTest {
     assertThat(page.locator(".state-message.dropped")).hasCount(1);
     assertThat(page.locator(IN_FLIGHT)).hasCount(2);
     assertThat(page.locator(".state-caption")).containsText("lost");
+    assertThat(page.locator(".state-recap [data-kind=cause]")).containsText("lost");
+    page.locator(".state-stage").press("Home");
+    assertThat(page.locator(".state-recap")).isHidden();
   }
 
   @Test

@@ -1,13 +1,10 @@
 package dev.faultline.diagram;
 
-import dev.faultline.sim.Sentence;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.View;
 import dev.faultline.sim.trace.TraceEventGroups;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,14 +20,14 @@ final class RunTranscriptWriter {
   private final DiagramModel run;
   private final SentenceRenderer messages;
   private final DiagramLocalizedText texts;
-  private final Map<Integer, Sentence> captions;
+  private final EventCaptions captions;
   private final XmlWriter out = new XmlWriter();
 
   RunTranscriptWriter(
       DiagramModel run,
       SentenceRenderer messages,
       DiagramLocalizedText texts,
-      Map<Integer, Sentence> captions) {
+      EventCaptions captions) {
     this.captions = captions;
     this.run = run;
     this.messages = messages;
@@ -154,8 +151,9 @@ final class RunTranscriptWriter {
   private void event(View.Row row) {
     String text = messages.render(row.says());
     out.start("span").set("class", css(row)).set("data-event", row.event());
-    Optional.ofNullable(captions.get(row.event()))
-        .ifPresent(it -> out.set("data-caption", messages.render(it)));
+    captions
+        .find(row)
+        .ifPresent(it -> out.set("data-caption", TextTruncation.characters(it, MAX_CHARACTERS)));
     out.text(TextTruncation.characters(text, MAX_CHARACTERS)).end("span").text(" ");
   }
 

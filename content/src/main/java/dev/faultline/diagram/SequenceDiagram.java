@@ -3,7 +3,6 @@ package dev.faultline.diagram;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.Plan;
-import dev.faultline.sim.Sentence;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
@@ -42,7 +41,7 @@ public final class SequenceDiagram {
   private final Trace trace;
   private final TraceEventGroups moments;
   private final View engineView;
-  private final Map<Integer, Sentence> captions;
+  private final EventCaptions captions;
   private final View view;
   private final SentenceRenderer messages;
   private final DiagramLocalizedText texts;
@@ -114,7 +113,8 @@ public final class SequenceDiagram {
     moments = TraceEventGroups.of(trace);
     messages = SentenceRenderer.of(trace, locale);
     engineView = Engines.named(trace.engine()).view(trace);
-    captions = Engines.named(trace.engine()).captions(trace);
+    captions =
+        new EventCaptions(engineView, messages, Engines.named(trace.engine()).captions(trace));
     view = engineView.withRoleNames(messages);
     texts = DiagramLocalizedText.in(locale);
     violation = violationAt < 0 || violationAt >= trace.events().size() ? NONE : violationAt;
@@ -300,8 +300,19 @@ public final class SequenceDiagram {
 
   /// The data of the state view, for the same steps as [#draw] shows around event `cursor`.
   public StateTimeline stateTimeline(int cursor) {
+    return stateTimeline(cursor, Map.of());
+  }
+
+  /// The same for a run with manual actions.
+  ///
+  /// @param actions by the event of each, the label of its request; empty to use the event's
+  ///   sentence
+  public StateTimeline stateTimeline(int cursor, Map<Integer, String> actions) {
     DiagramRowRange range = DiagramRowRange.around(moments, moments.of(focus(cursor)).index());
-    return new StateTimelineBuilder(engineView, moments, range, messages).build(partitions);
+    return new StateTimelineBuilder(engineView, moments, range, messages)
+        .build(
+            partitions,
+            new RecapBuilder(trace, engineView, captions, texts, actions).build(moments, range));
   }
 
   private String history(String prefix) {

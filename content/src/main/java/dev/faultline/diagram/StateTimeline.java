@@ -17,6 +17,7 @@ import java.util.List;
 /// @param widgets the drawings of state, in the boxes and below them
 /// @param legend explains the strips; may be empty
 /// @param idleSteps the timers and heartbeats that change nothing, which stepping skips
+/// @param recap the faults, manual actions and results, in order
 public record StateTimeline(
     List<Node> nodes,
     BoardLayout layout,
@@ -32,7 +33,8 @@ public record StateTimeline(
     List<Interval<Actor>> actors,
     List<Interval<LocalizedWidget>> widgets,
     String legend,
-    List<Integer> idleSteps) {
+    List<Integer> idleSteps,
+    List<RecapEntry> recap) {
 
   /// The end of an interval that lasts beyond the run.
   public static final int OPEN = Integer.MAX_VALUE;
@@ -79,4 +81,9 @@ public record StateTimeline(
 
   /// A pending timer.
   public record Timer(int node, String label, long setMicros, long firesMicros) {}
+
+  /// A sentence about an event of `step`.
+  ///
+  /// @param kind `cause` for a fault or a manual action, `retry`, `result` or `request`
+  public record RecapEntry(int step, String kind, String text) {}
 }

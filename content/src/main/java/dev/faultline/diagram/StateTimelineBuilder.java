@@ -44,7 +44,7 @@ final class StateTimelineBuilder {
   }
 
   /// @param planned the partitions of the run's plan, which are not events of its trace
-  StateTimeline build(List<Fault.Partition> planned) {
+  StateTimeline build(List<Fault.Partition> planned, List<StateTimeline.RecapEntry> recap) {
     var roles = roles();
     var cells = cells();
     var strips = untilReplaced(strips(), View.Strip::row, View.Strip::name, this::strip);
@@ -75,7 +75,8 @@ final class StateTimelineBuilder {
         widgets,
         legend(),
         IdleSteps.of(
-            view, moments, range, List.of(roles, cells, strips, partitions, actors, widgets)));
+            view, moments, range, List.of(roles, cells, strips, partitions, actors, widgets)),
+        recap);
   }
 
   private StateTimeline.Actor actor(View.Actor actor) {

@@ -12,6 +12,8 @@ import dev.faultline.sim.Trace;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +54,48 @@ class StateTimelineTest {
         .containsExactly(
             "T1 committed [Released its exclusive lock on key 0, Released its exclusive lock on key 1]",
             "T2 aborted [Deadlock victim, Released its exclusive lock on key 1]");
+  }
+
+  @Test
+  void recapListsTheLossTheCrashAndTheRetryBetweenTheResults() {
+    StateTimeline timeline =
+        timeline(
+            "remote",
+            "transfer",
+            new ManualAction.Drop(11, 11),
+            new ManualAction.Crash(12, 0, ManualAction.CrashTiming.NOW),
+            new ManualAction.Restart(13, 0));
+
+    assertThat(timeline.recap())
+        .extracting(it -> it.kind() + ": " + it.text())
+        .endsWith(
+            "result: Bank pays 10 to ann",
+            "cause: A message from Bank to Phone 1 is lost: receipt #1",
+            "cause: Bank crashes and loses its unsynced writes",
+            "cause: Bank restarts with only the data on its disk",
+            "retry: Bank receives from Phone 1: call 1.1: 10 to ann",
+            "retry: Bank → Phone 1: receipt #1 (sent again)",
+            "result: Phone 1 reports: done ann:10 #1");
+  }
+
+  @Test
+  void purgeSaysWhetherItRemovedVersions() {
+    assertThat(timeline("store", "long-reader").recap())
+        .extracting(StateTimeline.RecapEntry::text)
+        .filteredOn(text -> text.contains("purge"))
+        .containsExactly(
+            "a purge of old versions (tidy) runs, and removes none",
+            "old versions of row 0 are purged");
+  }
+
+  @Test
+  void replayedCodeIsStruckOutWithItsTokens() {
+    StateTimeline timeline = timeline("security", "calm", new ManualAction.Ask(33, 0, "reload"));
+
+    assertThat(at(timeline.widgets(), stepAt(timeline, 130)).toString())
+        .doesNotContainIgnoringCase("invalid");
+    assertThat(at(timeline.widgets(), stepAt(timeline, 140)).toString())
+        .containsIgnoringCase("invalid");
   }
 
   @Test
@@ -168,7 +212,10 @@ class StateTimelineTest {
                 .trace());
     return SequenceDiagram.of(trace, SequenceDiagram.NONE, Locale.ENGLISH)
         .withPartitionsOf(preset.plan())
-        .stateTimeline(0);
+        .stateTimeline(
+            0,
+            Stream.of(actions)
+                .collect(Collectors.toMap(it -> it.atEvent() + 1, _ -> "", (first, _) -> first)));
   }
 
   /// The last step that is not later than `millis`.

@@ -71,7 +71,8 @@ final class NetworkTabPicture {
                 new LocalizedWidget(
                     index(it.node()), it.section(), it.name(), it.type(), it.data())),
         run.legend(),
-        List.of());
+        /* idleSteps= */ List.of(),
+        /* recap= */ List.of());
   }
 
   private List<Interval<Message>> messages(HttpTrafficLog.ExchangeEntry exchange) {

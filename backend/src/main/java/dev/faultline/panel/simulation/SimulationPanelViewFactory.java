@@ -16,7 +16,9 @@ import dev.faultline.sim.Sentence;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.replay.ShareLinkToken;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -99,12 +101,28 @@ final class SimulationPanelViewFactory {
         run.setup().puzzle().map(puzzle -> puzzle(puzzle, best)).orElse(null),
         draw(diagram),
         run.hasStateView() && !run.isHttp()
-            ? JsonMapper.shared().writeValueAsString(diagram.stateTimeline(at))
+            ? JsonMapper.shared().writeValueAsString(diagram.stateTimeline(at, actionEvents()))
             : "",
         run.isHttp()
             ? new NetworkTabViewFactory(run, messages, diagram.stateTimeline(at))
                 .view(violationEvent())
             : null);
+  }
+
+  /// The event that each manual action recorded, with the label of its request if it has one.
+  private Map<Integer, String> actionEvents() {
+    Map<Integer, String> events = new TreeMap<>();
+    int event = -1;
+    for (int index = 0; index < run.panel().actions().size(); index++) {
+      ManualAction action = run.panel().actions().get(index);
+      if (!run.skippedActions().contains(index)) {
+        event = Math.max(event, action.atEvent()) + 1;
+        String command = action instanceof ManualAction.Ask ask ? ask.what() : "";
+        String label = command.isEmpty() ? "" : request(command).title();
+        events.put(event, label.equals(command) ? "" : label);
+      }
+    }
+    return events;
   }
 
   /// A bundle can label one request (key `wish.ROLE.REQUEST`), or all of a role (`wish.ROLE`). The

@@ -31,6 +31,12 @@ final class RingBufferFigureLabeler implements FigureLabeler {
       String kind = !isStore && payload.word(0).equals("late") ? "late" : access.group(1);
       String word = WORDS.get(Integer.parseInt(access.group(2)));
       figure.label("figure.ring." + kind, word, access.group(3));
+    } else if (payload.word(0).equals("brings")) {
+      // Such as "brings 1 [4] = 12": store 1 to word 4.
+      int word = payload.token(2).get(0).asInt();
+      if (word >= 0 && word < WORDS.size()) {
+        figure.label("figure.ring.brings", WORDS.get(word), payload.word(4));
+      }
     }
   }
 }

@@ -60,6 +60,10 @@ final class RegistryTraceFormatter extends FleetTraceFormatter {
   private final int[] heartbeats = new int[trace.nodes().size()];
   private final Map<Integer, ReceivedLeases> replicas = new TreeMap<>();
   private final Set<Integer> preserving = new TreeSet<>();
+
+  /// By replica, the cells with its latest responses, which a crash clears.
+  private final Map<Integer, Set<String>> answered = new TreeMap<>();
+
   private long shownSecond;
 
   RegistryTraceFormatter(Trace trace) {
@@ -115,6 +119,9 @@ final class RegistryTraceFormatter extends FleetTraceFormatter {
       changes.cell("cell.heartbeats", String.valueOf(++heartbeats[event.node()]));
     } else if (event.kind() == Kind.CRASH) {
       isChanged |= replicas.replace(event.node(), new ReceivedLeases()) != null;
+      answered.getOrDefault(event.node(), Set.of()).forEach(cell -> changes.cell(cell, "–"));
+    } else if (event.kind() == Kind.DECIDE) {
+      answered.computeIfAbsent(event.node(), _ -> new TreeSet<>()).add("cell." + payload.word(0));
     } else if (event.kind() == Kind.CLIENT && payload.is(RegistryCommand.ShutDown.class)) {
       changes.role("role.shut-down");
     } else if (event.kind() == Kind.CLIENT && payload.is(RegistryCommand.StartUp.class)) {

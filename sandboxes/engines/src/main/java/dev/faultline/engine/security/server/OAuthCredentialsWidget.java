@@ -14,11 +14,13 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Draws the newest code, PKCE verifier and tokens that the browser, the client and the attacker
-/// have each obtained. They may since have been used or revoked.
+/// have each obtained. Those known to be revoked are struck out.
 final class OAuthCredentialsWidget {
 
   private static final List<Integer> PARTIES =
@@ -26,6 +28,9 @@ final class OAuthCredentialsWidget {
 
   /// By party and credential.
   private final Map<Integer, Map<Credential, String>> held = new TreeMap<>();
+
+  /// The codes and tokens of the revoked grants.
+  private final Set<String> revoked = new TreeSet<>();
 
   private enum Credential {
     CODE,
@@ -35,7 +40,9 @@ final class OAuthCredentialsWidget {
   }
 
   void onEvent(TraceEvent event, TraceFormatter.Changes changes) {
-    if (!PARTIES.contains(event.node())) {
+    if (event.kind() == TraceEvent.Kind.WRITE) {
+      noteRevocations(event, changes);
+    } else if (!PARTIES.contains(event.node())) {
       return;
     }
     TraceValue message = event.payload().unwrap(Http.class).unwrap(Bare.class);
@@ -53,6 +60,23 @@ final class OAuthCredentialsWidget {
     PARTIES.forEach(party -> header.add(Item.text(OAuthTopology.name(party))));
     List<List<Item>> rows = Stream.of(Credential.values()).map(this::row).toList();
     changes.widget(Sentence.of("widget.oauth"), new Widget.Table(header, rows));
+  }
+
+  /// No message announces a revocation, so it is read from the built-in server's stored grants.
+  private void noteRevocations(TraceEvent write, TraceFormatter.Changes changes) {
+    for (var grant : write.payload().value().get("values").entries()) {
+      String code = grant.getKey().asText();
+      String refreshToken = grant.getValue().get("refresh").asText();
+      if (grant.getValue().get("isOver").isTrue() && !refreshToken.isEmpty() && revoked.add(code)) {
+        held.values().stream()
+            .filter(own -> refreshToken.equals(own.get(Credential.REFRESH_TOKEN)))
+            .forEach(own -> revoked.add(own.getOrDefault(Credential.ACCESS_TOKEN, "")));
+        revoked.add(refreshToken);
+        changes.indicator(
+            "lamp.revoked",
+            Sentence.of("lamp.revoked.says", OAuthTopology.name(write.node()), code));
+      }
+    }
   }
 
   private void receive(TraceValue message, Map<Credential, String> own) {
@@ -75,7 +99,10 @@ final class OAuthCredentialsWidget {
     for (int party : PARTIES) {
       String value = of(party).get(credential);
       Style style = party == OAuthTopology.ATTACKER ? Style.FAILED : Style.HIGHLIGHTED;
-      row.add(value == null ? Item.text("–") : Item.of(value, style));
+      row.add(
+          value == null
+              ? Item.text("–")
+              : Item.of(value, revoked.contains(value) ? Style.INVALID : style));
     }
     return row;
   }

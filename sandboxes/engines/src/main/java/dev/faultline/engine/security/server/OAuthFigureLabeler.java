@@ -31,7 +31,8 @@ final class OAuthFigureLabeler implements FigureLabeler {
               .forEach(code -> figure.label("figure.oauth.code", code.getValue().asText()));
       case "CodeRequest" ->
           figure.label(
-              message.get("verifier").asText().isEmpty() ? "figure.oauth.no-verifier" : key);
+              message.get("verifier").asText().isEmpty() ? "figure.oauth.no-verifier" : key,
+              message.get("code").asText());
       case "Seen" -> figure.label(key, message.get("code").asText());
       case "RefreshRequest", "Leak" -> figure.label(key, message.get("refreshToken").asText());
       case "Refusal" -> figure.label(key, message.get("error").asText());

@@ -49,6 +49,9 @@ final class MvccTraceFormatter implements TraceFormatter {
   /// The rows that the state view draws: the first ones that are used.
   private final Set<String> drawnRows = new LinkedHashSet<>();
 
+  private final List<TraceEvent> events;
+  private int eventIndex;
+
   record RowVersion(String writer, boolean isDeleted) {}
 
   /// A note of the engine: `T1 read 0: T0`, `T1 commit`, or `tidy 0: 1`, which has no actor.
@@ -68,6 +71,7 @@ final class MvccTraceFormatter implements TraceFormatter {
 
   /// A trace does not list the initial rows, so only those of a preset are known before their use.
   MvccTraceFormatter(Trace trace) {
+    events = trace.events();
     if (MvccPresets.ALL.stream().anyMatch(preset -> preset.name().equals(trace.family()))) {
       for (int row = 0; row < MvccPresets.ROWS; row++) {
         chain(String.valueOf(row), /* isNew= */ false);
@@ -103,8 +107,17 @@ final class MvccTraceFormatter implements TraceFormatter {
         }
         yield Note.of(event).verb().equals("abort") ? "event.gives-up" : "event.ends";
       }
+      case CLIENT -> isFutilePurge(event) ? "event.tidied.none" : "event.CLIENT";
       default -> "event." + event.kind();
     };
+  }
+
+  /// A purge that removes versions is followed by a note for each row.
+  private boolean isFutilePurge(TraceEvent request) {
+    return request.payload().is(MvccRequest.Tidy.class)
+        && events.subList(eventIndex + 1, events.size()).stream()
+            .takeWhile(it -> it.kind() != TraceEvent.Kind.CLIENT)
+            .noneMatch(it -> Note.of(it).verb().equals(MvccRequest.PURGE));
   }
 
   @Override
@@ -119,6 +132,7 @@ final class MvccTraceFormatter implements TraceFormatter {
 
   @Override
   public void changes(TraceEvent event, String brief, Changes changes) {
+    eventIndex++;
     Note note = Note.of(event);
     switch (note.verb()) {
       case "read" -> {
