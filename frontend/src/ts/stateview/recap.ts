@@ -30,17 +30,32 @@ export class Recap {
       return;
     }
     this.pastCount = past.length;
-    const ofKind = (...kinds: string[]) => past.filter(({ kind }) => kinds.includes(kind));
+    const merged = mergeRepeats(past);
+    const ofKind = (...kinds: string[]) => merged.filter(({ kind }) => kinds.includes(kind));
     // In rising order of importance.
     const shown = [...ofKind("request"), ...ofKind("result"), ...ofKind("cause", "retry").slice(-MAX_CAUSES)].slice(-MAX_ITEMS);
     const { timesMicros, firstStep } = this.timeline;
     this.element.hidden = past.length === 0;
     this.list.replaceChildren();
-    for (const entry of past.filter((it) => shown.includes(it))) {
+    for (const entry of merged.filter((it) => shown.includes(it))) {
       const item = append(this.list, "li", "");
       item.dataset.kind = entry.kind;
       append(item, "span", "state-time", `${duration(timesMicros[entry.step - firstStep] ?? 0)} `);
       append(item, "span", "", entry.text);
     }
   }
+}
+
+/** Of equal items with no cause between them, keeps the last, with their number. */
+function mergeRepeats(items: RecapEntry[]): RecapEntry[] {
+  const latest = new Map<string, { item: RecapEntry; count: number }>();
+  let causes = 0;
+  for (const item of items) {
+    causes += item.kind === "cause" ? 1 : 0;
+    const key = `${causes} ${item.text}`;
+    const count = (latest.get(key)?.count ?? 0) + 1;
+    latest.delete(key);
+    latest.set(key, { item, count });
+  }
+  return [...latest.values()].map(({ item, count }) => (count > 1 ? { ...item, text: `${item.text} (×${count})` } : item));
 }
