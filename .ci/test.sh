@@ -181,7 +181,7 @@ select_tests() {
 
 # Has Maven build and run the selected tests.
 run_selected_tests() {
-  set -- -T2 --fail-at-end -Dmaven.test.failure.ignore=true "-Dfaultline.tmp=$scratch" "-DexcludedGroups=$excluded_tags"
+  set -- -T2 -Pshared-error-prone --fail-at-end -Dmaven.test.failure.ignore=true "-Dfaultline.tmp=$scratch" "-DexcludedGroups=$excluded_tags"
   [ -z "$modules" ] || set -- "$@" -pl "$modules" -am
   [ -z "$engines" ] || set -- "$@" "-Dfaultline.engines=$engines"
   [ -z "$patterns" ] || set -- "$@" "-Dtest=$patterns" -Dsurefire.failIfNoSpecifiedTests=false
@@ -209,6 +209,9 @@ run_tests() {
   chmod 755 "$scratch" # Some tests look at what they leave there as other users.
   TMPDIR=$scratch
   export TMPDIR
+  # A jailed process cannot list its descriptors, so each start closes every number up to this limit.
+  # shellcheck disable=SC3045 # a shell without -n keeps its limit
+  ulimit -n 8192 2>/dev/null || :
   stamp=$(sources_hash)
   # Only a run that packages every module leaves an application that other commands can use.
   if [ -z "$modules" ] && [ "$goal" = verify ]; then installs=yes; else installs=; fi
