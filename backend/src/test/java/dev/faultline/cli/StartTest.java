@@ -2,6 +2,7 @@ package dev.faultline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.server.fixture.ServedProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -90,7 +91,8 @@ class StartTest {
 
   @Test
   @Tag("integration")
-  void corruptDatabasePrintsOneLine() throws Exception {
+  void corruptDatabasePrintsOneLine(@TempDir Path home) throws Exception {
+    ServedProcess.writeAcceptorLesson(home.resolve("content"));
     Files.writeString(folder.resolve("faultline.mv.db"), "no database");
 
     Process server =
@@ -99,7 +101,7 @@ class StartTest {
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
-                "-Dfaultline.home=..",
+                "-Dfaultline.home=" + home,
                 "-cp",
                 System.getProperty("java.class.path"),
                 "dev.faultline.cli.Main",

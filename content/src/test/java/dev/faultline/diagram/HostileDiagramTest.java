@@ -100,9 +100,11 @@ class HostileDiagramTest {
     }
     Trace run = Runs.synthetic(List.of("n0", "n1", "n2"), events);
 
+    SequenceDiagram diagram = SequenceDiagram.of(run, SequenceDiagram.NONE, Locale.ENGLISH);
     for (int cursor : List.of(0, 99_999, 199_999)) {
       for (boolean whole : List.of(true, false)) {
-        SequenceDiagram.Rendered rendered = draw(run, cursor, whole);
+        SequenceDiagram.Rendered rendered =
+            diagram.draw(new SequenceDiagram.Options("d", cursor, whole, ""));
 
         Drawing transcript = Drawing.read(rendered.transcriptHtml());
         assertThat(transcript.ofClass("moment").size())

@@ -55,8 +55,11 @@ public final class ExerciseEditService {
     Optional<CustomExerciseTemplate> custom = CustomExerciseTemplate.of(template);
     Optional<Exercise> original =
         builtIn.exercises().stream().filter(it -> it.id().equals(template)).findFirst();
+    // The folder comes first, because the list of predecessors parses the whole draft.
     Optional<String> follows =
-        predecessors(author.course()).stream().filter(template::equals).findFirst();
+        LessonLocation.exerciseFolder(template, store.draft(author.course()))
+            .map(_ -> template)
+            .filter(it -> predecessors(author.course()).contains(it));
     String wanted =
         original
             .map(ExerciseEditService::nameOfCopy)

@@ -36,7 +36,8 @@ class KillTest {
 
   @Test
   void eachSubmissionGetsOneVerdictAfterKill() throws IOException, InterruptedException {
-    try (ServedProcess server = ServedProcess.withAcceptorOnly(folder.resolve("data"))) {
+    try (ServedProcess server =
+        ServedProcess.withAcceptorOnly(folder.resolve("data"), /* warmsUp= */ false)) {
       for (int i = 0; i < SUBMISSIONS; i++) {
         submit(server.browser());
       }
@@ -53,7 +54,8 @@ class KillTest {
     for (int kills = 0;
         kills < Integer.getInteger("kills", KILLS_PER_START);
         kills += KILLS_PER_START) {
-      try (ServedProcess server = ServedProcess.withAcceptorOnly(folder.resolve("data"))) {
+      try (ServedProcess server =
+          ServedProcess.withAcceptorOnly(folder.resolve("data"), /* warmsUp= */ true)) {
         acknowledged.forEach(
             (id, visitor) -> assertPasses(server.browser().with("visitor", visitor), id));
         Browser browser = server.browser();

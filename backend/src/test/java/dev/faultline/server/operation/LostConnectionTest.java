@@ -49,7 +49,8 @@ class LostConnectionTest {
 
   @Test
   void abortedUploadChangesNothingAndLogsNoWarning() throws Exception {
-    try (ServedProcess server = ServedProcess.withAcceptorOnly(folder.resolve("data"))) {
+    try (ServedProcess server =
+        ServedProcess.withAcceptorOnly(folder.resolve("data"), /* warmsUp= */ false)) {
       Browser learner = server.browser();
       learner.get(DRAFT);
       learner.sendJson("PUT", DRAFT, "{\"source\":\"whole\"}");

@@ -117,7 +117,12 @@ public final class Abbreviations {
   }
 
   private Optional<Rule> rule(TraceValue value) {
-    return rules.stream().filter(it -> !value.isTruncated() && it.test().test(value)).findFirst();
+    for (Rule rule : rules) {
+      if (!value.isTruncated() && rule.test().test(value)) {
+        return Optional.of(rule);
+      }
+    }
+    return Optional.empty();
   }
 
   private String resolve(String path, TraceValue record) {

@@ -131,7 +131,12 @@ public final class TraceValue {
 
   /// The field names of a record, in order; otherwise empty.
   public List<String> fields() {
-    return isRecord() ? children.stream().map(Child::field).toList() : List.of();
+    // No stream: this runs for every record of a trace.
+    String[] fields = new String[isRecord() ? children.size() : 0];
+    for (int i = 0; i < fields.length; i++) {
+      fields[i] = children.get(i).field();
+    }
+    return List.of(fields);
   }
 
   /// The field `field` of a record.
