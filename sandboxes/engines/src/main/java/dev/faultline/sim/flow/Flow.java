@@ -93,7 +93,7 @@ public final class Flow {
   }
 
   /// Runs `change` at the start, and whenever a fault begins or ends. Call it before the run.
-  public void whenTroublesChange(Runnable change) {
+  public void onFaultChange(Runnable change) {
     Set<Long> times = new TreeSet<>(List.of(0L));
     script.faults().forEach(it -> times.addAll(List.of(it.fromMicros(), it.untilMicros())));
     times.forEach(micros -> after(micros, change));
@@ -102,7 +102,7 @@ public final class Flow {
   /// Applies the faults of `target` to the [QueueingStationHealth] of `station`. Call it before the
   /// run.
   public void expose(QueueingStation station, int target) {
-    whenTroublesChange(() -> station.health(QueueingStationHealth.of(script, target, nowMicros())));
+    onFaultChange(() -> station.health(QueueingStationHealth.of(script, target, nowMicros())));
   }
 
   /// Calls the strategy under test. An exception here ends the run and counts against the strategy;
@@ -242,5 +242,12 @@ public final class Flow {
   @SuppressWarnings("InlineMeSuggester") // This module has no dependencies.
   public void tell(String handler, Runnable callback) {
     runCallback(handler, callback);
+  }
+
+  /// The former name of [#onFaultChange].
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // This module has no dependencies.
+  public void whenTroublesChange(Runnable change) {
+    onFaultChange(change);
   }
 }

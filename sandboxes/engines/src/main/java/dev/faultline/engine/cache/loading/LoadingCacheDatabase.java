@@ -33,7 +33,7 @@ final class LoadingCacheDatabase {
             .queueSize(source.queueSize())
             .link(LINK_MICROS)
             .then(this::finish);
-    flow.whenTroublesChange(this::applyFaults);
+    flow.onFaultChange(this::applyFaults);
   }
 
   void call(QueueingStation from, FlowRequest cause, Consumer<QueueingStationCall> caller) {

@@ -44,7 +44,7 @@ final class MonolithSimulation {
     TrafficScript script = flow.script();
     pool.workers(script.get(MonolithParameters.WORKERS)).then(this::call);
     flow.runCallback("onStart", () -> bulkhead.onStart(pool.workers()));
-    flow.whenTroublesChange(() -> List.of(modules).forEach(MonolithModule::refresh));
+    flow.onFaultChange(() -> List.of(modules).forEach(MonolithModule::refresh));
     double baseRate = MonolithParameters.perSecond(script);
     for (MonolithModule module : modules) {
       TargetFaultSchedule spike = script.affliction(MonolithParameters.SPIKE, module.index);

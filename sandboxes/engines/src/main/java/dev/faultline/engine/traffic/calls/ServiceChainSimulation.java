@@ -109,7 +109,7 @@ final class ServiceChainSimulation {
     QueueingStation station = flow.station(name, level + 1).link(LINK_MICROS);
     station.workers(workers).queueSize(QUEUE_PER_WORKER * workers);
     if (isLast) {
-      flow.whenTroublesChange(() -> station.health(health(index)));
+      flow.onFaultChange(() -> station.health(health(index)));
     } else {
       station.then(incoming -> relay(level + 1, incoming));
     }

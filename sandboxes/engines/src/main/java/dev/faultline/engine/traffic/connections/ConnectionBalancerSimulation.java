@@ -56,7 +56,7 @@ final class ConnectionBalancerSimulation {
 
   /// Runs the flow. A violation is reported even if the strategy throws later, since it came first.
   void run() {
-    flow.whenTroublesChange(this::onFaultChange);
+    flow.onFaultChange(this::onFaultChange);
     double perSecond = pool.perSecond();
     PoissonArrivals.start(flow, _ -> perSecond, this::arrive);
     try {
