@@ -422,53 +422,6 @@
         </plugins>
       </build>
     </profile>
-    <!-- For ./faultline test: the same checks, with Error Prone loaded once (.ci/javac). It needs this
-         project in the reactor, so it is not the default, which IDEs use. -->
-    <profile>
-      <id>shared-error-prone</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <proc>none</proc>
-              <annotationProcessorPaths combine.self="override" />
-              <compilerArgs combine.children="append">
-                <arg>-processorpath</arg>
-                <arg>${maven.multiModuleProjectDirectory}/.ci/javac${path.separator}${maven.multiModuleProjectDirectory}/target/test-classes</arg>
-              </compilerArgs>
-            </configuration>
-            <executions>
-              <execution>
-                <id>javac-plugin</id>
-                <inherited>false</inherited>
-                <phase>initialize</phase>
-                <goals>
-                  <goal>testCompile</goal>
-                </goals>
-                <configuration>
-                  <compileSourceRoots>${project.basedir}/.ci/javac</compileSourceRoots>
-                  <compilerArgs combine.self="override" />
-                </configuration>
-              </execution>
-            </executions>
-            <dependencies>
-              <dependency>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </dependency>
-              <dependency>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </dependency>
-            </dependencies>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- Spotless on an older Java says that it is limited, and not by what. The file that is asked for
          here is none: its name is what Maven prints then. -->
     <profile>

@@ -181,7 +181,7 @@ select_tests() {
 
 # Has Maven build and run the selected tests.
 run_selected_tests() {
-  set -- -T2 -Pshared-error-prone --fail-at-end -Dmaven.test.failure.ignore=true "-Dfaultline.tmp=$scratch" "-DexcludedGroups=$excluded_tags"
+  set -- -T2 --fail-at-end -Dmaven.test.failure.ignore=true "-Dfaultline.tmp=$scratch" "-DexcludedGroups=$excluded_tags"
   [ -z "$modules" ] || set -- "$@" -pl "$modules" -am
   [ -z "$engines" ] || set -- "$@" "-Dfaultline.engines=$engines"
   [ -z "$patterns" ] || set -- "$@" "-Dtest=$patterns" -Dsurefire.failIfNoSpecifiedTests=false

@@ -94,9 +94,10 @@ public final class SentenceRenderer {
         arguments[i] = argument(sentence.arguments().get(i));
       }
     }
-    String formatted = new MessageFormat(pattern, locale).format(arguments);
-    boolean mayRepeat = formatted.contains("ode Node ") || formatted.contains("节点 节点 ");
-    String text = mayRepeat ? REPEATED_NODE.matcher(formatted).replaceFirst("") : formatted;
+    String text =
+        REPEATED_NODE
+            .matcher(new MessageFormat(pattern, locale).format(arguments))
+            .replaceFirst("");
     String space = locale.getLanguage().equals(Locale.CHINESE.getLanguage()) ? "" : " ";
     return sentence.note().map(note -> text + space + render(note)).orElse(text);
   }
