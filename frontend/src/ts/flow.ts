@@ -141,8 +141,7 @@ class FlowPanel {
       return refusal.map((it) => it.textContent).join(" ") || offline;
     }
     const isSlow = performance.now() - began > SLOW_MILLIS;
-    this.recap.show(fresh);
-    for (const step of [() => this.showForm(fresh, sent), () => this.showPictures(fresh)]) {
+    for (const step of [() => this.recap.show(fresh), () => this.showForm(fresh, sent), () => this.showPictures(fresh)]) {
       if (isSlow) {
         await sleep(0);
       }
