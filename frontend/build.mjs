@@ -15,7 +15,7 @@ const BOUNDS = {
   "workshop.js": 9_000,
   "workspace.js": 2_500,
   "workspace.css": 2_000,
-  "stateview.js": 11_500,
+  "stateview.js": 10_500,
   "stateview.css": 4_500,
   "tasks.js": 6_500,
   "tasks.css": 1_500,

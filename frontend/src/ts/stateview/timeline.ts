@@ -23,12 +23,13 @@ export interface Timeline {
   readonly legend: string;
   /** The timers and heartbeats that change nothing. */
   readonly idleSteps: readonly number[];
-  readonly recap: readonly RecapEntry[];
+  readonly recap: readonly Interval<RecapEntry>[];
 }
 
 /** A sentence about an event of `step`. A cause is a fault or a manual action. */
 export interface RecapEntry {
   readonly step: number;
+  readonly micros: number;
   readonly kind: "cause" | "retry" | "result" | "request";
   readonly text: string;
 }

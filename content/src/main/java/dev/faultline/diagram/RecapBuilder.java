@@ -104,7 +104,11 @@ final class RecapBuilder {
     return isListed && !captions.find(row).equals(Optional.of(""));
   }
 
-  private static RecapEntry entry(TraceEventGroups.Moment moment, String kind, String text) {
-    return new RecapEntry(moment.index(), kind, TextTruncation.characters(text, MAX_CHARACTERS));
+  private RecapEntry entry(TraceEventGroups.Moment moment, String kind, String text) {
+    return new RecapEntry(
+        moment.index(),
+        view.rows().get(moment.first()).timeMicros(),
+        kind,
+        TextTruncation.characters(text, MAX_CHARACTERS));
   }
 }

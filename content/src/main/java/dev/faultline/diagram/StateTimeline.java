@@ -17,7 +17,7 @@ import java.util.List;
 /// @param widgets the drawings of state, in the boxes and below them
 /// @param legend explains the strips; may be empty
 /// @param idleSteps the timers and heartbeats that change nothing, which stepping skips
-/// @param recap the faults, manual actions and results, in order
+/// @param recap the latest faults, manual actions and results, in order
 public record StateTimeline(
     List<Node> nodes,
     BoardLayout layout,
@@ -34,7 +34,7 @@ public record StateTimeline(
     List<Interval<LocalizedWidget>> widgets,
     String legend,
     List<Integer> idleSteps,
-    List<RecapEntry> recap) {
+    List<Interval<RecapEntry>> recap) {
 
   /// The end of an interval that lasts beyond the run.
   public static final int OPEN = Integer.MAX_VALUE;
@@ -85,5 +85,5 @@ public record StateTimeline(
   /// A sentence about an event of `step`.
   ///
   /// @param kind `cause` for a fault or a manual action, `retry`, `result` or `request`
-  public record RecapEntry(int step, String kind, String text) {}
+  public record RecapEntry(int step, long micros, String kind, String text) {}
 }

@@ -76,7 +76,7 @@ final class StateTimelineBuilder {
         legend(),
         IdleSteps.of(
             view, moments, range, List.of(roles, cells, strips, partitions, actors, widgets)),
-        recap);
+        RecapSelection.of(recap));
   }
 
   private StateTimeline.Actor actor(View.Actor actor) {

@@ -9,6 +9,7 @@ import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.Trace;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -67,21 +68,38 @@ class StateTimelineTest {
             new ManualAction.Restart(13, 0));
 
     assertThat(timeline.recap())
-        .extracting(it -> it.kind() + ": " + it.text())
+        .extracting(it -> it.value().kind() + ": " + it.value().text())
         .endsWith(
             "result: Bank pays 10 to ann",
-            "cause: A message from Bank to Phone 1 is lost: receipt #1",
-            "cause: Bank crashes and loses its unsynced writes",
+            "cause: A message from Bank to Phone 1 is lost: receipt #1 · Bank crashes and loses its unsynced writes",
             "cause: Bank restarts with only the data on its disk",
-            "retry: Bank receives from Phone 1: call 1.1: 10 to ann",
-            "retry: Bank → Phone 1: receipt #1 (sent again)",
+            "retry: Bank receives from Phone 1: call 1.1: 10 to ann · Bank → Phone 1: receipt #1 (sent again)",
             "result: Phone 1 reports: done ann:10 #1");
+  }
+
+  @Test
+  void recapKeepsTheCauseAndCountsRepeatedResults() {
+    List<StateTimeline.RecapEntry> entries = new ArrayList<>();
+    for (String text : List.of("crash", "a", "b", "c", "d", "e", "f", "d")) {
+      entries.add(
+          new StateTimeline.RecapEntry(
+              entries.size(), 0, entries.isEmpty() ? "cause" : "result", text));
+    }
+
+    var recap = RecapSelection.of(entries);
+
+    assertThat(at(recap, 1))
+        .extracting(StateTimeline.RecapEntry::text)
+        .containsExactly("crash", "a");
+    assertThat(at(recap, 7))
+        .extracting(StateTimeline.RecapEntry::text)
+        .containsExactly("crash", "b", "c", "e", "f", "d (×2)");
   }
 
   @Test
   void purgeSaysWhetherItRemovedVersions() {
     assertThat(timeline("store", "long-reader").recap())
-        .extracting(StateTimeline.RecapEntry::text)
+        .extracting(it -> it.value().text())
         .filteredOn(text -> text.contains("purge"))
         .containsExactly(
             "a purge of old versions (tidy) runs, and removes none",
