@@ -46,7 +46,8 @@ record ShardSpec(Lab lab, Workload operator) {
         });
   }
 
-  /// One group can commit nothing, but still talks to the other. Then it usually changes its leader.
+  /// One group can commit nothing, but still talks to the other. Then it usually changes its
+  /// leader.
   private void deposeLeader(Script script, RandomGenerator random, NodeId leader, int at) {
     int first = 4 * random.nextInt(2);
     for (int link = 0; link < 16; link++) {

@@ -28,13 +28,8 @@ final class BenchmarkRunner {
           "exercises",
           "questions",
           "project",
-          "lab",
           "redis",
-          "panel",
-          "flow",
           "frames",
-          "preview",
-          "gradebook",
           "start");
 
   /// Those that are run only when they are named.
@@ -58,7 +53,12 @@ final class BenchmarkRunner {
           "debugger",
           "cluster",
           "paired",
-          "alternating");
+          "alternating",
+          "lab",
+          "panel",
+          "flow",
+          "preview",
+          "gradebook");
 
   static final String RAFT = "multi-paxos-raft/replica";
   private static final String CHROMIUM = "FAULTLINE_CHROMIUM";
