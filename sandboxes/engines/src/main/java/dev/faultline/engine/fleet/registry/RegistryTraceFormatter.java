@@ -21,6 +21,7 @@ import dev.faultline.sim.Widget;
 import dev.faultline.sim.Widget.Item;
 import dev.faultline.sim.Widget.Style;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,7 +120,9 @@ final class RegistryTraceFormatter extends FleetTraceFormatter {
       changes.cell("cell.heartbeats", String.valueOf(++heartbeats[event.node()]));
     } else if (event.kind() == Kind.CRASH) {
       isChanged |= replicas.replace(event.node(), new ReceivedLeases()) != null;
-      answered.getOrDefault(event.node(), Set.of()).forEach(cell -> changes.cell(cell, "–"));
+      answered
+          .getOrDefault(event.node(), new LinkedHashSet<>())
+          .forEach(cell -> changes.cell(cell, "–"));
     } else if (event.kind() == Kind.DECIDE) {
       answered.computeIfAbsent(event.node(), _ -> new TreeSet<>()).add("cell." + payload.word(0));
     } else if (event.kind() == Kind.CLIENT && payload.is(RegistryCommand.ShutDown.class)) {
