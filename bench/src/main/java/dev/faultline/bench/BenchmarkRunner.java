@@ -30,7 +30,8 @@ final class BenchmarkRunner {
           "project",
           "redis",
           "frames",
-          "start");
+          "start",
+          "gradebook");
 
   /// Those that are run only when they are named.
   static final List<String> OTHER_NAMES =
@@ -57,8 +58,7 @@ final class BenchmarkRunner {
           "lab",
           "panel",
           "flow",
-          "preview",
-          "gradebook");
+          "preview");
 
   static final String RAFT = "multi-paxos-raft/replica";
   private static final String CHROMIUM = "FAULTLINE_CHROMIUM";
@@ -166,7 +166,8 @@ final class BenchmarkRunner {
       case "rush" ->
           results.addAll(new SubmissionBurstBenchmark(home, catalogue.exercises()).run());
       case "runner" -> results.addAll(new RunnerStartupBenchmark(workload).run());
-      case "meter" -> results.addAll(new MeteringOverheadBenchmark().run());
+      case "meter" ->
+          results.addAll(new MeteringOverheadBenchmark().run(MeteringOverheadBenchmark.ROUNDS));
       case "throughput" -> results.add(new GradingThroughputBenchmark(workload).run());
       case "shrink" -> results.add(new ShrinkBenchmark(workload).run());
       case "check" -> results.add(new ExerciseValidationBenchmark(exercise("paxos/node")).run());

@@ -41,7 +41,7 @@ final class GradebookBenchmark {
   private static final int SUBMISSIONS = 100_000;
   private static final int EXERCISES_PER_ASSIGNMENT = 5;
   private static final int LARGER = 10;
-  private static final int ROUNDS = 9;
+  private static final int ROUNDS = 22;
   private static final Instant START = Instant.parse("2026-09-01T00:00:00Z");
 
   private final Path content;

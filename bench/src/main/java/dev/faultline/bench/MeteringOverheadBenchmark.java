@@ -9,6 +9,7 @@ import dev.faultline.grader.process.ChildProcessClassPath;
 import dev.faultline.grader.process.RunnerPool;
 import dev.faultline.grader.shadow.MeteredJdkJar;
 import dev.faultline.runner.CompiledClassFile;
+import dev.faultline.runner.RunnerMain;
 import dev.faultline.sim.Engines;
 import java.io.File;
 import java.io.IOException;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 /// with the options of a runner, alternating within each round.
 final class MeteringOverheadBenchmark {
 
-  private static final int ROUNDS = 25;
+  static final int ROUNDS = 25;
   private static final String NAME = "Sample";
 
   private static final List<Program> PROGRAMS =
@@ -113,16 +114,17 @@ final class MeteringOverheadBenchmark {
   }
 
   /// The ratios.
-  List<BenchmarkMeasurement> run() throws IOException, InterruptedException {
+  List<BenchmarkMeasurement> run(int rounds) throws IOException, InterruptedException {
     List<BenchmarkMeasurement> results = new ArrayList<>();
     for (Program program : PROGRAMS) {
-      double[] ratios = ratios(program);
+      double[] ratios = ratios(program, rounds);
       results.add(BenchmarkMeasurement.of(program.name(), "of plain", ratios, program.goal()));
     }
     return results;
   }
 
-  private static double[] ratios(Program program) throws IOException, InterruptedException {
+  private static double[] ratios(Program program, int rounds)
+      throws IOException, InterruptedException {
     Path folder = Files.createTempDirectory("faultline-bench");
     try {
       Path meteredJdk = ChildProcessClassPath.meteredJdk(JudgeOptions.defaults().cacheFolder());
@@ -135,7 +137,8 @@ final class MeteringOverheadBenchmark {
       }
       List<String> command = new ArrayList<>(List.of(tool("java")));
       command.addAll(RunnerPool.options());
-      ChildProcessClassPath own = ChildProcessClassPath.of(Engines.class, MeteringBenchMain.class);
+      ChildProcessClassPath own =
+          ChildProcessClassPath.of(Engines.class, RunnerMain.class, MeteringBenchMain.class);
       command.addAll(
           List.of(
               "-cp",
@@ -144,7 +147,7 @@ final class MeteringOverheadBenchmark {
               plain.toString(),
               metered.toString(),
               NAME,
-              String.valueOf(ROUNDS)));
+              String.valueOf(rounds)));
       return output(command).lines().mapToDouble(Double::parseDouble).toArray();
     } finally {
       delete(folder);

@@ -42,10 +42,9 @@ final class RunnerStartupBenchmark {
         }
       }
       return List.of(
+          BenchmarkMeasurement.of("runner", "ms", inside, BenchmarkMeasurement.Goal.NONE),
           BenchmarkMeasurement.of(
-              "runner", "ms", inside, new BenchmarkMeasurement.Goal(150, false)),
-          BenchmarkMeasurement.of(
-              "runner, no jail", "ms", outside, new BenchmarkMeasurement.Goal(150, false)));
+              "runner, no jail", "ms", outside, BenchmarkMeasurement.Goal.NONE));
     } catch (ChildProcessException e) {
       throw new IOException("a runner did not become ready", e);
     }

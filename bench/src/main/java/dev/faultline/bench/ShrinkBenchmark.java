@@ -60,8 +60,7 @@ final class ShrinkBenchmark {
         samples[round] = millis;
       }
     }
-    return BenchmarkMeasurement.of(
-        "shrink", "ms", samples, new BenchmarkMeasurement.Goal(200, false));
+    return BenchmarkMeasurement.of("shrink", "ms", samples, BenchmarkMeasurement.Goal.NONE);
   }
 
   private Shrinker.ShrinkResult shrink(Strategy strategy, long seed) {

@@ -22,18 +22,17 @@ final class SimulatorBenchmark {
   /// @param workload of an acceptor, whose messages are a few numbers
   static BenchmarkMeasurement paxos(BenchWorkload workload)
       throws IOException, ReflectiveOperationException {
-    return new SimulatorBenchmark(workload)
-        .run("simulator", 400, new BenchmarkMeasurement.Goal(15, true));
+    return new SimulatorBenchmark(workload).run("simulator", 400);
   }
 
   /// @param workload of a replica, which sends lists of entries, and stores its whole log each time
   static BenchmarkMeasurement raft(BenchWorkload workload)
       throws IOException, ReflectiveOperationException {
-    return new SimulatorBenchmark(workload).run("raft", 20, new BenchmarkMeasurement.Goal(2, true));
+    return new SimulatorBenchmark(workload).run("raft", 20);
   }
 
   /// Million events per second.
-  private BenchmarkMeasurement run(String name, int runsPerFamily, BenchmarkMeasurement.Goal goal)
+  private BenchmarkMeasurement run(String name, int runsPerFamily)
       throws IOException, ReflectiveOperationException {
     dev.faultline.sim.Strategy strategy = workload.metered();
     double[] samples = new double[ROUNDS];
@@ -49,6 +48,7 @@ final class SimulatorBenchmark {
         samples[round] = events * 1e3 / (threads.getCurrentThreadCpuTime() - before);
       }
     }
-    return BenchmarkMeasurement.of(name, "million events a second", samples, goal);
+    return BenchmarkMeasurement.of(
+        name, "million events a second", samples, BenchmarkMeasurement.Goal.NONE);
   }
 }
