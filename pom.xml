@@ -46,7 +46,7 @@
     <!-- Those that the managed Spring Security, whose client the tests use, is built with. -->
     <nimbus-oauth2.version>11.38.2</nimbus-oauth2.version>
     <nimbus-jose.version>10.9.1</nimbus-jose.version>
-    <!-- Most tests are over before the second compiler would pay; modules that compute say 4. -->
+    <!-- Most tests end before the C2 compiler would pay off. The full tier sets this to 4. -->
     <faultline.tier>1</faultline.tier>
     <faultline.testHeap>1g</faultline.testHeap>
     <!-- The JUnit tags outside the default tier. ./faultline test overrides this for the other tiers. -->
@@ -264,29 +264,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.15.0</version>
         <configuration>
-          <!-- Runs in Maven's own JVM, where javac stays warm between modules. .mvn/jvm.config opens
-               javac's packages to Error Prone. -->
           <parameters>true</parameters>
-          <compilerArgs>
-            <arg>-Xlint:all,-path,-processing,-classfile,-serial,-requires-automatic,${faultline.deprecationLint}</arg>
-            <arg>-Werror</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/.*</arg>
-          </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <!-- Recorded traces, out of a jar of 96 MB: no build needs them, `./faultline serve` asks for them
@@ -395,8 +373,7 @@
   </build>
 
   <profiles>
-    <!-- What ./faultline builds before it serves: the application, without its tests and without
-         Error Prone. In a folder of its own, so that no test takes its classes for checked ones. -->
+    <!-- What ./faultline builds before it serves: the application, without its tests. -->
     <profile>
       <id>app</id>
       <activation>
@@ -409,14 +386,39 @@
       </properties>
       <build>
         <directory>${project.basedir}/target/app</directory>
+      </build>
+    </profile>
+    <!-- The static checks, which ./faultline test runs beside the tests. In a folder of its own, so
+         that unchecked classes never count as up to date. .mvn/jvm.config opens javac's packages. -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <proc>none</proc>
-              <compilerArgs combine.self="override" />
-              <annotationProcessorPaths combine.self="override" />
+              <compilerArgs>
+                <arg>-Xlint:all,-path,-processing,-classfile,-serial,-requires-automatic,${faultline.deprecationLint}</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/.*</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
           </plugin>
         </plugins>

@@ -14,7 +14,6 @@
   <description>Learner API, simulation kernel, checkers and engines; needs java.base alone</description>
 
   <properties>
-    <faultline.tier>4</faultline.tier>
     <!-- Its tests only compute, each on one thread. -->
     <forkCount>2</forkCount>
     <!-- Existing engines are built in this module, and may use former names. DeprecatedUseTest

@@ -9,6 +9,7 @@ import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.exercise.upload.UploadBuilder;
 import dev.faultline.grader.process.JailStatus;
+import dev.faultline.tidy.Shipped;
 import dev.faultline.web.ServerOptions;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -30,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class CommandTest {
 
-  private static final Path CONTENT = Path.of("..", "content");
+  private static final Path CONTENT = Shipped.CONTENT;
   private static final Path ACCEPTOR = CONTENT.resolve("lessons/6-consensus/01-paxos/acceptor");
   private static final String SECRET = "00112233445566778899aabbccddeeff";
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.CourseCatalogue;
+import dev.faultline.tidy.Shipped;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class NewCommandTest {
 
-  private static final String SHIPPED = "../content";
+  private static final String SHIPPED = Shipped.CONTENT.toString();
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();

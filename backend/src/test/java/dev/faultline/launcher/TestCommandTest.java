@@ -18,6 +18,7 @@ class TestCommandTest {
   private static final String MAVEN =
       """
       [ "$2" != -v ] || { echo 'Apache Maven 3.9.9'; exit; }
+      case $* in *-Plint*) echo "$*" >lint-arguments; ! cat lint-findings; exit ;; esac
       echo "$*" >mvn-arguments
       echo "$LC_CTYPE" >mvn-locale
       mkdir -p content/target/surefire-reports backend/target/faultline
@@ -67,7 +68,7 @@ class TestCommandTest {
           PackageTest | -pl backend -am -Dtest=PackageTest,!PackageTest \\S+ verify
           cache web | -Dfaultline.engines=cache,web \\S+/cache/\\S+,dev/faultline/engine/web/\\S+ \\S+ verify
           --integration | -DexcludedGroups=full verify
-          --full | -DexcludedGroups= -Dfaultline.full=true -Dkills=100 verify
+          --full | -DexcludedGroups= -Dfaultline.tier=4 -Dfaultline.full=true -Dkills=100 verify
           --full cache | -pl content -am -Dfaultline.engines=cache \\S+/cache/\\S+,EveryExerciseTest,\\S+Suite .*full=true.*
           --full custom | -pl content -am -Dfaultline.engines=custom \\S+,EveryExerciseTest,\\S+Suite .*full=true.*
           --update-counterexamples cache | engines=cache -Dtest=EveryExerciseTest \\S+ -Dfaultline.updateCounterexamples=true package
@@ -129,6 +130,18 @@ class TestCommandTest {
         .content()
         .endsWith(" -DexcludedGroups=slow,integration,full test\n");
     assertThat(project.resolve("backend/target/faultline/stamp")).doesNotExist();
+  }
+
+  @Test
+  void linterFindingFailsARunWhoseTestsPass() throws Exception {
+    machine.write("lint-findings", "[ERROR] /a/Fast.java:[3,5] [NullAway] returning null\n");
+
+    Result result = test("content");
+
+    assertThat(project.resolve("lint-arguments")).content().endsWith("content -am test-compile\n");
+    assertThat(result.exitCode()).isEqualTo(1);
+    assertThat(result.err()).contains("[NullAway] returning null");
+    assertThat(result.out()).isEqualTo("2 passed, 1 failed, 0 skipped\n");
   }
 
   @Test

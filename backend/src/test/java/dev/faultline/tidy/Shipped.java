@@ -14,6 +14,9 @@ import java.util.List;
 /// The built-in content, loaded once per JVM.
 public final class Shipped {
 
+  /// Absolute, as in commands: parsed lessons are cached by their path.
+  public static final Path CONTENT = Path.of("..", "content").toAbsolutePath().normalize();
+
   public static final ContentLoader LOADER = load();
 
   private Shipped() {}
@@ -39,7 +42,7 @@ public final class Shipped {
 
   private static ContentLoader load() {
     try {
-      return ContentLoader.open(ContentFolders.only(Path.of("..", "content")));
+      return ContentLoader.open(ContentFolders.only(CONTENT));
     } catch (ContentException e) {
       throw new IllegalStateException(e);
     }

@@ -10,7 +10,6 @@ import dev.faultline.content.model.Language;
 import dev.faultline.content.model.LessonBlock;
 import dev.faultline.engine.gossip.epidemic.EpidemicPreset;
 import dev.faultline.tidy.Shipped;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +32,7 @@ class FormExperimentValidatorTest {
         .hasSizeGreaterThan(10);
     assertThat(
             FormExperimentValidator.check(
-                catalogue.lessons(), catalogue, ContentFolders.only(Path.of("..", "content"))))
+                catalogue.lessons(), catalogue, ContentFolders.only(Shipped.CONTENT)))
         .isEmpty();
   }
 
