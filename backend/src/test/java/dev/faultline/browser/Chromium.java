@@ -26,8 +26,11 @@ final class Chromium {
           "/usr/bin/chromium-browser",
           "/usr/bin/google-chrome",
           "/usr/bin/google-chrome-stable");
+
+  /// A smooth scroll, which focusing a field starts, would move the page during the next click.
   private static final List<String> ARGUMENTS =
-      List.of("--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu");
+      List.of(
+          "--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--disable-smooth-scrolling");
 
   private static @Nullable Playwright driver;
 
