@@ -264,7 +264,29 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.15.0</version>
         <configuration>
+          <!-- Runs in Maven's own JVM, where javac stays warm between modules. .mvn/jvm.config opens
+               javac's packages to Error Prone. -->
           <parameters>true</parameters>
+          <compilerArgs>
+            <arg>-Xlint:all,-path,-processing,-classfile,-serial,-requires-automatic,${faultline.deprecationLint}</arg>
+            <arg>-Werror</arg>
+            <arg>-XDcompilePolicy=simple</arg>
+            <arg>--should-stop=ifError=FLOW</arg>
+            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+            <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/.*</arg>
+          </compilerArgs>
+          <annotationProcessorPaths>
+            <path>
+              <groupId>com.google.errorprone</groupId>
+              <artifactId>error_prone_core</artifactId>
+              <version>${error-prone.version}</version>
+            </path>
+            <path>
+              <groupId>com.uber.nullaway</groupId>
+              <artifactId>nullaway</artifactId>
+              <version>${nullaway.version}</version>
+            </path>
+          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <!-- Recorded traces, out of a jar of 96 MB: no build needs them, `./faultline serve` asks for them
@@ -373,7 +395,8 @@
   </build>
 
   <profiles>
-    <!-- What ./faultline builds before it serves: the application, without its tests. -->
+    <!-- What ./faultline builds before it serves: the application, without its tests and without
+         Error Prone. In a folder of its own, so that no test takes its classes for checked ones. -->
     <profile>
       <id>app</id>
       <activation>
@@ -386,39 +409,14 @@
       </properties>
       <build>
         <directory>${project.basedir}/target/app</directory>
-      </build>
-    </profile>
-    <!-- The static checks, which ./faultline test runs beside the tests. In a folder of its own, so
-         that unchecked classes never count as up to date. .mvn/jvm.config opens javac's packages. -->
-    <profile>
-      <id>lint</id>
-      <build>
-        <directory>${project.basedir}/target/lint</directory>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <compilerArgs>
-                <arg>-Xlint:all,-path,-processing,-classfile,-serial,-requires-automatic,${faultline.deprecationLint}</arg>
-                <arg>-Werror</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/target/.*</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${error-prone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
+              <proc>none</proc>
+              <compilerArgs combine.self="override" />
+              <annotationProcessorPaths combine.self="override" />
             </configuration>
           </plugin>
         </plugins>

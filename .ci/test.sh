@@ -179,33 +179,9 @@ select_tests() {
   fi
 }
 
-# Two Mavens may download the same file at once, so they must not share a partial download.
-private_downloads=-Daether.connector.resumeDownloads=false
-
-# Starts Error Prone and NullAway on the selected modules. They take minutes on one core, so the tests do not
-# wait for them.
-start_linter() {
-  set -- -Plint --fail-at-end "$private_downloads"
-  [ -z "$modules" ] || set -- "$@" -pl "$modules" -am
-  # Error Prone is loaded anew for each module, so the C2 compiler pays off only if a core is idle.
-  MAVEN_OPTS="${patterns:+-XX:TieredStopAtLevel=4} ${MAVEN_OPTS:-}" \
-    "$mvn" -B -f "$root/pom.xml" "$@" test-compile </dev/null >"$state/lint.log" 2>&1 &
-  linter=$!
-}
-
-# Returns the linter's exit code, and appends its output to $log.
-await_linter() {
-  ! kill -0 "$linter" 2>/dev/null || say "Waiting for the static checks …"
-  lint_status=0
-  wait "$linter" || lint_status=$?
-  linter=
-  cat "$state/lint.log" >>"$log"
-  return "$lint_status"
-}
-
 # Has Maven build and run the selected tests.
 run_selected_tests() {
-  set -- -T2 --fail-at-end "$private_downloads" -Dmaven.test.failure.ignore=true "-Dfaultline.tmp=$scratch" "-DexcludedGroups=$excluded_tags"
+  set -- -T2 --fail-at-end -Dmaven.test.failure.ignore=true "-Dfaultline.tmp=$scratch" "-DexcludedGroups=$excluded_tags"
   [ -z "$modules" ] || set -- "$@" -pl "$modules" -am
   [ -z "$engines" ] || set -- "$@" "-Dfaultline.engines=$engines"
   [ -z "$patterns" ] || set -- "$@" "-Dtest=$patterns" -Dsurefire.failIfNoSpecifiedTests=false
@@ -243,9 +219,7 @@ run_tests() {
   find "$root" -path '*/target/surefire-reports/*.xml' -exec rm -f {} +
   say "Testing ${engines:-${classes:-${modules:-all modules}}}${mode:+ ($mode)} …"
   code=0
-  start_linter
   run_selected_tests || code=$?
-  await_linter || code=$?
   if [ "$code" -ne 0 ]; then
     say "faultline: the build failed. Maven's errors (the full output is in $log):"
   fi

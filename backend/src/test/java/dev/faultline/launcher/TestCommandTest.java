@@ -18,7 +18,6 @@ class TestCommandTest {
   private static final String MAVEN =
       """
       [ "$2" != -v ] || { echo 'Apache Maven 3.9.9'; exit; }
-      case $* in *-Plint*) echo "$*" >lint-arguments; ! cat lint-findings; exit ;; esac
       echo "$*" >mvn-arguments
       echo "$LC_CTYPE" >mvn-locale
       mkdir -p content/target/surefire-reports backend/target/faultline
@@ -130,18 +129,6 @@ class TestCommandTest {
         .content()
         .endsWith(" -DexcludedGroups=slow,integration,full test\n");
     assertThat(project.resolve("backend/target/faultline/stamp")).doesNotExist();
-  }
-
-  @Test
-  void linterFindingFailsARunWhoseTestsPass() throws Exception {
-    machine.write("lint-findings", "[ERROR] /a/Fast.java:[3,5] [NullAway] returning null\n");
-
-    Result result = test("content");
-
-    assertThat(project.resolve("lint-arguments")).content().endsWith("content -am test-compile\n");
-    assertThat(result.exitCode()).isEqualTo(1);
-    assertThat(result.err()).contains("[NullAway] returning null");
-    assertThat(result.out()).isEqualTo("2 passed, 1 failed, 0 skipped\n");
   }
 
   @Test
