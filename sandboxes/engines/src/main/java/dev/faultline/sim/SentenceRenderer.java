@@ -20,7 +20,7 @@ public final class SentenceRenderer {
 
   /// A node's id with a number, as a word of its own: not in a path, an address or an assignment.
   private static final Pattern NUMBERED_ID =
-      Pattern.compile("[a-z](?<![\\w./=@\"-].)[a-z]*+[0-9]+(?![\\w/=@\"-]|\\.\\w)");
+      Pattern.compile("(?<![\\w./=@\"-])[a-z]+[0-9]+(?![\\w/=@\"-]|\\.\\w)");
 
   /// The word *node* in a pattern, before a name such as `Node 2`.
   private static final Pattern REPEATED_NODE =
@@ -94,16 +94,12 @@ public final class SentenceRenderer {
         arguments[i] = argument(sentence.arguments().get(i));
       }
     }
-    String text = withoutRepeatedNode(new MessageFormat(pattern, locale).format(arguments));
+    String text =
+        REPEATED_NODE
+            .matcher(new MessageFormat(pattern, locale).format(arguments))
+            .replaceFirst("");
     String space = locale.getLanguage().equals(Locale.CHINESE.getLanguage()) ? "" : " ";
     return sentence.note().map(note -> text + space + render(note)).orElse(text);
-  }
-
-  /// The literal search is much cheaper than the pattern's, and rarely succeeds.
-  private static String withoutRepeatedNode(String text) {
-    return text.contains("ode Node ") || text.contains("节点 节点 ")
-        ? REPEATED_NODE.matcher(text).replaceFirst("")
-        : text;
   }
 
   /// The pattern of `key`; the key itself where no bundle has it.
