@@ -148,7 +148,12 @@ final class GeneratedAttacks {
               "manyclasses/ManyLambdas",
               "steps",
               "link thousands of lambdas",
-              "Runnable r; void run() { " + "r=()->{};".repeat(1_500) + " while (true) {} }",
+              // javac's time is quadratic in the lambdas of one interface, and varies with garbage
+              // collection. With thirty interfaces, the measured time is mostly that of linking.
+              each(0, 30, i -> "interface I%d{void f();} I%d r%d;".formatted(i, i, i))
+                  + "void run() { "
+                  + each(0, 1_500, i -> "r%d=()->{};".formatted(i % 30))
+                  + " while (true) {} }",
               "run();"),
           of(
               "manyclasses/ChainOfSubclasses",
