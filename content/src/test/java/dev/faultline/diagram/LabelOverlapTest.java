@@ -54,6 +54,7 @@ class LabelOverlapTest {
 
   @ParameterizedTest
   @MethodSource("runs")
+  @Tag("integration")
   void labelsOverlapNeitherArrowsNorEachOther(Trace run) {
     for (Locale locale : List.of(Locale.ENGLISH, Locale.CHINESE)) {
       SequenceDiagram.Rendered rendered =

@@ -46,6 +46,7 @@ class EngineJarsTest {
         "gossip",
         "commit"
       })
+  @Tag("integration")
   void everyFamilyIsGradedTheSameLocally(String engine, @TempDir Path folder) throws Exception {
     List<String> roles = Engines.named(engine).roles().stream().map(Role::id).toList();
     List<String> others = roles.stream().filter(it -> !TWO_PHASE.contains(it)).toList();

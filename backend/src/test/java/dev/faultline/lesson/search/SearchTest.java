@@ -128,6 +128,7 @@ class SearchTest {
 
   @ParameterizedTest
   @EnumSource(Language.class)
+  @Tag("integration")
   void everyNameAndAliasOfATermLeadsToItsLesson(Language language) {
     List<String> misses = new ArrayList<>();
     for (GlossaryTerm term : catalogue.glossary().terms()) {

@@ -80,6 +80,7 @@ class QuizPagesTest {
   }
 
   @Test
+  @Tag("integration")
   void everyShippedQuizAcceptsItsSolutionInBothLanguages() {
     for (Lesson lesson : Shipped.catalogue().lessons()) {
       for (Language language : Language.values()) {

@@ -164,6 +164,7 @@ class ProjectDownloadTest {
 
   @ParameterizedTest
   @MethodSource("exercises")
+  @Tag("integration")
   void containsNoSolutions(Exercise shipped) {
     List<String> solutionLines =
         Stream.of(

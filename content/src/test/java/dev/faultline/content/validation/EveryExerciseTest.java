@@ -28,8 +28,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Grades each correct solution of each exercise once, and replays a saved counterexample for the
-/// starter and each wrong strategy. `ExerciseValidationSuite` does the complete validation.
+/// Grades the reference solution of each exercise, and replays a saved counterexample for the
+/// starter and each wrong strategy. The integration tier grades the other correct solutions.
+/// `ExerciseValidationSuite` does the complete validation.
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EveryExerciseTest {
@@ -50,15 +51,18 @@ class EveryExerciseTest {
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource(ShippedContent.EXERCISES)
-  void correctSolutionsPassAndWrongOnesFail(Exercise exercise) throws Exception {
+  void referencePassesAndWrongSolutionsFail(Exercise exercise) throws Exception {
     List<String> problems = new ArrayList<>(counterexamples.check(exercise));
-    for (Row row : gradeCorrectSolutions(exercise)) {
-      if (!row.ok()) {
-        problems.add(row.strategy() + ": " + row.message());
-      }
-    }
+    problems.addAll(problems(List.of(validation(exercise).referenceRow())));
 
     assertThat(problems).as(exercise.id()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
+  @MethodSource(ShippedContent.EXERCISES)
+  @Tag("integration")
+  void otherCorrectSolutionsPass(Exercise exercise) {
+    assertThat(problems(gradeOtherCorrectSolutions(exercise))).as(exercise.id()).isEmpty();
   }
 
   @Test
@@ -104,16 +108,24 @@ class EveryExerciseTest {
     }
   }
 
-  private List<Row> gradeCorrectSolutions(Exercise exercise) {
-    SingleSecretValidation validation =
-        new SingleSecretValidation(
-            exercise,
-            source -> {
-              Verdict verdict = grade(exercise.spec(), source);
-              return new SingleSecretValidation.VerdictPair(verdict, verdict);
-            });
-    List<Row> rows = new ArrayList<>(List.of(validation.referenceRow()));
-    rows.addAll(validation.rightRows());
+  private static List<String> problems(List<Row> rows) {
+    return rows.stream()
+        .filter(row -> !row.ok())
+        .map(row -> row.strategy() + ": " + row.message())
+        .toList();
+  }
+
+  private SingleSecretValidation validation(Exercise exercise) {
+    return new SingleSecretValidation(
+        exercise,
+        source -> {
+          Verdict verdict = grade(exercise.spec(), source);
+          return new SingleSecretValidation.VerdictPair(verdict, verdict);
+        });
+  }
+
+  private List<Row> gradeOtherCorrectSolutions(Exercise exercise) {
+    List<Row> rows = new ArrayList<>(validation(exercise).rightRows());
     exercise
         .solutions()
         .forEach((solution, stages) -> {
