@@ -32,10 +32,14 @@ public interface ExerciseBuilder {
   /// Adds clients that run the learner's code, which must number, retry and deduplicate requests
   /// itself. Each gets one operation at a time, always with the same `Call`, and only it can reply.
   /// Later operations wait; a crash discards them, and a client that is down gets none.
-  Workload learnerClients(String kind, int count);
+  default Workload learnerClients(String kind, int count) {
+    throw new UnsupportedOperationException("ExerciseBuilder.learnerClients is not implemented");
+  }
 
   /// The same with the author's code, for clients that must follow views or choose their server.
-  Workload authorClients(String kind, int count, Supplier<Node> program);
+  default Workload authorClients(String kind, int count, Supplier<Node> program) {
+    throw new UnsupportedOperationException("ExerciseBuilder.authorClients is not implemented");
+  }
 
   /// Adds operations that an application passes directly to one of `nodes`, without a network. They
   /// may overlap, and are never repeated. A node that is down gets none.
@@ -54,21 +58,29 @@ public interface ExerciseBuilder {
 
   /// Promises that at most `max` of `nodes` are down at the same time, in every scenario and in the
   /// fuzzer. A crash that would exceed this is skipped.
-  void atMostDown(Nodes nodes, int max);
+  default void atMostDown(Nodes nodes, int max) {
+    throw new UnsupportedOperationException("ExerciseBuilder.atMostDown is not implemented");
+  }
 
   /// A placeholder for the target of a fault, such as the leader. When the fault begins, it stands
   /// for the node that has most recently emitted a `type`, among those whose latest one since their
   /// start `matches`. If there is none, it stands for the busiest node that is up. It lets the
   /// nodes emit `type`.
-  <T extends Payload> NodeId lastEmitter(Nodes nodes, Class<T> type, Predicate<T> matches);
+  default <T extends Payload> NodeId lastEmitter(Nodes nodes, Class<T> type, Predicate<T> matches) {
+    throw new UnsupportedOperationException("ExerciseBuilder.lastEmitter is not implemented");
+  }
 
   /// Tells checks and your own nodes what is up and connected. Its methods work only during a run.
-  ClusterState cluster();
+  default ClusterState cluster() {
+    throw new UnsupportedOperationException("ExerciseBuilder.cluster is not implemented");
+  }
 
   /// Adds the safety property that the learner's nodes send messages only where `mayTalk` is true
   /// of the sender and the receiver. It is evaluated for every pair before the run. Replies to
   /// remote clients are always allowed.
-  void links(String id, BiPredicate<NodeId, NodeId> mayTalk);
+  default void links(String id, BiPredicate<NodeId, NodeId> mayTalk) {
+    throw new UnsupportedOperationException("ExerciseBuilder.links is not implemented");
+  }
 
   /// Sets the time within which liveness properties must hold, counted from the last fault or
   /// request. It is 1 s by default, and from 200 ms to 60 s.
@@ -97,49 +109,68 @@ public interface ExerciseBuilder {
 
   /// The same for independent objects, one for each `key`. Each starts in the state `initial`. This
   /// is much cheaper than a model whose state is a map.
-  <O extends Payload, S> void linearizable(
+  default <O extends Payload, S> void linearizable(
       String id,
       Class<O> type,
       Function<O, ?> key,
       S initial,
       BiFunction<S, O, S> next,
-      BiFunction<S, O, Payload> result);
+      BiFunction<S, O, Payload> result) {
+    throw new UnsupportedOperationException("ExerciseBuilder.linearizable is not implemented");
+  }
 
   /// Requires a linearizable register for each `key`, which holds `initial` until it is written.
-  <O extends Payload> Model register(String id, Class<O> type, Function<O, ?> key, Object initial);
+  default <O extends Payload> Model register(
+      String id, Class<O> type, Function<O, ?> key, Object initial) {
+    throw new UnsupportedOperationException("ExerciseBuilder.register is not implemented");
+  }
 
   /// Requires a linearizable append-only list, log or string for each `key`.
-  <O extends Payload> Model appendList(String id, Class<O> type, Function<O, ?> key);
+  default <O extends Payload> Model appendList(String id, Class<O> type, Function<O, ?> key) {
+    throw new UnsupportedOperationException("ExerciseBuilder.appendList is not implemented");
+  }
 
   /// Requires a linearizable grow-only set for each `key`.
-  <O extends Payload> Model set(String id, Class<O> type, Function<O, ?> key);
+  default <O extends Payload> Model set(String id, Class<O> type, Function<O, ?> key) {
+    throw new UnsupportedOperationException("ExerciseBuilder.set is not implemented");
+  }
 
   /// Requires a linearizable FIFO queue for each `key`. A read removes and returns the oldest
   /// value, or returns `empty`.
-  <O extends Payload> Model queue(String id, Class<O> type, Function<O, ?> key, Object empty);
+  default <O extends Payload> Model queue(
+      String id, Class<O> type, Function<O, ?> key, Object empty) {
+    throw new UnsupportedOperationException("ExerciseBuilder.queue is not implemented");
+  }
 
   /// Requires that the operations of `type`, each a whole transaction, meet an isolation level.
   ///
   /// @param statements lists the appends and reads of a transaction
   /// @param commit the reply of a committed transaction; any other reply is an abort
   /// @param reads the list that each read returned, in order
-  <O extends Payload, R extends Payload> void isolation(
+  default <O extends Payload, R extends Payload> void isolation(
       String id,
       Isolation level,
       Class<O> type,
       BiConsumer<O, Transaction> statements,
       Class<R> commit,
-      Function<R, List<? extends List<?>>> reads);
+      Function<R, List<? extends List<?>>> reads) {
+    throw new UnsupportedOperationException("ExerciseBuilder.isolation is not implemented");
+  }
 
   /// Requires that all outputs of `nodes` that are a `type` and have the same `key` are equal,
   /// across nodes and restarts: one command for each log index, or one leader for each term. It
   /// lets the nodes emit `type`.
-  <T extends Payload> void agreement(String id, Nodes nodes, Class<T> type, Function<T, ?> key);
+  default <T extends Payload> void agreement(
+      String id, Nodes nodes, Class<T> type, Function<T, ?> key) {
+    throw new UnsupportedOperationException("ExerciseBuilder.agreement is not implemented");
+  }
 
   /// Requires that each output of `type` has a greater `position` than the node's previous one
   /// since its last start. Gaps are allowed. It lets the nodes emit `type`.
-  <T extends Payload> void increasing(
-      String id, Nodes nodes, Class<T> type, ToLongFunction<T> position);
+  default <T extends Payload> void increasing(
+      String id, Nodes nodes, Class<T> type, ToLongFunction<T> position) {
+    throw new UnsupportedOperationException("ExerciseBuilder.increasing is not implemented");
+  }
 
   /// Requires a reply by the deadline to every operation that has a reply type, except for local
   /// calls whose node has crashed since.
@@ -151,10 +182,14 @@ public interface ExerciseBuilder {
   /// message is lost or late.
   ///
   /// @param within at most the deadline
-  void available(String id, Nodes servers, int count, Duration within);
+  default void available(String id, Nodes servers, int count, Duration within) {
+    throw new UnsupportedOperationException("ExerciseBuilder.available is not implemented");
+  }
 
   /// [#available] with more than half of `servers`.
-  void availableWithMajority(String id, Nodes servers, Duration within);
+  default void availableWithMajority(String id, Nodes servers, Duration within) {
+    available(id, servers, servers.all().size() / 2 + 1, within);
+  }
 
   /// Requires that the latest `output` is eventually the same on all `nodes` that have not failed
   /// permanently.
@@ -166,5 +201,7 @@ public interface ExerciseBuilder {
 
   /// Adds limits that apply only in the runs of `scenario`, and never in the fuzzer's. The verdict
   /// reports the measured values. Several budgets may share an id.
-  BudgetBuilder budget(String id, ScenarioBuilder scenario);
+  default BudgetBuilder budget(String id, ScenarioBuilder scenario) {
+    throw new UnsupportedOperationException("ExerciseBuilder.budget is not implemented");
+  }
 }

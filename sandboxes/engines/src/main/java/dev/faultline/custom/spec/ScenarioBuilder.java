@@ -32,41 +32,59 @@ public interface ScenarioBuilder {
   /// The nodes of [#crashes] also crash during many disk writes. An unsynced `put` may then leave
   /// neither the new value nor the old one. An `append` survives whole or not at all.
   default ScenarioBuilder tornWrites() {
-    throw new UnsupportedOperationException("tornWrites");
+    throw new UnsupportedOperationException("ScenarioBuilder.tornWrites is not implemented");
   }
 
   /// The network may drop all messages in one direction between some nodes.
-  ScenarioBuilder oneWayCuts();
+  default ScenarioBuilder oneWayCuts() {
+    throw new UnsupportedOperationException("ScenarioBuilder.oneWayCuts is not implemented");
+  }
 
   /// Two groups of nodes may be separated from each other, while both still reach the remaining
   /// nodes.
-  ScenarioBuilder partialPartitions();
+  default ScenarioBuilder partialPartitions() {
+    throw new UnsupportedOperationException("ScenarioBuilder.partialPartitions is not implemented");
+  }
 
   /// The processes of `nodes` may be suspended, as in a long garbage collection. Their clocks keep
   /// running, and their messages and timers wait.
-  ScenarioBuilder pauses(Nodes nodes);
+  default ScenarioBuilder pauses(Nodes nodes) {
+    throw new UnsupportedOperationException("ScenarioBuilder.pauses is not implemented");
+  }
 
   /// Between one and `max` of `nodes` crash and never restart. The fuzzer combines permanent
   /// failures only with the other faults of this scenario.
-  ScenarioBuilder permanentFailures(Nodes nodes, int max);
+  default ScenarioBuilder permanentFailures(Nodes nodes, int max) {
+    return permanentFailures(nodes, max, Duration.ZERO);
+  }
 
   /// The same, with at least `apart` for recovery before the first failure and between failures.
-  ScenarioBuilder permanentFailures(Nodes nodes, int max, Duration apart);
+  default ScenarioBuilder permanentFailures(Nodes nodes, int max, Duration apart) {
+    throw new UnsupportedOperationException("ScenarioBuilder.permanentFailures is not implemented");
+  }
 
   /// Aims the crashes, permanent failures, pauses, partitions and cuts of this scenario at `node`,
   /// which may be an [ExerciseBuilder#lastEmitter].
-  ScenarioBuilder aimAt(NodeId node);
+  default ScenarioBuilder aimAt(NodeId node) {
+    throw new UnsupportedOperationException("ScenarioBuilder.aimAt is not implemented");
+  }
 
   /// Sets the time that a message takes without faults. `max` is at most a quarter of the deadline.
-  ScenarioBuilder latency(Duration min, Duration max);
+  default ScenarioBuilder latency(Duration min, Duration max) {
+    throw new UnsupportedOperationException("ScenarioBuilder.latency is not implemented");
+  }
 
   /// Spreads the random operations and faults over `duration`, at most 10 minutes. One fault lasts
   /// up to three quarters of it. Use it if solutions need a timeout to notice a fault.
-  ScenarioBuilder duration(Duration duration);
+  default ScenarioBuilder duration(Duration duration) {
+    throw new UnsupportedOperationException("ScenarioBuilder.duration is not implemented");
+  }
 
   /// Checks no liveness property, for faults under which a correct solution may block. The fuzzer
   /// does not combine these faults with those of other scenarios.
-  ScenarioBuilder safetyOnly();
+  default ScenarioBuilder safetyOnly() {
+    throw new UnsupportedOperationException("ScenarioBuilder.safetyOnly is not implemented");
+  }
 
   /// Each clock may be ahead by up to `max`. Clocks still run at the same rate.
   ScenarioBuilder clockSkew(Duration max);

@@ -21,11 +21,17 @@ public interface Script {
   Script partition(long atMillis, long millis, NodeId... group);
 
   /// Drops the messages from `from` to `to`. The other direction still works.
-  Script cut(NodeId from, NodeId to, long atMillis, long millis);
+  default Script cut(NodeId from, NodeId to, long atMillis, long millis) {
+    throw new UnsupportedOperationException("Script.cut is not implemented");
+  }
 
   /// Suspends the process of `node`.
-  Script pause(NodeId node, long atMillis, long millis);
+  default Script pause(NodeId node, long atMillis, long millis) {
+    throw new UnsupportedOperationException("Script.pause is not implemented");
+  }
 
   /// Crashes `node`, which never restarts.
-  Script failPermanently(NodeId node, long atMillis);
+  default Script failPermanently(NodeId node, long atMillis) {
+    throw new UnsupportedOperationException("Script.failPermanently is not implemented");
+  }
 }

@@ -19,7 +19,9 @@ public interface Workload {
   <T extends Record & Payload> Workload send(Class<T> type, Function<RandomGenerator, T> generator);
 
   /// The clients, or the locally called nodes.
-  Nodes nodes();
+  default Nodes nodes() {
+    throw new UnsupportedOperationException("Workload.nodes is not implemented");
+  }
 
   /// The client, or the locally called node, at `position`, from 0.
   NodeId get(int position);

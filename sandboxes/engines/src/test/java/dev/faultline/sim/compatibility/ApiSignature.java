@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -34,7 +35,8 @@ final class ApiSignature {
   private static final Pattern STABLE_CLASS =
       Pattern.compile(
           """
-          (api | engine\\.\\w+\\.api | custom\\.(api|spec) | sim\\.(kit|cast)) \\.\\w+
+          (api | (engine|exercise)\\.\\w+\\.api | runtime\\.api | custom\\.(api|spec)
+            | sim\\.(kit|cast)) \\.\\w+
           | sim\\.(Engine|Cluster|Strategy|Preset|Plan|Operation|Fault|FaultPlan|NetworkModel|PlanChecks?
             |SeededRandom|Monitor|Property|Broken|Sentence|TraceFormatter|Trace|TraceEvent|TraceValue
             |Abbreviations|FigureLabeler|Topology|Widget|View|Scene|Telling)
@@ -48,19 +50,32 @@ final class ApiSignature {
 
   private ApiSignature() {}
 
-  /// Prints the signature of the stable types in a folder of classes, which is on the class path.
+  /// Prints the signature of the stable types. The arguments are the engines' folder of classes,
+  /// which is on the class path, the project's root, and an empty folder for more classes.
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
-    Path root = Path.of(arguments[0], "dev", "faultline");
-    Deque<String> pending = new ArrayDeque<>();
+    Deque<String> pending = new ArrayDeque<>(stableClasses(Path.of(arguments[0])));
+    try (URLClassLoader loader = ApiSources.compile(Path.of(arguments[1]), Path.of(arguments[2]))) {
+      pending.addAll(stableClasses(Path.of(arguments[2])));
+      print(pending, loader);
+    }
+  }
+
+  private static List<String> stableClasses(Path classes) throws IOException {
+    Path root = classes.resolve("dev/faultline");
     try (Stream<Path> files = Files.walk(root)) {
-      files
+      return files
           .map(it -> root.relativize(it).toString().replace('/', '.').replace(".class", ""))
           .filter(STABLE_CLASS.asMatchPredicate())
-          .forEach(it -> pending.add(ROOT + it));
+          .map(it -> ROOT + it)
+          .toList();
     }
+  }
+
+  private static void print(Deque<String> pending, ClassLoader loader)
+      throws ClassNotFoundException {
     Map<String, Set<String>> types = new TreeMap<>();
     while (!pending.isEmpty()) {
-      Class<?> type = load(pending.remove());
+      Class<?> type = loader.loadClass(pending.remove());
       if (isVisible(type.getModifiers()) && types.put(type.getName(), of(type)) == null) {
         Stream.of(type.getDeclaredClasses()).map(Class::getName).forEach(pending::add);
         OWN_TYPE.matcher(facts(type).toString()).results().forEach(it -> pending.add(it.group()));
@@ -68,10 +83,6 @@ final class ApiSignature {
     }
     types.forEach(
         (name, facts) -> System.out.println(shorten(name) + "\n  " + String.join("\n  ", facts)));
-  }
-
-  static Class<?> load(String name) throws ClassNotFoundException {
-    return Class.forName(name, false, ApiSignature.class.getClassLoader());
   }
 
   static Set<String> of(Class<?> type) {
