@@ -94,10 +94,15 @@ public final class VerdictLocalizedText {
     return rule.isEmpty() ? "" : MessageFormat.format(web.getString("explanation.rule"), rule);
   }
 
-  /// Which stages passed, and which fails next.
-  public String stageHeadline(PassedStageCount.StageProgress progress) {
+  /// Which stages passed.
+  public String passedStages(PassedStageCount.StageProgress progress) {
+    return MessageFormat.format(web.getString("advance.passed"), progress.done());
+  }
+
+  /// Which stage failed after those that passed.
+  public String failedStage(PassedStageCount.StageProgress progress) {
     return MessageFormat.format(
-        web.getString("advance.headline"), progress.done(), progress.done() + 1, progress.next());
+        web.getString("advance.failed"), progress.done() + 1, progress.next());
   }
 
   private String explainReason(Verdict verdict) {

@@ -234,7 +234,8 @@ final class SampleVerdicts {
         ran ? 71 : 0,
         ran ? 1234 : 0,
         200_000,
-        kind.equals("failed") ? "Stage 1 done, next: On a bad network" : "",
+        kind.equals("failed") ? "Stage 1 passed" : "",
+        kind.equals("failed") ? "Stage 2 failed: Unreliable network" : "",
         kind.equals("failed") ? new Views.Output("Output", "retrying request 1") : null);
   }
 

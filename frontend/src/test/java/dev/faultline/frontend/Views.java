@@ -236,6 +236,7 @@ final class Views {
       long stepsUsed,
       long stepsBudget,
       String stagePassed,
+      String stageFailed,
       @Nullable Output output) {
     /// No fixture has unexecuted lines.
     public @Nullable Object unexecuted() {

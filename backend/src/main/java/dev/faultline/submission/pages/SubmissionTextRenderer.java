@@ -132,6 +132,7 @@ final class SubmissionTextRenderer {
         text("verdict." + verdict.kind(), language)
             + (hasScore ? ": " + text("verdict.score", language, verdict.score()) : ""));
     lines.add(verdict.stagePassed());
+    lines.add(verdict.stageFailed());
     lines.add(
         hasPassed && !isSubmit ? text("submission.previewPassed", language) : verdict.headline());
     lines.add(

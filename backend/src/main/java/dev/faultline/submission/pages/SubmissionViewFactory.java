@@ -175,6 +175,7 @@ final class SubmissionViewFactory {
         0,
         0,
         "",
+        "",
         null,
         null);
   }
@@ -185,12 +186,10 @@ final class SubmissionViewFactory {
       Verdict shown,
       VerdictLocalizedText texts,
       Language language) {
-    String stagePassed =
+    Optional<PassedStageCount.StageProgress> progress =
         stages
             .stageProgress(submission, verdict, language)
-            .filter(_ -> StageResultViewFactory.firstFailure(verdict).isPresent())
-            .map(texts::stageHeadline)
-            .orElse("");
+            .filter(_ -> StageResultViewFactory.firstFailure(verdict).isPresent());
     Verdict.Output output = shown.output();
     return new VerdictView(
         LowerCaseEnumNames.of(verdict.verdict()),
@@ -214,7 +213,8 @@ final class SubmissionViewFactory {
         verdict.millis().run(),
         verdict.steps().used(),
         verdict.steps().budget(),
-        stagePassed,
+        progress.map(texts::passedStages).orElse(""),
+        progress.map(texts::failedStage).orElse(""),
         output == null ? null : new VerdictView.Output(texts.title(output), output.text()),
         UnexecutedLines.of(verdict, submission.files(), texts).orElse(null));
   }

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// @param headline one sentence that reports the violation or the pass
 /// @param explanation what that means, and what to do next
 /// @param property the name of the violated property, or empty
-/// @param stagePassed which stages passed and which failed next; empty unless there are both
+/// @param stagePassed which stages passed; empty unless a later one failed
+/// @param stageFailed which stage failed next; empty unless an earlier one passed
 /// @param stepsUsed the most that one run used, of `stepsBudget`
 /// @param output what the strategy printed, if anything
 /// @param unexecuted the lines that a pass does not cover, if any
@@ -31,6 +32,7 @@ public record VerdictView(
     long stepsUsed,
     long stepsBudget,
     String stagePassed,
+    String stageFailed,
     @Nullable Output output,
     @Nullable UnexecutedLines unexecuted) {
 
@@ -54,6 +56,7 @@ public record VerdictView(
         stepsUsed,
         stepsBudget,
         stagePassed,
+        stageFailed,
         null,
         null);
   }

@@ -47,7 +47,8 @@ class SharedVerdictTest {
         .allSatisfy(it ->
             assertThat(it)
                 .containsSubsequence(
-                    "<b>Stage 1 passed. Stage 2 failed: Unreliable network</b>",
+                    "class=\"stages-passed\">Stage 1 passed<",
+                    "<b>Stage 2 failed: Unreliable network</b>",
                     "class=\"headline\"")
                 .doesNotContain("Regression"));
     assertThat(learner.get("/api/submissions/" + first + "?lang=en").getResponseBody())
