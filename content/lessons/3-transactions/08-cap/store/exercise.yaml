@@ -31,8 +31,8 @@ stages:
         zh: 对可用键，必须在 `onGet` 或 `onPut` 返回之前响应。
         en: For an available key, respond before `onGet` or `onPut` returns.
       - property: converges
-        zh: 期限之前，相互连通的节点对每个可用键都必须有相同的值，即使没有客户端读过它。
-        en: By the deadline, all connected nodes must hold the same value for each available key, even if it was never read.
+        zh: 期限之前，相互连通的节点对每个可用键都必须有相同的值，即使没有客户端读过它。此后这个值不能再变。
+        en: By the deadline, all connected nodes must hold the same value for each available key, even if it was never read. That value must then stay the same.
       - property: thrifty
         zh: 没有故障、请求逐个到来时，五个节点在前 S 秒内合计最多发 400 + 2,000 × S + 100 × R 条消息，R 是到那时为止的请求数。发给自己的也算。
         en: Without faults and with sequential requests, the five nodes may send at most 400 + 2,000 × S + 100 × R messages in the first S seconds. R is the number of requests so far. Messages to oneself count.
@@ -48,7 +48,8 @@ stages:
     solution: Stage1
     families:
       - { id: spreading, visible: 1, hidden: 1, points: 5 }
-      - { id: both-sides, visible: 4, hidden: 12, points: 10 }
+      - { id: both-sides, visible: 4, hidden: 12, points: 8 }
+      - { id: stays-converged, visible: 1, hidden: 0, points: 2 }
   - title: { zh: 因果一致性, en: Causal consistency }
     task:
       zh: |

@@ -37,8 +37,8 @@ stages:
         zh: 最后一次故障和最后一次写入之后 300 个周期内，所有节点必须一致。
         en: All nodes must agree within 300 ticks after the last fault and the last write.
       - property: spreads
-        zh: 没有故障且所有节点互为邻居时，一个键最后一次写入之后 25 个周期内，所有节点必须一致。
-        en: Without faults, and if all nodes are peers, they must agree on a key within 25 ticks after its last write.
+        zh: 没有故障且所有节点互为邻居时，一个键最后一次写入之后 25 个周期内，所有节点必须一致，此后保持不变。
+        en: Without faults, and if all nodes are peers, they must agree on a key within 25 ticks after its last write, and then keep that value.
     hints:
       - zh: |
           `context.random().nextInt(n)` 返回 0 到 n − 1 之间的数。每个周期都重新选邻居，没有变化也照样发送，因为之前的消息可能丢了。
@@ -72,7 +72,8 @@ stages:
         en: |
           Store a version with each value, and accept only higher versions. A write increments the key's counter. Break ties with `context.self().index()`. A record inside a message must also implement `Payload`.
     families:
-      - { id: overwrites, visible: 4, hidden: 16, points: 10 }
+      - { id: overwrites, visible: 4, hidden: 16, points: 8 }
+      - { id: stays-converged, visible: 1, hidden: 0, points: 2 }
       - { id: skewed-clocks, visible: 2, hidden: 8, points: 5 }
   - title: { zh: 删除, en: Deletes }
     task:
@@ -149,6 +150,26 @@ wrong:
     stage: 1
     edit: |
       - context.send(peers.get(context.random().nextInt(peers.size())), new Digest(stamps));
+  # Alternates between the winner and a loser of concurrent writes, every 100 ticks.
+  FlipsBetweenWinners:
+    breaks: spreads
+    stage: 2
+    edit: |
+      private final Map<String, Entry> entries = new TreeMap<>();
+      + private final Map<String, Entry> rivals = new TreeMap<>();
+      + private int ticks;
+
+      List<NodeId> peers = context.peers();
+      + ticks++;
+
+      - Entry entry = entries.get(key);
+      - return entry == null ? Optional.empty() : entry.value();
+      + Entry entry = ticks / 100 % 2 == 1 && rivals.get(key) != null ? rivals.get(key) : entries.get(key);
+      + return entry == null ? Optional.empty() : entry.value();
+
+      - entries.put(entry.key(), entry);
+      + Entry old = entries.put(entry.key(), entry);
+      + rivals.put(entry.key(), old != null && entry.version().counter() == 1 ? old : null);
   # Gossips once in fifty ticks.
   Drowsy:
     breaks: spreads

@@ -36,6 +36,16 @@ public interface Monitor {
     return broken() != null;
   }
 
+  /// How long the run may continue after the end of its plan, to see whether a property stays true.
+  default long overtimeMicros() {
+    return 0;
+  }
+
+  /// Whether an event that is due `lateMicros` after the end of the plan still happens.
+  default boolean allowsOvertime(long lateMicros) {
+    return lateMicros <= overtimeMicros() && !isOver();
+  }
+
   /// The first violation, or null.
   @Nullable Broken broken();
 

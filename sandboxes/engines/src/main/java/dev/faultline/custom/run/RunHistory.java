@@ -15,9 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +30,9 @@ final class RunHistory implements History {
 
   /// Why a check could not decide this run; null if all could.
   @Nullable Sentence undecided;
+
+  /// The time by which liveness properties must hold.
+  long deadlineMicros;
 
   final int[] crashCounts;
   int learnerMessages;
@@ -136,25 +136,6 @@ final class RunHistory implements History {
                 name(it.node()),
                 PayloadValues.describe(it.value()),
                 spec.deadlineMicros / PlanBuilder.MILLI));
-  }
-
-  void checkConvergence(NodeGroup group, Class<? extends Payload> type) {
-    Map<Integer, Payload> latest = new TreeMap<>();
-    events(type).forEach(it -> latest.put(it.node().index(), it.value()));
-    List<Integer> survivors =
-        group.indices.stream().filter(it -> !spec.faults.live().hasFailed(it)).toList();
-    for (int node : survivors) {
-      int first = survivors.getFirst();
-      if (!Objects.equals(latest.get(first), latest.get(node))) {
-        report(
-            "diverged",
-            spec.name(first),
-            PayloadValues.describe(Optional.ofNullable(latest.get(first))),
-            spec.name(node),
-            PayloadValues.describe(Optional.ofNullable(latest.get(node))),
-            spec.deadlineMicros / PlanBuilder.MILLI);
-      }
-    }
   }
 
   void checkMessageBudget(String id, int perOperation) {

@@ -64,6 +64,11 @@ public final class SpecCaller {
     account.credit(STEPS_PER_MESSAGE, BYTES_PER_MESSAGE);
   }
 
+  /// Between calls: whether half of the budget is used.
+  boolean isHalfSpent() {
+    return account.isHalfSpent();
+  }
+
   /// Within a call: the fraction of the budget that is left.
   double fractionLeft() {
     return account.fractionLeft();

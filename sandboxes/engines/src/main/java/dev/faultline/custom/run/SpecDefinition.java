@@ -67,7 +67,13 @@ final class SpecDefinition extends ConsistencyDeclarations {
   record EventCheck(Property property, BiConsumer<HistoryEvent<?>, RunHistory> check) {}
 
   /// A check that must pass before a run may end.
-  record FinalCheck(Property property, Consumer<RunHistory> check) {}
+  ///
+  /// @param isLasting whether it must also keep passing after the deadline
+  record FinalCheck(Property property, Consumer<RunHistory> check, boolean isLasting) {
+    FinalCheck(Property property, Consumer<RunHistory> check) {
+      this(property, check, false);
+    }
+  }
 
   SpecDefinition(Supplier<Specification> spec, OperationCodecs codecs) {
     this.codecs = codecs;
@@ -248,6 +254,11 @@ final class SpecDefinition extends ConsistencyDeclarations {
   }
 
   @Override
+  public void eventuallyAlways(String id, Consumer<History> check) {
+    finalChecks.add(new FinalCheck(property(id, Property.Kind.LIVENESS), check::accept, true));
+  }
+
+  @Override
   SpecDefinition definition() {
     return this;
   }
@@ -285,7 +296,8 @@ final class SpecDefinition extends ConsistencyDeclarations {
     finalChecks.add(
         new FinalCheck(
             property(id, Property.Kind.LIVENESS),
-            history -> history.checkConvergence(group, output)));
+            new OutputConvergence(this, group, output)::check,
+            true));
   }
 
   @Override

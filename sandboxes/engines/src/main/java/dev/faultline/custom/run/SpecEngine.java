@@ -103,10 +103,18 @@ public final class SpecEngine extends CustomEngine {
     boolean isFuzzed = run.family().equals(Fuzzer.FAMILY);
     Plan plan = withDeadline(prepare(spec, run), spec);
     RunSpec adjusted = new RunSpec(run.role(), run.family(), plan, run.chance(), run.actions());
+    SpecMonitor monitor = new SpecMonitor(spec, plan);
+    // A panel's run stays short, and a reader may cause a fault at any time.
+    if (spec.finalChecks.stream().anyMatch(SpecDefinition.FinalCheck::isLasting)
+        && plan.faults().heals()
+        && run.actions().isEmpty()
+        && presets().stream().noneMatch(it -> it.plan().equals(run.plan()))) {
+      monitor.watchStability(isFuzzed, options.stepBudget());
+    }
     try {
       return spec.caller.nodeNames.call(() ->
           DiscreteEventSimulator.run(
-              this, adjusted, cluster(spec, plan, strategy), options, spec.faults));
+              this, adjusted, cluster(spec, monitor, strategy), options, spec.faults));
     } catch (SpecException e) {
       if (!isFuzzed || !spec.caller.ranOutGradually()) {
         throw e;
@@ -162,8 +170,7 @@ public final class SpecEngine extends CustomEngine {
                 + spec.budgets.extensionMicros(plan)));
   }
 
-  private static Cluster cluster(SpecDefinition spec, Plan plan, Strategy strategy) {
-    SpecMonitor monitor = new SpecMonitor(spec, plan);
+  private static Cluster cluster(SpecDefinition spec, SpecMonitor monitor, Strategy strategy) {
     ClusterBuilder cluster =
         ClusterBuilder.ofOperations(
             monitor,

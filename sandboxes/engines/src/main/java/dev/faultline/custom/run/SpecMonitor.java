@@ -12,6 +12,7 @@ import dev.faultline.sim.Property;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.kit.AbstractMonitor;
+import dev.faultline.sim.metering.Meter;
 import dev.faultline.sim.value.PayloadValues;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,10 +48,18 @@ final class SpecMonitor extends AbstractMonitor {
   private final int[] callCounts;
   private final int[] outputCounts;
   private final long lastStartMicros;
-  private long deadlineMicros;
   private long nextCheckMicros;
   private int shown;
   private @Nullable Broken violation;
+  private @Nullable StabilityWatch watch;
+  private long maxWatchedSteps;
+  private boolean hasManyOutputs;
+
+  /// Set when the watch begins. From then on only safety and the lasting properties are checked.
+  private @Nullable Settled settled;
+
+  /// The moment at which all liveness properties held, and the budget that was exceeded by then.
+  private record Settled(long micros, int event, @Nullable Broken exceeded) {}
 
   /// @param plan ends two deadlines after its last fault and request; waiting requests may start
   ///   during the first
@@ -60,8 +69,20 @@ final class SpecMonitor extends AbstractMonitor {
     callCounts = new int[spec.nodes.size()];
     outputCounts = new int[spec.nodes.size()];
     lastStartMicros = plan.faults().endMicros() - spec.deadlineMicros;
-    deadlineMicros = lastStartMicros - spec.budgets.extensionMicros(plan);
+    history.deadlineMicros = lastStartMicros - spec.budgets.extensionMicros(plan);
     nextCheckMicros = plan.quietMicros() + spec.deadlineMicros / LIVENESS_CHECKS;
+  }
+
+  /// Continues the run under a [StabilityWatch] once its liveness properties hold.
+  void watchStability(boolean isFuzzed, long stepBudget) {
+    watch = new StabilityWatch(spec.deadlineMicros, isFuzzed, this::isLive);
+    // Exercise validation rejects a correct solution that needs half of its steps.
+    maxWatchedSteps = stepBudget / 3;
+  }
+
+  @Override
+  public long overtimeMicros() {
+    return watch == null ? 0 : StabilityWatch.MAX_MICROS;
   }
 
   /// Records a request; empty if `node` has no such operation, or too little of the run remains to
@@ -78,7 +99,7 @@ final class SpecMonitor extends AbstractMonitor {
       replyTypes.put(call, reply);
       history.pendingCalls.put(call, event);
     }
-    deadlineMicros = Math.max(deadlineMicros, nowMicros() + spec.deadlineMicros);
+    history.deadlineMicros = Math.max(history.deadlineMicros, nowMicros() + spec.deadlineMicros);
     nextCheckMicros =
         Math.max(nextCheckMicros, nowMicros() + spec.deadlineMicros / LIVENESS_CHECKS);
     return Optional.of(call);
@@ -116,6 +137,7 @@ final class SpecMonitor extends AbstractMonitor {
     if (++outputCounts[node] > MAX_OUTPUTS_PER_NODE) {
       throw new ApiMisuseException("outputs", "emit: too many outputs", MAX_OUTPUTS_PER_NODE);
     }
+    hasManyOutputs |= outputCounts[node] > MAX_OUTPUTS_PER_NODE / 2;
     String text = PayloadValues.render(value);
     traceIndices.put(
         add(node, value, null, /* isRequest= */ false).index(),
@@ -142,9 +164,20 @@ final class SpecMonitor extends AbstractMonitor {
             isRequest);
     unchecked.add(event);
     added.add(event);
+    if (watch != null) {
+      watch.onChange();
+    }
     // A reply or an output is marked next.
     positions.add(lastEvent() + (isRequest ? 0 : 1));
     return event;
+  }
+
+  /// A check may read the state of the author's nodes.
+  @Override
+  public void arrived(int to, int from, Payload message) {
+    if (watch != null && !spec.nodes.get(to).isLearner()) {
+      watch.onChange();
+    }
   }
 
   @Override
@@ -187,28 +220,56 @@ final class SpecMonitor extends AbstractMonitor {
   @Override
   public @Nullable Broken broken() {
     checkEvents();
-    violation = violation == null ? spec.budgets.checkDisks(history) : violation;
+    violation = violation == null && settled == null ? spec.budgets.checkDisks(history) : violation;
     return violation;
   }
 
   @Override
   public boolean isOver() {
+    if (watch == null) {
+      return isFinished();
+    }
+    if (settled == null) {
+      if (!isFinished()) {
+        return false;
+      }
+      if (broken() != null || !isLive()) {
+        return true;
+      }
+      settled = new Settled(nowMicros(), lastEvent(), exceededBudget());
+    }
+    return broken() != null
+        || settled.exceeded != null
+        || watch.isOver(
+            nowMicros(), history.deadlineMicros, lastEvent() - settled.event, isNearLimit());
+  }
+
+  private boolean isNearLimit() {
+    return hasManyOutputs
+        || Meter.used() > maxWatchedSteps
+        || Meter.isNearlySpent()
+        || spec.caller.isHalfSpent();
+  }
+
+  /// Whether there is a violation, the deadline has passed, or nothing is left to wait for.
+  private boolean isFinished() {
     for (int i = 0; i < spec.availability.size() && broken() == null; i++) {
       violation = spec.availability.get(i).check(history.pendingCalls.values());
     }
-    if (broken() != null || nowMicros() > deadlineMicros) {
+    if (broken() != null || nowMicros() > history.deadlineMicros) {
       return true;
     }
     if (nowMicros() < nextCheckMicros) {
       return false;
     }
     nextCheckMicros = nowMicros() + spec.deadlineMicros / LIVENESS_CHECKS;
-    boolean isFinished =
-        history.pendingCalls.isEmpty()
-            && spec.budgets.isFinished(history)
-            && firstFailure(Property.Kind.LIVENESS) == null;
+    return history.pendingCalls.isEmpty() && spec.budgets.isFinished(history) && isLive();
+  }
+
+  private boolean isLive() {
+    boolean isLive = firstFailure(Property.Kind.LIVENESS) == null;
     history.cited.clear();
-    return isFinished;
+    return isLive;
   }
 
   @Override
@@ -229,6 +290,10 @@ final class SpecMonitor extends AbstractMonitor {
     if (liveness != null) {
       return liveness;
     }
+    return settled == null ? exceededBudget() : settled.exceeded;
+  }
+
+  private @Nullable Broken exceededBudget() {
     Broken budget = spec.budgets.measure(history, traceIndices);
     return budget != null ? budget : firstFailure(Property.Kind.QUALITY);
   }
@@ -245,10 +310,18 @@ final class SpecMonitor extends AbstractMonitor {
 
   private @Nullable Broken firstFailure(Property.Kind kind) {
     for (SpecDefinition.FinalCheck check : spec.finalChecks) {
-      if (check.property().kind() == kind) {
+      if (check.property().kind() == kind
+          && (settled == null || kind == Property.Kind.SAFETY || check.isLasting())) {
         spec.caller.run(() -> check.check().accept(history));
         Sentence message = history.takeFailure();
         if (message != null) {
+          if (settled != null && check.isLasting() && message.key().equals("custom.violation")) {
+            message =
+                message.withNote(
+                    "custom.lapsed",
+                    settled.micros / 1_000,
+                    (int) (history.deadlineMicros / 1_000));
+          }
           int node =
               history.pendingCalls.keySet().stream()
                   .mapToInt(it -> it.client().index())

@@ -94,6 +94,14 @@ public interface ExerciseBuilder {
   /// the deadline. It is called repeatedly, so it must not change any state.
   void eventually(String id, Consumer<History> check);
 
+  /// Adds the liveness property that `check` becomes true and stays true: it must pass at the
+  /// deadline and from then on. Prefer it to [#eventually] if a solution can undo the condition, as
+  /// with "all nodes name the same leader". It is called repeatedly, so it must not change any
+  /// state.
+  default void eventuallyAlways(String id, Consumer<History> check) {
+    throw new UnsupportedOperationException("ExerciseBuilder.eventuallyAlways is not implemented");
+  }
+
   /// Requires the replies to operations of `type` to be linearizable with respect to a sequential
   /// model.
   ///
@@ -191,8 +199,8 @@ public interface ExerciseBuilder {
     available(id, servers, servers.all().size() / 2 + 1, within);
   }
 
-  /// Requires that the latest `output` is eventually the same on all `nodes` that have not failed
-  /// permanently.
+  /// Requires that the latest `output` is the same on all `nodes` that have not failed permanently
+  /// by the deadline, and does not change afterwards. A node may repeat an equal output.
   void converges(String id, Nodes nodes, Class<? extends Payload> output);
 
   /// Limits the messages of the learner's nodes, including replies, to `perOperation` for each

@@ -29,7 +29,11 @@ final class GossipMonitor extends AbstractMonitor {
 
   static final int TIMEOUT_TICKS = 300;
 
-  /// The run ends once the faults have stopped and all nodes have agreed for this many ticks.
+  /// A plan that ends exactly this long after its last step runs to its end, even if all nodes
+  /// agree.
+  static final long WATCH_MICROS = 400 * TICK_MICROS;
+
+  /// Any other run ends once the faults have stopped and all nodes have agreed for this many ticks.
   private static final int STABLE_TICKS = 5;
 
   private final Map<String, KeyWriteHistory> histories = new LinkedHashMap<>();
@@ -37,6 +41,7 @@ final class GossipMonitor extends AbstractMonitor {
   private final int nodes;
   private final GossipTopology topology;
   private final boolean isFaultFreeMesh;
+  private final boolean runsToEnd;
   private final @Nullable GossipBandwidthBudget budget;
 
   /// There are no writes or faults after this time.
@@ -52,6 +57,7 @@ final class GossipMonitor extends AbstractMonitor {
     this.topology = topology;
     nodes = plan.nodeCount();
     isFaultFreeMesh = topology.isFullMesh() && isFaultFree(plan.faults());
+    runsToEnd = plan.faults().endMicros() - plan.faults().healMicros() == WATCH_MICROS;
     budget = isFaultFreeMesh ? GossipBandwidthBudget.of(plan).orElse(null) : null;
     long lastRequest = plan.operations().stream().mapToLong(Operation::atMicros).max().orElse(0);
     quietFromMicros = Math.max(lastRequest, plan.faults().healMicros());
@@ -121,7 +127,7 @@ final class GossipMonitor extends AbstractMonitor {
         budget == null
             ? STABLE_TICKS
             : GossipBandwidthBudget.SETTLING_TICKS + GossipBandwidthBudget.IDLE_TICKS;
-    isStable = allAgree && crashed.isEmpty() && quietTicks() >= requiredTicks;
+    isStable = !runsToEnd && allAgree && crashed.isEmpty() && quietTicks() >= requiredTicks;
   }
 
   @Override
@@ -175,6 +181,15 @@ final class GossipMonitor extends AbstractMonitor {
     String now = Wish.format(history.key(), value);
     int event = mark(TraceEvent.Kind.DECIDE, node, now);
     changedMicros = nowMicros();
+    long ticks = ticksSince(history.writtenMicros());
+    if (isFaultFreeMesh
+        && qualityViolation == null
+        && ticks >= SPREAD_TICKS
+        && history.divergentNode() < 0) {
+      Sentence detail =
+          Sentence.of("broken.unstable", before, name(node), now, ticks, SPREAD_TICKS);
+      qualityViolation = new Broken(GossipProperty.SPREADS.property(), node, event, detail);
+    }
     KeyWriteHistory.Transition transition = history.observe(node, value);
     GossipProperty property =
         switch (transition) {

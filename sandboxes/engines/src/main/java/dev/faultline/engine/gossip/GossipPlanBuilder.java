@@ -184,8 +184,13 @@ final class GossipPlanBuilder {
   }
 
   Plan plan() {
+    return plan(TIMEOUT_MICROS);
+  }
+
+  /// A plan that ends `quietMicros` after its last step.
+  Plan plan(long quietMicros) {
     long heal = Math.max(healMicros, nowMicros);
-    FaultPlan faultPlan = new FaultPlan(network, faults, heal, heal + TIMEOUT_MICROS);
+    FaultPlan faultPlan = new FaultPlan(network, faults, heal, heal + quietMicros);
     return new Plan(List.of(nodes), bounds, operations, faultPlan);
   }
 

@@ -133,6 +133,17 @@ enum GossipScenarioFamily implements ScenarioFamily {
       }
       return builder.plan();
     }
+  },
+  /// Concurrent writes without faults, after which the values are watched for a long time.
+  STAYS_CONVERGED {
+    @Override
+    public Plan plan(SeededRandom random) {
+      GossipPlanBuilder builder = new GossipPlanBuilder(random, 3);
+      for (int node = 0; node < 3; node++) {
+        builder.request(node, GossipPlanBuilder.put(0, random));
+      }
+      return builder.plan(GossipMonitor.WATCH_MICROS);
+    }
   };
 
   private static GossipPlanBuilder smallCluster(SeededRandom random) {

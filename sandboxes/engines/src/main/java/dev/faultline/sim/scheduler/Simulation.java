@@ -118,7 +118,7 @@ public final class Simulation implements Marks {
         break;
       }
       nowMicros = queue.nextMicros();
-      if (nowMicros > plan.endMicros()) {
+      if (nowMicros > plan.endMicros() && !monitor.allowsOvertime(nowMicros - plan.endMicros())) {
         break;
       }
       dispatch(queue.take());
@@ -234,7 +234,7 @@ public final class Simulation implements Marks {
     Payload snapshot = snapshotter.snapshot(node, tag);
     resources.timerSet(node);
     int event = record(TraceEvent.Kind.SET_TIMER, node, -1, snapshot, snapshotter.digest());
-    long at = nowMicros + Math.min(delayMicros, plan.endMicros() + 1);
+    long at = nowMicros + Math.min(delayMicros, plan.endMicros() + monitor.overtimeMicros() + 1);
     queue
         .add(at, TraceEvent.Kind.TIMER)
         .at(node.index(), -1, node.incarnation())

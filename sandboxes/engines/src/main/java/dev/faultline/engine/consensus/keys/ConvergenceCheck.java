@@ -17,10 +17,16 @@ import org.jspecify.annotations.Nullable;
 /// few times early and once at the deadline. Sets of nodes are bit masks.
 ///
 /// The plan's bound is the number of probes. With only one, no read is early enough to help a
-/// strategy that relies on read repair.
+/// strategy that relies on read repair. Probes beyond [#DEFAULT_PROBES] follow the deadline, and
+/// check that the values stay the same.
 final class ConvergenceCheck {
 
   static final int DEFAULT_PROBES = 6;
+  static final int MAX_LATE_PROBES = 30;
+
+  /// Late probe `n` is `n * n` of these after the deadline, so a periodic change cannot hide
+  /// between probes.
+  private static final long LATE_STEP_MICROS = 10_007;
 
   private static final long FIRST_PROBE_MICROS = 5_000;
   private static final long PROBE_GAP_MICROS = 110_000;
@@ -28,11 +34,18 @@ final class ConvergenceCheck {
 
   private final KvProgressDeadline deadline;
   private final int earlyProbes;
+  private final int lateProbes;
   private final long[] driftsPpm;
   private final Set<String> keys = new LinkedHashSet<>();
   private final List<Map<String, String>> lastRead = new ArrayList<>();
   private int probed;
   private int finished;
+
+  /// The nodes that have begun the probe at the deadline, and those that have begun a later one.
+  private int due;
+
+  private int watched;
+  private @Nullable Broken change;
 
   /// The nodes known to diverge since the last read. Cached because [#agree] runs after every
   /// event.
@@ -40,13 +53,11 @@ final class ConvergenceCheck {
 
   ConvergenceCheck(Plan plan, KvProgressDeadline deadline) {
     this.deadline = deadline;
-    int count =
-        plan.bounds().isEmpty()
-            ? DEFAULT_PROBES
-            : Math.min(DEFAULT_PROBES, plan.bounds().getFirst());
+    int count = plan.bounds().isEmpty() ? DEFAULT_PROBES : plan.bounds().getFirst();
     boolean hasKeys =
         plan.operations().stream().anyMatch(it -> !KvRequestParser.isStrict(it.what()));
-    earlyProbes = hasKeys ? count - 1 : 0;
+    earlyProbes = hasKeys ? Math.min(DEFAULT_PROBES, count) - 1 : 0;
+    lateProbes = Math.clamp(count - (long) DEFAULT_PROBES, 0, MAX_LATE_PROBES);
     driftsPpm = new long[plan.nodeCount()];
     for (int node = 0; node < driftsPpm.length; node++) {
       lastRead.add(new LinkedHashMap<>());
@@ -60,17 +71,26 @@ final class ConvergenceCheck {
 
   /// The time until the next probe, by the clock of `node`.
   OptionalLong untilNextMicros(int node, long nowMicros) {
-    for (int i = 0; i <= earlyProbes && has(deadline.connected(), node); i++) {
+    for (int i = 0; i <= earlyProbes + lateProbes && has(deadline.connected(), node); i++) {
       long at =
           i < earlyProbes
               ? deadline.quietMicros() + FIRST_PROBE_MICROS + i * PROBE_GAP_MICROS
-              : deadline.micros();
+              : deadline.micros() + lateMicros(i - earlyProbes);
       if (at > nowMicros) {
         long localMicros = Math.ceilDiv((at - nowMicros) * (MILLION + driftsPpm[node]), MILLION);
         return OptionalLong.of(Math.max(1, localMicros));
       }
     }
     return OptionalLong.empty();
+  }
+
+  /// The time from the deadline to the last probe.
+  long watchMicros() {
+    return lateMicros(lateProbes);
+  }
+
+  private static long lateMicros(int probe) {
+    return LATE_STEP_MICROS * probe * probe;
   }
 
   void onWrite(String key) {
@@ -81,30 +101,48 @@ final class ConvergenceCheck {
   /// The keys that the client of `node` reads now.
   List<String> begin(int node, long nowMicros) {
     probed |= 1 << node;
-    finished |= nowMicros >= deadline.micros() ? 1 << node : 0;
+    watched |= due & (1 << node);
+    due |= nowMicros >= deadline.micros() ? 1 << node : 0;
+    finished |= nowMicros >= deadline.micros() + watchMicros() ? 1 << node : 0;
     return List.copyOf(keys);
   }
 
   void onRead(int node, String key, String value) {
-    lastRead.get(node).put(key, value);
+    String before = lastRead.get(node).put(key, value);
+    if (change == null && has(watched, node) && before != null && !before.equals(value)) {
+      change =
+          KvStoreProperty.CONVERGES.violation(
+              node,
+              Sentence.of(
+                  "broken.converges.unstable",
+                  key,
+                  KvStoreMonitor.name(node),
+                  KvStoreMonitor.display(before),
+                  KvStoreMonitor.display(value)));
+    }
     divergent = 0;
   }
 
-  /// Whether all of `nodes` have done their final probe.
+  /// Whether all of `nodes` have done their final probe, or a value has changed too late.
   boolean areFinished(int nodes) {
-    return (finished & nodes) == nodes;
+    return change != null || (finished & nodes) == nodes;
   }
 
+  /// Whether `nodes` agree, and no late probe is planned.
   boolean agree(int nodes) {
-    if (keys.isEmpty() || (probed & nodes) != nodes || divergent == nodes) {
+    if (keys.isEmpty() || lateProbes > 0 || (probed & nodes) != nodes || divergent == nodes) {
       return keys.isEmpty();
     }
     divergent = divergence(nodes) == null ? 0 : nodes;
     return divergent == 0;
   }
 
-  /// The violation if two of `nodes` last returned different values for a key; otherwise null.
+  /// The violation if two of `nodes` last returned different values for a key, or a value changed
+  /// after the deadline; otherwise null.
   @Nullable Broken divergence(int nodes) {
+    if (change != null) {
+      return change;
+    }
     int first = Integer.numberOfTrailingZeros(nodes);
     for (int node = first + 1; node < lastRead.size(); node++) {
       for (String key : has(nodes, node) ? keys : List.<String>of()) {

@@ -222,6 +222,11 @@ final class KvStoreMonitor extends AbstractMonitor {
         : convergence.areFinished(required) || (pending.isEmpty() && convergence.agree(required));
   }
 
+  @Override
+  public long overtimeMicros() {
+    return convergence.watchMicros();
+  }
+
   /// The nodes that must make progress; none if they are not a majority.
   private int requiredNodes() {
     int healthy = connected & up;
@@ -241,7 +246,6 @@ final class KvStoreMonitor extends AbstractMonitor {
       if ((required >>> request.node() & 1) != 0) {
         Sentence message =
             Sentence.of("broken.majority-answers", name(request.node()), request.text());
-        cite(request.event());
         cite(request.event());
         return KvStoreProperty.MAJORITY_ANSWERS.violation(request.node(), message);
       }

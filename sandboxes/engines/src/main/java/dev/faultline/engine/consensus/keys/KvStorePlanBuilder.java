@@ -71,6 +71,12 @@ final class KvStorePlanBuilder {
     return this;
   }
 
+  /// Clients keep reading after the deadline.
+  KvStorePlanBuilder withLateProbes() {
+    probes = ConvergenceCheck.DEFAULT_PROBES + ConvergenceCheck.MAX_LATE_PROBES;
+    return this;
+  }
+
   /// Skews all clocks for the whole run.
   KvStorePlanBuilder skewed() {
     if (skews.isEmpty()) {

@@ -13,6 +13,7 @@ enum KvStoreScenarioFamily implements ScenarioFamily {
   BOTH_SIDES(KvStoreScenarios::bothSides),
   WRONG_CLOCKS(KvStoreScenarios::skewedClocks),
   HEARSAY(plans -> plans.causalChain(false)),
+  STAYS_CONVERGED(KvStoreScenarios::lastingAgreement),
   ONE_BY_ONE(KvStoreScenarios::sequential),
   MAJORITY_SIDE(plans -> plans.majoritySide(/* isSlow= */ false, /* crashes= */ false)),
   SLOW_SIDES(plans -> plans.majoritySide(/* isSlow= */ true, /* crashes= */ false)),

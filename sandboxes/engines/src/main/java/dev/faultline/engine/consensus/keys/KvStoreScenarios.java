@@ -33,6 +33,14 @@ final class KvStoreScenarios {
     return builder.withSingleProbe();
   }
 
+  /// No faults; all nodes write one available key concurrently.
+  KvStorePlanBuilder lastingAgreement() {
+    KvStorePlanBuilder builder = KvStorePlanBuilder.quick(random);
+    String key = available(1).getFirst();
+    builder.order(List.of()).forEach(node -> builder.write(node, key));
+    return builder.withLateProbes();
+  }
+
   KvStorePlanBuilder bothSides() {
     KvStorePlanBuilder builder = maybeSlow();
     new CausalKeyScenarios(random, builder, available(1), false).bothSides();

@@ -229,11 +229,30 @@ class KvStoreMonitorTest {
     assertViolation(monitor.atEnd(), "thrifty", 3);
   }
 
+  @Test
+  void valueThatChangesOnAllNodesAfterTheDeadlineIsRejected() {
+    monitor =
+        monitor(List.of(ConvergenceCheck.DEFAULT_PROBES + ConvergenceCheck.MAX_LATE_PROBES), 0);
+    write(0, "a:x", "1");
+    write(1, "a:x", "2");
+    nowMicros = END_MICROS;
+    probe("1", "1", "1", "1", "1");
+    assertThat(monitor.isOver()).isFalse();
+
+    probe("2", "2", "2", "2", "2");
+
+    assertViolation(monitor.atEnd(), "converges", 0);
+  }
+
   private KvStoreMonitor monitor(long healMicros, Fault... faults) {
+    return monitor(List.of(), healMicros, faults);
+  }
+
+  private KvStoreMonitor monitor(List<Integer> bounds, long healMicros, Fault... faults) {
     NetworkModel network = NetworkModel.calm(HOP_MICROS, HOP_MICROS);
     FaultPlan plan = new FaultPlan(network, List.of(faults), healMicros, END_MICROS);
     KvStoreMonitor result =
-        new KvStoreMonitor(new Plan(List.of(KvStoreRole.NODES), List.of(), plan));
+        new KvStoreMonitor(new Plan(List.of(KvStoreRole.NODES), bounds, List.of(), plan));
     result.begin(
         new Marks() {
           @Override

@@ -1,0 +1,64 @@
+package dev.faultline.custom.run;
+
+import dev.faultline.sim.kit.PlanBuilder;
+import java.util.function.BooleanSupplier;
+
+/// Keeps a run going after its liveness properties first hold, to see whether the lasting ones stay
+/// true. Before the deadline they may still become false for a while.
+///
+/// Idle time costs nothing to simulate, so the watch is bounded mainly by events. The fuzzer pays
+/// for each event with fewer runs, so it watches only briefly unless a property becomes false.
+final class StabilityWatch {
+  static final long MAX_MICROS = 600 * PlanBuilder.SECOND;
+
+  private static final int MIN_EVENTS = 1_000;
+  private static final int FUZZED_EVENTS = 100;
+  private static final int MAX_EVENTS = 20_000;
+
+  /// The properties are also checked this many times in each deadline without a known change.
+  private static final int CHECKS = 16;
+
+  private final long periodMicros;
+  private final boolean isFuzzed;
+  private final BooleanSupplier check;
+  private boolean mayHaveChanged;
+  private long nextCheckMicros;
+  private boolean holds = true;
+  private long failedMicros = -1;
+
+  /// @param periodMicros the length of the spec's deadline
+  /// @param check whether all lasting properties hold now
+  StabilityWatch(long periodMicros, boolean isFuzzed, BooleanSupplier check) {
+    this.periodMicros = periodMicros;
+    this.isFuzzed = isFuzzed;
+    this.check = check;
+  }
+
+  /// Notes an event that a check can see.
+  void onChange() {
+    mayHaveChanged = true;
+  }
+
+  /// Whether a property is violated, or has been watched for long enough.
+  ///
+  /// @param events the number of events since the watch began
+  /// @param isNearLimit whether a longer run could exceed a limit, and so fail a correct solution
+  boolean isOver(long nowMicros, long deadlineMicros, int events, boolean isNearLimit) {
+    boolean isDue = nowMicros > deadlineMicros;
+    if (nowMicros >= nextCheckMicros || (holds ? mayHaveChanged : isDue)) {
+      mayHaveChanged = false;
+      nextCheckMicros = nowMicros + periodMicros / CHECKS;
+      holds = check.getAsBoolean();
+      failedMicros = holds ? failedMicros : nowMicros;
+    }
+    if (!holds) {
+      return isDue;
+    }
+    if (isNearLimit || events > MAX_EVENTS) {
+      return failedMicros < 0 || nowMicros > failedMicros + 2 * periodMicros / CHECKS;
+    }
+    return (isFuzzed && failedMicros < 0)
+        ? events > FUZZED_EVENTS
+        : events > MIN_EVENTS && nowMicros > deadlineMicros + periodMicros;
+  }
+}
