@@ -25,6 +25,7 @@ stages:
         Clients cache orders, and revalidate them with `If-None-Match`. In this exercise, a header contains only one ETag.
     rules:
       - property: rest-etag
+        message: broken.rest.no-etag
         zh: '`GET` 返回 200、商品和带双引号的 `ETag`。同一个订单的内容不同，ETag 必须不同；订单没有被写过，ETag 就不能变。'
         en: For a `GET`, return 200 with the items and an `ETag` in double quotes. Different contents of an order need different ETags. The ETag must stay the same until the order is written.
       - property: rest-etag
@@ -47,8 +48,8 @@ stages:
         zh: 没有 `If-Match` 时返回 428。它不是当前 ETag 时返回 412；弱 ETag 永远不匹配。
         en: Return 428 if `If-Match` is missing, and 412 if it is not the current ETag. A weak ETag never matches.
       - property: rest-effect
-        zh: 否则执行修改并返回 204。读请求和被拒绝的请求不能修改 `orders`。
-        en: Otherwise apply the change and return 204. Reads and rejected requests must not change `orders`.
+        zh: 如果 `If-Match` 是当前 ETag，执行修改并返回 204。读请求和被拒绝的请求不能修改 `orders`。
+        en: If `If-Match` is the current ETag, apply the change and return 204. Reads and rejected requests must not change `orders`.
     hints:
       - zh: 用与 `GET` 相同的方法算出 ETag，在写入之前比较。
         en: Compute the ETag as you do for `GET`, and compare it before you write.

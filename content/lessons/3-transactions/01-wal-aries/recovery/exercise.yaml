@@ -25,10 +25,11 @@ stages:
         `onChange` is called before each change: log it, and return its LSN. Returning from `onCommit` acknowledges a commit. `onStart` recovers after a crash. In this stage all pages fit in the buffer pool.
     rules:
       - property: balances
+        message: broken.lost
         zh: "`onStart` 返回时，已确认的事务的每处修改都必须在页上。"
         en: When `onStart` returns, the pages must contain every change of every acknowledged transaction.
       - property: balances
-        zh: 这时页上不能有未提交事务的修改。
+        zh: 在 `onStart` 返回时，页上不能有未提交事务的修改。
         en: When `onStart` returns, the pages must contain no change of an uncommitted transaction.
     hints:
       - zh: |

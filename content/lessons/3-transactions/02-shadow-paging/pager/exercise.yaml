@@ -31,6 +31,7 @@ stages:
         zh: 已确认的提交，崩溃后必须还在。
         en: An acknowledged commit must survive a crash.
       - property: whole
+        message: broken.half-page
         zh: 被崩溃打断的提交，要么全部生效，要么完全不生效。
         en: A commit that a crash interrupts must take effect completely or not at all.
     hints:

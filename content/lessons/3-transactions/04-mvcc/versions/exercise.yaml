@@ -29,11 +29,13 @@ stages:
         `onRead` returns the index of the visible version, or `NOTHING` if there is none. In this stage all transactions use `SNAPSHOT`, and only one writes at a time.
     rules:
       - property: snapshot
+        message: broken.snapshot.own
         zh: 事务写过某一行，就必须读到自己最近写的版本。
         en: A transaction that has written a row must read its own latest version of it.
       - property: snapshot
-        zh: 否则，必须读到它开始之前已提交的最新版本。
-        en: Otherwise it must read the newest version that was committed before it began.
+        message: broken.snapshot.open
+        zh: 事务没有写过某一行，就必须读到它开始之前已提交的最新版本。
+        en: A transaction that has not written a row must read the newest version that was committed before it began.
       - property: snapshot
         zh: 这个版本如果是删除，就返回它的下标或 `NOTHING`，不能返回更旧的版本。
         en: If that version is a deletion, return its index or `NOTHING`, never an older version.

@@ -31,14 +31,19 @@ stages:
         zh: 没有故障且能够提交时，必须投赞成票。
         en: If no fault occurs and you can commit, vote yes.
       - property: decides
+        message: broken.undecided.refused
         zh: 投反对票之后，用 `context.decide(…, ABORT)` 回滚。
         en: After a no vote, roll back with `context.decide(…, ABORT)`.
+      - property: decides
+        message: broken.undecided.told
+        zh: 收到决定之后，调用 `context.decide` 执行它。
+        en: When you receive a decision, apply it with `context.decide`.
       - property: unanimity
         zh: 只能提交自己投过赞成票的事务。
         en: Commit only a transaction on which you voted yes.
       - property: agreement
-        zh: 投赞成票之后，必须执行收到的那个决定。
-        en: After a yes vote, apply the decision that you receive.
+        zh: 投赞成票之后，执行的决定不能与协调者的不同。
+        en: After a yes vote, never apply a decision that differs from the coordinator's.
       - property: acknowledges
         zh: 提交之后，必须向协调者发送 `Ack`。
         en: After committing, send the coordinator an `Ack`.

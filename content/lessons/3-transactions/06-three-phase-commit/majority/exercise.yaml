@@ -59,6 +59,7 @@ stages:
         A group of nodes is **healthy** if all of them are up and new messages between them arrive within 2 ms.
     rules:
       - property: majority-decides
+        message: broken.three.untold
         zh: 四个节点都健康时，未决的订单必须在 5 秒内作出决定。从订单变为未决、节点恢复健康这两个时刻中较晚的一个算起。
         en: While all four nodes are healthy, each must decide an open order within 5 s. The time starts when the order opens or the nodes become healthy, whichever is later.
     hints:

@@ -25,6 +25,7 @@ stages:
         There are enough connections, and statements arrive once and in order. A connection is **free** if no transaction is open on it.
     rules:
       - property: pinned
+        message: broken.proxy.moved
         zh: 同一个 XID 的语句必须在同一个连接上执行。
         en: Execute all statements of an XID on one connection.
       - property: pinned

@@ -38,6 +38,7 @@ stages:
         zh: 资源够用时，Try 必须成功，除非已到 `deadlineMicros`，或者它的 Confirm 或 Cancel 已经到达。
         en: Grant a Try if enough is available. You may refuse it once its `deadlineMicros` is reached, or after its Confirm or Cancel.
       - property: tcc-true-answer
+        message: broken.tcc.not-consumed
         zh: "`onConfirm` 返回时，冻结的资源必须已经扣减。"
         en: When `onConfirm` returns, the reservation must be consumed.
       - property: tcc-awaits-decision

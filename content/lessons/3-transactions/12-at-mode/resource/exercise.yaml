@@ -63,8 +63,8 @@ stages:
         zh: 只要有一行不等于后镜像（哪怕恰好等于前镜像），就一行也不恢复，报告 `DIRTY`。
         en: If any row differs from its after image, restore nothing and report `DIRTY`, even if it equals its before image.
       - property: whole-branch
-        zh: 否则在同一次本地提交里恢复所有的行，并报告 `ROLLED_BACK`。
-        en: Otherwise restore all the rows in one local commit, and report `ROLLED_BACK`.
+        zh: 每一行都等于后镜像时，在同一次本地提交里恢复所有的行，并报告 `ROLLED_BACK`。
+        en: If every row equals its after image, restore all the rows in one local commit, and report `ROLLED_BACK`.
       - property: honest-branch
         zh: 分支没有留下任何已提交的更新时，才能报告 `ROLLED_BACK`。
         en: Report `ROLLED_BACK` only when no committed update of the branch remains.

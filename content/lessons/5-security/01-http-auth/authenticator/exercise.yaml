@@ -28,8 +28,8 @@ stages:
         zh: 凭证有效时，`users.mayAccess(user, path)` 为真就返回 200，否则返回 403。
         en: For valid credentials, return 200 if `users.mayAccess(user, path)`, and 403 otherwise.
       - property: auth-credentials
-        zh: '其他请求都返回 401，并带上 `WWW-Authenticate: Basic realm="shop"`。'
-        en: 'For any other request, return 401 with `WWW-Authenticate: Basic realm="shop"`.'
+        zh: '请求没有有效凭证时返回 401，并带上 `WWW-Authenticate: Basic realm="shop"`。'
+        en: 'For a request without valid credentials, return 401 with `WWW-Authenticate: Basic realm="shop"`.'
     hints:
       - zh: 去掉开头的 `Basic` 和空格，解码，再按冒号拆开。路径是 `request.url().path()`。
         en: Remove `Basic` and the space, decode the rest, and split it at the colon. The path is `request.url().path()`.

@@ -28,8 +28,8 @@ stages:
         zh: 用户的某个角色拥有该操作的权限时，允许请求。
         en: Permit a request if one of the user's roles has a permission for the action.
       - property: access-denied
-        zh: 拒绝其他所有请求。角色或权限被撤销后，必须从下一个请求起生效。
-        en: Deny all other requests. A revoked role or permission must stop working with the next request.
+        zh: 用户的所有角色都没有该操作的权限时，拒绝请求。角色或权限被撤销后，必须从下一个请求起生效。
+        en: Deny a request if none of the user's roles has a permission for the action. A revoked role or permission must stop working with the next request.
     hints:
       - zh: 遍历 `model.rolesOf(user)`，再遍历每个角色的权限。用 `equals` 比较操作，不要缓存结果。
         en: Loop over `model.rolesOf(user)`, and over each role's permissions. Compare actions with `equals`, and do not cache the result.

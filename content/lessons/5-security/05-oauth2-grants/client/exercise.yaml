@@ -25,14 +25,15 @@ stages:
         Call `context.poll` to ask whether Alice has decided. The interval starts at `intervalSeconds`, and each `slow_down` adds 5 s permanently.
     rules:
       - property: grants-polling
+        message: broken.grants.poll-early
         zh: 两次轮询之间至少等待一个间隔，最多再多等 30 秒。
         en: Between polls, wait at least the interval and at most 30 s longer.
       - property: grants-polling
         zh: 收到 `authorization_pending` 或 `slow_down` 后继续轮询，收到其他任何结果后停止。
         en: Poll again after `authorization_pending` and `slow_down`. Stop after any other result.
     hints:
-      - zh: 把新的间隔传给下一次 `signIn` 调用，这样增加的时间不会丢失。
-        en: Pass the new interval to the next call of `signIn`, so that the increase is kept.
+      - zh: 起始代码总是只等 1 秒，应改为等待 `intervalSeconds`。收到 `slow_down` 后，把新的间隔传给下一次 `signIn` 调用，这样增加的时间不会丢失。
+        en: The starter always waits 1 s. Wait `intervalSeconds` instead. After a `slow_down`, pass the new interval to the next call of `signIn`, so that the increase is kept.
     solution: Stage1
     families:
       - { id: grants-approval, visible: 2, hidden: 8, points: 10 }

@@ -28,8 +28,8 @@ stages:
         zh: 列出静默时长不超过 30 秒的每个实例。
         en: List every instance whose age is at most 30 s.
       - property: registry-expires
-        zh: 不列出其他实例。
-        en: Do not list any other instance.
+        zh: 不列出最近 30 秒内没有心跳到达的实例。
+        en: Do not list an instance unless its last heartbeat arrived within 30 s.
     hints:
       - zh: 用 `Map<String, Long>` 保存每个实例上一次心跳的 `nowMicros`。30 秒是 `30_000_000` 微秒。
         en: Keep the `nowMicros` of each instance's last heartbeat in a `Map<String, Long>`. 30 s is `30_000_000` microseconds.

@@ -41,8 +41,8 @@ stages:
         zh: 所有副本连续正常 3 秒后，每种调用都必须可用。
         en: Every kind of call must be available once all replicas have been healthy for 3 s.
       - property: one-fault-masked
-        zh: 最近 3 秒内只有一个副本出故障时，`READ` 也必须可用。
-        en: "`READ` must also be available if only one replica was unhealthy in the last 3 s."
+        zh: 最近 3 秒内只有一个副本出故障时，`READ` 必须可用。
+        en: "`READ` must be available if only one replica was unhealthy in the last 3 s."
     hints:
       - zh: |
           `READ` 失败后，只要 `attempts()` 还不到 3，就发给下一个副本。最后一个副本的下一个是 0 号。

@@ -30,8 +30,8 @@ stages:
         zh: 最后一次故障、追加或再均衡之后 1 秒内，所有条目都必须应用并提交。
         en: Every entry must be applied and committed within 1 s after the last fault, append or rebalance.
     hints:
-      - zh: 定义一个实现 `Payload` 的 record 作为确认，由数据库发回给 `from`。
-        en: Define a record that implements `Payload` as the acknowledgement. The database sends it back to `from`.
+      - zh: 数据库收到 `Write` 后，要输出 `Applied` 并确认。定义一个实现 `Payload` 的 record 作为确认，由数据库发回给 `from`。
+        en: When the database receives a `Write`, it must emit `Applied` and acknowledge the entry. Define a record that implements `Payload` as the acknowledgement. The database sends it back to `from`.
       - zh: 应用了偏移量 0 之后，要提交的是 1。
         en: After offset 0 is applied, the offset to commit is 1.
     solution: Stage1

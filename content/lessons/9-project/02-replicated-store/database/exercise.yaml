@@ -106,7 +106,7 @@ texts:
   property.one-leader: { zh: "每个任期一个领导者", en: "One leader per term" }
   property.one-leader.about: { zh: "同一组中不会有两台服务器在同一任期当选。", en: "No two servers of a group are elected in the same term." }
   property.same-log: { zh: "日志一致", en: "Replicas agree" }
-  property.same-log.about: { zh: "同一组的副本在每个下标应用相同的调用。", en: "The replicas of a group apply the same calls at each index." }
+  property.same-log.about: { zh: "服务器每应用一个条目，就在响应之前输出 Applied。同一组的副本在每个下标应用相同的调用。", en: "A server emits Applied for each entry that it applies, before it replies. The replicas of a group apply the same calls at each index." }
   preset.calm: { zh: "没有故障", en: "No faults" }
   preset.calm.about: { zh: "客户端 2 在 700 毫秒时把 a 加 1，客户端 1 在 900 毫秒时读取。", en: "Client 2 increments a at 700 ms, and Client 1 reads it at 900 ms." }
   preset.write: { zh: "一次写入", en: "One write" }

@@ -22,6 +22,8 @@ stages:
         zh: "只要客户端能连到互相连通的多数派，就在 3 秒内响应。"
         en: "Reply within 3 s while the client reaches a connected majority."
     hints:
+      - zh: "本里程碑需要上一个里程碑的代码。如果还没有，先用编辑器上方的“起点代码”载入。"
+        en: "This milestone needs the previous milestone's code. If you do not have it yet, load it with *Starting code* above the editor."
       - zh: "先把所有下标计算集中到一个类里，再给这个类加上偏移量。"
         en: "First route all index arithmetic through one class. Then give that class an offset."
       - zh: "旧日志和新快照会短暂地同时存在于磁盘上，所以要在远未达到上限时就压缩。"

@@ -25,6 +25,8 @@ stages:
         zh: "延迟的中位数不超过 30 毫秒。"
         en: "The median latency is at most 30 ms."
     hints:
+      - zh: "本里程碑需要上一个里程碑的代码。如果还没有，先用编辑器上方的“起点代码”载入。"
+        en: "This milestone needs the previous milestone's code. If you do not have it yet, load it with *Starting code* above the editor."
       - zh: "空闲的领导者应立即复制请求，不要等下一次心跳。"
         en: "An idle leader should replicate a request immediately, not with its next heartbeat."
     families:

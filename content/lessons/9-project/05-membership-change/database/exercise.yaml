@@ -28,6 +28,8 @@ stages:
         zh: "响应 `Done` 之后，任意两个新成员就足以提供服务。"
         en: "After `Done`, any two of the new members are enough."
     hints:
+      - zh: "本里程碑需要上一个里程碑的代码。如果还没有，先用编辑器上方的“起点代码”载入。"
+        en: "This milestone needs the previous milestone's code. If you do not have it yet, load it with *Starting code* above the editor."
       - zh: "把统计选票和确认的代码集中到一个方法里，再让日志条目改变它所统计的成员。"
         en: "Move every count of votes and acknowledgements into one method. Then let log entries change the members that it counts."
     families:
@@ -40,8 +42,8 @@ stages:
       en: "The operator replaces live servers too, even the leader. The network can be partitioned during a change, and an old `Replace` can arrive again."
     rules:
       - property: same-log
-        zh: "新旧两组成员不会在同一下标提交不同的条目。"
-        en: "The old and the new members never commit different entries at one index."
+        zh: "每应用一个条目，就在响应之前输出 `Applied`。新旧两组成员不会在同一下标提交不同的条目。"
+        en: "Emit `Applied` for each entry that you apply, before you reply. The old and the new members never commit different entries at one index."
       - property: done-means-done
         zh: "只有当任意两个新成员都能独立继续服务时，才响应 `Done`。另外两台服务器可能立即失效。"
         en: "Reply `Done` only when any two new members could continue alone. The other two servers may fail immediately."

@@ -25,6 +25,8 @@ stages:
         zh: "即使另一个组已经失效，一个组也要在 3 秒内响应自己分片上的调用。"
         en: "A group answers calls for its own shards within 3 s, even if the other group is gone."
     hints:
+      - zh: "本里程碑需要上一个里程碑的代码。如果还没有，先用编辑器上方的“起点代码”载入。"
+        en: "This milestone needs the previous milestone's code. If you do not have it yet, load it with *Starting code* above the editor."
       - zh: "`context.peers()` 现在包含另一个组。传给共识代码的应当只有本组的服务器。"
         en: "`context.peers()` includes the other group now. Give your consensus code the servers of its own group."
     families:

@@ -25,6 +25,8 @@ stages:
         zh: "所有步骤都恰好生效一次。每个步骤都能看到同一事务中先前步骤的结果。"
         en: "All steps take effect once. A step sees the earlier steps of its transaction."
     hints:
+      - zh: "本里程碑需要上一个里程碑的代码。如果还没有，先用编辑器上方的“起点代码”载入。"
+        en: "This milestone needs the previous milestone's code. If you do not have it yet, load it with *Starting code* above the editor."
       - zh: "根据键来确定协调者，使每次重试都到达同一个协调者。"
         en: "Derive the coordinator from the keys, so that every retry reaches the same one."
     families:
