@@ -60,7 +60,7 @@ class EvictionTest {
     phone.page().locator("button[value='ask.0 get 4']").tap();
 
     assertThat(evicted).hasCount(1);
-    assertThat(phone.page().locator(".transcript .moment").last()).containsText("2 被淘汰");
+    assertThat(phone.page().locator(".transcript .moment").last()).containsText("策略选择淘汰 2");
     phone.selectTab("state");
     assertThat(phone.page().locator(".state-item.item-invalid")).hasText("键 2");
   }

@@ -50,7 +50,7 @@ public record CauseLink(int event, String reason, String label, String time, Str
     return links;
   }
 
-  /// When progress stopped, and what repeats.
+  /// When progress stopped, and what repeats; empty if nothing does.
   static String describe(Stall stall, View view, DiagramLocalizedText texts) {
     String repeats =
         stall.repeats().stream()
@@ -60,9 +60,11 @@ public record CauseLink(int event, String reason, String label, String time, Str
                     + " ×"
                     + it.count())
             .collect(Collectors.joining("; "));
-    return texts.format(
-        repeats.isEmpty() ? "cause.stall" : "cause.stall.repeats",
-        DiagramLocalizedText.timestamp(view.rows().get(stall.lastProgress()).timeMicros()),
-        repeats);
+    return repeats.isEmpty()
+        ? ""
+        : texts.format(
+            "cause.stall.repeats",
+            DiagramLocalizedText.timestamp(view.rows().get(stall.lastProgress()).timeMicros()),
+            repeats);
   }
 }

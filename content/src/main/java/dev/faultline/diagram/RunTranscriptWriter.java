@@ -198,7 +198,8 @@ final class RunTranscriptWriter {
         Stream.of(strip.tagOf(piece, messages), messages.text(piece.says()))
             .filter(note -> !note.isEmpty())
             .collect(Collectors.joining(", "));
-    return notes.isEmpty() ? piece.text() : piece.text() + " (" + notes + ")";
+    String text = messages.withNodeNames(piece.text());
+    return notes.isEmpty() ? text : text + " (" + notes + ")";
   }
 
   /// The moment of the causing event; -1 if there is none.

@@ -134,6 +134,19 @@ class CounterexampleDiagramTest {
     assertThat(rendered.stall()).containsSubsequence("Commit", "×20", "Ping");
   }
 
+  @Test
+  void singleBroadcastIsNotReportedAsRepeating() {
+    List<TraceEvent> events = new ArrayList<>();
+    events.add(new TraceEvent(0, Kind.CLIENT, 0, -1, -1, "", "order"));
+    for (int peer = 1; peer <= 4; peer++) {
+      events.add(new TraceEvent(0, Kind.SEND, 0, peer, -1, "Prepare", "Prepare()"));
+    }
+    events.add(new TraceEvent(9, Kind.BREAK, 0, -1, -1, "", ""));
+
+    assertThat(draw(onNineNodes(events, new Evidence(List.of(), List.of(), true))).stall())
+        .isEmpty();
+  }
+
   private static void heartbeats(List<TraceEvent> events, int count) {
     for (int i = 0; i < count; i++) {
       message(events, 3, 4 + i % 5, "Ping", Kind.DELIVER);

@@ -91,7 +91,10 @@ public final class SentenceRenderer {
       // Straight quotes mark a literal value, such as an HTTP header, in which ids stay as they
       // are.
       if (!pattern.contains("\"{" + i + "}\"")) {
-        arguments[i] = argument(sentence.arguments().get(i));
+        String argument = sentence.arguments().get(i);
+        // An event's first two arguments are its node and its peer, never user names.
+        String name = i < 2 && sentence.key().startsWith("event.") ? nodeName(argument) : argument;
+        arguments[i] = name.equals(argument) ? argument(argument) : name;
       }
     }
     String text =

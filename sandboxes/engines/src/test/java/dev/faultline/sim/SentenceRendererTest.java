@@ -27,4 +27,12 @@ class SentenceRendererTest {
             ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES))
         .keySet();
   }
+
+  @Test
+  void eventNamesItsNodesAsTheDiagramDoesButKeepsUserNames() {
+    SentenceRenderer web = SentenceRenderer.of("web", Locale.ENGLISH).forRole("authenticator");
+
+    assertThat(web.render(Sentence.of("event.SEND", "alice", "shop", "alice")))
+        .isEqualTo("Alice → Shop: alice");
+  }
 }

@@ -89,22 +89,32 @@ public record Stall(int lastProgress, int focus, List<Repeat> repeats) {
   }
 
   /// One entry for each type. Heartbeats begin with the run, so the types that appeared last come
-  /// first.
+  /// first. One callback's broadcast is not a repetition.
   private static List<Repeat> repeats(
       List<TraceEvent> events, int progress, IntPredicate isCounted) {
     Map<String, Map<Integer, Repeat>> byType = new LinkedHashMap<>();
+    TraceEventGroups moments = TraceEventGroups.of(events);
+    BitSet repeated = new BitSet();
     for (int i = 0; i < events.size(); i++) {
       TraceEvent event = events.get(i);
       if (isCounted.test(i)) {
         Map<Integer, Repeat> byNode = byType.computeIfAbsent(event.type(), _ -> new TreeMap<>());
         if (i > progress) {
-          byNode.merge(
-              event.node(), new Repeat(i, 1), (old, _) -> new Repeat(old.first(), old.count() + 1));
+          Repeat repeat =
+              byNode.merge(
+                  event.node(),
+                  new Repeat(i, 1),
+                  (old, _) -> new Repeat(old.first(), old.count() + 1));
+          repeated.set(repeat.first(), i > moments.of(repeat.first()).last());
         }
       }
     }
     return List.copyOf(byType.values()).reversed().stream()
-        .flatMap(it -> it.values().stream().max(Comparator.comparingInt(Repeat::count)).stream())
+        .flatMap(it ->
+            it.values().stream()
+                .filter(repeat -> repeated.get(repeat.first()))
+                .max(Comparator.comparingInt(Repeat::count))
+                .stream())
         .filter(it -> it.count() >= MIN_REPEATS)
         .limit(MAX_SHOWN)
         .toList();

@@ -68,6 +68,8 @@ final class EvictionTraceFormatter implements TraceFormatter {
     String verb = verb(event);
     if (verb.isEmpty()) {
       return brief;
+    } else if (verb.equals("room")) {
+      return "capacity " + brief;
     }
     return verb.startsWith("hit") || verb.equals("miss") ? verb : event.content();
   }

@@ -206,6 +206,13 @@ final class ReplicatedLogTraceFormatter implements TraceFormatter {
   }
 
   @Override
+  public Sentence says(TraceEvent event, Sentence standard) {
+    return event.kind() == TraceEvent.Kind.EXECUTE && event.content().startsWith("lead ")
+        ? Sentence.of("event.replica.lead", names.get(event.node()), "", event.payload().word(1))
+        : standard;
+  }
+
+  @Override
   public FigureLabeler figureLabeler(Trace trace) {
     return new ReplicatedLogFigureLabeler();
   }

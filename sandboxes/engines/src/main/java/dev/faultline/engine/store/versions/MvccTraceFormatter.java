@@ -65,6 +65,12 @@ final class MvccTraceFormatter implements TraceFormatter {
           ? new Note("", note.word(0), note.word(1).replace(":", ""), note.wordsFrom(2))
           : new Note(note.word(0), note.word(1), note.word(2).replace(":", ""), note.wordsFrom(3));
     }
+
+    /// The end of a statement's message key, such as `write` or `read.none`.
+    String messageSuffix() {
+      boolean isQuery = verb.equals("read") || verb.equals("search");
+      return verb + (isQuery && !result.matches("T?\\d.*") ? ".none" : "");
+    }
   }
 
   private static final RowVersion INITIAL = new RowVersion(INITIAL_WRITER, false);
@@ -110,6 +116,18 @@ final class MvccTraceFormatter implements TraceFormatter {
       case CLIENT -> isFutilePurge(event) ? "event.tidied.none" : "event.CLIENT";
       default -> "event." + event.kind();
     };
+  }
+
+  @Override
+  public Sentence says(TraceEvent event, Sentence standard) {
+    Note note = Note.of(event);
+    return List.of("read", "search", "write", "delete").contains(note.verb())
+        ? Sentence.of(
+            "event.mvcc." + note.messageSuffix(),
+            note.actor(),
+            note.key(),
+            note.result().replace(" ", ", "))
+        : standard;
   }
 
   /// A purge that removes versions is followed by a note for each row.
@@ -176,9 +194,7 @@ final class MvccTraceFormatter implements TraceFormatter {
       case "begin" ->
           widgets.begin(TraceValue.parse(note.actor().substring(1)).asInt(), note.key(), changes);
       case "read", "search", "write", "delete" -> {
-        boolean isQuery = note.verb().equals("read") || note.verb().equals("search");
-        boolean isEmpty = isQuery && !note.result().matches("T?\\d.*");
-        String key = "fact." + note.verb() + (isEmpty ? ".none" : "");
+        String key = "fact." + note.messageSuffix();
         String result = note.result().replace(" ", ", ");
         widgets.executed(note.actor(), Sentence.of(key, note.key(), result), changes);
       }
