@@ -11,9 +11,9 @@ let session: Session | undefined;
 let styles: Promise<unknown> | undefined;
 
 /** Opens the debugger for the run that `button` belongs to, in place of any other. */
-export function openDebugger(button: HTMLElement, enhance: (root: ParentNode) => void): void {
+export function openDebugger(button: HTMLElement, launcher: HTMLElement, enhance: (root: ParentNode) => void): void {
   session?.close();
-  session = new Session(button, enhance);
+  session = new Session(button, launcher, enhance);
   session.start();
 }
 
@@ -25,7 +25,6 @@ function loadStyles(href: string): Promise<unknown> {
 
 /** Fetches the recordings of one run, and puts them into the page. */
 class Session {
-  private readonly launcher: HTMLElement;
   private readonly workspace: HTMLElement | null;
   private readonly panel: HTMLElement | null;
   private readonly editor: HTMLElement | null;
@@ -41,9 +40,9 @@ class Session {
 
   constructor(
     private readonly button: HTMLElement,
+    private readonly launcher: HTMLElement,
     private readonly enhance: (root: ParentNode) => void,
   ) {
-    this.launcher = button.closest<HTMLElement>(".debug-launcher") ?? button;
     this.workspace = button.closest(".panel");
     this.panel = button.closest(".explore");
     this.editor = this.workspace?.querySelector<HTMLElement>(".editor") ?? null;
@@ -76,7 +75,8 @@ class Session {
   private runAndAnchor(): [Fields, Fields] {
     const lastSegment = (url = "") => url.slice(url.lastIndexOf("/") + 1);
     if (this.launcher.dataset.run) {
-      return [{ run: lastSegment(this.launcher.dataset.run) }, {}];
+      const { call } = this.button.dataset;
+      return [{ run: lastSegment(this.launcher.dataset.run) }, call ? { call } : {}];
     }
     if (this.panel) {
       return [{ panel: lastSegment(this.panel.dataset.url) }, { event: this.panel.dataset.at ?? "" }];
@@ -99,6 +99,7 @@ class Session {
     const { signal } = this.lifetime;
     this.isLoading = true;
     notice.textContent = loading;
+    notice.scrollIntoView({ block: "nearest" });
     styles ??= loadStyles(href);
     const headers = { "X-XSRF-TOKEN": csrfToken(), Accept: "text/html", ...accountHeader() };
     const body = new URLSearchParams({ ...run, ...anchor });
@@ -120,6 +121,7 @@ class Session {
   }
 
   private show(section: HTMLElement, run: Fields, previous: DebuggerView | undefined): void {
+    const line = this.section ? undefined : Number(this.button.dataset.location) || undefined;
     if (!this.section) {
       this.previousLayout = this.workspace?.querySelector("[data-layout][aria-pressed=true]") ?? null;
       if (this.previousLayout) {
@@ -151,7 +153,7 @@ class Session {
         load: (anchor) => void this.load(run, anchor),
         signal: this.viewLifetime.signal,
       });
-      this.view.start(previous);
+      this.view.start(previous, line);
     }
     required(section, ".debug-outcome").focus({ preventScroll: true });
     section.scrollIntoView({ block: "nearest" });

@@ -4,10 +4,12 @@ import type { openDebugger } from "../debugger";
 export function launchDebugger(enhance: (root: ParentNode) => void): void {
   document.addEventListener("click", async ({ target }) => {
     const button = (target as Element).closest<HTMLElement>("button[data-debug]");
-    const address = button?.closest<HTMLElement>(".debug-launcher")?.dataset.script;
+    // An observation's button uses the launcher of its verdict.
+    const launcher = button?.closest<HTMLElement>(".debug-launcher") ?? button?.closest(".submission")?.querySelector<HTMLElement>(".debug-launcher");
+    const address = launcher?.dataset.script;
     if (button && address) {
       const module: { openDebugger: typeof openDebugger } = await import(address);
-      module.openDebugger(button, enhance);
+      module.openDebugger(button, launcher, enhance);
     }
   });
 }

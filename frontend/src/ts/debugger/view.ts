@@ -40,7 +40,7 @@ export class DebuggerView implements Navigation {
   }
 
   /** Opens at the step of `previous` if this is the same run, as it is after adding a print. */
-  start(previous: DebuggerView | undefined): void {
+  start(previous: DebuggerView | undefined, line?: number): void {
     const { editor, run, signal } = this.page;
     signal.addEventListener("abort", () => this.source.markFiles([]));
     this.slider.max = String(this.steps.length - 1);
@@ -73,7 +73,7 @@ export class DebuggerView implements Navigation {
     const causes = this.root.querySelector(".debug-mentions");
     causes?.scrollTo(0, causes.querySelector<HTMLElement>("[data-reason=last-progress]")?.offsetTop ?? causes.scrollHeight);
     const outline = (steps: readonly Step[]) => steps.map((it) => `${it.lastEvent} ${it.time}`).join();
-    this.toStep(previous && outline(previous.steps) === outline(this.steps) ? previous.at : this.timeline.selected);
+    this.toStep(previous && outline(previous.steps) === outline(this.steps) ? previous.at : this.timeline.selected, line);
   }
 
   text(key: string, value: string | number = ""): string {

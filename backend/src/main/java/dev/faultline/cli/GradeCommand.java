@@ -3,6 +3,9 @@ package dev.faultline.cli;
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
+import dev.faultline.debugger.observation.Observation;
+import dev.faultline.debugger.observation.RunObserver;
+import dev.faultline.failingrun.StoredFailingRun;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.GradingSecret;
@@ -16,6 +19,7 @@ import dev.faultline.submission.VerdictLocalizedText;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /// `grade`: grades one submission through the same pipeline as the server.
 final class GradeCommand {
@@ -67,9 +71,22 @@ final class GradeCommand {
         .println(
             arguments.has("--json")
                 ? VerdictJson.of(verdict, texts, language).toPrettyString()
-                : VerdictText.of(verdict, texts, language)
+                : VerdictText.of(
+                        verdict, observe(judge, submission, verdict, language), texts, language)
                     + VerdictText.unexecuted(verdict, submission.files(), texts));
     return ExitCode.of(verdict.verdict());
+  }
+
+  private static List<Observation> observe(
+      Judge judge, Submission submission, Verdict verdict, Language language) {
+    Verdict.Counterexample run = verdict.counterexample();
+    return run == null
+        ? List.of()
+        : RunObserver.observe(
+            submission,
+            new StoredFailingRun(run.traceJson(), run.brokenAt(), run.says()),
+            it -> judge.debug(submission, it, UUID.randomUUID()),
+            language);
   }
 
   private static ExerciseSpec revealing(ExerciseSpec spec) {

@@ -2,6 +2,7 @@ package dev.faultline.cli;
 
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.ScaledPoints;
+import dev.faultline.debugger.observation.Observation;
 import dev.faultline.failingrun.TraceJsonReader;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Verdict;
@@ -36,6 +37,14 @@ final class VerdictText {
   private VerdictText() {}
 
   static String of(Verdict verdict, VerdictLocalizedText texts, Language language) {
+    return of(verdict, List.of(), texts, language);
+  }
+
+  static String of(
+      Verdict verdict,
+      List<Observation> observations,
+      VerdictLocalizedText texts,
+      Language language) {
     StringJoiner text = new StringJoiner("\n");
     text.add(
         "%s: %s, %d / 100".formatted(verdict.exercise(), name(verdict.verdict()), verdict.score()));
@@ -52,6 +61,17 @@ final class VerdictText {
           .get(i)
           .measurements()
           .forEach(it -> text.add(MEASUREMENT_INDENT + texts.measurement(it)));
+    }
+    for (Observation observation : observations) {
+      text.add("").add("* " + observation.title()).add("  " + observation.text());
+      observation
+          .steps()
+          .forEach(it ->
+              text.add(
+                  "    [%s] %s"
+                      .formatted(
+                          it.place().isEmpty() ? it.time() : it.time() + ", " + it.place(),
+                          it.text())));
     }
     @Nullable Counterexample counterexample = verdict.counterexample();
     if (counterexample != null

@@ -12,6 +12,7 @@ import dev.faultline.grader.Submission;
 import dev.faultline.panel.simulation.SimulationPanelService;
 import dev.faultline.runner.DebugRequest;
 import dev.faultline.runner.SingleRunRequest;
+import dev.faultline.runner.debug.CallRecording;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.RecordedRandomDraws;
 import dev.faultline.sim.Trace;
@@ -26,6 +27,8 @@ import dev.faultline.web.SubmittedSourceLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
@@ -81,6 +84,26 @@ public final class DebuggerService {
         language);
   }
 
+  /// Has `replayer` record an overview of a stored run.
+  ///
+  /// @throws RequestRefusedException if the run is hidden, or is not reproduced
+  public static CallRecording record(
+      ExerciseSpec exercise, StoredFailingRun run, Function<DebugRequest, DebugResult> replayer) {
+    requireTraces(exercise);
+    Target target =
+        storedRun(
+            run,
+            (replay, family) -> new DebugRequest(replay, family, DebugRequest.Anchor.OVERVIEW, 0),
+            exercise);
+    if (replayer.apply(target.request()) instanceof DebugResult.Replayed replayed
+        && traceOf(replayed.run().traceJson(), exercise)
+            .map(Trace::digest)
+            .equals(target.stored().map(Trace::digest))) {
+      return replayed.recording();
+    }
+    throw changed();
+  }
+
   private static void requireTraces(ExerciseSpec exercise) {
     if (exercise.reveal() != ExerciseSpec.Reveal.TRACE) {
       throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "debug-hidden");
@@ -127,6 +150,13 @@ public final class DebuggerService {
             .filter(it -> it.matches("[0-9a-f]{32}"))
             .flatMap(runs::find)
             .orElseThrow(RequestRefusedException::notFound);
+    return storedRun(run, form::toRequest, exercise);
+  }
+
+  private static Target storedRun(
+      StoredFailingRun run,
+      BiFunction<Optional<SingleRunRequest>, String, DebugRequest> request,
+      ExerciseSpec exercise) {
     if (run.isPurged()) {
       throw RequestRefusedException.of(HttpStatus.GONE, "run-let-go");
     }
@@ -142,7 +172,7 @@ public final class DebuggerService {
             .noneMatch(it -> it.isModelChecked() && it.id().equals(trace.family()))) {
       throw RequestRefusedException.of(HttpStatus.GONE, "panel-no-replay");
     }
-    return new Target(form.toRequest(replay, trace.family()), Optional.of(trace));
+    return new Target(request.apply(replay, trace.family()), Optional.of(trace));
   }
 
   private static SingleRunRequest trafficRun(@Nullable String text, ExerciseSpec exercise) {

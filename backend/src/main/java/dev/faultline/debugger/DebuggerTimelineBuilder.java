@@ -40,8 +40,7 @@ final class DebuggerTimelineBuilder {
     events = run.trace().events();
     selectedCall =
         Math.clamp((long) recording.selectedCall() - recording.firstCall(), 0, calls.size() - 1);
-    // The shared-memory engine executes a call ahead of its accesses, so their lines are unknown.
-    if (!run.trace().engine().equals("memory")) {
+    if (!run.runsAhead()) {
       calls.forEach(it -> origins.putAll(it.origins()));
     }
   }
@@ -138,7 +137,6 @@ final class DebuggerTimelineBuilder {
   }
 
   private DebuggerTimeline.Node node(int index) {
-    List<String> names = run.trace().nodes();
 
     List<DebuggerTimeline.DiskEntry> disk =
         DiskContentTimeline.of(
@@ -153,9 +151,7 @@ final class DebuggerTimelineBuilder {
             .toList();
     return new DebuggerTimeline.Node(
         index,
-        run.isFlow() || index >= names.size()
-            ? "#" + (index + 1)
-            : run.messages().nodeName(names.get(index)),
+        run.nodeName(index),
         recording.initialFields().getOrDefault(index, Map.of()),
         disk,
         NodeDowntimes.down(run.trace(), index));

@@ -10,9 +10,9 @@ import dev.faultline.sim.flow.FlowEngine;
 import java.math.BigDecimal;
 
 /// A trace with the texts of its events in one language.
-record DescribedTrace(Trace trace, View view, SentenceRenderer messages, boolean isFlow) {
+public record DescribedTrace(Trace trace, View view, SentenceRenderer messages, boolean isFlow) {
 
-  static DescribedTrace of(Trace trace, Language language) {
+  public static DescribedTrace of(Trace trace, Language language) {
     Engine engine = Engines.named(trace.engine());
     return new DescribedTrace(
         trace,
@@ -21,12 +21,24 @@ record DescribedTrace(Trace trace, View view, SentenceRenderer messages, boolean
         FlowEngine.isFlow(engine, trace.role()));
   }
 
-  String describe(int event) {
+  /// In a traffic simulation, the number of the strategy's instance.
+  public String nodeName(int index) {
+    return isFlow || index < 0 || index >= trace.nodes().size()
+        ? "#" + (index + 1)
+        : messages.nodeName(trace.nodes().get(index));
+  }
+
+  /// The shared-memory engine executes a call ahead of its accesses, so their lines are unknown.
+  public boolean runsAhead() {
+    return trace.engine().equals("memory");
+  }
+
+  public String describe(int event) {
     return messages.render(view.rows().get(event).says());
   }
 
   /// Formats a virtual time, such as `12.5 ms` or `31.002 s`.
-  static String time(long micros) {
+  public static String time(long micros) {
     boolean isShort = micros < 10_000_000;
     return BigDecimal.valueOf(isShort ? micros : micros / 1_000, 3)
             .stripTrailingZeros()

@@ -119,6 +119,7 @@ class SecurityConfiguration {
     "/{language:zh|en}/submissions/{id}/second-look",
     "/{language:zh|en}/submissions/{id}/debug",
     "/{language:zh|en}/submissions/{id}/summary",
+    "/{language:zh|en}/submissions/{id}/observations",
     "/{language:zh|en}/submissions/{id}/check/{round}",
     "/{language:zh|en}/submissions/{id}/check/{round}/debug/{question}",
     "/{language:zh|en}/submissions/{id}/shared",

@@ -48,6 +48,11 @@ class DebuggerTest {
   @Test
   void learnerStepsToTheFaultAndTriesTheFix(Visitor visitor) {
     AcceptorPanel panel = fail(visitor);
+    assertThat(panel.find(".observations")).containsText("It never synced that write");
+    assertThat(panel.find(".observations")).containsText("<img src=x>");
+    panel.find(".observations li:has-text('Write not synced') button").click();
+    assertThat(panel.find(".cm-line.current")).containsText("disk().put");
+    panel.find(".debug-close").click();
     panel.find("[data-debug=open]").press("Enter");
     assertThat(panel.find(".debug-outcome")).isFocused();
     List<String> requests = new ArrayList<>();

@@ -47,6 +47,13 @@ public final class PanelRunLimiter {
     this.globalPermits = new Semaphore(maxConcurrent, true);
   }
 
+  /// A limiter for work that visitors did not ask for. It has its own permits, for half of the
+  /// processors, so that it never takes the turn of a click.
+  public PanelRunLimiter forBackgroundWork() {
+    return new PanelRunLimiter(
+        visitorKeys, Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
+  }
+
   /// Runs `work` once the requester gets a permit.
   ///
   /// @throws RequestRefusedException if the visitor's queue is full or the wait times out

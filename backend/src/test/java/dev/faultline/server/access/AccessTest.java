@@ -73,6 +73,7 @@ class AccessTest {
           new Row("GET", LANGUAGE + "/submissions/{id}/solution", 404, 404, 404, 404),
           new Row("GET", LANGUAGE + "/submissions/{id}/second-look", 404, 200, 404, 404),
           new Row("GET", LANGUAGE + "/submissions/{id}/summary", 404, 200, 404, 404),
+          new Row("GET", LANGUAGE + "/submissions/{id}/observations", 404, 200, 404, 404),
           new Row("POST", LANGUAGE + "/submissions/{id}/debug", 404, 400, 404, 404),
           // The submission of this table failed.
           new Row("GET", LANGUAGE + "/submissions/{id}/check/{round}", 404, 409, 404, 404),

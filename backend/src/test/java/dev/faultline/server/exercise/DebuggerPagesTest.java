@@ -34,6 +34,10 @@ class DebuggerPagesTest {
       return find("/runs/(\\w+)", page);
     }
 
+    String observations(String language, String run) {
+      return owner.body(url.replace("/en/", "/" + language + "/") + "/observations?run=" + run);
+    }
+
     String debug(String... fields) {
       return String.valueOf(owner.post(url + "/debug", fields).getResponseBody());
     }
@@ -53,8 +57,23 @@ class DebuggerPagesTest {
         .doesNotContain("spacetime-run");
     assertThat(other.post(failure.url() + "/debug", "panel", panel).getStatus().value())
         .isEqualTo(404);
-    assertThat(other.body(shared)).doesNotContain("data-debug", "implements");
+    assertThat(other.body(shared)).doesNotContain("/observations", "data-debug", "implements");
     assertThat(other.body("/en/runs/" + failure.run())).doesNotContain("data-debug", "implements");
+  }
+
+  @Test
+  void ownerGetsObservationsOfTheRunThatTheCodeReproduces() {
+    Failure failure = Failure.of(COFFEE, "DoesNothing");
+
+    assertThat(failure.page()).contains(failure.url() + "/observations?run=" + failure.run());
+    assertThat(failure.observations("en", failure.run()))
+        .contains("Callback without effect", "<code>onCall</code>", "data-location");
+    assertThat(failure.observations("zh", failure.run())).contains("没有效果的回调");
+    for (String other : List.of("x", Failure.of(COFFEE, "GivesUpAfterFive").run())) {
+      assertThat(
+              failure.owner().get(failure.url() + "/observations?run=" + other).getResponseBody())
+          .isBlank();
+    }
   }
 
   @Test

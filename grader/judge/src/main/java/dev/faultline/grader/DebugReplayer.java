@@ -80,10 +80,7 @@ record DebugReplayer(CompileStage compileStage, RunnerPool runners) {
     }
     // The switches may take the code over a size limit. The questions then do without mutants.
     CompileReply.Compiled compiled = mutants instanceof CompileReply.Compiled it ? it : unchanged;
-    List<CompiledClassFile> classes = new ArrayList<>();
-    for (CompiledClassFile file : instrument(submission, compiled.classes())) {
-      classes.add(QuestionInstrumenter.instrument(file));
-    }
+    List<CompiledClassFile> classes = instrument(submission, compiled.classes(), request);
     GradingJob job =
         new GradingJobPlanner(submission, GradingSecret.PUBLIC, spec).visibleScenariosJob(classes);
     RunnerPool.DebugReply reply = runners.debug(job, request, learner);
@@ -93,14 +90,19 @@ record DebugReplayer(CompileStage compileStage, RunnerPool runners) {
   }
 
   private static List<CompiledClassFile> instrument(
-      Submission submission, List<CompiledClassFile> classes) throws BytecodeTooLargeException {
+      Submission submission, List<CompiledClassFile> classes, DebugRequest request)
+      throws BytecodeTooLargeException {
     List<String> names =
         submission.files().stream()
             .map(it -> it.name().substring(it.name().lastIndexOf('/') + 1))
             .toList();
     List<CompiledClassFile> instrumented = new ArrayList<>();
     for (CompiledClassFile file : classes) {
-      instrumented.add(DebugInstrumenter.instrument(file, names));
+      CompiledClassFile probed = DebugInstrumenter.instrument(file, names);
+      boolean reportsApiCalls =
+          request.anchor() == DebugRequest.Anchor.QUESTIONS
+              || request.anchor() == DebugRequest.Anchor.OVERVIEW;
+      instrumented.add(reportsApiCalls ? QuestionInstrumenter.instrument(probed) : probed);
     }
     return instrumented;
   }
@@ -121,7 +123,7 @@ record DebugReplayer(CompileStage compileStage, RunnerPool runners) {
         exercise.engine(),
         exercise.role(),
         exercise.className(),
-        instrument(submission, classes),
+        instrument(submission, classes, request),
         modelChecks,
         exercise.stepBudget(),
         /* hiddenMayBeShown= */ false,

@@ -36,6 +36,12 @@ public final class CallRecordingCodec {
       write(call.changes(), out);
       out.string(call.output()).integer(call.stack().size());
       call.stack().forEach(it -> write(it.variables(), out.string(it.method()).integer(it.line())));
+      for (Map<String, Integer> accesses : List.of(call.reads(), call.writes())) {
+        out.integer(accesses.size());
+        accesses.forEach((name, location) -> out.string(name).integer(location));
+      }
+      out.integer(call.apiCalls().size());
+      call.apiCalls().forEach(out::string);
     }
     out.integer(recording.firstCall())
         .integer(recording.selectedCall())
@@ -51,7 +57,7 @@ public final class CallRecordingCodec {
       initialFields.put(count(in), fields(in));
     }
     List<RecordedCall> calls = new ArrayList<>();
-    for (int left = in.integer(0, CallRecording.MAX_CALLS); left > 0; left--) {
+    for (int left = in.integer(0, CallRecording.MAX_OVERVIEW_CALLS); left > 0; left--) {
       calls.add(
           new RecordedCall(
               in.longInteger(),
@@ -63,7 +69,10 @@ public final class CallRecordingCodec {
               origins(in),
               fields(in),
               text(in),
-              stack(in)));
+              stack(in),
+              accesses(in),
+              accesses(in),
+              texts(in)));
     }
     CallRecording recording =
         new CallRecording(index(in), index(in), index(in), initialFields, calls);
@@ -107,6 +116,22 @@ public final class CallRecordingCodec {
       origins.put(index(in), index(in));
     }
     return origins;
+  }
+
+  private static Map<String, Integer> accesses(FrameFieldReader in) throws MalformedFrameException {
+    Map<String, Integer> accesses = new TreeMap<>();
+    for (int left = count(in); left > 0; left--) {
+      accesses.put(text(in), index(in));
+    }
+    return accesses;
+  }
+
+  private static List<String> texts(FrameFieldReader in) throws MalformedFrameException {
+    List<String> texts = new ArrayList<>();
+    for (int left = count(in); left > 0; left--) {
+      texts.add(text(in));
+    }
+    return texts;
   }
 
   private static int count(FrameFieldReader in) throws MalformedFrameException {

@@ -178,11 +178,12 @@ final class DebugJobRunner {
     Trace trace = result.trace();
     if (trace != null && positions.length > 0) {
       boolean isFlow = FlowEngine.isFlow(engine, job.role());
+      int selected = selectedCall(positions, trace, result.outcome(), isFlow);
       CallWindow window =
-          new CallWindow(
-              selectedCall(positions, trace, result.outcome(), isFlow),
-              isFlow ? MAX_FLOW_CALLS : CallRecording.MAX_CALLS,
-              positions.length);
+          request.anchor() == DebugRequest.Anchor.OVERVIEW
+              ? CallWindow.overview(selected, positions.length)
+              : new CallWindow(
+                  selected, isFlow ? MAX_FLOW_CALLS : CallRecording.MAX_CALLS, positions.length);
       ValueRenderer renderer =
           new ValueRenderer(loaded.loader(), isFlow ? List.of() : trace.nodes());
       CallRecorder recorder = new CallRecorder(window, renderer, OutputCapture::take);

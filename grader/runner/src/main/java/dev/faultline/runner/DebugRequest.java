@@ -26,7 +26,9 @@ public record DebugRequest(
     /// A time in a traffic simulation.
     TIME,
     /// Nothing is recorded; see [DebugRequest#questions].
-    QUESTIONS
+    QUESTIONS,
+    /// The failure, with as much of the run as observations may use.
+    OVERVIEW
   }
 
   /// Asks for the questions of an understanding check instead of a recording.

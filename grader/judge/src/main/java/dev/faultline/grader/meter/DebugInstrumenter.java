@@ -75,6 +75,7 @@ public final class DebugInstrumenter {
     if (mayBeCallback) {
       VariableProbeInstrumenter.instrument(method, fileOffset);
     }
+    FieldProbeInstrumenter.instrument(code);
     int location = 0;
     boolean startsLine = false;
     for (AbstractInsnNode instruction : code.toArray()) {

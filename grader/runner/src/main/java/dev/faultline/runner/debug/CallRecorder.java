@@ -1,5 +1,6 @@
 package dev.faultline.runner.debug;
 
+import dev.faultline.api.Payload;
 import dev.faultline.custom.api.Node;
 import dev.faultline.custom.api.RoleFactory;
 import dev.faultline.sim.Strategy;
@@ -25,6 +26,9 @@ public final class CallRecorder implements FlowListener {
 
   private static final int MAX_ORIGINS = 200;
   private static final int MAX_ARGUMENTS = 12;
+  private static final int MAX_ACCESSES = 100;
+  private static final int MAX_NAME = 100;
+  private static final int MAX_API_CALLS = 12;
 
   private final CallWindow window;
   private final ValueRenderer renderer;
@@ -49,8 +53,17 @@ public final class CallRecorder implements FlowListener {
   private int depth;
   private int callSite;
 
+  /// Whether the trace shows what the latest call site did. It lacks a timer's delay.
+  private boolean isTraced;
+
   private record OpenCall(
-      long position, String method, List<String> arguments, List<Integer> lines) {}
+      long position,
+      String method,
+      List<String> arguments,
+      List<Integer> lines,
+      Map<String, Integer> reads,
+      Map<String, Integer> writes,
+      List<String> apiCalls) {}
 
   /// @param output takes what the strategy has printed since it was last called
   public CallRecorder(CallWindow window, ValueRenderer renderer, Supplier<String> output) {
@@ -93,6 +106,11 @@ public final class CallRecorder implements FlowListener {
         }
       }
       case SEND, SET_TIMER, WRITE, SYNC, LOG, DECIDE, EXECUTE, COMPLETE -> {
+        isTraced |=
+            kind == TraceEvent.Kind.SEND
+                || kind == TraceEvent.Kind.WRITE
+                || kind == TraceEvent.Kind.SYNC
+                || kind == TraceEvent.Kind.DECIDE;
         if (callSite != 0 && window.includes(callCount - 1) && origins.size() < MAX_ORIGINS) {
           origins.put(lastEvent, callSite);
         }
@@ -167,7 +185,15 @@ public final class CallRecorder implements FlowListener {
       }
       String _ = output.get();
       String target = receiver == null || isStrategy ? "" : renderer.value(receiver) + ".";
-      open = new OpenCall(position, target + method, new ArrayList<>(), new ArrayList<>());
+      open =
+          new OpenCall(
+              position,
+              target + method,
+              new ArrayList<>(),
+              new ArrayList<>(),
+              new TreeMap<>(),
+              new TreeMap<>(),
+              new ArrayList<>());
       origins = new TreeMap<>();
       executed.clear();
     }
@@ -187,12 +213,57 @@ public final class CallRecorder implements FlowListener {
       effects.line(location);
     }
     if (open != null && !executed.get(location)) {
+      if (window.isOverview() && depth == 1 && open.lines().isEmpty()) {
+        nameScalars(open.arguments(), locals.names());
+      }
       executed.set(location);
       open.lines().add(location);
     }
   }
 
+  private static void nameScalars(List<String> arguments, List<String> names) {
+    for (int i = 0; i < names.size() && names.size() == arguments.size(); i++) {
+      if (!arguments.get(i).endsWith(")") && !ValueRenderer.isOpaque(arguments.get(i))) {
+        arguments.set(i, names.get(i) + "=" + arguments.get(i));
+      }
+    }
+  }
+
+  void access(String name, boolean isWrite) {
+    if (open == null || !window.isOverview()) {
+      return;
+    }
+    if (open.reads().size() + open.writes().size() >= MAX_ACCESSES || name.length() > MAX_NAME) {
+      open.reads().put(DebugProbes.ANY_FIELD, 0);
+    } else if (isWrite) {
+      open.writes().put(name, locals.location());
+    } else {
+      open.reads().putIfAbsent(name, locals.location());
+    }
+  }
+
+  void apiCall(@Nullable Object result, String method, Object[] operands, boolean isRead) {
+    if (effects != null) {
+      effects.apiCall(result, method, operands, isRead);
+    }
+    if (open == null
+        || !window.isOverview()
+        || isTraced
+        || open.apiCalls().size() == MAX_API_CALLS
+        || renderer.isOwn(operands[0])
+        || operands[0] instanceof Payload) {
+      return;
+    }
+    String value = isRead ? renderer.value(result) : "";
+    String call = EffectRecorder.text(method, operands, renderer) + (isRead ? " → " + value : "");
+    if ((operands.length > 1 || !ValueRenderer.isOpaque(value))
+        && !(isRead && open.apiCalls().contains(call))) {
+      open.apiCalls().add(call);
+    }
+  }
+
   void callSite(int location) {
+    isTraced = false;
     if (depth > 0) {
       callSite = location;
     }
@@ -229,6 +300,9 @@ public final class CallRecorder implements FlowListener {
                 ? Map.of()
                 : window.changes(node, renderer.fields(instance, statics.get(node))),
             output.get(),
-            ending == RecordedCall.Ending.THREW ? locals.render(renderer) : List.of()));
+            ending == RecordedCall.Ending.THREW ? locals.render(renderer) : List.of(),
+            call.reads(),
+            call.writes(),
+            call.apiCalls()));
   }
 }

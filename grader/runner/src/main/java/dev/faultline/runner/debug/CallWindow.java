@@ -13,6 +13,9 @@ public final class CallWindow {
 
   private static final int MAX_CHARACTERS = 750_000;
 
+  /// Fits in a frame at three bytes a character.
+  private static final int MAX_OVERVIEW_CHARACTERS = 2_000_000;
+
   private final int selected;
   private final int total;
   private final Map<Integer, Map<String, String>> initialFields = new TreeMap<>();
@@ -21,6 +24,7 @@ public final class CallWindow {
   private int first;
   private int end;
   private int characters;
+  private boolean isOverview;
 
   /// At most `size` of a run's `total` calls, of which four fifths precede `selected`.
   public CallWindow(int selected, int size, int total) {
@@ -28,6 +32,17 @@ public final class CallWindow {
     this.total = total;
     first = Math.clamp(selected - size * 4L / 5, 0, Math.max(0, total - size));
     end = Math.min(total, first + size);
+  }
+
+  /// A larger window for a program to analyze, whose calls also have their field accesses.
+  public static CallWindow overview(int selected, int total) {
+    CallWindow window = new CallWindow(selected, CallRecording.MAX_OVERVIEW_CALLS, total);
+    window.isOverview = true;
+    return window;
+  }
+
+  boolean isOverview() {
+    return isOverview;
   }
 
   boolean includes(int call) {
@@ -55,11 +70,12 @@ public final class CallWindow {
   void add(RecordedCall call) {
     calls.add(call);
     characters += call.size();
-    if (characters > MAX_CHARACTERS && first + calls.size() > selected) {
+    int limit = isOverview ? MAX_OVERVIEW_CHARACTERS : MAX_CHARACTERS;
+    if (characters > limit && first + calls.size() > selected) {
       end = first + calls.size();
       return;
     }
-    while (characters > MAX_CHARACTERS && calls.size() > 1) {
+    while (characters > limit && calls.size() > 1) {
       RecordedCall oldest = calls.remove();
       initialFields
           .computeIfAbsent(oldest.node(), _ -> new LinkedHashMap<>())

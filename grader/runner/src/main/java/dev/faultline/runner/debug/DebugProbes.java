@@ -11,6 +11,9 @@ public final class DebugProbes {
   /// The class file format has 16 bits for a line number.
   public static final int LINES_PER_FILE = 1 << 16;
 
+  /// Among the reads of a call, stands for those that were not recorded.
+  public static final String ANY_FIELD = "*";
+
   static @Nullable CallRecorder recorder;
 
   private DebugProbes() {}
@@ -64,14 +67,28 @@ public final class DebugProbes {
     }
   }
 
+  /// The current line reads a field, or calls an accessor such as `term()`.
+  public static void read(String name) {
+    if (recorder != null) {
+      recorder.access(name, /* isWrite= */ false);
+    }
+  }
+
+  /// The current line assigns a field, or modifies the collection in it.
+  public static void write(String name) {
+    if (recorder != null) {
+      recorder.access(name, /* isWrite= */ true);
+    }
+  }
+
   /// A method of the learner API has returned.
   ///
   /// @param operands the receiver, followed by the arguments
   /// @param isRead whether the strategy uses `result`
   public static void apiCall(
       @Nullable Object result, String method, Object[] operands, boolean isRead) {
-    if (recorder != null && recorder.effects != null) {
-      recorder.effects.apiCall(result, method, operands, isRead);
+    if (recorder != null) {
+      recorder.apiCall(result, method, operands, isRead);
     }
   }
 

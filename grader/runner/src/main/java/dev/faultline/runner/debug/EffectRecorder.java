@@ -99,12 +99,9 @@ public final class EffectRecorder {
     if (open == null || isFull() || renderer.isOwn(operands[0]) || operands[0] instanceof Payload) {
       return;
     }
-    StringJoiner call = new StringJoiner(", ", method + "(", ")");
-    for (int i = 1; i < operands.length; i++) {
-      call.add(renderer.value(operands[i]));
-    }
+    String call = text(method, operands, renderer);
     if (!isRead) {
-      actions.add(call.toString());
+      actions.add(call);
       return;
     }
     String value = renderer.value(result);
@@ -113,6 +110,14 @@ public final class EffectRecorder {
     if ((operands.length > 1 || !ValueRenderer.isOpaque(value)) && !reads.contains(read)) {
       reads.add(read);
     }
+  }
+
+  static String text(String method, Object[] operands, ValueRenderer renderer) {
+    StringJoiner call = new StringJoiner(", ", method + "(", ")");
+    for (int i = 1; i < operands.length; i++) {
+      call.add(renderer.value(operands[i]));
+    }
+    return call.toString();
   }
 
   void end(RecordedCall.Ending ending, @Nullable Object result, @Nullable Object instance) {

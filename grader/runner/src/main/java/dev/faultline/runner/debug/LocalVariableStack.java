@@ -42,6 +42,16 @@ final class LocalVariableStack {
     }
   }
 
+  /// The location that the innermost method has reached.
+  int location() {
+    return active.isEmpty() ? 0 : active.element().location;
+  }
+
+  /// The variables of the innermost method so far. Before its first line, these are its parameters.
+  List<String> names() {
+    return List.copyOf(active.element().variables.keySet());
+  }
+
   void set(String name, Variable variable) {
     if (!active.isEmpty()) {
       active.element().variables.put(name, variable);

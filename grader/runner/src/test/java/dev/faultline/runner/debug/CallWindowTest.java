@@ -33,6 +33,9 @@ class CallWindowTest {
                   Map.of(),
                   window.changes(0, fields(call + 1)),
                   output,
+                  List.of(),
+                  Map.of(),
+                  Map.of(),
                   List.of()));
         }
       }

@@ -1,0 +1,186 @@
+package dev.faultline.debugger.observation;
+
+import dev.faultline.debugger.DescribedTrace;
+import dev.faultline.sim.Sentence;
+import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.TraceEvent.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The steps that a violation depends on, and what was unusual about them.
+record CauseFindings(RunDependencies run) {
+  private static final int MAX_STEPS = 16;
+  private static final Pattern ROLE = Pattern.compile("[A-Z][A-Za-z_]+");
+
+  Stream<Finding> all() {
+    return Stream.of(exception(), dependencies(), roles(), lateMessages(), decreases())
+        .flatMap(it -> it);
+  }
+
+  private Stream<Finding> exception() {
+    return run.last(it -> !it.call().stack().isEmpty()).stream()
+        .map(it ->
+            new Finding(
+                100, Sentence.of("threw", run.name(it.node()), it.call().result()), List.of(it)));
+  }
+
+  /// The slice, filled up with the latest calls: a call also matters for what it did not change.
+  private Stream<Finding> dependencies() {
+    Set<Object> seen = new HashSet<>();
+    List<RunStep> nearest =
+        run.steps.reversed().stream()
+            .filter(it ->
+                !it.call().text().equals("new()")
+                    && (!it.isStartup() || !it.effects().isEmpty() || run.distance(it) < 10))
+            .sorted(
+                Comparator.comparingDouble(
+                    it -> run.subjects.contains(it) ? 0 : run.remoteness(it)))
+            .filter(it ->
+                seen.add(
+                    run.described.isFlow()
+                        ? it.call().lines()
+                        : List.of(
+                            it.call().text(),
+                            it.call().lines(),
+                            it.isStartup() ? "" : it.call().changes())))
+            .limit(MAX_STEPS)
+            .toList();
+    return nearest.isEmpty()
+        ? Stream.of()
+        : Stream.of(new Finding(run.stall.isPresent() ? 61 : 70, Sentence.of("steps"), nearest));
+  }
+
+  /// A follower acts for its leader, so the final roles of the other nodes count too.
+  private Stream<Finding> roles() {
+    return Stream.concat(
+            run.subjects.stream(), run.groups(_ -> true, RunStep::node).stream().map(List::getLast))
+        .flatMap(step ->
+            step.after().keySet().stream()
+                .filter(it ->
+                    ROLE.matcher(step.after(it)).matches()
+                        || it.matches("(?i).*(role|state|phase|mode|status|leader|leading)"))
+                .filter(it ->
+                    step.after(it).matches("\"?\\w+\"?")
+                        && !step.after(it).matches("null|[a-z]+\\d+"))
+                .flatMap(field ->
+                    (step.changes(field) ? Optional.of(step) : run.source(step, field))
+                        .filter(it -> !it.isStartup()).map(it -> role(it, field)).stream()));
+  }
+
+  /// Shows the change, and how the other nodes decided on the replies that it counted.
+  private Finding role(RunStep change, String field) {
+    int since = run.source(change, field).map(RunStep::index).orElse(-1);
+    List<RunStep> inputs =
+        run.steps.subList(since + 1, change.index() + 1).reversed().stream()
+            .filter(it -> it.node() == change.node() && it.handles(Kind.DELIVER))
+            .filter(it -> it.handler().equals(change.handler()) && !run.changed(it).isEmpty())
+            .limit(3)
+            .toList();
+    List<RunStep> shown = new ArrayList<>(List.of(change));
+    inputs.forEach(it -> shown.add(run.sender(it).orElse(it)));
+    boolean isOnly =
+        run.where(it -> it.changes(field) && it.after(field).equals(change.after(field))).size()
+            == 1;
+    boolean isInitial =
+        run.last(it -> it.isStartup() && it.after(field).equals(change.after(field))).isPresent();
+    return new Finding(
+        (isInitial ? 25 : run.stall.isPresent() || isOnly || inputs.isEmpty() ? 38 : 72)
+            + (run.subjects.stream().anyMatch(it -> it.node() == change.node()) ? 4 : 0)
+            + 4 * change.index() / run.steps.size(),
+        Sentence.of(
+            inputs.isEmpty() ? "role" : "role.messages",
+            run.name(change.node()),
+            field + " = " + change.after(field),
+            change.trigger().type(),
+            inputs.reversed().stream()
+                .map(it -> run.name(it.trigger().peer()))
+                .collect(Collectors.joining(", "))),
+        shown);
+  }
+
+  private Stream<Finding> lateMessages() {
+    List<Finding> found = new ArrayList<>();
+    for (List<RunStep> inbox :
+        run.groups(it -> it.handles(Kind.DELIVER) && it.trigger().cause() >= 0, RunStep::node)) {
+      Map<String, RunStep> copies = new HashMap<>();
+      RunStep newest = inbox.getFirst();
+      for (RunStep step : inbox) {
+        TraceEvent message = step.trigger();
+        RunStep copy =
+            step.isIdle()
+                ? null
+                : copies.putIfAbsent(message.peer() + message.content() + step.call().text(), step);
+        boolean acts = !run.changed(step).isEmpty() || run.subjects.contains(step);
+        int rank = (run.stall.isPresent() ? 60 : 82) - 4 * (int) run.remoteness(step);
+        long sent = run.events.get(message.cause()).timeMicros();
+        Object[] arguments = {
+          run.name(step.node()),
+          message.type(),
+          run.name(message.peer()),
+          DescribedTrace.time(message.timeMicros() - sent)
+        };
+        // Messages of different senders cross all the time, so only a clear delay counts.
+        boolean isLate =
+            message.cause() < newest.trigger().cause()
+                && (message.peer() == newest.trigger().peer()
+                    || transit(step) > 5 * transit(newest));
+        if (acts
+            && copy != null
+            && copy.event() != step.event()
+            && !message.payload().isTruncated()) {
+
+          found.add(new Finding(rank - 4, Sentence.of("repeated", arguments), List.of(copy, step)));
+        } else if (acts && isLate) {
+          found.add(new Finding(rank, Sentence.of("late", arguments), List.of(newest, step)));
+        }
+        newest = message.cause() > newest.trigger().cause() ? step : newest;
+      }
+    }
+    return found.stream();
+  }
+
+  private long transit(RunStep step) {
+    return step.trigger().timeMicros() - run.events.get(step.trigger().cause()).timeMicros();
+  }
+
+  /// A counter or a log that nearly always grows.
+  private Stream<Finding> decreases() {
+    Map<String, Integer> increases = new HashMap<>();
+    Map<String, List<RunStep>> decreases = new LinkedHashMap<>();
+    for (RunStep step : run.where(it -> !it.isStartup())) {
+      for (String field : run.changed(step)) {
+        int order = RenderedValues.compare(step.after(field), step.before(field));
+        if (order > 0) {
+          increases.merge(field, 1, Integer::sum);
+        } else if (order < 0 && !RenderedValues.isEmpty(step.after(field))) {
+          decreases.computeIfAbsent(field, _ -> new ArrayList<>()).add(step);
+        }
+      }
+    }
+    return decreases.entrySet().stream()
+        .filter(it -> increases.getOrDefault(it.getKey(), 0) >= 3 * it.getValue().size())
+        .flatMap(it ->
+            it.getValue().stream()
+                .map(step ->
+                    new Finding(
+                        76 - 2 * (int) run.distance(step),
+                        Sentence.of(
+                            "decreased",
+                            run.name(step.node()),
+                            it.getKey(),
+                            increases.getOrDefault(it.getKey(), 0)),
+                        List.of(step),
+                        it.getKey(),
+                        List.of())));
+  }
+}

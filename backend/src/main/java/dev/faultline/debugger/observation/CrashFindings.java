@@ -1,0 +1,137 @@
+package dev.faultline.debugger.observation;
+
+import dev.faultline.runner.debug.RecordedCall;
+import dev.faultline.sim.Sentence;
+import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.TraceEvent.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What nodes lost in crashes.
+record CrashFindings(RunDependencies run) {
+  /// Only the latest crashes are examined.
+  private static final int MAX_CRASHES = 24;
+
+  Stream<Finding> all() {
+    return Stream.concat(
+        run.eventsOf(Kind.RESTART).reversed().stream().limit(MAX_CRASHES).flatMap(this::lostFields),
+        run.eventsOf(Kind.CRASH).reversed().stream()
+            .limit(MAX_CRASHES)
+            .flatMap(this::unsyncedWrite));
+  }
+
+  private Stream<Finding> lostFields(int restart) {
+    List<RunStep> recovery = run.where(it -> it.event() == restart);
+    if (recovery.isEmpty()
+        || recovery.getLast().call().ending() == RecordedCall.Ending.INTERRUPTED) {
+      return Stream.of();
+    }
+    RunStep first = recovery.getFirst();
+    RunStep last = recovery.getLast();
+    List<Finding> losses =
+        first.before().keySet().stream()
+            .filter(it -> !run.isClock(it) && !first.before(it).equals(last.after(it)))
+            .filter(it ->
+                RenderedValues.isData(first.before(it)) && RenderedValues.isData(last.after(it)))
+            .map(it -> lostField(it, first, last))
+            .sorted(Comparator.comparingInt(it -> -it.rank()))
+            .toList();
+    if (losses.size() < 2) {
+      return losses.stream();
+    }
+    Finding main = losses.getFirst();
+    List<String> arguments = new ArrayList<>(main.says().arguments());
+    arguments.add(losses.stream().skip(1).map(Finding::field).collect(Collectors.joining(", ")));
+    return Stream.of(
+        new Finding(
+            main.rank(),
+            new Sentence("lost.several", arguments),
+            main.steps(),
+            main.field(),
+            List.of()));
+  }
+
+  /// Many fields are volatile by design. One ranks high if the failure depends on a read of it, if
+  /// the code stores it at other times, and if the node does not learn its value again.
+  private Finding lostField(String field, RunStep first, RunStep recovered) {
+    String old = first.before(field);
+    String now = recovered.after(field);
+    List<RunStep> later =
+        run.where(it -> it.node() == first.node() && it.index() > recovered.index());
+    Optional<RunStep> reader =
+        later.stream()
+            .takeWhile(it -> it.before(field).equals(now))
+            .filter(it -> it.reads(field) && !it.isStartup())
+            .min(Comparator.comparingDouble(run::remoteness));
+    Optional<RunStep> writer = run.source(first, field);
+    // A call that the crash interrupted may not have promised anything yet.
+    boolean isUnfinished =
+        writer
+            .filter(it ->
+                it.call().ending() == RecordedCall.Ending.INTERRUPTED
+                    && run.effects(it, Kind.SEND).findAny().isEmpty())
+            .isPresent();
+    boolean restoresState =
+        recovered.index() > first.index()
+            && run.changed(recovered).stream().anyMatch(it -> run.changeCount(it) > 0);
+    int rank =
+        reader.map(it -> 74 - 3 * (int) run.distance(it)).orElse(44)
+            + (isStored(field, old) ? 25 : restoresState ? -15 : 0)
+            - (later.stream().anyMatch(it -> it.after(field).equals(old)) ? 12 : 0)
+            - (old.matches("[A-Z_]+") ? 10 : 0)
+            - (isUnfinished || RenderedValues.isEmpty(old) ? 35 : 0);
+    return new Finding(
+        rank,
+        Sentence.of("lost", run.name(first.node()), field, RenderedValues.change(old, now)),
+        Stream.of(writer, Optional.of(recovered), reader).flatMap(Optional::stream).toList(),
+        field,
+        List.of());
+  }
+
+  /// Whether some restart restored the field, or some write has a component of its name or a record
+  /// like its elements.
+  private boolean isStored(String field, String value) {
+    String element = value.replaceFirst("(?s)^\\[(\\w+\\().*", "$1");
+    String component = RunStep.simpleName(field) + "=";
+    Set<String> initial = new HashSet<>();
+    run.where(it -> it.handles(Kind.START) || it.call().text().equals("new()"))
+        .forEach(it -> initial.add(it.after(field)));
+    return run.events.stream()
+            .anyMatch(it ->
+                it.kind() == Kind.WRITE
+                    && (it.content().contains(component)
+                        || (element.endsWith("(") && it.content().contains(element))))
+        || run.last(it -> it.handles(Kind.RESTART) && !initial.contains(it.after(field)))
+            .isPresent();
+  }
+
+  private Stream<Finding> unsyncedWrite(int crash) {
+    TraceEvent crashed = run.events.get(crash);
+    int write = -1;
+    boolean hasSent = false;
+    boolean isRevealed = false;
+    for (int i = crash - 1; i >= 0; i--) {
+      Kind kind = run.events.get(i).node() == crashed.node() ? run.events.get(i).kind() : Kind.LOG;
+      if (kind == Kind.SYNC || kind == Kind.CRASH) {
+        break;
+      }
+      hasSent |= kind == Kind.SEND || kind == Kind.COMPLETE || kind == Kind.DECIDE;
+      if (kind == Kind.WRITE && !isRevealed && (write < 0 || !crashed.tears())) {
+        write = i;
+        isRevealed = hasSent;
+      }
+    }
+    String key = crashed.tears() ? "torn" : isRevealed ? "unsynced.revealed" : "unsynced";
+    int rank = isRevealed || crashed.tears() ? 92 : 41;
+    return run.at(write).stream()
+        .map(it ->
+            new Finding(
+                rank, Sentence.of(key, run.name(it.node())), List.of(it), "", List.of(crash)));
+  }
+}

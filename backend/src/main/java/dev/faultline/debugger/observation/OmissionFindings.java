@@ -1,0 +1,241 @@
+package dev.faultline.debugger.observation;
+
+import dev.faultline.debugger.DescribedTrace;
+import dev.faultline.runner.debug.DebugProbes;
+import dev.faultline.sim.Sentence;
+import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.TraceEvent.Kind;
+import dev.faultline.sim.trace.Stall;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What the code never did, which is how half-finished code fails.
+record OmissionFindings(RunDependencies run) {
+  Stream<Finding> all() {
+    Stream<Finding> handlers =
+        run
+            .groups(
+                it -> !it.call().text().equals("new()") && !it.handles(Kind.START),
+                RunStep::handler)
+            .stream()
+            .flatMap(this::noEffect);
+    Stream<Finding> stalls =
+        run.stall.stream()
+            .flatMap(it ->
+                Stream.of(timers(), unanswered(), notResent(), repeats(it)).flatMap(all -> all));
+    return Stream.of(handlers, unreadComponents(), unchangedFields(), stalls).flatMap(it -> it);
+  }
+
+  private Stream<Finding> noEffect(List<RunStep> calls) {
+    RunStep last = calls.getLast();
+    boolean isIdle =
+        calls.stream()
+            .allMatch(it ->
+                it.isIdle()
+                    // A change to the omitted part of a value would not show.
+                    && run.read(it).stream().noneMatch(field -> it.after(field).contains("…")));
+    // A callback that looks at the state may be right to do nothing.
+    boolean decides = !run.read(last).isEmpty() || last.handles(Kind.TIMER);
+    int rank = (run.stall.isPresent() ? 86 : 69) - (decides ? 30 : 0);
+    return isIdle
+        ? Stream.of(
+            new Finding(rank, Sentence.of("ignored", last.handler(), calls.size()), List.of(last)))
+        : Stream.of();
+  }
+
+  private Stream<Finding> unreadComponents() {
+    List<String> names = new ArrayList<>();
+    List<RunStep> examples = new ArrayList<>();
+    for (List<RunStep> calls :
+        run.groups(
+            it -> it.handles(Kind.DELIVER) && it.handler().endsWith(")"), RunStep::handler)) {
+      RunStep step = Collections.min(calls.reversed(), Comparator.comparingDouble(run::distance));
+      Set<String> reads = new HashSet<>();
+      calls.forEach(it -> reads.addAll(it.call().reads().keySet()));
+      List<String> components = step.trigger().payload().fields();
+      List<String> unread =
+          components.stream()
+              .filter(it -> !reads.contains(it + "()") && !reads.contains(it))
+              .toList();
+      // A message of which nothing is read is probably used as a whole.
+      if (!unread.isEmpty()
+          && !unread.equals(components)
+          && !reads.contains(DebugProbes.ANY_FIELD)) {
+        unread.forEach(it -> names.add(step.trigger().type() + "." + it));
+        examples.add(step);
+      }
+    }
+    return examples.stream()
+        .limit(1)
+        .map(it -> new Finding(67, Sentence.of("unread", String.join(", ", names)), List.of(it)));
+  }
+
+  private Stream<Finding> unchangedFields() {
+    Map<String, RunStep> readers = new LinkedHashMap<>();
+    run.steps.reversed().stream()
+        .filter(it -> !it.isStartup())
+        .sorted(Comparator.comparingDouble(run::distance))
+        .forEach(step -> run.read(step).forEach(it -> readers.putIfAbsent(it, step)));
+    readers
+        .entrySet()
+        .removeIf(it ->
+            run.changeCount(it.getKey()) > 0
+                || !RenderedValues.isEmpty(it.getValue().before(it.getKey())));
+    String values =
+        readers.entrySet().stream()
+            .limit(8)
+            .map(it ->
+                it.getKey() + " = " + RenderedValues.shorten(it.getValue().before(it.getKey())))
+            .collect(Collectors.joining(", "));
+    return readers.entrySet().stream()
+        .limit(1)
+        .map(it ->
+            new Finding(
+                run.stall.isPresent() ? 60 : 46,
+                Sentence.of("unchanged", values),
+                List.of(it.getValue()),
+                it.getKey(),
+                List.of()));
+  }
+
+  private Stream<Finding> timers() {
+    Map<String, Integer> lastSet = new HashMap<>();
+    run.eventsOf(Kind.SET_TIMER).forEach(it -> lastSet.put(timer(run.events.get(it)), it));
+    Set<String> fired = new HashSet<>();
+    run.eventsOf(Kind.TIMER).forEach(it -> fired.add(run.events.get(it).type()));
+    Stream<Finding> pending =
+        lastSet.values().stream()
+            .sorted()
+            .filter(it -> !fired.contains(run.events.get(it).type()))
+            .flatMap(set ->
+                run.at(set).filter(this::staysUp).stream()
+                    .map(it ->
+                        new Finding(
+                            74,
+                            Sentence.of(
+                                "pending",
+                                run.name(it.node()),
+                                run.events.get(set).type(),
+                                remaining(it)),
+                            List.of(it))));
+    Stream<Finding> stopped =
+        run.groups(it -> it.handles(Kind.TIMER), it -> timer(it.trigger())).stream()
+            .map(List::getLast)
+            .filter(it ->
+                staysUp(it)
+                    && lastSet.getOrDefault(timer(it.trigger()), -1) == it.trigger().cause())
+            .map(it ->
+                new Finding(
+                    run.last(other ->
+                            other.node() == it.node()
+                                && other.index() > it.index()
+                                && other.handles(Kind.TIMER))
+                            .isEmpty()
+                        ? 88
+                        : 68,
+                    Sentence.of("timer", run.name(it.node()), it.trigger().type(), remaining(it)),
+                    List.of(it)));
+    return Stream.concat(pending, stopped);
+  }
+
+  private static String timer(TraceEvent event) {
+    return event.node() + event.type();
+  }
+
+  private boolean staysUp(RunStep step) {
+    return run.events.stream()
+        .skip(step.event())
+        .noneMatch(it -> it.kind() == Kind.CRASH && it.node() == step.node());
+  }
+
+  private String remaining(RunStep step) {
+    return DescribedTrace.time(
+        run.events.get(run.violation).timeMicros() - step.trigger().timeMicros());
+  }
+
+  /// The last request of a client that got no reply, and each way in which it was handled.
+  private Stream<Finding> unanswered() {
+    return run.eventsOf(Kind.CLIENT).stream()
+        .map(it -> run.events.get(it).node())
+        .distinct()
+        .flatMap(caller ->
+            run
+                .last(it ->
+                    it.handles(Kind.DELIVER)
+                        && it.trigger().peer() == caller
+                        && run.sender(it).isEmpty())
+                .stream())
+        .flatMap(last -> {
+          int client = last.trigger().peer();
+          List<RunStep> copies =
+              run.where(it ->
+                  it.trigger().peer() == client && it.call().text().equals(last.call().text()));
+          Set<Object> paths = new HashSet<>();
+          return run.eventsOf(Kind.SEND).stream()
+                  .anyMatch(
+                      it -> it > copies.getFirst().event() && run.events.get(it).peer() == client)
+              ? Stream.of()
+              : Stream.of(
+                  new Finding(
+                      copies.size() > 2 ? 80 : 45,
+                      Sentence.of("unanswered", run.name(client), copies.size()),
+                      copies.reversed().stream()
+                          .filter(it -> paths.add(it.call().lines()))
+                          .limit(3)
+                          .toList()));
+        });
+  }
+
+  private Stream<Finding> notResent() {
+    Map<String, Integer> lastSent = new HashMap<>();
+    run.eventsOf(Kind.SEND)
+        .forEach(
+            it -> lastSent.put(timer(run.events.get(it)) + " " + run.events.get(it).peer(), it));
+    Set<Integer> sends = new HashSet<>(lastSent.values());
+    return run.eventsOf(Kind.LOSE).reversed().stream()
+        .filter(it -> sends.contains(run.events.get(it).cause()))
+        .flatMap(loss -> {
+          TraceEvent lost = run.events.get(loss);
+          return run.at(lost.cause()).stream()
+              .map(it ->
+                  new Finding(
+                      58,
+                      Sentence.of(
+                          "dropped", run.name(it.node()), lost.type(), run.name(lost.node())),
+                      List.of(it),
+                      "",
+                      List.of(loss)));
+        });
+  }
+
+  /// The last round of each exchange that went on without progress.
+  private Stream<Finding> repeats(Stall stall) {
+    List<RunStep> latest =
+        run
+            .groups(
+                it ->
+                    it.event() > Math.min(stall.lastProgress(), run.violation / 2)
+                        && (it.handles(Kind.DELIVER)
+                            || run.effects(it, Kind.SEND).findAny().isPresent())
+                        && run.sender(it).isPresent(),
+                it -> it.call().lines())
+            .stream()
+            .filter(it -> it.size() >= 3)
+            .map(List::getLast)
+            .sorted(Comparator.comparingInt(it -> -it.index()))
+            .limit(5)
+            .toList();
+    return latest.isEmpty()
+        ? Stream.of()
+        : Stream.of(new Finding(76, Sentence.of("repeats"), latest));
+  }
+}

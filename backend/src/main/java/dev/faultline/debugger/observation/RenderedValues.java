@@ -1,0 +1,146 @@
+package dev.faultline.debugger.observation;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Compares and shortens values as the debugger renders them.
+final class RenderedValues {
+  private static final int MAX_LENGTH = 110;
+  private static final Pattern EMPTY =
+      Pattern.compile("null|empty|false|-1|0|0\\.0|\"\"|\\[(0, [0, ]*)?]|\\{}");
+
+  private RenderedValues() {}
+
+  /// False for a service of the engine, and for a reference to the strategy itself.
+  static boolean isData(String value) {
+    return !value.startsWith("‹") && !value.equals("↺");
+  }
+
+  /// Whether it is a usual initial value.
+  static boolean isEmpty(String value) {
+    return EMPTY.matcher(value).matches();
+  }
+
+  /// Compares integers by value and collections by size; 0 for anything else.
+  static int compare(String one, String other) {
+    if (one.matches("-?\\d{1,18}") && other.matches("-?\\d{1,18}")) {
+      return Long.compare(Long.parseLong(one), Long.parseLong(other));
+    }
+    return isCollection(one) && isCollection(other) ? Integer.compare(size(one), size(other)) : 0;
+  }
+
+  static boolean isCollection(String value) {
+    return value.startsWith("[") || value.startsWith("{");
+  }
+
+  private static int size(String collection) {
+    return parts(collection).stream()
+        .mapToInt(it -> it.matches("…\\+\\d{1,8}") ? Integer.parseInt(it.substring(2)) : 1)
+        .sum();
+  }
+
+  /// The elements, entries or components within the first pair of brackets.
+  static List<String> parts(String value) {
+    List<String> parts = new ArrayList<>();
+    int depth = 0;
+    int start = 0;
+    boolean isQuoted = false;
+    for (int i = 0; i < value.length(); i++) {
+      char c = value.charAt(i);
+      isQuoted ^= c == '"';
+      if (isQuoted) {
+        continue;
+      }
+      if ("([{".indexOf(c) >= 0 && ++depth == 1) {
+        start = i + 1;
+      } else if ((c == ',' && depth == 1) || (")]}".indexOf(c) >= 0 && --depth == 0)) {
+        if (i > start) {
+          parts.add(value.substring(start, i).strip());
+        }
+        start = i + 1;
+        if (depth == 0) {
+          break;
+        }
+      }
+    }
+    return parts;
+  }
+
+  /// `old → new`. Long collections lose the beginning that they have in common.
+  static String change(String before, String after) {
+    List<String> old = parts(before);
+    List<String> now = parts(after);
+    if (before.endsWith("}")
+        && after.endsWith("}")
+        && old.size() > 1
+        && !Collections.disjoint(old, now)
+        && !Set.copyOf(old).equals(Set.copyOf(now))) {
+      // A small map shows in full once, as for counting a quorum.
+      return without(old, now) + " → " + (after.length() < MAX_LENGTH ? after : without(now, old));
+    }
+    if (!isCollection(before)
+        || !isCollection(after)
+        || before.length() + after.length() < MAX_LENGTH) {
+      return shorten(before) + " → " + shorten(after);
+    }
+    int same = Math.max(0, Arrays.mismatch(old.toArray(), now.toArray()));
+    return from(same, before) + " → " + from(same, after);
+  }
+
+  private static String without(List<String> entries, List<String> others) {
+    return Stream.concat(
+            Stream.of("…"),
+            entries.stream()
+                .filter(it -> !others.contains(it))
+                .limit(3)
+                .map(RenderedValues::shorten))
+        .collect(Collectors.joining(", ", "{", "}"));
+  }
+
+  private static String from(int first, String collection) {
+    List<String> all = parts(collection);
+    List<String> shown = new ArrayList<>(first > 0 ? List.of("…+" + first) : List.of());
+    all.stream().skip(first).limit(2).forEach(it -> shown.add(shorten(it)));
+    if (all.size() > first + 2) {
+      shown.add("…+" + (size(collection) - first - 2));
+    }
+    return collection.charAt(0)
+        + String.join(", ", shown)
+        + (collection.startsWith("[") ? "]" : "}");
+  }
+
+  /// A long collection keeps its end, and a long record keeps the names of its components.
+  static String shorten(String value) {
+    return shorten(value, 5);
+  }
+
+  private static String shorten(String value, int levels) {
+    if (value.length() <= MAX_LENGTH) {
+      return value;
+    }
+    List<String> parts = parts(value);
+    int open = value.indexOf(String.join(", ", parts) + value.charAt(value.length() - 1));
+    if (levels == 0 || parts.isEmpty() || open < 1 || open > MAX_LENGTH) {
+      return value.substring(0, MAX_LENGTH) + "…";
+    }
+    int first = value.charAt(open - 1) == '(' ? 0 : parts.size() - 1;
+    while (first > 0
+        && (parts.get(first).startsWith("…")
+            || String.join(", ", parts.subList(first - 1, parts.size())).length() < MAX_LENGTH)) {
+      first--;
+    }
+    return value.substring(0, open)
+        + (first > 0 ? "…+" + first + ", " : "")
+        + parts.stream()
+            .skip(first)
+            .map(it -> shorten(it, levels - 1))
+            .collect(Collectors.joining(", "))
+        + value.charAt(value.length() - 1);
+  }
+}

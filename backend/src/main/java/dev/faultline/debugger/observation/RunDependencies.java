@@ -1,0 +1,272 @@
+package dev.faultline.debugger.observation;
+
+import dev.faultline.debugger.DescribedTrace;
+import dev.faultline.runner.debug.CallRecording;
+import dev.faultline.runner.debug.RecordedCall;
+import dev.faultline.sim.Evidence;
+import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.TraceEvent.Kind;
+import dev.faultline.sim.trace.Stall;
+import dev.faultline.sim.trace.TraceEventGroups;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The steps of a run up to its violation, with the dependencies between them.
+final class RunDependencies {
+  /// More than a runner records, unless it is hostile.
+  private static final int MAX_FIELDS = 64;
+
+  private static final Set<Kind> EFFECTS =
+      Set.of(
+          Kind.SEND,
+          Kind.SET_TIMER,
+          Kind.WRITE,
+          Kind.SYNC,
+          Kind.DECIDE,
+          Kind.EXECUTE,
+          Kind.COMPLETE);
+
+  final DescribedTrace described;
+  final List<TraceEvent> events;
+  final List<RunStep> steps = new ArrayList<>();
+  final int firstCall;
+  final int violation;
+  final Optional<Stall> stall;
+
+  /// The steps that the violation is about.
+  final List<RunStep> subjects;
+
+  private final Map<Integer, RunStep> byEvent = new HashMap<>();
+  private final Map<List<Integer>, Integer> pathCounts = new HashMap<>();
+  private final Map<String, Integer> changeCounts = new HashMap<>();
+  private final Set<String> clocks = new HashSet<>();
+  private final Map<RunStep, Double> distances = new HashMap<>();
+
+  RunDependencies(DescribedTrace described, CallRecording recording, int brokenAt) {
+    this.described = described;
+    events = described.trace().events();
+    violation = Math.clamp(brokenAt, 0, events.size() - 1);
+    firstCall = recording.firstCall();
+    stall = Stall.of(described.trace(), violation);
+    join(recording);
+    for (RunStep step : steps) {
+      byEvent.putIfAbsent(step.event(), step);
+      step.effects().forEach(it -> byEvent.put(it, step));
+      pathCounts.merge(step.call().lines(), 1, Integer::sum);
+      if (!step.isStartup()) {
+        changed(step).forEach(it -> changeCounts.merge(it, 1, Integer::sum));
+      }
+    }
+    clocks.addAll(changeCounts.keySet().stream().filter(this::followsTime).toList());
+    subjects = findSubjects();
+    measureDistances();
+  }
+
+  private void join(CallRecording recording) {
+    TraceEventGroups moments = TraceEventGroups.of(events);
+    Map<Integer, Map<String, String>> fields = new HashMap<>();
+    recording.initialFields().forEach((node, it) -> fields.put(node, updated(Map.of(), it)));
+    Map<Integer, Map<String, Integer>> sources = new HashMap<>();
+    List<RecordedCall> calls = recording.calls();
+    boolean isFlow = described.isFlow();
+    long end = isFlow ? events.get(violation).timeMicros() : violation;
+    int at = 0;
+    for (int i = 0; i < calls.size() && calls.get(i).position() <= end; i++) {
+      RecordedCall call = calls.get(i);
+      while ((isFlow ? events.get(at).timeMicros() : at) < call.position()) {
+        at++;
+      }
+      long next = i + 1 < calls.size() ? calls.get(i + 1).position() : events.size();
+      List<Integer> effects =
+          IntStream.rangeClosed(
+                  at + 1,
+                  isFlow || described.runsAhead()
+                      ? at
+                      : Math.clamp(next, at, moments.of(at).last()))
+              .filter(it -> EFFECTS.contains(events.get(it).kind()))
+              .boxed()
+              .toList();
+      int event = moments.of(at).first();
+      // The trace of a traffic simulation is only a summary.
+      TraceEvent trigger =
+          isFlow
+              ? new TraceEvent(call.position(), Kind.EXECUTE, 0, -1, -1, "", "")
+              : events.get(event);
+      Map<String, String> before = fields.getOrDefault(call.node(), Map.of());
+      Map<String, Integer> known = sources.getOrDefault(call.node(), Map.of());
+      RunStep step =
+          new RunStep(
+              i, call, event, trigger, effects, before, updated(before, call.changes()), known);
+      steps.add(step);
+      fields.put(call.node(), step.after());
+      sources.put(
+          call.node(),
+          updated(
+              known,
+              changed(step).stream().collect(Collectors.toMap(it -> it, _ -> step.index()))));
+    }
+  }
+
+  private static <T> Map<String, T> updated(Map<String, T> old, Map<String, T> changes) {
+    if (changes.isEmpty()) {
+      return old;
+    }
+    Map<String, T> all = new LinkedHashMap<>(old);
+    all.putAll(changes);
+    return all.size() > MAX_FIELDS ? old : all;
+  }
+
+  /// A deadline that every heartbeat moves would make each of them look like a change of state.
+  private boolean followsTime(String field) {
+    return changeCount(field) > 8
+        && where(it -> it.changes(field) && !it.isStartup()).stream()
+            .allMatch(it -> it.after(field).matches("-?\\d{5,}"));
+  }
+
+  private List<RunStep> findSubjects() {
+    List<RunStep> found = new ArrayList<>();
+    if (!described.isFlow()) {
+      Evidence evidence = described.trace().evidence();
+      Stream.of(
+              Stream.of(stall.map(Stall::focus).orElse(violation)),
+              evidence.events().reversed().stream(),
+              evidence.calls().reversed().stream()
+                  .filter(Evidence.ClientCall::conflicts)
+                  .map(Evidence.ClientCall::to))
+          .flatMap(it -> it)
+          .flatMap(it -> origin(it).stream())
+          .distinct()
+          .limit(3)
+          .forEach(found::add);
+    }
+    if (found.isEmpty()) {
+      last(it -> !changed(it).isEmpty() || !it.call().result().isEmpty())
+          .or(() -> last(_ -> true))
+          .ifPresent(found::add);
+    }
+    return found;
+  }
+
+  /// The step that caused an event, perhaps by way of the engine's nodes.
+  private Optional<RunStep> origin(int event) {
+    TraceEventGroups moments = TraceEventGroups.of(events);
+    int at = event;
+    while (at >= 0 && !byEvent.containsKey(at)) {
+      at = Math.min(at - 1, events.get(moments.of(at).first()).cause());
+    }
+    return at(at);
+  }
+
+  /// A backward slice: a step depends on its sender, and on the steps that set the fields it read.
+  private void measureDistances() {
+    subjects.forEach(it -> distances.put(it, 0.0));
+    for (RunStep step : steps.reversed()) {
+      double distance = distance(step);
+      sender(step).ifPresent(it -> distances.merge(it, distance + 1, Math::min));
+      if (step.handles(Kind.RESTART) && distance < 10) {
+        last(it ->
+                it.node() == step.node()
+                    && it.event() < step.event()
+                    && effects(it, Kind.WRITE).findAny().isPresent())
+            .ifPresent(it -> distances.merge(it, distance + 1, Math::min));
+      }
+      for (String field : read(step)) {
+        source(step, field)
+            .ifPresent(it -> distances.merge(it, distance + (isClock(field) ? 3 : 1), Math::min));
+      }
+    }
+  }
+
+  /// The number of dependencies between a step and the violation, up to 10.
+  double distance(RunStep step) {
+    return Math.min(10, distances.getOrDefault(step, 10.0));
+  }
+
+  /// Lowest for a step that is near the violation and takes an unusual path through the code.
+  double remoteness(RunStep step) {
+    return distance(step) + Math.log(pathCounts.getOrDefault(step.call().lines(), 1)) / 2;
+  }
+
+  Optional<RunStep> at(int event) {
+    return Optional.ofNullable(byEvent.get(event));
+  }
+
+  /// The step that sent the message, or set the timer, that `step` handles.
+  Optional<RunStep> sender(RunStep step) {
+    return at(step.trigger().cause());
+  }
+
+  /// The last step before `step` that changed `field`.
+  Optional<RunStep> source(RunStep step, String field) {
+    return Optional.ofNullable(step.sources().get(field)).map(steps::get);
+  }
+
+  List<RunStep> where(Predicate<RunStep> filter) {
+    return steps.stream().filter(filter).toList();
+  }
+
+  Optional<RunStep> last(Predicate<RunStep> filter) {
+    return steps.reversed().stream().filter(filter).findFirst();
+  }
+
+  /// The steps that pass `filter`, in groups with equal keys.
+  Collection<List<RunStep>> groups(Predicate<RunStep> filter, Function<RunStep, Object> key) {
+    return steps.stream()
+        .filter(filter)
+        .collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()))
+        .values();
+  }
+
+  /// The events of `kind` up to the violation.
+  List<Integer> eventsOf(Kind kind) {
+    return IntStream.rangeClosed(0, violation)
+        .filter(it -> events.get(it).kind() == kind)
+        .boxed()
+        .toList();
+  }
+
+  Stream<TraceEvent> effects(RunStep step, Kind kind) {
+    return step.effects().stream().map(events::get).filter(it -> it.kind() == kind);
+  }
+
+  /// The fields that a step changed, other than clocks.
+  List<String> changed(RunStep step) {
+    return step.call().changes().keySet().stream()
+        .filter(it -> step.changes(it) && !isClock(it) && RenderedValues.isData(step.after(it)))
+        .toList();
+  }
+
+  List<String> read(RunStep step) {
+    return step.before().keySet().stream()
+        .filter(it ->
+            step.reads(it)
+                && RenderedValues.isData(step.before(it))
+                && RenderedValues.isData(step.after(it)))
+        .toList();
+  }
+
+  /// How often a field changed on any node, other than at a start.
+  int changeCount(String field) {
+    return changeCounts.getOrDefault(field, 0);
+  }
+
+  boolean isClock(String field) {
+    return clocks.contains(field);
+  }
+
+  String name(int node) {
+    return described.nodeName(node);
+  }
+}

@@ -1,0 +1,60 @@
+package dev.faultline.grader.meter;
+
+import dev.faultline.runner.debug.DebugProbes;
+import java.util.regex.Pattern;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/// Reports a method's uses of fields and accessors to [DebugProbes#read] and [DebugProbes#write].
+final class FieldProbeInstrumenter {
+  /// A longer method gets no such probes, which could make it too large.
+  private static final int MAX_INSTRUCTIONS = 5_000;
+
+  private static final Pattern MUTATOR =
+      Pattern.compile("(add|put|remove|clear|merge|compute|set|poll|offer|push|pop|retain).*");
+
+  private FieldProbeInstrumenter() {}
+
+  static void instrument(InsnList code) {
+    if (code.size() > MAX_INSTRUCTIONS) {
+      code.insert(probe("read", DebugProbes.ANY_FIELD));
+      return;
+    }
+    // A line that modifies a collection is taken to modify the first one that it names.
+    String collection = "";
+    for (AbstractInsnNode instruction : code.toArray()) {
+      int opcode = instruction.getOpcode();
+      boolean modifies = opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE;
+      if (instruction instanceof LineNumberNode) {
+        collection = "";
+      } else if (instruction instanceof FieldInsnNode field && opcode >= Opcodes.GETFIELD) {
+        // The holder of static fields puts the name of a class before that of a field.
+        String name = field.name.substring(field.name.lastIndexOf(' ') + 1);
+        code.insertBefore(field, probe(opcode == Opcodes.GETFIELD ? "read" : "write", name));
+        boolean isCollection = field.desc.startsWith("[") || field.desc.contains("java/util/");
+        collection = collection.isEmpty() && isCollection ? name : collection;
+      } else if (instruction instanceof MethodInsnNode call && opcode != Opcodes.INVOKESTATIC) {
+        if (call.owner.contains("java/")) {
+          modifies = MUTATOR.matcher(call.name).matches();
+        } else if (call.desc.startsWith("()") && !call.desc.equals("()V")) {
+          code.insertBefore(call, probe("read", call.name + "()"));
+        }
+      }
+      if (modifies && !collection.isEmpty()) {
+        code.insertBefore(instruction, probe("write", collection));
+      }
+    }
+  }
+
+  private static InsnList probe(String method, String name) {
+    InsnList probe = new InsnList();
+    probe.add(new LdcInsnNode(name));
+    probe.add(DebugInstrumenter.probe(method, "(Ljava/lang/String;)V"));
+    return probe;
+  }
+}
