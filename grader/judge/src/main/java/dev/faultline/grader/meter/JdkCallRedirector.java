@@ -241,7 +241,8 @@ public final class JdkCallRedirector {
     if (!call.owner.startsWith("java/")) {
       return charge;
     }
-    if (call.desc.equals("(Ljava/lang/Throwable;)V")) {
+    if (call.desc.equals("(Ljava/lang/Throwable;)V")
+        || call.desc.equals("(Ljava/io/IOException;)V")) {
       charge.add(new InsnNode(Opcodes.DUP));
       charge.add(
           BytecodeSnippets.callStatic(STRING_METHODS, "beforeNew", "(Ljava/lang/Throwable;)V"));

@@ -140,7 +140,7 @@ public final class MeteredJdkIndex {
       case "CDS", "Unsafe" -> "jdk/internal/misc/" + simple;
       case "StringJoiner" -> "java/util/" + simple;
       case "Logger", "Level" -> "java/util/logging/" + simple;
-      case "PrintStream" -> "java/io/" + simple;
+      case "PrintStream", "DataInputStream", "DataOutputStream" -> "java/io/" + simple;
       case "ConcurrentHashMap" -> "java/util/concurrent/" + simple;
       case "AtomicBoolean", "AtomicInteger", "AtomicLong", "AtomicReference", "LongAdder" ->
           "java/util/concurrent/atomic/" + simple;

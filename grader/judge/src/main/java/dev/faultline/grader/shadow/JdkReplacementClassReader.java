@@ -25,6 +25,8 @@ import dev.faultline.runner.metered.jdk.AtomicLong;
 import dev.faultline.runner.metered.jdk.AtomicReference;
 import dev.faultline.runner.metered.jdk.CDS;
 import dev.faultline.runner.metered.jdk.ConcurrentHashMap;
+import dev.faultline.runner.metered.jdk.DataInputStream;
+import dev.faultline.runner.metered.jdk.DataOutputStream;
 import dev.faultline.runner.metered.jdk.JavaLangAccess;
 import dev.faultline.runner.metered.jdk.JavaUtilCollectionAccess;
 import dev.faultline.runner.metered.jdk.Level;
@@ -79,6 +81,8 @@ final class JdkReplacementClassReader {
           ConcurrentHashMap.class,
           ConcurrentHashMap.KeySetView.class,
           PrintStream.class,
+          DataInputStream.class,
+          DataOutputStream.class,
           Logger.class,
           Level.class,
           CDS.class,

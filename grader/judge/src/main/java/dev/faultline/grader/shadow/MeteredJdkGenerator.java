@@ -108,6 +108,11 @@ public final class MeteredJdkGenerator {
   /// Removes unneeded members and metadata, and direct memory access.
   private static void strip(ClassNode node) {
     node.methods.removeIf(method -> SERIAL.contains(method.name));
+    if (node.name.equals("java/io/ByteArrayOutputStream")) {
+      // The verifier refuses these, and they create strings in ways that have no charge.
+      node.methods.removeIf(
+          it -> it.name.equals("toString") && it.desc.matches("\\((I|Ljava/lang/String;)\\).*"));
+    }
     node.visibleAnnotations = null;
     node.invisibleAnnotations = null;
     node.module = null;

@@ -19,7 +19,7 @@ final class ReachableJdkClasses {
   private static final Pattern COPIED_PACKAGES =
       Pattern.compile(
           "java/util/(stream/|regex/)?[^/]+|jdk/internal/util/(ArraysSupport|Preconditions.*"
-              + "|NullableKeyValueHolder)");
+              + "|NullableKeyValueHolder)|java/io/(ByteArray|Filter)?(In|Out)putStream(\\$.*)?");
 
   /// Public classes of these packages that strategies and the simulator share, as they share
   /// interfaces: they hold values, and do no work.
@@ -60,6 +60,9 @@ final class ReachableJdkClasses {
       visit(dotted.replace('.', '/'));
     }
     JdkClassFileReader.classesOf("java/util/function", _ -> true).forEach(this::visit);
+    // The superclasses of our replacements for streams.
+    visit("java/io/FilterInputStream");
+    visit("java/io/FilterOutputStream");
     while (!pending.isEmpty()) {
       namesIn(jdk.get(pending.remove())).forEach(this::visit);
     }

@@ -59,6 +59,10 @@ final class AllowedSymbols {
     if (!mayName(owner)) {
       return false;
     }
+    if (owner.equals("java/io/ByteArrayOutputStream") && name.equals("toString")) {
+      // The entry of Object would allow every overload.
+      return allowed.lists(dotted(owner), name, descriptor);
+    }
     String member = name.equals("<init>") ? JdkAllowList.NEW : name;
     for (String type : withSupertypes(owner)) {
       if (declares(type, name, descriptor)) {

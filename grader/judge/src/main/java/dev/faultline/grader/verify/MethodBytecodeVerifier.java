@@ -1,6 +1,7 @@
 package dev.faultline.grader.verify;
 
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
@@ -158,7 +159,12 @@ final class MethodBytecodeVerifier {
     }
     if (name.equals("<init>")) {
       String remedy = remedies.forMember(Set.of(AllowedSymbols.dotted(owner)), JdkAllowList.NEW);
-      context.refuse(line, "forbidden.method", "new " + VerifierContext.displayName(owner), remedy);
+      context.refuse(
+          line,
+          "forbidden.method",
+          "new " + VerifierContext.displayName(owner),
+          remedy,
+          nameIfRefused(owner));
     } else {
       refuseMember(owner, name, "forbidden.method");
     }
@@ -173,7 +179,12 @@ final class MethodBytecodeVerifier {
   private void refuseMember(String owner, String name, String code) {
     var types = symbols.withSupertypes(owner).stream().map(AllowedSymbols::dotted).toList();
     String remedy = remedies.forMember(types, name);
-    context.refuse(line, code, VerifierContext.displayName(owner) + "." + name, remedy);
+    context.refuse(
+        line, code, VerifierContext.displayName(owner) + "." + name, remedy, nameIfRefused(owner));
+  }
+
+  private @Nullable String nameIfRefused(String owner) {
+    return symbols.mayName(owner) ? null : VerifierContext.displayName(owner);
   }
 
   /// @param name internal name of a class, or descriptor of an array

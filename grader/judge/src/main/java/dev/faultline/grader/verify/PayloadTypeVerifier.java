@@ -14,7 +14,7 @@ final class PayloadTypeVerifier {
   private static final String PAYLOAD = "dev/faultline/api/Payload";
 
   private static final Set<String> CONTAINERS =
-      Set.of("java/util/List", "java/util/Map", "java/util/Optional");
+      Set.of("java/util/List", "java/util/Set", "java/util/Map", "java/util/Optional");
 
   private final AllowedSymbols symbols;
   private final VerifierContext context;
@@ -47,7 +47,7 @@ final class PayloadTypeVerifier {
     }
   }
 
-  /// @param isElement whether it is an element of a list, map or optional, where primitives are
+  /// @param isElement whether it is an element of a collection or optional, where primitives are
   ///   boxed
   private boolean isValue(RecordComponentType type, boolean isElement) {
     String name = type.name();

@@ -1,5 +1,6 @@
 package dev.faultline.grader.verify;
 
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.tree.ClassNode;
 
 /// The class that is being checked, and the findings that the check adds to.
@@ -12,11 +13,16 @@ record VerifierContext(ClassNode node, DeclarationLineIndex lines, VerifierFindi
 
   /// Refuses something on `line`.
   void refuse(int line, String code, String subject, String remedy) {
+    refuse(line, code, subject, remedy, code.equals("forbidden.class") ? subject : null);
+  }
+
+  /// The same, unless the class with the [#displayName] `refusedClass` has been reported.
+  void refuse(int line, String code, String subject, String remedy, @Nullable String refusedClass) {
     String file =
         node.sourceFile == null
             ? ""
             : node.name.substring(0, node.name.indexOf('/') + 1) + node.sourceFile;
-    findings.add(new VerifierFinding(file, line, code, subject, remedy));
+    findings.add(new VerifierFinding(file, line, code, subject, remedy), refusedClass);
   }
 
   /// The source-style name, without `java.lang.` or `java.util.`.

@@ -195,7 +195,7 @@ class ForbiddenConstructTest {
           member(
               "record M<T>(T o) implements Payload {}", "component", "MyAcceptor.M.o", "component"),
           member(
-              "record M(Set<String> o) implements Payload {}",
+              "record M(Deque<String> o) implements Payload {}",
               "component",
               "MyAcceptor.M.o",
               "component"),
@@ -323,6 +323,15 @@ class ForbiddenConstructTest {
     assertThat(diagnostics)
         .extracting(SourceDiagnostic::line)
         .containsExactly(BODY_LINE, BODY_LINE + 1);
+  }
+
+  @Test
+  void reportsARefusedClassOnce() {
+    String body = "var s = new Scanner(\"\");\ns.next();\nnew Scanner(\"\").close();\nnew Date();";
+
+    assertThat(forbidden(source("", body)))
+        .extracting(SourceDiagnostic::line)
+        .containsExactly(BODY_LINE, BODY_LINE + 3);
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.faultline.grader.verify.JdkAllowList;
 import dev.faultline.sim.metering.Meter;
 import dev.faultline.sim.metering.StrategyLoader;
 import dev.faultline.sim.value.CollectionFactory;
+import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -56,7 +57,17 @@ class JdkSubsetTest {
     assertThat(ALLOWED.classes())
         .filteredOn(name -> name.startsWith("java.io") || name.startsWith("java.util.concurrent"))
         .filteredOn(name -> !MeteredJdkFixture.INDEX.copied().contains(name.replace('.', '/')))
-        .containsExactly("java.util.concurrent.TimeUnit", "java.util.concurrent.ConcurrentMap");
+        .containsExactlyInAnyOrder(
+            "java.util.concurrent.TimeUnit",
+            "java.util.concurrent.ConcurrentMap",
+            "java.io.Closeable",
+            "java.io.Flushable",
+            "java.io.DataInput",
+            "java.io.DataOutput",
+            "java.io.IOException",
+            "java.io.EOFException",
+            "java.io.UTFDataFormatException",
+            "java.io.UncheckedIOException");
   }
 
   @Test
@@ -105,6 +116,36 @@ class JdkSubsetTest {
         """);
   }
 
+  @Test
+  void dataStreamsWriteAndReadTheBytesOfTheJdk() {
+    sameAsPlainJava(
+        """
+        var bytes = new ByteArrayOutputStream();
+        try (var data = new DataOutputStream(bytes)) {
+          data.writeUTF(pick(random, " a straße 字\\0"));
+          data.writeLong(random.nextLong());
+          data.writeShort(random.nextInt());
+          data.writeDouble(random.nextDouble());
+          data.writeFloat(random.nextFloat());
+          data.writeBoolean(random.nextBoolean());
+          data.writeChars("é字");
+          data.writeBytes("abc");
+          out.append(data.size()).append(Arrays.hashCode(bytes.toByteArray()));
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+        InputStream torn = new ByteArrayInputStream(bytes.toByteArray(), 0, random.nextInt(60));
+        try (var in = new DataInputStream(torn)) {
+          out.append(in.readUTF()).append(in.readLong()).append(in.readShort());
+          out.append(in.readDouble()).append(in.readFloat()).append(in.readBoolean());
+          out.append(in.readChar()).append(in.skipBytes(2)).append(in.readByte());
+          out.append(in.available()).append(in.readAllBytes().length);
+        } catch (IOException e) {
+          out.append(e instanceof EOFException);
+        }
+        """);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"\\\\X", "\\\\N{SPACE}", "(?c)[é]"})
   void unsupportedRegexFeaturesAreReported(String regex) {
@@ -148,6 +189,7 @@ class JdkSubsetTest {
 
   private static String source(String body) {
     return """
+    import java.io.*;
     import java.util.*;
     class Sample implements java.util.function.Supplier<String> {
       static String pick(Random random, String choices) {
@@ -175,6 +217,9 @@ class JdkSubsetTest {
     String descriptor = signature.substring(signature.indexOf('('));
     if (!(member instanceof Method)) {
       return ALLOWED.lists(owner.getName(), "new", descriptor);
+    }
+    if (owner == ByteArrayOutputStream.class && member.getName().equals("toString")) {
+      return ALLOWED.lists(owner.getName(), "toString", descriptor);
     }
     return ALLOWED.classes().stream()
         .filter(name -> ALLOWED.lists(name, member.getName(), descriptor))

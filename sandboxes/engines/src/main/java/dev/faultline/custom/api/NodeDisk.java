@@ -31,7 +31,7 @@ public interface NodeDisk extends Disk {
   ///
   /// - A number, boolean, `char` or enum constant has 8 bytes.
   /// - A key, `String` or `byte[]` has 1 byte plus its length.
-  /// - A record, `List`, `Map` or `Optional` has 1 byte plus its contents, and `null` has 1 byte.
+  /// - A record, collection or `Optional` has 1 byte plus its contents, and `null` has 1 byte.
   ///
   /// For example, `put("vote", new Vote(3, "ab"))` takes 5 + 1 + 8 + 3 = 17 bytes.
   long sizeBytes();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -48,7 +49,8 @@ final class OperationCodecs {
               || (component.getGenericType() instanceof ParameterizedType list
                   && list.getActualTypeArguments()[0].equals(String.class));
       String placeholder = " {" + component.getName() + (isText ? ":escaped}" : "}");
-      template.append(component.getType() == List.class ? "[" + placeholder + "]*" : placeholder);
+      boolean repeats = component.getType() == List.class || component.getType() == Set.class;
+      template.append(repeats ? "[" + placeholder + "]*" : placeholder);
     }
     return template.toString();
   }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Checks the values that cross between the learner's code and the spec. A record of one side would
@@ -66,6 +67,8 @@ final class SharedValues extends PayloadFieldVisitor {
         value(key);
         value(element);
       });
+    } else if (value instanceof Set<?> set) {
+      set.forEach(this::value);
     } else if (!(value instanceof String)) {
       // Rendering rejects anything but the remaining scalars.
       var _ = PayloadValues.render(value);

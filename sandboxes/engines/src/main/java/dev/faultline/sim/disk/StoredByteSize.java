@@ -2,7 +2,7 @@ package dev.faultline.sim.disk;
 
 import dev.faultline.sim.metering.Meter;
 import dev.faultline.sim.value.PayloadLeafVisitor;
-import java.util.List;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +40,7 @@ final class StoredByteSize extends PayloadLeafVisitor {
   public void value(@Nullable Object value) {
     boolean isContainer =
         value instanceof Record
-            || value instanceof List
+            || value instanceof Collection
             || value instanceof Map
             || (value instanceof Optional<?> optional && optional.isPresent());
     bytes += isContainer ? 1 : 0;

@@ -1,10 +1,13 @@
 package dev.faultline.sim.kit;
 
+import dev.faultline.sim.value.CollectionFactory;
+import dev.faultline.sim.value.PayloadValues;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The text format of one record class: a compiled template, with the reflection resolved once.
@@ -48,6 +51,12 @@ final class OperationRecordFormat implements OperationValueFormat {
     if (!template.read(cursor, values)) {
       return null;
     }
+    // Templates read and write a set as a list.
+    for (int i = 0; i < values.length; i++) {
+      if (fields[i].getType() == Set.class && values[i] instanceof List<?> list) {
+        values[i] = CollectionFactory.PLAIN.set(list.toArray());
+      }
+    }
     try {
       return constructor.newInstance(values);
     } catch (ReflectiveOperationException e) {
@@ -66,6 +75,9 @@ final class OperationRecordFormat implements OperationValueFormat {
     try {
       for (int i = 0; i < fields.length; i++) {
         values[i] = fields[i].get(record);
+        if (values[i] instanceof Set<?> set) {
+          values[i] = List.copyOf(PayloadValues.copy(set));
+        }
       }
     } catch (IllegalAccessException e) {
       throw new IllegalStateException("cannot read the record " + type.getName(), e);

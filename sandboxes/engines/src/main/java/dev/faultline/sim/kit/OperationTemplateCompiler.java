@@ -13,6 +13,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +75,7 @@ final class OperationTemplateCompiler {
     }
     for (RecordComponent component : type.getRecordComponents()) {
       String placeholder = (template.isEmpty() ? "{" : " {") + component.getName() + "}";
-      template.append(component.getType() == List.class ? "[" + placeholder + "]*" : placeholder);
+      template.append(repeats(component.getType()) ? "[" + placeholder + "]*" : placeholder);
     }
     return compile(type, template.toString(), custom);
   }
@@ -104,7 +105,7 @@ final class OperationTemplateCompiler {
     }
     int index = indexOf(name);
     Class<?> valueType = components[index].getType();
-    boolean isList = valueType == List.class;
+    boolean isList = repeats(valueType);
     if (isList
         && components[index].getGenericType() instanceof ParameterizedType list
         && list.getActualTypeArguments()[0] instanceof Class<?> element) {
@@ -198,6 +199,10 @@ final class OperationTemplateCompiler {
   private IllegalArgumentException error(String problem) {
     return new IllegalArgumentException(
         "template '%s' of %s: %s".formatted(template, type.getSimpleName(), problem));
+  }
+
+  private static boolean repeats(Class<?> type) {
+    return type == List.class || type == Set.class;
   }
 
   private static String hyphenated(String name) {

@@ -3,8 +3,10 @@ package dev.faultline.sim.value;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the collections that the simulator passes to strategies. In a runner they are metered
@@ -39,4 +41,9 @@ public interface CollectionFactory {
   ///
   /// @param keysAndValues alternating keys and values
   Map<?, ?> map(@Nullable Object[] keysAndValues);
+
+  /// An unmodifiable set of `elements`, in their order.
+  default Set<?> set(@Nullable Object[] elements) {
+    return Collections.unmodifiableSet(new LinkedHashSet<>(Arrays.asList(elements)));
+  }
 }

@@ -2,10 +2,11 @@ package dev.faultline.sim.value;
 
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The order in which the copy of a map iterates: that of its keys as [PayloadValues#render] writes
-/// them.
+/// them. The elements of a set are ordered like keys.
 final class MapKeyOrder {
 
   private MapKeyOrder() {}
@@ -49,6 +50,15 @@ final class MapKeyOrder {
       }
     }
     return flat;
+  }
+
+  /// The elements of `set`, in this order.
+  static @Nullable Object[] elements(Set<?> set) {
+    return Arrays.stream(PayloadValues.elements(set))
+        .map(it -> Keyed.of(it, null))
+        .sorted(Keyed::compare)
+        .map(Keyed::key)
+        .toArray();
   }
 
   /// Its digits, right-padded with zeros to eleven; of 1, 10 and 100 the shortest comes first.

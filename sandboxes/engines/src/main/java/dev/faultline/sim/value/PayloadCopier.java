@@ -5,6 +5,7 @@ import dev.faultline.sim.metering.NodeStatics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Copies values, as [PayloadValues#copy] specifies. Its members are public for the generated
@@ -50,8 +51,10 @@ public final class PayloadCopier {
       return value;
     } else if (value instanceof List<?> list) {
       return ofList(list, depth);
+    } else if (value instanceof Map<?, ?> map) {
+      return ofMap(map, depth);
     }
-    return value instanceof Map<?, ?> map ? ofMap(map, depth) : value;
+    return value instanceof Set<?> set ? ofSet(set, depth) : value;
   }
 
   /// A record's constructor received the component `given`, and stored `stored`.
@@ -87,6 +90,10 @@ public final class PayloadCopier {
 
   private Map<?, ?> ofMap(Map<?, ?> map, int depth) {
     return PayloadValues.collections().map(ofEach(MapKeyOrder.flat(map), depth + 1));
+  }
+
+  private Set<?> ofSet(Set<?> set, int depth) {
+    return PayloadValues.collections().set(ofEach(MapKeyOrder.elements(set), depth + 1));
   }
 
   private @Nullable Object[] ofEach(@Nullable Object[] values, int depth) {

@@ -3,9 +3,10 @@ package dev.faultline.sim.value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Visits every leaf of a value, at any depth of records, optionals, lists and maps. Pass it only
+/// Visits every leaf of a value, at any depth of records, optionals and collections. Pass it only
 /// the simulator's copies, so that no code of a strategy is called.
 public abstract class PayloadLeafVisitor extends PayloadFieldVisitor {
 
@@ -29,6 +30,10 @@ public abstract class PayloadLeafVisitor extends PayloadFieldVisitor {
     } else if (value instanceof Map<?, ?> map) {
       for (Object keyOrValue : MapEntries.of(map)) {
         value(keyOrValue);
+      }
+    } else if (value instanceof Set<?> set) {
+      for (Object element : PayloadValues.elements(set)) {
+        value(element);
       }
     } else {
       leaf(value);

@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Renders a value from its fields, at most {@link #MAX_CHARACTERS} long. [TraceValueParser] is its
@@ -67,6 +68,7 @@ final class PayloadRenderer extends PayloadFieldVisitor {
       case List<?> list -> list(list);
       case Map<?, ?> map -> map(map);
       case Record record -> record(record);
+      case Set<?> set -> set(set);
       default -> scalar(value);
     }
   }
@@ -125,6 +127,19 @@ final class PayloadRenderer extends PayloadFieldVisitor {
     }
     out.append(']');
     depth--;
+  }
+
+  /// A set is written as a sorted list.
+  private void set(Set<?> set) {
+    PayloadValues.checkDepth(depth + 1);
+    List<String> elements = new ArrayList<>();
+    for (Object element : PayloadValues.elements(set)) {
+      PayloadRenderer renderer = new PayloadRenderer(namesNodes);
+      renderer.depth = depth + 1;
+      elements.add(renderer.of(element));
+    }
+    elements.sort(null);
+    out.append(elements);
   }
 
   private void map(Map<?, ?> map) {

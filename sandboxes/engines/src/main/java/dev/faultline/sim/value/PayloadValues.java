@@ -3,14 +3,15 @@ package dev.faultline.sim.value;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.TraceValueParser;
 import dev.faultline.sim.metering.Meter;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The value model: what may be in a message, a timer's tag or on a disk, and how it is copied.
 ///
-/// A value is a record of primitives, `String`, `byte[]`, enums, records, and of `List`, `Map` and
-/// `Optional` of these; see {@link dev.faultline.api.Payload}.
+/// A value is a record of primitives, `String`, `byte[]`, enums, records, and of `List`, `Set`,
+/// `Map` and `Optional` of these; see {@link dev.faultline.api.Payload}.
 public final class PayloadValues {
 
   /// The deepest nesting of records and collections.
@@ -26,13 +27,13 @@ public final class PayloadValues {
 
   private PayloadValues() {}
 
-  /// Sets the factory for the lists and maps of copies, for the whole process.
+  /// Sets the factory for the collections of copies, for the whole process.
   public static void use(CollectionFactory factory) {
     collections = factory;
   }
 
-  /// A copy that shares no mutable state with `value`. Lists and maps of the copy cannot be
-  /// changed; maps iterate in the order of their rendered keys.
+  /// A copy that shares no mutable state with `value`. Collections of the copy cannot be changed;
+  /// sets and maps iterate in the order of their rendered elements and keys.
   ///
   /// @throws IllegalArgumentException when `value` is not of the value model
   public static <T> T copy(T value) {
@@ -77,11 +78,11 @@ public final class PayloadValues {
     return collections;
   }
 
-  /// The elements of `list`, which is much faster than iterating a metered list. Do not retain the
-  /// array: it may belong to a strategy.
-  static @Nullable Object[] elements(List<?> list) {
-    checkSize(list.size());
-    @Nullable Object[] elements = list.toArray();
+  /// The elements of `collection`, which is much faster than iterating a metered one. Do not retain
+  /// the array: it may belong to a strategy.
+  static @Nullable Object[] elements(Collection<?> collection) {
+    checkSize(collection.size());
+    @Nullable Object[] elements = collection.toArray();
     checkSize(elements.length);
     return elements;
   }

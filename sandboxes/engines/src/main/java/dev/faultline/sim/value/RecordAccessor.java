@@ -99,7 +99,7 @@ public abstract class RecordAccessor {
           "a "
               + name
               + " is not allowed: use records of primitives, String, byte[], enums, records, and List,"
-              + " Map and Optional of these",
+              + " Set, Map and Optional of these",
           name);
     }
     RecordComponent[] components = type.getRecordComponents();

@@ -5,11 +5,12 @@ import dev.faultline.sim.SeededRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// A 64-bit digest of a value, from its fields. Equal values have equal digests in every process.
 ///
-/// Entries of a map are combined without order, since a learner's map may iterate in any order.
+/// Entries of a map or set are combined without order, since a learner's may iterate in any order.
 public final class ValueDigest extends PayloadFieldVisitor {
 
   private final RecordAccessorCache accessors;
@@ -76,7 +77,7 @@ public final class ValueDigest extends PayloadFieldVisitor {
     } else if (value instanceof List<?> list) {
       list(list);
     } else if (value instanceof Map<?, ?> map) {
-      map(map);
+      unordered(MapEntries.of(map), 2);
     } else {
       uncommonValue(value);
     }
@@ -85,6 +86,7 @@ public final class ValueDigest extends PayloadFieldVisitor {
   private void uncommonValue(Object value) {
     switch (value) {
       case byte[] bytes -> bytes(bytes);
+      case Set<?> set -> unordered(PayloadValues.elements(set), 1);
       case Character character -> integer(character);
       case Double real -> real(real);
       case Float real -> real(real);
@@ -154,19 +156,20 @@ public final class ValueDigest extends PayloadFieldVisitor {
     depth--;
   }
 
-  private void map(Map<?, ?> map) {
+  /// @param width the number of consecutive values that make one entry
+  private void unordered(@Nullable Object[] entries, int width) {
     PayloadValues.checkDepth(++depth);
     long before = hash;
     long sum = 0;
-    @Nullable Object[] entries = MapEntries.of(map);
-    for (int i = 0; i < entries.length; i += 2) {
+    for (int i = 0; i < entries.length; i += width) {
       hash = 0;
-      value(entries[i]);
-      value(entries[i + 1]);
+      for (int j = i; j < i + width; j++) {
+        value(entries[j]);
+      }
       sum += SeededRandom.mix(hash);
     }
     hash = before;
-    integer(entries.length / 2);
+    integer(entries.length / width);
     integer(sum);
     depth--;
   }

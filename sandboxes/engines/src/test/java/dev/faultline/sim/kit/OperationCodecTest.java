@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,17 @@ class OperationCodecTest {
               "{item} {mode:upper}[ in {limit:1..9} ms][ urgent{isUrgent:flag}][ d{delays:0..9?-}]*",
               ITEM),
           OperationCodec.of(Request.Add.class, "{key}={delta:-99..+99}"));
+
+  private record Lock(Set<Integer> keys) {}
+
+  @Test
+  void setIsWrittenAsASortedList() {
+    OperationCodec<Lock> codec = OperationCodec.of(Lock.class, "lock[ {keys}]*");
+
+    assertThat(codec.format(new Lock(Set.of(3, 1, 2)))).isEqualTo("lock 1 2 3");
+    assertThat(codec.tryParse("lock 2 1")).contains(new Lock(Set.of(1, 2)));
+    assertThat(codec.tryParse("lock")).contains(new Lock(Set.of()));
+  }
 
   @Test
   void everyOperationSurvivesARoundTrip() {

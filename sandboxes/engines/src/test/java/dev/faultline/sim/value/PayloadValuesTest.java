@@ -7,9 +7,11 @@ import dev.faultline.api.Payload;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -67,6 +69,21 @@ class PayloadValuesTest {
     public String toString() {
       throw new AssertionError("toString was called");
     }
+  }
+
+  @Test
+  void setsAreValuesWhateverTheirOrder() {
+    Anything one = new Anything(new LinkedHashSet<>(List.of("b", "a")));
+    Anything copy = PayloadValues.copy(one);
+    ValueDigest digest = new ValueDigest(RecordAccessorCache.NONE);
+    RecordAccessor accessor = RecordAccessor.of(Anything.class);
+
+    assertThat((Set<?>) copy.what()).isUnmodifiable().hasToString("[a, b]");
+    assertThat(PayloadValues.render(one)).isEqualTo("Anything(what=[\"a\", \"b\"])");
+    assertThat(PayloadByteSize.of(copy)).isEqualTo(2);
+    assertThat(digest.of(accessor, one))
+        .isEqualTo(digest.of(accessor, copy))
+        .isNotEqualTo(digest.of(accessor, new Anything(Set.of("a", "c"))));
   }
 
   @Test

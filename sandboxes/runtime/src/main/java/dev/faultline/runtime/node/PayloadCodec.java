@@ -12,6 +12,7 @@ import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,7 +26,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes payloads for the network and the disk. A decoded value is like the simulator's copy: its
-/// collections are unmodifiable, and its maps iterate in the order of their rendered keys.
+/// collections are unmodifiable, and its sets and maps iterate in the same order.
 public final class PayloadCodec {
   private final Map<Class<?>, RecordShape> byClass = new HashMap<>();
   private final Map<Integer, RecordShape> byHash = new HashMap<>();
@@ -99,6 +100,7 @@ public final class PayloadCodec {
       case 'u' -> ByteBuffer.wrap(readBytes(in)).asCharBuffer().toString();
       case 'o' -> Optional.ofNullable(read(in));
       case 'l' -> CollectionFactory.PLAIN.list(readAll(in, in.getInt()));
+      case 's' -> readSet(in);
       case 'm' -> readMap(in);
       case 'e' -> constant(String.valueOf(read(in)), String.valueOf(read(in)));
       case 'r' -> readRecord(in);
@@ -118,6 +120,12 @@ public final class PayloadCodec {
       values[i] = read(in);
     }
     return values;
+  }
+
+  private Set<?> readSet(ByteBuffer in) {
+    @Nullable Object[] elements = readAll(in, in.getInt());
+    Arrays.sort(elements, Comparator.comparing(PayloadValues::render));
+    return CollectionFactory.PLAIN.set(elements);
   }
 
   private Map<?, ?> readMap(ByteBuffer in) {
@@ -190,9 +198,10 @@ public final class PayloadCodec {
           tag('o');
           size = write(optional.orElse(null), depth + 1) + (optional.isPresent() ? 1 : 0);
         }
-        case List<?> list -> {
-          tag('l').putInt(list.size());
-          for (Object element : list) {
+        case List<?> _, Set<?> _ -> {
+          Collection<?> elements = (Collection<?>) value;
+          tag(value instanceof List ? 'l' : 's').putInt(elements.size());
+          for (Object element : elements) {
             size += write(element, depth + 1);
           }
         }

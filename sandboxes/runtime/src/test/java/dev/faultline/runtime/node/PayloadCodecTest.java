@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
 import dev.faultline.sim.value.PayloadValues;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -42,6 +43,7 @@ class PayloadCodecTest {
                 TimeUnit.DAYS,
                 Optional.empty(),
                 Optional.of(new NodeId(1)),
+                new TreeSet<>(map.keySet()),
                 map));
 
     assertThat(copy(box)).isEqualTo(box).hasToString(PayloadValues.copy(box).toString());
@@ -59,8 +61,8 @@ class PayloadCodecTest {
 
   @Test
   void namesATypeThatIsNoPayload() {
-    assertThatThrownBy(() -> copy(new Box(new TreeSet<>())))
-        .hasMessageContaining("java.util.TreeSet");
+    assertThatThrownBy(() -> copy(new Box(new ArrayDeque<>())))
+        .hasMessageContaining("java.util.ArrayDeque");
   }
 
   @Test

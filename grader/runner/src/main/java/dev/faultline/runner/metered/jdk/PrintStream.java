@@ -3,19 +3,28 @@ package dev.faultline.runner.metered.jdk;
 import dev.faultline.runner.metered.CapturedPrinting;
 import dev.faultline.runner.metered.LengthCostMeter;
 import dev.faultline.runner.metered.MeteredStringFormat;
+import java.io.FilterOutputStream;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Stands in for `java.io.PrintStream` as the type of `System.out` and `System.err`.
-@SuppressWarnings({"ConstantField", "AnnotateFormatMethod"}) // It mirrors the JDK.
-public final class PrintStream implements AutoCloseable {
+@SuppressWarnings({"ConstantField", "HidingField", "AnnotateFormatMethod"}) // It mirrors the JDK.
+public final class PrintStream extends FilterOutputStream {
   /// Read in place of `System.out`.
   public static final PrintStream out = new PrintStream();
 
   /// Read in place of `System.err`.
   public static final PrintStream err = out;
 
-  private PrintStream() {}
+  private PrintStream() {
+    super(null);
+  }
+
+  /// Prints the byte as a character of ISO 8859-1.
+  @Override
+  public void write(int value) {
+    print((char) (value & 0xFF));
+  }
 
   public void print(boolean value) {
     CapturedPrinting.print(value);
@@ -131,6 +140,7 @@ public final class PrintStream implements AutoCloseable {
     return false;
   }
 
+  @Override
   public void flush() {}
 
   @Override
