@@ -28,6 +28,21 @@ class OutputTest {
   }
 
   @Test
+  void printingAndLoggingMoreThanTheBudgetPasses() {
+    Verdict verdict =
+        grade(
+            onStart(
+                """
+                var big = new java.util.TreeMap<>(java.util.Map.of(1, java.util.Collections.nCopies(3_000, 7)));
+                context.log("" + big);
+                IO.println(big);
+                """));
+
+    assertThat(verdict.verdict()).isEqualTo(Verdict.Kind.PASSED);
+    assertThat(output(verdict).text()).endsWith("7, 7]}\n");
+  }
+
+  @Test
   void failureShowsWhatTheShrunkRunPrinted() {
     Verdict verdict =
         grade(Acceptors.acceptor("", "System.out.println(\"before\"); throw new Error();"));

@@ -1,6 +1,7 @@
 package dev.faultline.runner;
 
 import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.PrintMeter;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,23 +32,26 @@ public final class OutputCapture {
   /// Runs `work` and captures its output.
   static <T> Captured<T> of(Supplier<T> work) {
     OutputCapture capture = new OutputCapture();
-    current = capture;
+    setCurrent(capture);
     try {
       T result = work.get();
+      if (PrintMeter.isSpent() && capture.length > 0) {
+        capture.append("[…]\n");
+      }
       return new Captured<>(result, capture.text());
     } finally {
-      current = null;
+      setCurrent(null);
     }
   }
 
   /// Runs `work` without capturing its output.
   static void discarding(Runnable work) {
     OutputCapture suspended = current;
-    current = null;
+    setCurrent(null);
     try {
       work.run();
     } finally {
-      current = suspended;
+      setCurrent(suspended);
     }
   }
 
@@ -72,7 +76,12 @@ public final class OutputCapture {
 
   /// How often strategies have printed in this process, captured or not.
   static long writes() {
-    return writes;
+    return writes + PrintMeter.operations();
+  }
+
+  private static void setCurrent(@Nullable OutputCapture capture) {
+    current = capture;
+    PrintMeter.setCaptured(capture != null);
   }
 
   private void append(String text) {

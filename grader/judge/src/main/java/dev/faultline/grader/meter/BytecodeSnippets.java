@@ -63,6 +63,14 @@ final class BytecodeSnippets {
     return at;
   }
 
+  /// The method behind the lambda or method reference that `instruction` creates, if it does.
+  static @Nullable Handle lambdaTarget(AbstractInsnNode instruction) {
+    return instruction instanceof InvokeDynamicInsnNode dynamic
+            && dynamic.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")
+        ? (Handle) dynamic.bsmArgs[1]
+        : null;
+  }
+
   /// Replaces the method handles of `dynamic`. If a static method replaces a bound one, as in
   /// `node::equals`, the receiver must be captured as the exact type of its first parameter, or
   /// linking fails.

@@ -43,7 +43,8 @@ public final class MeteringInstrumenter {
     return meter(classes, _ -> true);
   }
 
-  /// The same, with probes only in the classes whose internal names pass `isProbed`.
+  /// The same, with probes and a print allowance only in the classes whose internal names pass
+  /// `isProbed`.
   public List<CompiledClassFile> meter(List<ClassNode> classes, Predicate<String> isProbed)
       throws BytecodeTooLargeException {
     Set<String> exempt = subclassesOf(classes, PLAIN::contains);
@@ -53,6 +54,8 @@ public final class MeteringInstrumenter {
     List<List<Long>> constants = classes.stream().map(ConstantCollector::of).toList();
     List<List<String>> strings = classes.stream().map(ConstantCollector::strings).toList();
     ProbeInstrumenter prober = new ProbeInstrumenter();
+    PrintInstrumenter printing = new PrintInstrumenter();
+    printing.redirect(classes.stream().filter(it -> isProbed.test(it.name)).toList());
     for (ClassNode node : classes) {
       desugar(node);
       DeterministicHashCodeInjector.add(node, classes);
@@ -67,6 +70,7 @@ public final class MeteringInstrumenter {
       if (!node.name.equals(NodeStatics.HOLDER_CLASS)) {
         charge(renamed, exceptions, /* isTrusted= */ false);
       }
+      printing.annotate(renamed);
       ClassProbes probes =
           prober.insert(renamed, sites, constants.get(files.size()), strings.get(files.size()));
       files.add(new CompiledClassFile(node.name.replace('/', '.'), write(renamed), probes));

@@ -40,14 +40,21 @@ final class RecordMethodRewriter {
       return;
     }
     for (MethodNode method : node.methods) {
-      for (AbstractInsnNode instruction : method.instructions) {
-        if (instruction instanceof InvokeDynamicInsnNode dynamic
-            && dynamic.bsm.getOwner().equals(BOOTSTRAP)) {
-          method.instructions = new RecordMethodRewriter(node).body(method.name);
-          break;
-        }
+      if (isGenerated(method)) {
+        method.instructions = new RecordMethodRewriter(node).body(method.name);
       }
     }
+  }
+
+  /// Whether javac left the method to the bootstrap.
+  static boolean isGenerated(MethodNode method) {
+    for (AbstractInsnNode instruction : method.instructions) {
+      if (instruction instanceof InvokeDynamicInsnNode dynamic
+          && dynamic.bsm.getOwner().equals(BOOTSTRAP)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private InsnList body(String name) {

@@ -5,6 +5,7 @@ import dev.faultline.grader.meter.JdkCallRedirector;
 import dev.faultline.grader.meter.MeteredJdkIndex;
 import dev.faultline.grader.meter.MeteredJdkRemapper;
 import dev.faultline.grader.meter.MeteringInstrumenter;
+import dev.faultline.grader.meter.PrintInstrumenter;
 import dev.faultline.sim.metering.Meter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -58,6 +59,7 @@ public final class MeteredJdkGenerator {
         nodes.add(node);
       }
     }
+    nodes.add(PrintWrapperGenerator.generate());
     nodes.forEach(MeteredJdkGenerator::strip);
     nodes.forEach(MeteringInstrumenter::desugar);
     nodes.forEach(node -> node.methods.forEach(method -> redirects.apply(method, Set.of())));
@@ -72,7 +74,10 @@ public final class MeteredJdkGenerator {
     MeteredJdkRemapper remapper = new MeteredJdkRemapper(index, List.of());
     for (ClassNode node : nodes) {
       ClassNode renamed = remapper.apply(node);
-      MeteringInstrumenter.charge(renamed, Set.of(), /* isTrusted= */ true);
+      if (!node.name.equals(PrintInstrumenter.WRAPPERS)) {
+        MeteringInstrumenter.charge(renamed, Set.of(), /* isTrusted= */ true);
+      }
+      renamed.methods.forEach(PrintWrapperGenerator::reportCaching);
       renamed.methods.forEach(MeteredJdkGenerator::exemptStaticInitialiser);
       files.put(renamed.name + ".class", write(renamed));
     }

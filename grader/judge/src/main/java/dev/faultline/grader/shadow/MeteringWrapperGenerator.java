@@ -45,7 +45,7 @@ final class MeteringWrapperGenerator {
   }
 
   /// The public methods of a class, preferring a declared method to its bridge.
-  private static Collection<Method> methods(String className) {
+  static Collection<Method> methods(String className) {
     try {
       Map<String, Method> methods = new TreeMap<>();
       for (Method method : Class.forName(className).getMethods()) {

@@ -17,6 +17,7 @@ import dev.faultline.sim.kit.AbstractEngine;
 import dev.faultline.sim.kit.RoleProvider;
 import dev.faultline.sim.metering.Meter;
 import dev.faultline.sim.metering.NodeStatics;
+import dev.faultline.sim.metering.PrintMeter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -119,6 +120,7 @@ public abstract class FlowEngine extends AbstractEngine implements Measurable {
     }
     Optional<StrategyThrewException> stop;
     Meter.begin(options.stepBudget());
+    PrintMeter.beginRun(options.recorded());
     try {
       stop = simulate(role, flow, strategy);
     } finally {

@@ -148,6 +148,7 @@ public final class Meter {
     memoryLeft = memoryBudget;
     depth = 0;
     holds = 0;
+    PrintMeter.reset();
     isPaused = false;
   }
 
@@ -315,7 +316,7 @@ public final class Meter {
 
   /// Steps spent since {@link #begin(long)}.
   public static long used() {
-    return budget - (isPaused ? pausedSteps : stepsLeft);
+    return budget - (isPaused ? pausedSteps : PrintMeter.strategySteps(stepsLeft));
   }
 
   /// Within a callback: whether half of the run's steps are used, or half of its memory.
@@ -331,6 +332,27 @@ public final class Meter {
   /// The bytes that a run with `stepBudget` steps may allocate.
   public static long memoryBudget(long stepBudget) {
     return Math.clamp(stepBudget * BYTES_PER_STEP, MIN_BYTES, MAX_BYTES);
+  }
+
+  static long budget() {
+    return budget;
+  }
+
+  /// Whether the running code is an observer's or an account's.
+  static boolean isSuspended() {
+    return holds > 0 || account != null;
+  }
+
+  static long swapSteps(long steps) {
+    long before = stepsLeft;
+    stepsLeft = steps;
+    return before;
+  }
+
+  static long swapMemory(long bytes) {
+    long before = memoryLeft;
+    memoryLeft = bytes;
+    return before;
   }
 
   private static void spend(long steps) {

@@ -49,9 +49,16 @@ public final class StrategyAbortError extends Error {
 
   private final String name;
   private final RunOutcome.@Nullable StopReason reason;
+  private final @Nullable String printLocation;
 
   private StrategyAbortError(String name, RunOutcome.@Nullable StopReason reason) {
+    this(name, reason, null);
+  }
+
+  private StrategyAbortError(
+      String name, RunOutcome.@Nullable StopReason reason, @Nullable String printLocation) {
     super(name, null, false, false);
+    this.printLocation = printLocation;
     this.name = name;
     this.reason = reason;
   }
@@ -68,6 +75,13 @@ public final class StrategyAbortError extends Error {
 
   /// The message for the learner, which names `node`.
   public Sentence sentence(String node) {
-    return Sentence.of("stopped." + name, node);
+    return printLocation == null
+        ? Sentence.of("stopped." + name, node)
+        : Sentence.of("print.stopped." + name, node, printLocation);
+  }
+
+  /// The signal to throw if this one was raised on the allowance of the statement at `location`.
+  StrategyAbortError inPrintStatement(String location) {
+    return equals(STEPS) || equals(MEMORY) ? new StrategyAbortError(name, reason, location) : this;
   }
 }

@@ -16,6 +16,7 @@ import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.PrintMeter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,7 @@ final class ClusterRunner {
 
   RunResult run(FaultPolicy policy) {
     Meter.begin(options.stepBudget());
+    PrintMeter.beginRun(options.recorded());
     Meter.pause();
     cluster.begin(simulation);
     simulation.policy = policy;

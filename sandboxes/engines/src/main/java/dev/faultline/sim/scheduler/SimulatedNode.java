@@ -17,6 +17,7 @@ import dev.faultline.sim.disk.UnsyncedWriteSurvival;
 import dev.faultline.sim.disk.Written;
 import dev.faultline.sim.metering.Meter;
 import dev.faultline.sim.metering.NodeStatics;
+import dev.faultline.sim.metering.PrintMeter;
 import dev.faultline.sim.value.StoredValue;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -152,10 +153,13 @@ final class SimulatedNode implements Context, DiskOwningNode {
 
   @Override
   public void log(String line) {
-    charge(CALL_COST + line.length());
+    charge(CALL_COST);
     String shown =
         line.length() <= MAX_LOG_CHARACTERS ? line : line.substring(0, MAX_LOG_CHARACTERS) + "…";
-    simulation.record(TraceEvent.Kind.LOG, this, -1, shown, 0);
+    String kept = underTest ? PrintMeter.logLine(shown) : shown;
+    if (kept != null) {
+      simulation.record(TraceEvent.Kind.LOG, this, -1, kept, 0);
+    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.faultline.sim.search.checker;
 import dev.faultline.sim.RunListener;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.PrintMeter;
 import dev.faultline.sim.metering.StrategyAbortError;
 import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckSpec;
@@ -66,6 +67,7 @@ public final class CounterexampleReplay {
   private void call(ModelCheckNodeContext node, TraceEvent.Kind kind, Runnable callback) {
     listener.onEvent(kind, node.node(), -1, -1, null);
     Meter.begin(stepsPerCall);
+    PrintMeter.beginSearchCall();
     try {
       callback.run();
     } finally {

@@ -16,6 +16,7 @@ import dev.faultline.sim.search.ModelCheckResult;
 import dev.faultline.sim.value.PayloadValues;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -280,8 +281,8 @@ final class ModelCheckNodeContext implements Context {
 
   @Override
   public void log(String line) {
-    charge(line.length());
-    record(TraceEvent.Kind.LOG, line);
+    charge(0);
+    record(TraceEvent.Kind.LOG, Objects.requireNonNull(line));
   }
 
   private void begin() {

@@ -3,6 +3,7 @@ package dev.faultline.sim.search.checker;
 import dev.faultline.sim.Check;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.metering.PrintMeter;
 import dev.faultline.sim.metering.StrategyAbortError;
 import dev.faultline.sim.search.ModelCheckFaultModel;
 import dev.faultline.sim.search.ModelCheckLimits;
@@ -65,7 +66,7 @@ final class NodeStateInternTable {
   /// The effect of the first start of `node`, during which it cannot crash.
   NodeTransitionEffect first(int node) {
     ModelCheckNodeContext context = new ModelCheckNodeContext(shared, node);
-    perform(context, ModelCheckNodeEvent.restart());
+    perform(context, ModelCheckNodeEvent.restart(), /* isShown= */ true);
     return effect(ModelCheckNodeEvent.restart(), context, null);
   }
 
@@ -141,7 +142,7 @@ final class NodeStateInternTable {
   private void addCrashes(
       LocalNodeState local, ModelCheckNodeEvent step, List<NodeTransitionEffect> effects) {
     ModelCheckNodeContext probe = restore(local);
-    perform(probe, step);
+    perform(probe, step, /* isShown= */ false);
     int moments = 2 * probe.ioSteps();
     for (int moment = 0; moment < moments; moment++) {
       ModelCheckNodeContext crashing = restore(local);
@@ -154,7 +155,7 @@ final class NodeStateInternTable {
 
   /// How many writes are at risk at `moment` of `step`: found by crashing there once.
   private int atRiskAt(ModelCheckNodeContext context, ModelCheckNodeEvent step, int moment) {
-    perform(context, step.crashingAt(moment, 0));
+    perform(context, step.crashingAt(moment, 0), /* isShown= */ false);
     return context.nodeDisk().wasAtRisk();
   }
 
@@ -191,7 +192,7 @@ final class NodeStateInternTable {
 
   private NodeTransitionEffect attemptOnce(LocalNodeState local, ModelCheckNodeEvent step) {
     ModelCheckNodeContext context = restore(local);
-    perform(context, step);
+    perform(context, step, /* isShown= */ true);
     return effect(step, context, local);
   }
 
@@ -263,16 +264,21 @@ final class NodeStateInternTable {
     }
     ModelCheckNodeContext context = new ModelCheckNodeContext(shared, local.node());
     for (ModelCheckNodeEvent step : path) {
-      perform(context, step);
+      perform(context, step, /* isShown= */ false);
     }
     return context;
   }
 
   /// Executes `step`, and stores any exception of a program under test in {@link #thrown}.
-  private void perform(ModelCheckNodeContext context, ModelCheckNodeEvent step) {
+  ///
+  /// @param isShown whether a counterexample may show the lines that it logs
+  private void perform(ModelCheckNodeContext context, ModelCheckNodeEvent step, boolean isShown) {
     thrown = null;
     long budget = Math.min(stepsPerCall, shared.stepBudget().left());
     Meter.begin(budget);
+    if (isShown) {
+      PrintMeter.beginSearchCall();
+    }
     shared.beginCall();
     context.crashAt(step.moment());
     try {

@@ -1,0 +1,283 @@
+package dev.faultline.grader.meter;
+
+import dev.faultline.grader.verify.JdkAllowList;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.analysis.Analyzer;
+import org.objectweb.asm.tree.analysis.AnalyzerException;
+import org.objectweb.asm.tree.analysis.SourceInterpreter;
+import org.objectweb.asm.tree.analysis.SourceValue;
+
+/// An escape analysis that finds the instructions whose results are only printed. It follows values
+/// through local variables, builders, arrays of arguments, and the submission's own methods. Any
+/// other use is an *escape*: the strategy could depend on the value.
+///
+/// A node of its graph is an instruction, or a parameter or the result of all methods with one name
+/// and descriptor.
+public final class PrintedValues {
+
+  /// The methods that print or build text.
+  public static final JdkAllowList OPERATIONS =
+      JdkAllowList.read(PrintedValues.class, "printing.txt");
+
+  static final String BUILDER = "java/lang/StringBuilder";
+
+  /// The product of a method's instructions and variables above which it is not analysed.
+  private static final int MAX_FRAME_SLOTS = 400_000;
+
+  private final Map<String, ClassNode> own = new HashMap<>();
+  private final Set<String> lambdaNames = new HashSet<>();
+
+  /// Such as `debug(String)` with a body that a constant has switched off.
+  private final Set<String> emptyMethods = new HashSet<>();
+
+  /// For each node, those whose values it receives.
+  private final Map<Object, Set<Object>> inputs = new HashMap<>();
+
+  private final Set<Object> printed = new HashSet<>();
+  private final Set<Object> escaped = new HashSet<>();
+  private final Set<Object> operations = new HashSet<>();
+  private final Set<Object> inArrays = new HashSet<>();
+  private boolean printsAnything;
+
+  PrintedValues(List<ClassNode> classes) {
+    classes.forEach(node -> own.put(node.name, node));
+    List<MethodNode> methods = classes.stream().flatMap(it -> it.methods.stream()).toList();
+    methods.forEach(this::survey);
+    if (printsAnything) {
+      methods.forEach(this::analyse);
+      addInputs(inArrays);
+      addInputs(printed);
+      operations.stream().filter(it -> !printed.contains(it)).forEach(escaped::add);
+      addInputs(escaped);
+    }
+  }
+
+  /// Whether the JDK method prints its arguments.
+  public static boolean prints(String owner, String name, String descriptor) {
+    return (owner.startsWith("java/io/") || owner.endsWith("/IO") || owner.endsWith("Logger"))
+        && OPERATIONS.lists(owner.replace('/', '.'), ">" + name, descriptor);
+  }
+
+  static boolean isToString(MethodInsnNode call) {
+    return call.name.equals("toString")
+        && call.desc.equals("()Ljava/lang/String;")
+        && (call.getOpcode() == Opcodes.INVOKEVIRTUAL
+            || call.getOpcode() == Opcodes.INVOKEINTERFACE);
+  }
+
+  static boolean buildsText(MethodInsnNode call) {
+    return isToString(call)
+        || (call.getOpcode() != Opcodes.INVOKESPECIAL
+            && OPERATIONS.lists(call.owner.replace('/', '.'), call.name, call.desc));
+  }
+
+  boolean printsAnything() {
+    return printsAnything;
+  }
+
+  boolean isOnlyPrinted(AbstractInsnNode instruction) {
+    return printed.contains(instruction) && !escaped.contains(instruction);
+  }
+
+  /// Whether the result may be held by an array, so that a loop could chain any number of them.
+  boolean mayBeInArray(AbstractInsnNode instruction) {
+    return inArrays.contains(instruction);
+  }
+
+  private static boolean isContextLog(MethodInsnNode call) {
+    return (call.name.equals("log") || call.name.equals("note"))
+        && call.desc.equals("(Ljava/lang/String;)V")
+        && call.owner.startsWith("dev/faultline/");
+  }
+
+  private void survey(MethodNode method) {
+    AbstractInsnNode first = BytecodeSnippets.firstReal(method.instructions.getFirst());
+    if (first != null
+        && first.getOpcode() == Opcodes.RETURN
+        && !mayBeCallback(method)
+        && method.desc.contains("Ljava/lang/String;")) {
+      emptyMethods.add(method.name + method.desc);
+      printsAnything = true;
+    }
+    for (AbstractInsnNode instruction : method.instructions) {
+      if (instruction instanceof MethodInsnNode call) {
+        printsAnything |= isContextLog(call) || prints(call.owner, call.name, call.desc);
+      }
+      Handle target = BytecodeSnippets.lambdaTarget(instruction);
+      if (target != null) {
+        lambdaNames.add(((InvokeDynamicInsnNode) instruction).name);
+        escaped.add(target.getName() + target.getDesc());
+        printsAnything |= prints(target.getOwner(), target.getName(), target.getDesc());
+      }
+    }
+  }
+
+  private static boolean mayBeCallback(MethodNode method) {
+    return (method.access & Opcodes.ACC_STATIC) == 0
+        && (method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED)) != 0;
+  }
+
+  private void analyse(MethodNode method) {
+    String signature = method.name + method.desc;
+    if (mayBeCallback(method)) {
+      escaped.add(signature);
+    }
+    if ((long) method.instructions.size() * (method.maxLocals + method.maxStack)
+        > MAX_FRAME_SLOTS) {
+      for (int i = 0; i < Type.getArgumentCount(method.desc); i++) {
+        escaped.add(signature + i);
+      }
+      for (AbstractInsnNode instruction : method.instructions) {
+        if (instruction instanceof MethodInsnNode call) {
+          escaped.add(call.name + call.desc);
+        }
+      }
+      return;
+    }
+    try {
+      new Analyzer<>(new Uses(method)).analyze("java/lang/Object", method);
+    } catch (AnalyzerException e) {
+      throw new IllegalStateException(signature + " cannot be analysed", e);
+    }
+  }
+
+  /// Whether `call` can reach no implementation in the JDK.
+  private boolean isOwn(MethodInsnNode call) {
+    for (ClassNode at = own.get(call.owner); at != null; at = own.get(at.superName)) {
+      if (at.methods.stream()
+          .anyMatch(it -> it.name.equals(call.name) && it.desc.equals(call.desc))) {
+        return call.getOpcode() != Opcodes.INVOKEINTERFACE;
+      }
+    }
+    return false;
+  }
+
+  private Set<Object> inputsOf(Object node) {
+    return inputs.computeIfAbsent(node, _ -> new HashSet<>());
+  }
+
+  private void addInputs(Set<Object> nodes) {
+    Deque<Object> pending = new ArrayDeque<>(nodes);
+    while (!pending.isEmpty()) {
+      inputsOf(pending.remove()).stream().filter(nodes::add).forEach(pending::add);
+    }
+  }
+
+  /// Adds the edges of one method.
+  private final class Uses extends SourceInterpreter {
+    private final String signature;
+    private int nextParameter;
+
+    Uses(MethodNode method) {
+      super(Opcodes.ASM9);
+      signature = method.name + method.desc;
+      nextParameter = (method.access & Opcodes.ACC_STATIC) == 0 ? -1 : 0;
+    }
+
+    @Override
+    public SourceValue newParameterValue(boolean isInstanceMethod, int local, Type type) {
+      AbstractInsnNode parameter = new InsnNode(Opcodes.NOP);
+      inputsOf(parameter).add(signature + nextParameter++);
+      return new SourceValue(type.getSize(), parameter);
+    }
+
+    @Override
+    public SourceValue copyOperation(AbstractInsnNode instruction, SourceValue value) {
+      // Primitives are never replaced, and following them would only slow down the analysis.
+      int opcode = instruction.getOpcode();
+      return opcode >= Opcodes.ISTORE && opcode <= Opcodes.DSTORE
+          ? new SourceValue(value.size)
+          : value;
+    }
+
+    @Override
+    public SourceValue unaryOperation(AbstractInsnNode instruction, SourceValue value) {
+      (instruction.getOpcode() == Opcodes.ARETURN ? inputsOf(signature) : escaped)
+          .addAll(value.insns);
+      return instruction.getOpcode() == Opcodes.IINC
+          ? value
+          : super.unaryOperation(instruction, value);
+    }
+
+    @Override
+    public SourceValue binaryOperation(
+        AbstractInsnNode instruction, SourceValue left, SourceValue right) {
+      escaped.addAll(left.insns);
+      escaped.addAll(right.insns);
+      return super.binaryOperation(instruction, left, right);
+    }
+
+    @Override
+    public SourceValue ternaryOperation(
+        AbstractInsnNode store, SourceValue array, SourceValue index, SourceValue value) {
+      inputsOf(store).addAll(value.insns);
+      inArrays.addAll(value.insns);
+      modifies(store, array);
+      return array;
+    }
+
+    @Override
+    public SourceValue naryOperation(
+        AbstractInsnNode instruction, List<? extends SourceValue> values) {
+      if (!(instruction instanceof MethodInsnNode call)) {
+        values.forEach(it -> escaped.addAll(it.insns));
+      } else if (prints(call.owner, call.name, call.desc)) {
+        values.forEach(it -> printed.addAll(it.insns));
+      } else if (buildsText(call)) {
+        operations.add(call);
+        values.forEach(it -> inputsOf(call).addAll(it.insns));
+        if (call.name.equals("append")) {
+          modifies(call, values.getFirst());
+          return values.getFirst();
+        }
+      } else {
+        passArguments(call, values);
+      }
+      return super.naryOperation(instruction, values);
+    }
+
+    private void passArguments(MethodInsnNode call, List<? extends SourceValue> values) {
+      String callee = call.name + call.desc;
+      inputsOf(call).add(callee);
+      int first = call.getOpcode() == Opcodes.INVOKESTATIC ? 0 : 1;
+      if (first == 1 && !(call.owner.equals(BUILDER) && call.name.equals("<init>"))) {
+        escaped.addAll(values.getFirst().insns);
+      }
+      // A strategy may implement a context itself.
+      boolean isLog = isContextLog(call) && !lambdaNames.contains(call.name);
+      boolean isFollowed = isLog || isOwn(call);
+      for (int i = 0; first + i < values.size(); i++) {
+        (isFollowed ? inputsOf(callee + i) : escaped).addAll(values.get(first + i).insns);
+        if (isLog || emptyMethods.contains(callee)) {
+          printed.add(callee + i);
+        }
+      }
+    }
+
+    /// A write escapes with its container, and always if that was not created in this method.
+    private void modifies(AbstractInsnNode write, SourceValue container) {
+      inputsOf(write).addAll(container.insns);
+      for (AbstractInsnNode source : container.insns) {
+        inputsOf(source).add(write);
+        if (source.getOpcode() != Opcodes.NEW && source.getOpcode() != Opcodes.ANEWARRAY) {
+          escaped.add(write);
+        }
+      }
+    }
+  }
+}
