@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 /// Grades clumsy edits of reference solutions as *Submits*, without the extended check.
 ///
 /// Each edit appends a line to `results.tsv` in `folder`: exercise, index, kind, location, verdict,
-/// reason, score, whether a run is shown, milliseconds and message. An edit that neither passes nor
-/// shows a run is saved there too, for `./faultline grade`.
+/// reason, score, whether a run is shown, milliseconds and message. Its sources and its failing run
+/// are saved there too, for `./faultline grade` and `replay`.
 record ClumsyEditSweep(Judge judge, long seed, Path folder) {
 
   /// The outcome of one edit, and its line in the report.
@@ -70,11 +70,13 @@ record ClumsyEditSweep(Judge judge, long seed, Path folder) {
     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     boolean isInconclusive = verdict.verdict() == Verdict.Kind.INCONCLUSIVE;
     boolean showsRun = verdict.counterexample() != null;
-    if (isInconclusive || (verdict.verdict() != Verdict.Kind.PASSED && !showsRun)) {
-      Path saved = folder.resolve(exercise.id().replace('/', '-') + "-" + index);
-      for (SourceFile file : submission.files()) {
-        Files.writeString(Files.createDirectories(saved).resolve(file.name()), file.text());
-      }
+    Path saved =
+        Files.createDirectories(folder.resolve(exercise.id().replace('/', '-') + "-" + index));
+    for (SourceFile file : submission.files()) {
+      Files.writeString(saved.resolve(file.name()), file.text());
+    }
+    if (verdict.counterexample() != null) {
+      Files.writeString(Path.of(saved + ".json"), verdict.counterexample().traceJson());
     }
     String message =
         VerdictMessageRenderer.of(exercise.spec().engine(), Locale.ENGLISH)

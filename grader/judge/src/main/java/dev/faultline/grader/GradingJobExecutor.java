@@ -13,7 +13,8 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /// Executes the jobs of submissions: each in one runner, or across several if the job is large and
-/// runners are idle. An internal failure is retried once.
+/// runners are idle. An internal failure is retried once. If a family had failed by then, a last
+/// attempt records no run, since recording may be the cause.
 final class GradingJobExecutor {
 
   private static final System.Logger LOG = System.getLogger(GradingJobExecutor.class.getName());
@@ -40,7 +41,7 @@ final class GradingJobExecutor {
   ///
   /// @param specs the job's families
   /// @param learner the learner whose runners may be reused, if any; a retry gets a fresh runner
-  /// @throws ChildProcessException if a runner failed twice
+  /// @throws ChildProcessException if every attempt failed
   GradingJobResult run(
       GradingJob job,
       List<ScenarioFamilySpec> specs,
@@ -56,7 +57,13 @@ final class GradingJobExecutor {
         boolean isSplit = isAlone && attempt == 1 && effort >= MIN_RUNS_TO_SPLIT;
         int count = isSplit ? reuseKey.map(runners::ready).orElseGet(runners::ready) : 1;
         try {
-          Execution execution = execute(job, specs, count, reuseKey, listener);
+          Execution execution =
+              execute(
+                  attempt > ATTEMPTS ? job.withoutRecording() : job,
+                  specs,
+                  count,
+                  reuseKey,
+                  listener);
           if (execution.usedFreshRunners()) {
             passedJobs.addIfPassed(job, specs, execution.result());
           }
@@ -65,7 +72,7 @@ final class GradingJobExecutor {
           if (!runners.isClosed()) {
             LOG.log(System.Logger.Level.ERROR, "a runner failed", e);
           }
-          if (attempt == ATTEMPTS
+          if (attempt >= ATTEMPTS + (job.recordsFailure() && listener.hasFailure() ? 1 : 0)
               || runners.isClosed()
               || e.kind() == ChildProcessException.Kind.INVALID_REPORT) {
             throw e;

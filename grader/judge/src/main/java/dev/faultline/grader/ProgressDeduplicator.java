@@ -9,6 +9,7 @@ final class ProgressDeduplicator implements GradingProgressListener {
 
   private final GradingProgressListener progress;
   private final Set<String> ended = new HashSet<>();
+  private boolean hasFailure;
 
   ProgressDeduplicator(GradingProgressListener progress) {
     this.progress = progress;
@@ -23,8 +24,14 @@ final class ProgressDeduplicator implements GradingProgressListener {
 
   @Override
   public synchronized void family(Verdict.FamilyResult result) {
+    hasFailure |= !result.passed();
     if (ended.add(result.id())) {
       progress.family(result);
     }
+  }
+
+  /// Whether a family has not passed.
+  synchronized boolean hasFailure() {
+    return hasFailure;
   }
 }

@@ -22,15 +22,15 @@ final class DeterminismCheckSample {
   private final List<SampledRun> samples = new ArrayList<>();
   private long events;
   private long longEvents;
-  private boolean hasExhaustedSteps;
+  private boolean hasExceededLimit;
 
   /// @param digest the digest of the run's result
   private record SampledRun(int family, int run, long digest, ToLongFunction<Strategy> rerun) {}
 
   /// Counts a run, and decides whether to repeat it: the first, middle and last of a family, and
   /// any failure. Among long runs only a family's last qualifies, since it sees any leaked state,
-  /// and only while long runs remain a small share. Of the runs that use up their steps, only the
-  /// first is repeated: an infinite loop does so in every family.
+  /// and only while long runs remain a small share. Of the runs that exceed a limit, only the first
+  /// is repeated: an infinite loop does so in every family.
   ///
   /// @param run its index among `runs`
   /// @param mayLeak whether the strategy could keep state between runs; if not, a run with many
@@ -39,9 +39,9 @@ final class DeterminismCheckSample {
     long length = Math.max(result.events(), mayLeak ? 0 : result.steps() / STEPS_PER_EVENT);
     events += length;
     if (result.outcome() instanceof RunOutcome.Stopped stopped
-        && stopped.why() == RunOutcome.StopReason.STEPS) {
-      boolean isFirst = !hasExhaustedSteps;
-      hasExhaustedSteps = true;
+        && stopped.why() != RunOutcome.StopReason.THREW) {
+      boolean isFirst = !hasExceededLimit;
+      hasExceededLimit = true;
       return isFirst;
     }
     if (!(result.outcome() instanceof RunOutcome.Passed)) {

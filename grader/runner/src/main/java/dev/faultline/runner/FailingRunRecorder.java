@@ -1,9 +1,6 @@
 package dev.faultline.runner;
 
-import dev.faultline.custom.run.SpecException;
-import dev.faultline.runner.OutputCapture.Captured;
-import dev.faultline.sim.Fault;
-import dev.faultline.sim.Measurement;
+import dev.faultline.runner.profile.RunProfile;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.RandomSource;
@@ -14,163 +11,208 @@ import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.Trace;
+import dev.faultline.sim.TraceExcerpt;
 import dev.faultline.sim.adversary.FailureThreshold;
-import dev.faultline.sim.adversary.Fuzzer;
-import dev.faultline.sim.adversary.SimplestFailureSearch;
+import dev.faultline.sim.flow.FlowEngine;
+import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.sim.replay.Shrinker;
+import dev.faultline.sim.scheduler.RunLimits;
 import dev.faultline.sim.trace.TraceJson;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Turns a failure into the run that the learner sees: shrunk, with its trace and its output. All
-/// work is counted in steps and events. When they run out, the smallest run so far is shown.
+/// Turns a failure into the run that the learner sees: shrunk, explained, and cut to a
+/// [TraceExcerpt] if it is too long. The outcome has already been reported, so each of these steps
+/// may fail without changing it.
 ///
 /// @param writesBefore [OutputCapture#writes] at the start of the job
 record FailingRunRecorder(
-    GradingJob job, FuzzJobRunner.Runs runs, FuzzJobRunner fuzzer, long writesBefore) {
-  private static final long MAX_SHRINKING_STEPS = 20_000_000;
+    GradingJob job,
+    FuzzJobRunner.Runs runs,
+    FuzzJobRunner fuzzer,
+    RunnerReuseCheck reuseCheck,
+    long writesBefore) {
 
-  private static final long WARMUP_SHRINKING_STEPS = 1_000_000;
+  /// A longer run is profiled, and cut if it only repeats itself.
+  private static final int LONG_EVENTS = 2_000;
 
-  /// Little can be removed from a run whose size has been bisected, and the checker's work on it is
-  /// not metered. Shrinking it may cost as much as this many such runs.
-  private static final int BISECTED_SHRINKING_RUNS = 24;
-
-  private static final long MIN_SHRINKING_STEPS = 200_000;
-
-  /// About as many events as fit in a report.
-  private static final int MAX_UNSHRUNK_EVENTS = 30_000;
+  /// The random numbers of one node that a replay keeps. An endless loop may draw many more.
+  private static final int MAX_RANDOMS = 8_000;
 
   /// A failing run.
   ///
   /// @param threshold the size from which its scenario fails; null if there is none
   record Failure(
-      GradingJob.Family family, Plan plan, long seed, @Nullable FailureThreshold threshold) {}
+      GradingJob.Family family,
+      Plan plan,
+      long seed,
+      @Nullable FailureThreshold threshold,
+      RunOutcome outcome) {}
 
   /// The run as the learner sees it.
-  record Recording(String traceJson, RunOutcome outcome, String output) {}
+  record Recording(String traceJson, int violationAt, Sentence message, String output) {}
 
-  /// Whether `run` exceeded a budget, which rules out shrinking, and is too long to show whole.
-  static boolean isTooLong(RunResult run) {
-    return run.events() > MAX_UNSHRUNK_EVENTS
-        && run.measurements().stream().anyMatch(Measurement::exceedsLimit);
+  /// @param replay reproduces the trace, if it could be encoded
+  private record Shown(Trace trace, Optional<ReplayableRun> replay, boolean isMinimal) {
+
+    Optional<String> json() {
+      return ReportedTraces.json(
+          trace,
+          it ->
+              replay
+                  .map(run -> TraceJson.write(it, run, isMinimal))
+                  .orElseGet(() -> TraceJson.write(it)));
+    }
   }
 
-  /// Repeats the failing run with its trace.
+  /// Repeats the failing run, without its trace.
   RunResult replay(Failure failure, Strategy strategy) {
-    return run(specOf(failure), strategy, true);
+    return runs.run(
+        specOf(failure, RandomSource.ofSeed(failure.seed())),
+        strategy,
+        new RunOptions(job.stepBudget(), false));
   }
 
-  /// Empty if even the shrunk run is too long to be shown.
+  /// Empty if no part of the run can be shown.
   ///
   /// @param original the result of [#replay]
   Optional<Recording> record(
-      Failure failure, Captured<RunResult> original, Strategy strategy, boolean isWarmup) {
-    Shrinker.ShrinkResult shrunk;
-    try {
-      shrunk = shrink(failure, original.result(), strategy, isWarmup).orElse(null);
-    } catch (SpecException _) {
-      // The spec failed on a smaller run. The original failure still stands.
-      shrunk = null;
-    }
-    String json = shrunk == null ? "" : TraceJson.write(shrunk);
-    if (shrunk != null && GradingJobRunner.fitsInReport(json)) {
-      RunOutcome outcome = explain(failure, shrunk.replay().spec(), shrunk.result(), strategy);
-      return Optional.of(new Recording(json, outcome, outputOf(shrunk.replay().spec(), strategy)));
-    }
-    return Optional.ofNullable(original.result().trace())
-        .map(TraceJson::write)
-        .filter(GradingJobRunner::fitsInReport)
-        .map(it ->
-            new Recording(
-                it,
-                explain(failure, specOf(failure), original.result(), strategy),
-                original.output()));
-  }
-
-  private Optional<Shrinker.ShrinkResult> shrink(
       Failure failure, RunResult original, Strategy strategy, boolean isWarmup) {
-    Shrinker.Runs shrinking =
-        (spec, isRecorded) ->
-            unlessImpossible(run(spec, strategy, isRecorded), spec, failure.seed());
-    boolean isBisected = failure.threshold() != null;
-    long steps =
-        isBisected
-            ? Math.clamp(
-                BISECTED_SHRINKING_RUNS * Shrinker.cost(original),
-                MIN_SHRINKING_STEPS,
-                MAX_SHRINKING_STEPS / 2)
-            : MAX_SHRINKING_STEPS;
     Optional<Shrinker.ShrinkResult> shrunk =
-        new Shrinker(shrinking, isWarmup ? WARMUP_SHRINKING_STEPS : steps)
-            .shrink(job.role(), failure.family().id(), failure.plan(), failure.seed());
-    if (!failure.family().isFuzzed() || isWarmup || isBisected) {
-      return shrunk;
+        attempt(() ->
+            new FailureShrinker(job, runs, fuzzer).shrink(failure, original, strategy, isWarmup));
+    return attempt(() -> record(failure, original, shrunk, strategy));
+  }
+
+  private Optional<Recording> record(
+      Failure failure,
+      RunResult original,
+      Optional<Shrinker.ShrinkResult> shrunk,
+      Strategy strategy) {
+    RunResult result = shrunk.map(Shrinker.ShrinkResult::result).orElse(original);
+    // A run that passes by itself can exceed the limit of its family.
+    RunOutcome outcome =
+        FailurePoint.of(result.outcome()).isPresent() ? result.outcome() : failure.outcome();
+    RunSpec spec =
+        shrunk
+            .map(it -> it.replay().spec())
+            .orElseGet(() -> specOf(failure, RandomSource.ofSeed(failure.seed())));
+    boolean isLimit =
+        outcome instanceof RunOutcome.Stopped stopped
+            && stopped.why() != RunOutcome.StopReason.THREW;
+    boolean isLong = result.events() > LONG_EVENTS;
+    Optional<RunProfile> profile =
+        isLimit || isLong ? attempt(() -> Optional.of(profile(spec, strategy))) : Optional.empty();
+    List<Sentence> findings =
+        attempt(() -> profile.map(it -> it.findings(outcome))).orElse(List.of());
+    int excerptEvents =
+        Math.min(
+            profile.map(it -> it.excerptEvents(outcome)).orElse(LONG_EVENTS),
+            RunLimits.MAX_FUZZED_EVENTS);
+    boolean isRunaway =
+        isLimit
+            || (!findings.isEmpty()
+                && outcome instanceof RunOutcome.Broken broken
+                && broken.kind() != Property.Kind.SAFETY);
+    for (int maxEvents = isLong && isRunaway ? excerptEvents : Integer.MAX_VALUE;
+        maxEvents > 0;
+        maxEvents = Math.min(maxEvents / 2, excerptEvents)) {
+      Shown shown = show(failure, shrunk, strategy, maxEvents);
+      if (shown.trace().events().size() >= maxEvents
+          && !FlowEngine.isFlow(fuzzer.engine(), job.role())) {
+        List<Integer> repeating = profile.map(it -> it.repeating(outcome)).orElse(List.of());
+        shown =
+            new Shown(
+                TraceExcerpt.of(shown.trace(), maxEvents, result.events(), repeating),
+                shown.replay(),
+                false);
+      }
+      Optional<String> json = shown.json();
+      if (json.isPresent()) {
+        FailurePoint point = FailurePoint.of(outcome).orElseThrow().within(shown.trace());
+        FailureThreshold threshold = failure.threshold();
+        Sentence message =
+            threshold == null || TraceExcerpt.isExcerpt(shown.trace())
+                ? point.message()
+                : threshold.appendTo(point.message(), spec.plan(), shown.trace());
+        for (Sentence finding : findings) {
+          message = message.withNote(finding);
+        }
+        return Optional.of(
+            new Recording(json.get(), point.event(), message, outputOf(spec, strategy, maxEvents)));
+      }
     }
-    Shrinker further = new Shrinker(shrinking, MAX_SHRINKING_STEPS / 2);
-    LongFunction<Fuzzer.Result> fuzz = other -> fuzzer.fuzz(other, strategy, job.fuzzEvents());
-    return shrunk.map(first -> SimplestFailureSearch.of(first, failure.seed(), fuzz, further));
+    return Optional.empty();
   }
 
-  /// Counts a liveness failure as a pass if a custom exercise's reference fails its plan too.
-  /// Shrinking could otherwise keep a permanent failure, and remove the request that makes it
-  /// survivable.
-  private RunResult unlessImpossible(RunResult result, RunSpec spec, long seed) {
-    boolean isImpossible =
-        job.spec().isPresent()
-            && result.outcome() instanceof RunOutcome.Broken broken
-            && broken.kind() == Property.Kind.LIVENESS
-            && spec.plan().faults().faults().stream()
-                .map(it -> it instanceof Fault.Targeted targeted ? targeted.fault() : it)
-                .anyMatch(Fault.FailStop.class::isInstance)
-            && !fuzzer.referencePasses(
-                new RunSpec(spec.role(), spec.family(), spec.plan(), RandomSource.ofSeed(seed)));
-    return isImpossible
-        ? new RunResult(new RunOutcome.Passed(), 0, result.events(), result.steps(), 0, 0, null)
-        : result;
+  private RunProfile profile(RunSpec spec, Strategy strategy) {
+    return RunProfile.of(
+        job.classes(),
+        strategy,
+        (observed, listener) ->
+            runs.run(
+                spec,
+                observed,
+                new RunOptions(job.stepBudget(), false, Integer.MAX_VALUE, listener)));
   }
 
-  private RunSpec specOf(Failure failure) {
-    return new RunSpec(
-        job.role(), failure.family().id(), failure.plan(), RandomSource.ofSeed(failure.seed()));
-  }
-
-  /// Adds the most expensive line to a run that used up its steps, and the threshold to any other.
-  private RunOutcome explain(Failure failure, RunSpec spec, RunResult result, Strategy strategy) {
-    if (result.outcome()
-            instanceof RunOutcome.Stopped(var reason, var handler, int at, Sentence message)
-        && message.key().equals("stopped.steps")) {
-      Sentence explained =
-          new StepProfiler(job.classes()).appendHotspot(message, () -> run(spec, strategy, false));
-      return new RunOutcome.Stopped(reason, handler, at, explained);
+  /// Records the run up to the callback that reaches `maxEvents`.
+  private Shown show(
+      Failure failure, Optional<Shrinker.ShrinkResult> shrunk, Strategy strategy, int maxEvents) {
+    RunOptions options = new RunOptions(job.stepBudget(), true, maxEvents);
+    if (shrunk.isPresent()) {
+      ReplayableRun replay = shrunk.get().replay();
+      RunResult result =
+          maxEvents == Integer.MAX_VALUE
+              ? shrunk.get().result()
+              : runs.run(replay.spec(), strategy, options);
+      return new Shown(
+          Objects.requireNonNull(result.trace()), Optional.of(replay), shrunk.get().isMinimal());
     }
-    return withThreshold(failure, spec.plan(), result);
+    RandomSource source = RandomSource.recording(failure.seed());
+    Trace trace =
+        Objects.requireNonNull(runs.run(specOf(failure, source), strategy, options).trace());
+    Optional<ReplayableRun> replay =
+        attempt(() ->
+            Optional.of(
+                    new ReplayableRun(
+                        job.role(),
+                        failure.family().id(),
+                        failure.plan(),
+                        source.recordedDraws().withFirstRandoms(MAX_RANDOMS)))
+                .filter(ReplayableRun::isEncodable)
+                .map(it -> ReplayableRun.decode(it.encode()))
+                .filter(it ->
+                    Objects.requireNonNull(runs.run(it.spec(), strategy, options).trace()).digest()
+                        == trace.digest()));
+    return new Shown(trace, replay, false);
   }
 
-  private static RunOutcome withThreshold(Failure failure, Plan plan, RunResult result) {
-    FailureThreshold threshold = failure.threshold();
-    Trace trace = result.trace();
-    if (threshold == null || trace == null) {
-      return result.outcome();
-    }
-    return switch (result.outcome()) {
-      case RunOutcome.Broken(var property, var kind, int at, Sentence message) ->
-          new RunOutcome.Broken(property, kind, at, threshold.appendTo(message, plan, trace));
-      case RunOutcome.Stopped(var reason, var handler, int at, Sentence message) ->
-          new RunOutcome.Stopped(reason, handler, at, threshold.appendTo(message, plan, trace));
-      case RunOutcome.Passed _, RunOutcome.Inconclusive _ -> result.outcome();
-    };
+  private RunSpec specOf(Failure failure, RandomSource source) {
+    return new RunSpec(job.role(), failure.family().id(), failure.plan(), source);
   }
 
   /// Repeats a run for its output, unless the strategy has never printed.
-  private String outputOf(RunSpec spec, Strategy strategy) {
+  private String outputOf(RunSpec spec, Strategy strategy, int maxEvents) {
     return OutputCapture.writes() == writesBefore
         ? ""
-        : OutputCapture.of(() -> run(spec, strategy, false)).output();
+        : OutputCapture.of(
+                () -> runs.run(spec, strategy, new RunOptions(job.stepBudget(), false, maxEvents)))
+            .output();
   }
 
-  private RunResult run(RunSpec spec, Strategy strategy, boolean isRecorded) {
-    return runs.run(spec, strategy, new RunOptions(job.stepBudget(), isRecorded));
+  /// The result of `step`; empty if it fails, for example because a spec throws on a smaller run.
+  private <T> Optional<T> attempt(Supplier<Optional<T>> step) {
+    try {
+      return step.get();
+    } catch (GradingJobController.CancelledException e) {
+      throw e;
+    } catch (RuntimeException | VirtualMachineError _) {
+      reuseCheck.taint();
+      return Optional.empty();
+    }
   }
 }

@@ -40,6 +40,10 @@ final class FuzzJobRunner {
             job.classes().stream().flatMap(file -> file.probes().strings().stream()).toList());
   }
 
+  Engine engine() {
+    return engine;
+  }
+
   /// Runs fuzzing session `run` of `family`.
   Fuzzer.Result fuzz(GradingJob.Family family, int run, Strategy strategy) {
     long seed = family.seed(run);

@@ -10,15 +10,14 @@ import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Scenario;
-import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.adversary.Fuzzer;
 import dev.faultline.sim.adversary.SkippedRuns;
 import dev.faultline.sim.metering.CanarySeeds;
 import dev.faultline.sim.metering.CodeProbes;
 import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.scheduler.RunLimits;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -163,7 +162,7 @@ final class GradingJobRunner {
     RunOutcome outcome = new RunOutcome.Passed();
     String output = "";
     List<Measurement> measured = List.of();
-    boolean canRecord = false;
+    long cost = 0;
     for (int run = 0;
         run < runs && (isWarmup ? events < JitWarmup.EVENTS : outcome instanceof RunOutcome.Passed);
         run++) {
@@ -184,8 +183,11 @@ final class GradingJobRunner {
       maxSteps = Math.max(maxSteps, result.steps());
       events += result.events();
       armedRuns += result.faultsArmed() == result.faultsPlanned() ? 1 : 0;
-      outcome = result.outcome();
-      canRecord = !FailingRunRecorder.isTooLong(result);
+      cost += result.steps() + RunLimits.STEPS_PER_EVENT * result.events();
+      outcome =
+          result.outcome() instanceof RunOutcome.Passed && cost > RunLimits.MAX_FAMILY_STEPS
+              ? RunLimits.familyLimitExceeded(result)
+              : result.outcome();
       measured = measurements(measured, result, spec.isHidden(run));
       boolean isLast = run == runs - 1 || !(outcome instanceof RunOutcome.Passed);
       if (isNew
@@ -204,9 +206,9 @@ final class GradingJobRunner {
             .with(output, executedLines())
             .withMeasurements(measured));
     int last = digests.size() - 1;
-    if (canRecord && isShown(family, last, outcome)) {
+    if (isShown(family, last, outcome)) {
       Plan plan = engine.plan(job.role(), spec.id(), spec.seed(last));
-      var failure = new FailingRunRecorder.Failure(spec, plan, spec.seed(last), null);
+      var failure = new FailingRunRecorder.Failure(spec, plan, spec.seed(last), null, outcome);
       record(family, last, failure, strategy);
     }
   }
@@ -255,7 +257,8 @@ final class GradingJobRunner {
             .with("", lines));
     if (found != null && isShown(family, digests.size() - 1, outcome)) {
       var failure =
-          new FailingRunRecorder.Failure(spec, found.last(), found.seed(), found.threshold());
+          new FailingRunRecorder.Failure(
+              spec, found.last(), found.seed(), found.threshold(), outcome);
       record(family, digests.size() - 1, failure, strategy);
     }
   }
@@ -289,54 +292,42 @@ final class GradingJobRunner {
     if (!recorded
         && job.recordsFailure()
         && found.message() == null
-        && fitsInReport(found.traceJson())) {
-      reportTrace(family, 0, found.traceJson(), found.outcome(), "");
+        && ReportedTraces.fits(found.traceJson())) {
+      FailurePoint point = FailurePoint.of(found.outcome()).orElseThrow();
+      reportTrace(
+          family,
+          0,
+          new FailingRunRecorder.Recording(found.traceJson(), point.event(), point.message(), ""));
     }
   }
 
   /// Whether this is the first failing run that the learner may see.
   private boolean isShown(int family, int run, RunOutcome outcome) {
-    if (recorded
-        || !job.recordsFailure()
-        || CanarySeeds.isCanary(job.families().get(family).seed(run))
-        || (job.families().get(family).isHidden(run) && !job.hiddenMayBeShown())) {
-      return false;
-    }
-    return switch (outcome) {
-      case RunOutcome.Passed _, RunOutcome.Inconclusive _ -> false;
-      case RunOutcome.Broken _, RunOutcome.Stopped _ -> true;
-    };
+    return !recorded
+        && job.recordsFailure()
+        && !CanarySeeds.isCanary(job.families().get(family).seed(run))
+        && (!job.families().get(family).isHidden(run) || job.hiddenMayBeShown())
+        && FailurePoint.of(outcome).isPresent();
   }
 
   private void record(int family, int run, FailingRunRecorder.Failure failure, Strategy strategy)
       throws IOException {
-    FailingRunRecorder recorder = new FailingRunRecorder(job, this::runOnce, fuzzer, writesBefore);
-    Captured<RunResult> original = OutputCapture.of(() -> recorder.replay(failure, strategy));
-    sample.add(
-        family, run, digest(original.result()), other -> digest(recorder.replay(failure, other)));
+    FailingRunRecorder recorder =
+        new FailingRunRecorder(job, this::runOnce, fuzzer, reuseCheck, writesBefore);
+    RunResult original = recorder.replay(failure, strategy);
+    sample.add(family, run, digest(original), other -> digest(recorder.replay(failure, other)));
     var recording = recorder.record(failure, original, strategy, isWarmup).orElse(null);
     if (recording != null) {
-      reportTrace(family, run, recording.traceJson(), recording.outcome(), recording.output());
+      reportTrace(family, run, recording);
     }
   }
 
-  /// Whether a trace is within the size limit of a report.
-  static boolean fitsInReport(String json) {
-    return json.getBytes(StandardCharsets.UTF_8).length <= RunnerReportCodec.MAX_TRACE_BYTES;
-  }
-
-  private void reportTrace(int family, int run, String json, RunOutcome outcome, String output)
+  private void reportTrace(int family, int run, FailingRunRecorder.Recording shown)
       throws IOException {
     recorded = true;
-    switch (outcome) {
-      case RunOutcome.Passed(), RunOutcome.Inconclusive _ -> {}
-      case RunOutcome.Broken(_, _, int violationAt, Sentence message) ->
-          listener.onReport(
-              new RunnerReport.Recorded(family, run, json, violationAt, message, output));
-      case RunOutcome.Stopped(_, _, int violationAt, Sentence message) ->
-          listener.onReport(
-              new RunnerReport.Recorded(family, run, json, violationAt, message, output));
-    }
+    listener.onReport(
+        new RunnerReport.Recorded(
+            family, run, shown.traceJson(), shown.violationAt(), shown.message(), shown.output()));
   }
 
   /// Repeats the sampled runs in reverse order in a fresh class loader, to expose state leaked

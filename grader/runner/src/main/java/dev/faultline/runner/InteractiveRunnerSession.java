@@ -101,9 +101,11 @@ final class InteractiveRunnerSession {
   }
 
   static RunnerReport report(RunResult result) {
-    String trace = result.trace() == null ? "" : TraceJson.write(result.trace());
+
     return new RunnerReport.RunCompleted(
-        GradingJobRunner.fitsInReport(trace) ? trace : "",
+        Optional.ofNullable(result.trace())
+            .flatMap(it -> ReportedTraces.json(it, TraceJson::write))
+            .orElse(""),
         result.outcome(),
         result.skippedActions(),
         result.isTruncated());

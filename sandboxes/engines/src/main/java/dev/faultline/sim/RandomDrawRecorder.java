@@ -8,6 +8,9 @@ import java.util.Map;
 /// Records the random draws of a run.
 public final class RandomDrawRecorder {
 
+  /// More than a replay can encode. A strategy may draw in an endless loop.
+  private static final int MAX_RANDOMS_PER_NODE = 1 << 16;
+
   private final Map<Integer, List<RecordedRandomDraws.Delivery>> deliveries = new LinkedHashMap<>();
   private final Map<Integer, List<Long>> randoms = new LinkedHashMap<>();
   private final Map<Integer, List<Integer>> survivors = new LinkedHashMap<>();
@@ -17,7 +20,10 @@ public final class RandomDrawRecorder {
   }
 
   public void recordRandom(int node, long draw) {
-    randoms.computeIfAbsent(node, n -> new ArrayList<>()).add(draw);
+    List<Long> draws = randoms.computeIfAbsent(node, n -> new ArrayList<>());
+    if (draws.size() < MAX_RANDOMS_PER_NODE) {
+      draws.add(draw);
+    }
   }
 
   public void recordSurvivors(int node, int writes) {

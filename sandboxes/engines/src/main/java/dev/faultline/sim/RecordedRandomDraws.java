@@ -63,6 +63,13 @@ public record RecordedRandomDraws(
     return new RecordedRandomDraws(deliveries, Collections.emptyMap(), survivors);
   }
 
+  /// A copy with at most `count` random numbers for each node.
+  public RecordedRandomDraws withFirstRandoms(int count) {
+    Map<Integer, List<Long>> first = new LinkedHashMap<>(randoms);
+    first.replaceAll((_, draws) -> draws.stream().limit(count).toList());
+    return new RecordedRandomDraws(deliveries, first, survivors);
+  }
+
   /// The outcome of one message, before targeted faults, partitions and gray failures are applied.
   ///
   /// @param sentMicros when it was sent

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// A localizable message: a message bundle key, and the arguments of its pattern.
 ///
@@ -16,6 +17,7 @@ import java.util.regex.Pattern;
 public record Sentence(String key, List<String> arguments) {
 
   private static final Pattern NOTE = Pattern.compile("@\\+([a-z.]+) (.+) (\\d+)");
+  private static final Pattern LONG_NOTE = Pattern.compile("@\\+([a-z.-]+)\t(.*)", Pattern.DOTALL);
 
   public Sentence {
     arguments = List.copyOf(arguments);
@@ -43,10 +45,45 @@ public record Sentence(String key, List<String> arguments) {
     return new Sentence(key, all);
   }
 
-  /// The sentence that [#withNote] added, if any.
+  /// This sentence and its notes, followed by `note`, which must have an argument.
+  public Sentence withNote(Sentence note) {
+    List<String> all = new ArrayList<>(arguments);
+    all.add(
+        "@+"
+            + note.key()
+            + note.arguments().stream()
+                .map(it -> "\t" + it.replace('\t', ' '))
+                .collect(Collectors.joining()));
+    return new Sentence(key, all);
+  }
+
+  /// The last of the [#notes], if any.
   public Optional<Sentence> note() {
-    Matcher note = NOTE.matcher(arguments.isEmpty() ? "" : arguments.getLast());
-    return note.matches()
+    return notes().reversed().stream().findFirst();
+  }
+
+  /// The sentences that `withNote` added, in order.
+  public List<Sentence> notes() {
+    List<Sentence> notes = new ArrayList<>();
+    for (String argument : arguments.reversed()) {
+      Optional<Sentence> note = parseNote(argument);
+      if (note.isEmpty()) {
+        break;
+      }
+      notes.addFirst(note.get());
+    }
+    return notes;
+  }
+
+  private static Optional<Sentence> parseNote(String argument) {
+    if (!argument.startsWith("@+")) {
+      return Optional.empty();
+    }
+    Matcher note = LONG_NOTE.matcher(argument);
+    if (note.matches()) {
+      return Optional.of(new Sentence(note.group(1), List.of(note.group(2).split("\t", -1))));
+    }
+    return note.usePattern(NOTE).matches()
         ? Optional.of(of(note.group(1), note.group(2), note.group(3)))
         : Optional.empty();
   }

@@ -102,7 +102,9 @@ public final class SentenceRenderer {
             .matcher(new MessageFormat(pattern, locale).format(arguments))
             .replaceFirst("");
     String space = locale.getLanguage().equals(Locale.CHINESE.getLanguage()) ? "" : " ";
-    return sentence.note().map(note -> text + space + render(note)).orElse(text);
+    StringBuilder whole = new StringBuilder(text);
+    sentence.notes().forEach(note -> whole.append(space).append(render(note)));
+    return whole.toString();
   }
 
   /// The pattern of `key`; the key itself where no bundle has it.

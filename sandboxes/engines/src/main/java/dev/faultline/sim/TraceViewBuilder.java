@@ -49,6 +49,10 @@ final class TraceViewBuilder {
 
   private void add(TraceEvent event) {
     int row = rows.size();
+    if (TraceExcerpt.isEnd(event)) {
+      rows.add(TraceExcerpt.row(row, event));
+      return;
+    }
     String node = trace.nodes().get(event.node());
     String peer = event.peer() < 0 ? "" : trace.nodes().get(event.peer());
     String brief = event.content().isEmpty() ? "" : formatter.brief(event, event.payload());

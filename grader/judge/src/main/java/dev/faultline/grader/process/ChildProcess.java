@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /// A child process that exchanges frames over its standard input and output.
 public final class ChildProcess implements AutoCloseable {
@@ -36,6 +37,8 @@ public final class ChildProcess implements AutoCloseable {
   /// Not the process's own handle: that one was created inside the outer jail and lacks the start
   /// time, so it can neither kill the process nor report its CPU time.
   private final ProcessHandle handle;
+
+  private volatile @Nullable ProcessWatchdog activeWatchdog;
 
   private final InputStream in;
   private final ScheduledExecutorService clock;
@@ -96,6 +99,7 @@ public final class ChildProcess implements AutoCloseable {
         CompletableFuture.supplyAsync(() -> runExchange(exchange), IO_THREADS);
     ProcessWatchdog watchdog =
         new ProcessWatchdog(handle, limit, clock, result::completeExceptionally);
+    activeWatchdog = watchdog;
     try (watchdog) {
       return result.join();
     } catch (CompletionException e) {
@@ -112,6 +116,11 @@ public final class ChildProcess implements AutoCloseable {
               new ChildProcessException(
                   ChildProcessException.Kind.DIED, failure + "; " + describeExit()));
     }
+  }
+
+  /// Renews the time limit of the current exchange.
+  void onProgress() {
+    Optional.ofNullable(activeWatchdog).ifPresent(ProcessWatchdog::renew);
   }
 
   private <T> T runExchange(Exchange<T> exchange) {

@@ -7,7 +7,7 @@ import java.time.Duration;
 ///
 /// @param start until a process is ready
 /// @param compile for one submission
-/// @param run for all runs of one submission
+/// @param run between two reports of a runner
 public record ProcessTimeouts(Duration start, Duration compile, Duration run) {
   /// A custom exercise gets this multiple of `run`: its spec is metered code too, and a lab has
   /// long runs.

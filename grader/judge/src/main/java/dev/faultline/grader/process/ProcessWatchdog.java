@@ -20,13 +20,18 @@ final class ProcessWatchdog implements AutoCloseable {
   private static final Duration MAX_INTERVAL = Duration.ofMillis(500);
   private static final int CHECKS_PER_LIMIT = 8;
 
+  /// With all renewals, a process gets about this multiple of the limit.
+  private static final int MAX_LIMITS = 8;
+
   private final ProcessHandle process;
   private final Duration limit;
   private final Duration interval;
   private final ScheduledExecutorService clock;
   private final Consumer<ChildProcessException> onKill;
-  private final Duration cpuTimeBefore;
-  private final long startNanos = System.nanoTime();
+  private final Duration cpuTimeAtStart;
+  private Duration cpuTimeBefore;
+  private volatile boolean hasProgressed;
+  private long startNanos = System.nanoTime();
 
   private Duration idle = Duration.ZERO;
   private boolean wasStopped;
@@ -44,8 +49,14 @@ final class ProcessWatchdog implements AutoCloseable {
     this.interval = shorter(MAX_INTERVAL, limit.dividedBy(CHECKS_PER_LIMIT));
     this.clock = clock;
     this.onKill = onKill;
-    this.cpuTimeBefore = cpuTime();
+    this.cpuTimeAtStart = cpuTime();
+    this.cpuTimeBefore = cpuTimeAtStart;
     scheduleCheck();
+  }
+
+  /// Starts the limit again at the next check, because the process has made progress.
+  void renew() {
+    hasProgressed = true;
   }
 
   /// Why the process was killed; empty if it was not.
@@ -61,6 +72,12 @@ final class ProcessWatchdog implements AutoCloseable {
   private synchronized void check() {
     if (isClosed) {
       return;
+    }
+    if (hasProgressed
+        && cpuTime().minus(cpuTimeAtStart).compareTo(limit.multipliedBy(MAX_LIMITS - 1)) < 0) {
+      hasProgressed = false;
+      startNanos += cpuTime().minus(cpuTimeBefore).toNanos() * WALL_FACTOR;
+      cpuTimeBefore = cpuTime();
     }
     killReason = reason();
     if (killReason.isEmpty()) {

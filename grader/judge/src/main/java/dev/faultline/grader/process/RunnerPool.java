@@ -342,6 +342,7 @@ public final class RunnerPool implements AutoCloseable {
       }
       RunnerReport report = RunnerReportCodec.from(frame);
       work.listener().onReport(report);
+      runner.onProgress();
       if (isLast(report)) {
         return report;
       }

@@ -1,5 +1,7 @@
 package dev.faultline.sim.adversary;
 
+import static dev.faultline.sim.scheduler.RunLimits.STEPS_PER_EVENT;
+
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomSource;
 import dev.faultline.sim.RunListener;
@@ -18,8 +20,11 @@ import org.jspecify.annotations.Nullable;
 /// Executes the runs of one fuzzing session, counts their cost, and decides when the session ends.
 final class FuzzBudget {
 
-  /// This many metered steps take about as long as one event. A slower strategy gets fewer runs.
-  private static final int STEPS_PER_EVENT = 250;
+  /// A session needs one finished run for this many that were truncated.
+  private static final int TRUNCATED_PER_FINISHED = 3;
+
+  /// A session fails when this many of its [whole runs][#runWhole] have exceeded a limit.
+  private static final int MAX_EXHAUSTED = 2;
 
   /// The event limit of a limit scenario's run in the extended check.
   private static final int LONG_STRESS_EVENTS = 100_000;
@@ -39,6 +44,9 @@ final class FuzzBudget {
   private @Nullable FailureThreshold threshold;
   private long spent;
   private int runCount;
+  private int finishedRuns;
+  private int truncatedRuns;
+  private int exhaustedRuns;
   private long events;
   private long maxSteps;
   private long digest;
@@ -66,7 +74,7 @@ final class FuzzBudget {
   ///
   /// @param listener must not inject faults
   RunResult runAndCheck(Plan plan, long seed, @Nullable RunListener listener) {
-    RunResult result = run(plan, seed, listener);
+    RunResult result = run(plan, seed, options(listener));
     if (isFailure(result) && !referenceFails(plan, seed, options(null))) {
       outcome = result.outcome();
     }
@@ -75,7 +83,29 @@ final class FuzzBudget {
 
   /// Whether a run fails with the faults that `listener` injects. The failure is not recorded.
   boolean fails(Plan plan, long seed, RunListener listener) {
-    return isFailure(run(plan, seed, listener));
+    return isFailure(run(plan, seed, options(listener)));
+  }
+
+  /// Whether too few runs have reached their end for a pass to mean anything. Shorter sessions only
+  /// warm up or check determinism.
+  boolean needsFinishedRuns() {
+    return maxEvents >= Fuzzer.EVENTS
+        && !hasFailed()
+        && finishedRuns * TRUNCATED_PER_FINISHED < truncatedRuns;
+  }
+
+  /// Executes a run without truncating it. One such run may exceed a limit, since its plan is
+  /// random.
+  void runWhole(Plan plan, long seed) {
+    RunOptions options = new RunOptions(stepBudget, false);
+    RunResult result = run(plan, seed, options);
+    if (isFailure(result)
+        && !referenceFails(plan, seed, options)
+        && (!(result.outcome() instanceof RunOutcome.Stopped stopped)
+            || stopped.why() == RunOutcome.StopReason.THREW
+            || ++exhaustedRuns >= MAX_EXHAUSTED)) {
+      outcome = result.outcome();
+    }
   }
 
   /// Runs a limit scenario. Such a run is larger than the exercise's budgets were made for, so
@@ -123,7 +153,12 @@ final class FuzzBudget {
   /// Rules out a pass if too many runs were skipped so far. Limit scenarios may follow: they are
   /// meant to exceed budgets, so they cannot reject the session.
   void endTactics() {
-    rejection = skipped.rejection();
+    rejection =
+        skipped
+            .rejection()
+            .or(() ->
+                Optional.of(Sentence.of("inconclusive.truncated"))
+                    .filter(_ -> needsFinishedRuns()));
   }
 
   void setThreshold(FailureThreshold value) {
@@ -169,8 +204,13 @@ final class FuzzBudget {
     return fails;
   }
 
-  private RunResult run(Plan plan, long seed, @Nullable RunListener listener) {
-    RunResult result = runs.run(runSpec(plan, seed), options(listener));
+  private RunResult run(Plan plan, long seed, RunOptions options) {
+    RunResult result = runs.run(runSpec(plan, seed), options);
+    if (result.outcome() instanceof RunOutcome.Passed) {
+      finishedRuns += result.isTruncated() ? 0 : 1;
+      // A tactic may also end a run early on purpose.
+      truncatedRuns += result.isTruncated() && result.events() >= options.maxEvents() ? 1 : 0;
+    }
     lastPlan = plan;
     lastSeed = seed;
     maxSteps = Math.max(maxSteps, result.steps());

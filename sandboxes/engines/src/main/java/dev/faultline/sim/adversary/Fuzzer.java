@@ -12,7 +12,9 @@ import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.metering.CodeProbes;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Searches for a run in which a strategy violates a property, with tactics that share one event
@@ -51,6 +53,12 @@ public final class Fuzzer {
   /// The share of a [LeaderChangeSearch], if the strategy elects leaders.
   private static final int LEADER_PERCENT = 85;
 
+  /// A run that replaces truncated ones takes the shortest of this many random plans.
+  private static final int PLANS_PER_WHOLE_RUN = 4;
+
+  private static final int MAX_WHOLE_RUNS = 40;
+
+  private static final RandomStreamName WHOLE_RUNS = RandomStreamName.of("whole-runs");
   private static final RandomStreamName LEADERS = RandomStreamName.of("leaders");
   private static final RandomStreamName STREAM = RandomStreamName.of("adversary");
   private static final RandomStreamName LIMITS = RandomStreamName.of("limits");
@@ -150,6 +158,7 @@ public final class Fuzzer {
       budget.countUnfairRuns();
     }
     runTactics(seed, budget, tacticEvents);
+    finishRuns(SeededRandom.stream(seed, WHOLE_RUNS), budget);
     budget.endTactics();
     SeededRandom random = SeededRandom.stream(seed, LIMITS);
     if (hasLimits
@@ -178,6 +187,20 @@ public final class Fuzzer {
       long before = budget.spent();
       tactics.get(next).attempt(budget);
       spent[next] += budget.spent() - before;
+    }
+  }
+
+  /// A strategy that causes very many events has most runs truncated before they test anything. It
+  /// must then get through whole ones.
+  private void finishRuns(SeededRandom random, FuzzBudget budget) {
+    RandomPlanGenerator plans = new RandomPlanGenerator(specs);
+    for (int run = 0; run < MAX_WHOLE_RUNS && budget.needsFinishedRuns(); run++) {
+      Plan shortest =
+          Stream.generate(() -> plans.draw(random, /* isExtended= */ false).plan())
+              .limit(PLANS_PER_WHOLE_RUN)
+              .min(Comparator.comparingLong(Plan::quietMicros))
+              .orElseThrow();
+      budget.runWhole(shortest, random.nextLong());
     }
   }
 

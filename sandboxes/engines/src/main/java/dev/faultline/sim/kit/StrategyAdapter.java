@@ -3,6 +3,7 @@ package dev.faultline.sim.kit;
 import dev.faultline.api.Context;
 import dev.faultline.api.Payload;
 import dev.faultline.sim.StrategyProgram;
+import dev.faultline.sim.metering.CodeProbes;
 
 /// The base class of node programs that run a learner's strategy; it records which callback it
 /// called last. By default it does nothing at startup and ignores timers.
@@ -18,6 +19,7 @@ public abstract class StrategyAdapter implements StrategyProgram {
   /// The strategy's callback of that name is called next.
   protected final void beforeCallback(String callback) {
     handler = callback;
+    CodeProbes.beginCallback();
   }
 
   @Override

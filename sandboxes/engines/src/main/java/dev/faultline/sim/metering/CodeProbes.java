@@ -18,6 +18,9 @@ public final class CodeProbes {
   /// Further comparisons of a submission have no probe.
   public static final int MAX_COMPARISONS = 256;
 
+  /// What the profiler receives instead of a probe when a callback begins.
+  public static final int CALLBACK = -1;
+
   private static final byte IN_SESSION = 1;
   private static final byte IN_REPORT = 2;
   private static final byte IN_BOTH = IN_SESSION | IN_REPORT;
@@ -27,11 +30,6 @@ public final class CodeProbes {
   private static final long[] MAX_DIFFERENCE = new long[MAX_COMPARISONS];
   private static int sessionLines;
   private static @Nullable IntConsumer profiler;
-
-  /// The probe that the profiler last received, and its real entry in [#LINES].
-  private static int profiledProbe;
-
-  private static byte profiledEntry;
 
   private CodeProbes() {}
 
@@ -89,25 +87,23 @@ public final class CodeProbes {
     return executed;
   }
 
-  /// Reports each line probe that follows a different one to `listener`, until it is set to null.
-  /// This ends the current session.
+  /// Reports each executed line probe to `listener`, until it is set to null. This ends the current
+  /// session.
   public static void setProfiler(@Nullable IntConsumer listener) {
-    if (profiler != null) {
-      LINES[profiledProbe] = profiledEntry;
-    }
     profiler = listener;
     beginSession();
-    profiledEntry = LINES[profiledProbe];
   }
 
-  /// While profiling, only the latest line counts as visited, so that [#line] needs no second
-  /// check.
+  /// An engine is about to call the strategy.
+  public static void beginCallback() {
+    if (profiler != null) {
+      profiler.accept(CALLBACK);
+    }
+  }
+
+  /// While profiling, no line counts as visited, so that [#line] needs no second check.
   private static void firstVisit(int probe) {
     if (profiler != null) {
-      LINES[profiledProbe] = profiledEntry;
-      profiledProbe = probe;
-      profiledEntry = LINES[probe];
-      LINES[probe] = IN_BOTH;
       profiler.accept(probe);
       return;
     }

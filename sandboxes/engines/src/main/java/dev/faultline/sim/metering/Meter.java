@@ -329,6 +329,11 @@ public final class Meter {
     return pausedSteps < budget / 10 || pausedMemory < memoryBudget / 10;
   }
 
+  /// Bytes allocated since {@link #begin(long)}.
+  public static long allocated() {
+    return memoryBudget - (isPaused ? pausedMemory : memoryLeft);
+  }
+
   /// The bytes that a run with `stepBudget` steps may allocate.
   public static long memoryBudget(long stepBudget) {
     return Math.clamp(stepBudget * BYTES_PER_STEP, MIN_BYTES, MAX_BYTES);

@@ -15,6 +15,7 @@ import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.TraceExcerpt;
 import dev.faultline.sim.metering.Meter;
 import dev.faultline.sim.metering.PrintMeter;
 import java.util.List;
@@ -149,15 +150,20 @@ final class ClusterRunner {
   }
 
   private Trace trace(RunOutcome outcome) {
-    return new Trace(
-        Trace.FORMAT,
-        engine.name(),
-        engine.version(),
-        spec.role(),
-        spec.family(),
-        cluster.nodes().stream().map(NodeSpec::name).toList(),
-        simulation.events(),
-        simulation.digest(),
-        evidence(outcome));
+    Trace trace =
+        new Trace(
+            Trace.FORMAT,
+            engine.name(),
+            engine.version(),
+            spec.role(),
+            spec.family(),
+            cluster.nodes().stream().map(NodeSpec::name).toList(),
+            simulation.events(),
+            simulation.digest(),
+            evidence(outcome));
+    int kept = trace.events().size();
+    return kept < simulation.eventCount()
+        ? TraceExcerpt.of(trace, kept, simulation.eventCount(), List.of())
+        : trace;
   }
 }

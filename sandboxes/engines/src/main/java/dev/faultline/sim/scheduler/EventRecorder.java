@@ -21,10 +21,17 @@ final class EventRecorder {
   /// Maximum number of events per run.
   static final int MAX_EVENTS = 1 << 20;
 
+  /// Events beyond about this many characters are not kept, so that a trace fits in a runner's
+  /// heap.
+  private static final int MAX_CHARACTERS = 8 << 20;
+
+  private static final int CHARACTERS_PER_EVENT = 32;
+
   private final boolean recorded;
   private final @Nullable RunListener listener;
   private final List<TraceEvent> events = new ArrayList<>();
   private int count;
+  private long characters;
   private long digest = 0x452821E638D01377L;
 
   /// @param listener also receives each event
@@ -55,7 +62,7 @@ final class EventRecorder {
     if (listener != null) {
       listener.onEvent(kind, node, peer, cause, content);
     }
-    if (recorded) {
+    if (recorded && characters < MAX_CHARACTERS) {
       record(timeMicros, kind, node, peer, cause, content);
     }
     return count++;
@@ -73,6 +80,7 @@ final class EventRecorder {
     Meter.hold();
     try {
       events.add(new TraceEvent(timeMicros, kind, node, peer, cause, type(content), text(content)));
+      characters += CHARACTERS_PER_EVENT + events.getLast().content().length();
     } finally {
       Meter.release();
     }
@@ -92,7 +100,7 @@ final class EventRecorder {
     return SeededRandom.mix(digest);
   }
 
-  /// The events so far; empty unless recorded.
+  /// The events that were kept; empty unless recorded.
   List<TraceEvent> events() {
     return events;
   }

@@ -1,5 +1,7 @@
 package dev.faultline.sim.scheduler;
 
+import dev.faultline.sim.RunOutcome;
+import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.metering.Meter;
 import java.util.Locale;
@@ -26,6 +28,16 @@ public final class RunLimits {
   /// The most unsynced writes of one node, and the most entries of its log.
   static final int MAX_WRITES = 8_000;
 
+  /// The most steps that the runs of one scenario family may cost together. Without it, code that
+  /// stays just within the limits of every run would take minutes.
+  public static final long MAX_FAMILY_STEPS = 1_000_000_000;
+
+  /// This many metered steps take about as long as one event.
+  public static final int STEPS_PER_EVENT = 250;
+
+  /// The message for exceeding [#MAX_FAMILY_STEPS].
+  public static final String FAMILY_LIMIT_KEY = "stopped.family";
+
   private static final long MEBIBYTE = 1 << 20;
 
   private RunLimits() {}
@@ -44,14 +56,31 @@ public final class RunLimits {
             grouped(MAX_TIMERS),
             grouped(MAX_MESSAGES_IN_FLIGHT),
             grouped(MAX_MESSAGES_PER_CALLBACK),
-            grouped(MAX_WRITES));
+            grouped(MAX_WRITES),
+            grouped(MAX_FAMILY_STEPS),
+            STEPS_PER_EVENT);
     return maxSteps == stepBudget
         ? limits
         : limits.withNote(
             "limits.renewal", grouped(maxSteps), (int) (Meter.memoryBudget(maxSteps) / MEBIBYTE));
   }
 
-  private static String grouped(long number) {
+  /// The outcome of a family whose runs have cost too much, and ended with `last`.
+  public static RunOutcome familyLimitExceeded(RunResult last) {
+    return new RunOutcome.Stopped(
+        RunOutcome.StopReason.STEPS,
+        "",
+        (int) last.events() - 1,
+        Sentence.of(
+            FAMILY_LIMIT_KEY,
+            grouped(MAX_FAMILY_STEPS),
+            STEPS_PER_EVENT,
+            grouped(last.steps()),
+            grouped(last.events())));
+  }
+
+  /// `number` with commas between groups of digits.
+  public static String grouped(long number) {
     return String.format(Locale.ROOT, "%,d", number);
   }
 }

@@ -4,6 +4,7 @@ import dev.faultline.sim.Evidence;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
+import dev.faultline.sim.TraceExcerpt;
 import dev.faultline.sim.View;
 import java.util.BitSet;
 import java.util.Collections;
@@ -36,6 +37,8 @@ public final class CausalChain {
   /// Why an event is in the chain. If there are several reasons, the first counts.
   public enum Reason {
     VIOLATION,
+    EXCERPT_END,
+    CYCLE,
     LAST_PROGRESS,
     REPEATS,
     LAST_ATTEMPT,
@@ -52,6 +55,10 @@ public final class CausalChain {
     events = trace.events();
     moments = TraceEventGroups.of(trace);
     stall = Stall.of(trace, violation);
+    if (TraceExcerpt.isExcerpt(trace)) {
+      addExcerpt(trace);
+      return;
+    }
     list(violation, Reason.VIOLATION);
     stall.ifPresent(it -> list(it.lastProgress(), Reason.LAST_PROGRESS));
     trace.evidence().events().forEach(it -> list(it, Reason.CITED));
@@ -108,6 +115,18 @@ public final class CausalChain {
 
   public Optional<Stall> stall() {
     return stall;
+  }
+
+  /// The violation of an excerpt is not in it. This adds the events that repeat, and what started
+  /// them.
+  private void addExcerpt(Trace trace) {
+    int end = events.size() - 1;
+    list(end, Reason.EXCERPT_END);
+    List<Integer> cycle = trace.evidence().events();
+    cycle.forEach(it -> list(it, Reason.CYCLE));
+    addTriggers(cycle.isEmpty() ? end : cycle.getFirst(), LISTED_HOPS);
+    add(new CausalPast(trace, List.of(end)).latest(CausalChain::isOutage), Reason.OUTAGE);
+    draw(0);
   }
 
   private void addTriggers(int subject, int listed) {

@@ -3,6 +3,7 @@ package dev.faultline.sim.trace;
 import dev.faultline.sim.Evidence;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.sim.replay.Shrinker;
 import java.util.HexFormat;
 import java.util.List;
@@ -33,9 +34,17 @@ public final class TraceJson {
 
   /// The trace of a shrunk run as JSON.
   public static String write(Shrinker.ShrinkResult shrunk) {
-    StringBuilder out = openObject(Objects.requireNonNull(shrunk.result().trace(), "not recorded"));
-    out.append(",\n\"minimal\":").append(shrunk.isMinimal());
-    text(out.append(",\"replay\":"), shrunk.replay().encode());
+    return write(
+        Objects.requireNonNull(shrunk.result().trace(), "not recorded"),
+        shrunk.replay(),
+        shrunk.isMinimal());
+  }
+
+  /// `trace` as JSON, with the replay that reproduces it.
+  public static String write(Trace trace, ReplayableRun replay, boolean isMinimal) {
+    StringBuilder out = openObject(trace);
+    out.append(",\n\"minimal\":").append(isMinimal);
+    text(out.append(",\"replay\":"), replay.encode());
     return out.append('}').toString();
   }
 

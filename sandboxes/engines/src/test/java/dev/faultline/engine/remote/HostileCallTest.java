@@ -163,9 +163,7 @@ class HostileCallTest {
                     }
                   }
                 }))
-        .isEqualTo(
-            "Step limit exceeded: node s0 used up the step budget."
-                + " A callback may do too much work, or never return.");
+        .isEqualTo("Step limit exceeded: node s0 used up the step budget.");
   }
 
   @Test

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class CodeProbesProfilerTest {
   @Test
-  void profilerSeesChangesOfLineAndLeavesCoverageAlone() {
+  void profilerSeesEveryVisitAndLeavesCoverageAlone() {
     BitSet _ = CodeProbes.takeExecutedLines();
     CodeProbes.line(1);
     List<Integer> seen = new ArrayList<>();
@@ -19,7 +19,7 @@ class CodeProbesProfilerTest {
     IntStream.of(0, 0, 1, 1, 1, 0, 2, 2).forEach(CodeProbes::line);
     CodeProbes.setProfiler(null);
 
-    assertThat(seen).containsExactly(0, 1, 0, 2);
+    assertThat(seen).containsExactly(0, 0, 1, 1, 1, 0, 2, 2);
     assertThat(CodeProbes.takeExecutedLines().stream()).containsExactly(1);
   }
 }

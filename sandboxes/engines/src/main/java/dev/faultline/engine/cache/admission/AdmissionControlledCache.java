@@ -2,6 +2,7 @@ package dev.faultline.engine.cache.admission;
 
 import dev.faultline.engine.cache.api.AdmissionPolicy;
 import dev.faultline.engine.cache.policy.CachePolicy;
+import dev.faultline.sim.metering.CodeProbes;
 import java.util.LinkedHashSet;
 import java.util.List;
 
@@ -39,6 +40,7 @@ public final class AdmissionControlledCache implements CachePolicy {
   /// @throws InvalidVictimException if the victim is neither cached nor `key`
   public boolean request(long key) {
     Long boxed = key;
+    CodeProbes.beginCallback();
     victim = NOBODY;
     if (keys.contains(boxed)) {
       keys.addLast(boxed);

@@ -1,0 +1,31 @@
+package dev.faultline.runner;
+
+import dev.faultline.sim.Trace;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.Function;
+
+/// Keeps traces within the size limit of a report.
+final class ReportedTraces {
+
+  /// The least that an event takes in JSON, besides its type and content.
+  private static final int EVENT_BYTES = 24;
+
+  private ReportedTraces() {}
+
+  /// The JSON of `trace`; empty if it is too large. A trace that cannot fit is not written.
+  static Optional<String> json(Trace trace, Function<Trace, String> writer) {
+    long bytes =
+        trace.events().stream()
+            .mapToLong(it -> EVENT_BYTES + it.type().length() + it.content().length())
+            .sum();
+    return bytes > RunnerReportCodec.MAX_TRACE_BYTES
+        ? Optional.empty()
+        : Optional.of(writer.apply(trace)).filter(ReportedTraces::fits);
+  }
+
+  static boolean fits(String json) {
+    return json.length() <= RunnerReportCodec.MAX_TRACE_BYTES
+        && json.getBytes(StandardCharsets.UTF_8).length <= RunnerReportCodec.MAX_TRACE_BYTES;
+  }
+}

@@ -1,0 +1,142 @@
+package dev.faultline.runner.profile;
+
+import dev.faultline.runner.profile.EventSource.Type;
+import dev.faultline.sim.TraceEvent.Kind;
+import dev.faultline.sim.disk.Written;
+import dev.faultline.sim.value.RecordAccessor;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Counts the messages, timers, writes and log lines of a run by their [EventSource], and remembers
+/// which caused which.
+final class EventProfile {
+
+  /// A strategy with many types is counted only in part.
+  private static final int MAX_SOURCES = 256;
+
+  private static final Type START = new Type(Kind.START, "@usage.start");
+
+  private final SourceLocations locations;
+  private final Map<List<Type>, EventSource> sources = new LinkedHashMap<>();
+  private final List<@Nullable Effect> byEvent = new ArrayList<>();
+  private final Map<Integer, Map<Type, Integer>> pendingTimers = new HashMap<>();
+  private final Map<Type, Integer> maxPendingTimers = new LinkedHashMap<>();
+  private Type trigger = START;
+  private int parent = -1;
+
+  /// @param parent the send or timer whose callback caused it, or -1
+  private record Effect(EventSource source, int parent, long micros) {}
+
+  EventProfile(SourceLocations locations) {
+    this.locations = locations;
+  }
+
+  /// Counts the next event, and returns whether it begins a callback.
+  boolean add(long micros, Kind kind, int node, int cause, @Nullable Object content) {
+    Object value = content instanceof Written written ? written.value() : content;
+    String name = value instanceof Record ? RecordAccessor.of(value.getClass()).typeName() : "";
+    byEvent.add(null);
+    switch (kind) {
+      case SEND, SET_TIMER, WRITE, SYNC, LOG ->
+          addEffect(micros, node, new Type(kind, name), value);
+      case CRASH -> pendingTimers.remove(node);
+      // A client that gets a result before its next request is making progress.
+      case COMPLETE -> trigger = new Type(kind, trigger.name());
+      case START, RESTART, CLIENT, DELIVER, TIMER -> {
+        Effect origin = cause < 0 ? null : byEvent.get(cause);
+        parent = cause;
+        trigger =
+            origin != null ? origin.source().effect : name.isEmpty() ? START : new Type(kind, name);
+        if (kind == Kind.TIMER && origin != null) {
+          origin.source().fired++;
+          origin.source().delaysMicros += micros - origin.micros();
+          addPending(node, trigger, -1);
+        }
+        return true;
+      }
+      default -> {
+        // Faults and checks do not come from the strategy.
+      }
+    }
+    return false;
+  }
+
+  int count() {
+    return byEvent.size();
+  }
+
+  /// The most frequent first.
+  Stream<EventSource> sources() {
+    return sources.values().stream().sorted(Comparator.comparingInt(it -> -it.count));
+  }
+
+  Stream<EventSource> sourcesOf(Type effect) {
+    return sources().filter(it -> it.effect.equals(effect));
+  }
+
+  /// For each type of timer, the most that were pending on one node.
+  Map<Type, Integer> maxPendingTimers() {
+    return maxPendingTimers;
+  }
+
+  /// The cycle that is reached by going back from the most frequent effect to its most frequent
+  /// cause, and so on; empty if there is none. Each element causes the next.
+  List<EventSource> cycle() {
+    List<EventSource> path = new ArrayList<>();
+    Optional<EventSource> next = sources().findFirst();
+    while (next.isPresent() && !path.contains(next.get())) {
+      path.addFirst(next.get());
+      next = sourcesOf(next.get().trigger).findFirst();
+    }
+    return next.map(it -> path.subList(0, path.indexOf(it) + 1)).orElse(List.of());
+  }
+
+  /// The longest sequence of events of `cycle` in which each caused the next.
+  List<Integer> longestChain(List<EventSource> cycle) {
+    int[] lengths = new int[count()];
+    int last = -1;
+    for (int event = 0; event < count(); event++) {
+      Effect effect = byEvent.get(event);
+      if (effect != null && cycle.contains(effect.source())) {
+        lengths[event] = 1 + (effect.parent() < 0 ? 0 : lengths[effect.parent()]);
+        last = last < 0 || lengths[event] > lengths[last] ? event : last;
+      }
+    }
+    return Stream.iterate(
+            last,
+            it -> it >= 0 && lengths[it] > 0,
+            it -> Objects.requireNonNull(byEvent.get(it)).parent())
+        .toList()
+        .reversed();
+  }
+
+  private void addEffect(long micros, int node, Type type, @Nullable Object value) {
+    EventSource source =
+        sources.computeIfAbsent(
+            List.of(trigger, type),
+            _ -> sources.size() < MAX_SOURCES ? new EventSource(trigger, type) : null);
+    if (source != null) {
+      source.add(value, locations);
+      byEvent.set(count() - 1, new Effect(source, parent, micros));
+      if (type.kind() == Kind.SET_TIMER) {
+        addPending(node, type, 1);
+      }
+    }
+  }
+
+  private void addPending(int node, Type timer, int change) {
+    int pending =
+        pendingTimers
+            .computeIfAbsent(node, _ -> new HashMap<>())
+            .merge(timer, change, Integer::sum);
+    maxPendingTimers.merge(timer, pending, Math::max);
+  }
+}

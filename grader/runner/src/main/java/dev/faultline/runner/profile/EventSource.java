@@ -1,0 +1,98 @@
+package dev.faultline.runner.profile;
+
+import dev.faultline.api.Payload;
+import dev.faultline.sim.Named;
+import dev.faultline.sim.Sentence;
+import dev.faultline.sim.TraceEvent.Kind;
+import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.value.PayloadByteSize;
+import dev.faultline.sim.value.PayloadValues;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The counters for one kind of effect, such as the messages of type `B` that were sent on
+/// receiving an `A`.
+final class EventSource {
+
+  /// After this many events, only one in this many is inspected. It is prime, so that it does not
+  /// match a protocol's period.
+  private static final int SAMPLE_EVERY = 31;
+
+  private static final int MAX_EXAMPLE_CHARACTERS = 120;
+  private static final int FRAMES = 2;
+
+  final Type trigger;
+  final Type effect;
+  int count;
+  String example = "";
+  long firstBytes;
+  long maxBytes;
+
+  /// How many of these timers fired, and the sum of their delays.
+  int fired;
+
+  long delaysMicros;
+
+  private final Map<String, Integer> stacks = new TreeMap<>();
+
+  /// @param name of the payload's record
+  record Type(Kind kind, String name) {}
+
+  EventSource(Type trigger, Type effect) {
+    this.trigger = trigger;
+    this.effect = effect;
+  }
+
+  /// Counts an event while the code that causes it is on the stack.
+  void add(@Nullable Object content, SourceLocations locations) {
+    if (++count > SAMPLE_EVERY && count % SAMPLE_EVERY != 0) {
+      return;
+    }
+    stacks.merge(
+        locations.stack().stream()
+            .distinct()
+            .limit(FRAMES)
+            .map(Object::toString)
+            .collect(Collectors.joining(" ← ")),
+        1,
+        Integer::sum);
+    if (content instanceof Payload value) {
+      Meter.hold();
+      try {
+        maxBytes = Math.max(maxBytes, PayloadByteSize.of(value));
+        firstBytes = count == 1 ? maxBytes : firstBytes;
+        String text = PayloadValues.render(value);
+        example =
+            text.length() > MAX_EXAMPLE_CHARACTERS
+                ? text.substring(0, MAX_EXAMPLE_CHARACTERS) + "…"
+                : text;
+      } finally {
+        Meter.release();
+      }
+    }
+  }
+
+  /// The lines that cause a quarter or more of these events, or else the most, each with its
+  /// caller.
+  String location() {
+    int threshold =
+        Math.min(
+            Collections.max(stacks.values()),
+            Math.ceilDiv(stacks.values().stream().mapToInt(it -> it).sum(), 4));
+    String lines =
+        stacks.entrySet().stream()
+            .filter(it -> it.getValue() >= threshold && !it.getKey().isEmpty())
+            .limit(FRAMES)
+            .map(Map.Entry::getKey)
+            .collect(Collectors.joining("; "));
+    return lines.isEmpty() ? "@usage.elsewhere" : lines;
+  }
+
+  Sentence describe() {
+    String key = "usage." + Named.idOf(effect.kind().name());
+    return RunProfile.note(key, effect.name(), count, trigger.name(), location(), example);
+  }
+}

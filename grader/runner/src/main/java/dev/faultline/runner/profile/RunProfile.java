@@ -1,0 +1,187 @@
+package dev.faultline.runner.profile;
+
+import dev.faultline.runner.CompiledClassFile;
+import dev.faultline.sim.RunListener;
+import dev.faultline.sim.RunOutcome;
+import dev.faultline.sim.RunOutcome.StopReason;
+import dev.faultline.sim.Sentence;
+import dev.faultline.sim.Strategy;
+import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.flow.Flow;
+import dev.faultline.sim.flow.FlowListener;
+import dev.faultline.sim.metering.CodeProbes;
+import dev.faultline.sim.metering.NodeStatics;
+import dev.faultline.sim.scheduler.FaultControls;
+import dev.faultline.sim.scheduler.FaultInjectingRunListener;
+import dev.faultline.sim.scheduler.RunLimits;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The profile of one run: what used its steps, memory and events, and where it begins to repeat.
+public final class RunProfile implements FaultInjectingRunListener, FlowListener {
+
+  /// Delays up to this are reported if a limit was exceeded. Five seconds in milliseconds are
+  /// 5,000.
+  private static final long SHORT_MICROS = 5_000;
+
+  /// The same if a property was violated.
+  private static final long VERY_SHORT_MICROS = 999;
+
+  private static final int MAX_INSTANCES = 32;
+  private static final int MAX_ARGUMENT_CHARACTERS = 200;
+  private static final int MIN_EXCERPT_EVENTS = 300;
+  private static final int EVENTS_OF_LOOP = 40;
+
+  /// The first turns of a cycle are often legitimate, so an excerpt goes this far into it.
+  private static final int EVENTS_OF_CYCLE = 12;
+
+  private static final int CITED_OF_CYCLE = 4;
+
+  private final LineProfile lines;
+  private final EventProfile events;
+  private final Deque<Object> instances = new ArrayDeque<>();
+  private LongSupplier clock = () -> 0;
+  private @Nullable Flow flow;
+  private long flowMicros;
+  private int eventsBeforeCallback;
+
+  private RunProfile(SourceLocations locations) {
+    lines = new LineProfile(locations);
+    events = new EventProfile(locations);
+  }
+
+  /// Profiles `run`, which must use the strategy and the listener that it is given.
+  public static RunProfile of(
+      List<CompiledClassFile> classes, Strategy strategy, BiConsumer<Strategy, RunListener> run) {
+    RunProfile profile = new RunProfile(new SourceLocations(classes));
+    CodeProbes.setProfiler(profile::onProbe);
+    try {
+      run.accept(() -> profile.create(strategy), profile);
+    } finally {
+      CodeProbes.setProfiler(null);
+    }
+    profile.lines.charge();
+    return profile;
+  }
+
+  @Override
+  public void begin(FaultControls controls) {
+    clock = controls::nowMicros;
+  }
+
+  @Override
+  public void begin(Flow started) {
+    flow = started;
+  }
+
+  @Override
+  public void onEvent(
+      TraceEvent.Kind kind, int node, int peer, int cause, @Nullable Object content) {
+    if (events.add(clock.getAsLong(), kind, node, cause, content)) {
+      onProbe(CodeProbes.CALLBACK);
+    }
+  }
+
+  /// The sentences that explain `outcome`. A violation gets some only if the run ran away.
+  public List<Sentence> findings(RunOutcome outcome) {
+    RunawayPatterns patterns = new RunawayPatterns(events);
+    if (!(outcome instanceof RunOutcome.Stopped stopped) || stopped.why() == StopReason.THREW) {
+      return Stream.concat(
+              patterns.exchange().stream(), patterns.shortDelay(VERY_SHORT_MICROS).stream())
+          .toList();
+    }
+    if (stopped.why() == StopReason.DEPTH) {
+      return lines.recursion(stopped.handler()).stream().toList();
+    }
+    List<Sentence> found = new ArrayList<>();
+    boolean isWork =
+        List.of("stopped.steps", "stopped.memory", RunLimits.FAMILY_LIMIT_KEY)
+            .contains(stopped.says().key());
+    if (isOneCallback(stopped)) {
+      lines.loop(stopped.handler()).ifPresent(found::add);
+      found.addAll(isWork ? List.of() : patterns.mostFrequent());
+    } else {
+      found.addAll(patterns.exchange());
+      found.addAll(found.isEmpty() ? patterns.multiplyingTimers() : List.of());
+      found.addAll(patterns.shortDelay(SHORT_MICROS));
+      // The cost of a line says little if it merely runs too often.
+      isWork &= found.isEmpty();
+      found.addAll(
+          found.isEmpty() && (!isWork || events.count() > RunLimits.MAX_FUZZED_EVENTS)
+              ? patterns.mostFrequent()
+              : List.of());
+    }
+    found.addAll(patterns.growingValue());
+    LargestCollection.in(instances).ifPresent(found::add);
+    if (isWork) {
+      lines.hotspot(stopped.why() == StopReason.MEMORY).ifPresent(found::add);
+    }
+    return found;
+  }
+
+  /// A few consecutive events from early in the run's main cycle; empty if there is none.
+  public List<Integer> repeating(RunOutcome outcome) {
+    List<Integer> chain = isOneCallback(outcome) ? List.of() : events.longestChain(events.cycle());
+    int end = Math.min(chain.size(), EVENTS_OF_CYCLE);
+    // In a flood that doubles with each turn, a few turns are most of the run.
+    while (end > CITED_OF_CYCLE && chain.get(end - 1) > chain.getFirst() + MIN_EXCERPT_EVENTS) {
+      end--;
+    }
+    return chain.subList(Math.max(0, end - CITED_OF_CYCLE), end);
+  }
+
+  /// How many events it takes to show the start of the run and the part that repeats.
+  public int excerptEvents(RunOutcome outcome) {
+    List<Integer> repeating = repeating(outcome);
+    return isOneCallback(outcome)
+        ? eventsBeforeCallback + EVENTS_OF_LOOP
+        : repeating.isEmpty() ? MIN_EXCERPT_EVENTS : repeating.getLast() + 1;
+  }
+
+  /// A sentence with grouped digits and bounded arguments.
+  static Sentence note(String key, Object... arguments) {
+    return new Sentence(
+        key,
+        Stream.of(arguments)
+            .map(it ->
+                it instanceof Number number ? RunLimits.grouped(number.longValue()) : it.toString())
+            .map(it -> it.substring(0, Math.min(it.length(), MAX_ARGUMENT_CHARACTERS)))
+            .toList());
+  }
+
+  private boolean isOneCallback(RunOutcome outcome) {
+    return outcome instanceof RunOutcome.Stopped stopped
+        && !stopped.handler().isEmpty()
+        && (stopped.why() == StopReason.DEPTH
+            || events.count() - eventsBeforeCallback > MIN_EXCERPT_EVENTS
+            || lines.isSpentByLastCallback(stopped.why() == StopReason.MEMORY));
+  }
+
+  private void onProbe(int probe) {
+    if (probe == CodeProbes.CALLBACK || (flow != null && flow.nowMicros() != flowMicros)) {
+      flowMicros = flow == null ? 0 : flow.nowMicros();
+      eventsBeforeCallback = events.count();
+      lines.onCallback();
+    }
+    if (probe != CodeProbes.CALLBACK) {
+      lines.onLine(probe);
+    }
+  }
+
+  private Object create(Strategy strategy) {
+    Object instance = strategy.create();
+    instances.add(instance);
+    Optional.ofNullable(NodeStatics.current()).ifPresent(instances::add);
+    while (instances.size() > MAX_INSTANCES) {
+      instances.remove();
+    }
+    return instance;
+  }
+}

@@ -1,0 +1,117 @@
+package dev.faultline.runner.profile;
+
+import dev.faultline.sim.Sentence;
+import dev.faultline.sim.TraceEvent.Kind;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Recognises in an [EventProfile] the usual ways in which a run grows without bound. Each method
+/// returns its sentences, or none.
+record RunawayPatterns(EventProfile events) {
+
+  /// A pattern must account for one event in this many.
+  private static final int ONE_IN = 20;
+
+  private static final int MIN_EVENTS = 200;
+  private static final int MIN_PENDING_TIMERS = 30;
+
+  /// An exchange sustains itself if it has this many messages for each that enters it from outside.
+  private static final int MIN_AMPLIFICATION = 4;
+
+  private static final int MIN_GROWTH = 8;
+  private static final int MIN_GROWN_BYTES = 2_000;
+  private static final int MAX_LISTED = 3;
+
+  /// Messages that cause each other, with no timer in between.
+  List<Sentence> exchange() {
+    List<EventSource> cycle = events.cycle();
+    int inside = cycle.stream().mapToInt(it -> it.count).sum();
+    int all =
+        cycle.stream().flatMap(it -> events.sourcesOf(it.effect)).mapToInt(it -> it.count).sum();
+    if (!isFrequent(inside)
+        || inside < MIN_AMPLIFICATION * (all - inside)
+        || cycle.stream().anyMatch(it -> it.effect.kind() != Kind.SEND)) {
+      return List.of();
+    }
+    String names =
+        cycle.stream().map(it -> it.effect.name() + " → ").collect(Collectors.joining())
+            + cycle.getFirst().effect.name();
+    return with(RunProfile.note("usage.exchange", names), cycle.stream());
+  }
+
+  /// Timers that are set faster than they fire.
+  List<Sentence> multiplyingTimers() {
+    return events.maxPendingTimers().entrySet().stream()
+        .filter(it -> it.getValue() >= MIN_PENDING_TIMERS)
+        .filter(it ->
+            it.getValue() >= MIN_EVENTS
+                || events.cycle().stream().anyMatch(source -> source.effect.equals(it.getKey())))
+        .max(Map.Entry.comparingByValue())
+        .map(it ->
+            with(
+                RunProfile.note("usage.timers", it.getKey().name(), it.getValue()),
+                events.sourcesOf(it.getKey())))
+        .orElse(List.of());
+  }
+
+  /// A timer that drives the run with a delay of at most `maxMicros`.
+  List<Sentence> shortDelay(long maxMicros) {
+    List<EventSource> cycle = events.cycle();
+    return events
+        .sources()
+        .filter(it -> isFrequent(it.fired) || (it.fired >= MIN_EVENTS && cycle.contains(it)))
+        .filter(it -> it.delaysMicros <= maxMicros * it.fired)
+        .limit(1)
+        .map(it -> {
+          long micros = Math.round((double) it.delaysMicros / it.fired);
+          return RunProfile.note(
+              micros == 0 ? "usage.no-delay" : "usage.short-delay",
+              it.effect.name(),
+              it.fired,
+              micros,
+              it.location(),
+              micros * 1_000);
+        })
+        .toList();
+  }
+
+  /// A message, timer tag or disk record that became many times larger.
+  List<Sentence> growingValue() {
+    return events
+        .sources()
+        .filter(it -> it.maxBytes >= Math.max(MIN_GROWN_BYTES, MIN_GROWTH * it.firstBytes))
+        .max(Comparator.comparingLong(it -> it.maxBytes * it.count))
+        .map(it ->
+            List.of(
+                RunProfile.note(
+                    "usage.growing-value",
+                    it.effect.name(),
+                    it.firstBytes,
+                    it.maxBytes,
+                    it.location(),
+                    it.count)))
+        .orElse(List.of());
+  }
+
+  /// The most frequent effects, for a run without any pattern.
+  List<Sentence> mostFrequent() {
+    return events
+        .sources()
+        .filter(it -> isFrequent(it.count))
+        .limit(2)
+        .map(EventSource::describe)
+        .toList();
+  }
+
+  private boolean isFrequent(int count) {
+    return count >= Math.max(MIN_EVENTS, events.count() / ONE_IN);
+  }
+
+  private static List<Sentence> with(Sentence first, Stream<EventSource> sources) {
+    return Stream.concat(Stream.of(first), sources.limit(MAX_LISTED).map(EventSource::describe))
+        .toList();
+  }
+}

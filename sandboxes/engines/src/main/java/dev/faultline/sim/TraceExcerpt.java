@@ -1,0 +1,64 @@
+package dev.faultline.sim;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/// The start of a run that is too long to keep. Its last event is a [TraceEvent.Kind#BREAK] that
+/// counts the omitted events, and its [Evidence] cites the events that repeat.
+public final class TraceExcerpt {
+
+  private static final String OMITTED = "omitted ";
+
+  private TraceExcerpt() {}
+
+  /// The first `kept` events of a run that had `total`. The digest stays that of `trace`.
+  public static Trace of(Trace trace, int kept, long total, List<Integer> repeating) {
+    List<TraceEvent> events = new ArrayList<>(trace.events().subList(0, kept));
+    TraceEvent last = events.getLast();
+    events.add(
+        new TraceEvent(
+            last.timeMicros(),
+            TraceEvent.Kind.BREAK,
+            last.node(),
+            -1,
+            -1,
+            "",
+            OMITTED + (total - kept)));
+    return new Trace(
+        trace.format(),
+        trace.engine(),
+        trace.engineVersion(),
+        trace.role(),
+        trace.family(),
+        trace.nodes(),
+        events,
+        trace.digest(),
+        new Evidence(repeating.stream().filter(it -> it < kept).toList(), List.of(), false));
+  }
+
+  public static boolean isExcerpt(Trace trace) {
+    return !trace.events().isEmpty() && isEnd(trace.events().getLast());
+  }
+
+  /// The event limit with which a replay reproduces `trace`.
+  public static int maxEvents(Trace trace) {
+    return isExcerpt(trace) ? trace.events().size() - 1 : Integer.MAX_VALUE;
+  }
+
+  static boolean isEnd(TraceEvent event) {
+    return event.kind() == TraceEvent.Kind.BREAK && event.content().startsWith(OMITTED);
+  }
+
+  /// The row of an excerpt's last event, which no engine's formatter knows.
+  static View.Row row(int index, TraceEvent end) {
+    return new View.Row(
+        index,
+        end.timeMicros(),
+        end.kind(),
+        end.node(),
+        -1,
+        -1,
+        "",
+        Sentence.of("event.omitted", end.content().substring(OMITTED.length())));
+  }
+}
