@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.custom.CustomEngine;
 import dev.faultline.sim.Measurement;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,7 @@ class BudgetVerdictTest {
     assertThat(verdict.families().getFirst().measurements())
         .extracting(Measurement::value)
         .containsExactly(2_100L);
-    assertThat(verdict.counterexample()).isNull();
+    assertThat(Objects.requireNonNull(verdict.counterexample()).traceJson()).contains("\"omitted ");
   }
 
   private static Verdict grade(String family, ExerciseSpec.Reveal reveal, String solution) {

@@ -114,6 +114,7 @@ record FailingRunRecorder(
             RunLimits.MAX_FUZZED_EVENTS);
     boolean isRunaway =
         isLimit
+            || (result.events() > RunLimits.MAX_FUZZED_EVENTS && !result.measurements().isEmpty())
             || (!findings.isEmpty()
                 && outcome instanceof RunOutcome.Broken broken
                 && broken.kind() != Property.Kind.SAFETY);

@@ -31,6 +31,7 @@ final class EventProfile {
   private final Map<Type, Integer> maxPendingTimers = new LinkedHashMap<>();
   private Type trigger = START;
   private int parent = -1;
+  private int requests;
 
   /// @param parent the send or timer whose callback caused it, or -1
   private record Effect(EventSource source, int parent, long micros) {}
@@ -53,6 +54,7 @@ final class EventProfile {
       case START, RESTART, CLIENT, DELIVER, TIMER -> {
         Effect origin = cause < 0 ? null : byEvent.get(cause);
         parent = cause;
+        requests += kind == Kind.CLIENT ? 1 : 0;
         trigger =
             origin != null ? origin.source().effect : name.isEmpty() ? START : new Type(kind, name);
         if (kind == Kind.TIMER && origin != null) {
@@ -71,6 +73,10 @@ final class EventProfile {
 
   int count() {
     return byEvent.size();
+  }
+
+  int requests() {
+    return requests;
   }
 
   /// The most frequent first.

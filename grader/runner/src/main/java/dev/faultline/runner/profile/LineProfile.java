@@ -83,6 +83,10 @@ final class LineProfile {
     }
   }
 
+  long steps() {
+    return total.steps;
+  }
+
   /// Whether the last callback alone spent a quarter of the run's memory, or else of its steps.
   boolean isSpentByLastCallback(boolean isMemory) {
     ToLongFunction<Counters> cost = cost(isMemory);

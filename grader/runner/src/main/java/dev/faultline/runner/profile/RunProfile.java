@@ -27,11 +27,11 @@ import org.jspecify.annotations.Nullable;
 /// The profile of one run: what used its steps, memory and events, and where it begins to repeat.
 public final class RunProfile implements FaultInjectingRunListener, FlowListener {
 
-  /// Delays up to this are reported if a limit was exceeded. Five seconds in milliseconds are
-  /// 5,000.
+  /// Delays up to this are reported if the number of events used up a budget. Five seconds in
+  /// milliseconds are 5,000.
   private static final long SHORT_MICROS = 5_000;
 
-  /// The same if a property was violated.
+  /// The same for any other failure.
   private static final long VERY_SHORT_MICROS = 999;
 
   private static final int MAX_INSTANCES = 32;
@@ -110,13 +110,12 @@ public final class RunProfile implements FaultInjectingRunListener, FlowListener
     } else {
       found.addAll(patterns.exchange());
       found.addAll(found.isEmpty() ? patterns.multiplyingTimers() : List.of());
-      found.addAll(patterns.shortDelay(SHORT_MICROS));
-      // The cost of a line says little if it merely runs too often.
-      isWork &= found.isEmpty();
-      found.addAll(
-          found.isEmpty() && (!isWork || events.count() > RunLimits.MAX_FUZZED_EVENTS)
-              ? patterns.mostFrequent()
-              : List.of());
+      // The cost of a line says little if it is cheap, and merely runs too often.
+      boolean isCheap =
+          !isWork || lines.steps() < (long) RunLimits.STEPS_PER_EVENT * events.count();
+      found.addAll(patterns.shortDelay(isCheap ? SHORT_MICROS : VERY_SHORT_MICROS));
+      isWork &= !isCheap || found.isEmpty();
+      found.addAll(isCheap && found.isEmpty() ? patterns.mostFrequent() : List.of());
     }
     found.addAll(patterns.growingValue());
     LargestCollection.in(instances).ifPresent(found::add);

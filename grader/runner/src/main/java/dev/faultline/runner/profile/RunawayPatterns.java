@@ -18,6 +18,9 @@ record RunawayPatterns(EventProfile events) {
   private static final int MIN_EVENTS = 200;
   private static final int MIN_PENDING_TIMERS = 30;
 
+  /// This many are reported even if they do not set themselves again.
+  private static final int MANY_PENDING_TIMERS = 500;
+
   /// An exchange sustains itself if it has this many messages for each that enters it from outside.
   private static final int MIN_AMPLIFICATION = 4;
 
@@ -42,12 +45,12 @@ record RunawayPatterns(EventProfile events) {
     return with(RunProfile.note("usage.exchange", names), cycle.stream());
   }
 
-  /// Timers that are set faster than they fire.
+  /// Timers that are set faster than they fire. One for each request is normal.
   List<Sentence> multiplyingTimers() {
     return events.maxPendingTimers().entrySet().stream()
-        .filter(it -> it.getValue() >= MIN_PENDING_TIMERS)
+        .filter(it -> it.getValue() >= MIN_PENDING_TIMERS + events.requests())
         .filter(it ->
-            it.getValue() >= MIN_EVENTS
+            it.getValue() >= MANY_PENDING_TIMERS
                 || events.cycle().stream().anyMatch(source -> source.effect.equals(it.getKey())))
         .max(Map.Entry.comparingByValue())
         .map(it ->
@@ -111,7 +114,9 @@ record RunawayPatterns(EventProfile events) {
   }
 
   private static List<Sentence> with(Sentence first, Stream<EventSource> sources) {
-    return Stream.concat(Stream.of(first), sources.limit(MAX_LISTED).map(EventSource::describe))
+    return Stream.concat(
+            Stream.of(first),
+            sources.filter(it -> it.count > 1).limit(MAX_LISTED).map(EventSource::describe))
         .toList();
   }
 }

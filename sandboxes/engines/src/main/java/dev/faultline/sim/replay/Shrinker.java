@@ -28,6 +28,8 @@ public final class Shrinker {
   /// The cost of an event, in steps.
   private static final int EVENT_STEPS = 20;
 
+  private static final int DRAW_STEPS = 2;
+
   /// Above this many parts, removals are not combined with other changes.
   private static final int MAX_PAIRED = 100;
 
@@ -299,7 +301,9 @@ public final class Shrinker {
 
   private RunResult run(RunSpec spec, boolean recorded) {
     RunResult result = runs.run(spec, recorded);
-    steps += cost(result);
+    RecordedRandomDraws draws = spec.chance().script();
+    // Building a candidate copies all draws, even if its run ends after a few events.
+    steps += Math.max(cost(result), draws == null ? 0 : (long) DRAW_STEPS * draws.size());
     attempts++;
     return result;
   }

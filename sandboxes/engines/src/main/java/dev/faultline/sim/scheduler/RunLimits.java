@@ -30,7 +30,7 @@ public final class RunLimits {
 
   /// The most steps that the runs of one scenario family may cost together. Without it, code that
   /// stays just within the limits of every run would take minutes.
-  public static final long MAX_FAMILY_STEPS = 1_000_000_000;
+  public static final long MAX_FAMILY_STEPS = 2_000_000_000;
 
   /// This many metered steps take about as long as one event.
   public static final int STEPS_PER_EVENT = 250;

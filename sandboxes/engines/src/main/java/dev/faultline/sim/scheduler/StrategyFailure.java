@@ -9,6 +9,7 @@ import dev.faultline.sim.StrategyProgram;
 import dev.faultline.sim.metering.JvmAddressScrubber;
 import dev.faultline.sim.metering.StrategyAbortError;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The strategy under test exceeded a limit or threw an exception, which ended the run.
@@ -49,10 +50,12 @@ public record StrategyFailure(
       return site.stopped(RunOutcome.StopReason.DEPTH, StrategyAbortError.DEPTH.sentence(name));
     }
     if (thrown instanceof ApiMisuseException misuse) {
-      return site.stopped(RunOutcome.StopReason.THREW, misuse.says(name, location(misuse)));
+      return site.stopped(
+          RunOutcome.StopReason.THREW, misuse.says(name, location(misuse).orElse(handler)));
     }
     Sentence message =
-        Sentence.of("stopped.threw", name, describe(thrown), location(thrown), site.handler);
+        Sentence.of(
+            "stopped.threw", name, describe(thrown), location(thrown).orElse("?"), site.handler);
     return site.stopped(RunOutcome.StopReason.THREW, message);
   }
 
@@ -76,17 +79,18 @@ public record StrategyFailure(
     return text.substring(0, Math.min(text.length(), max));
   }
 
-  private static String location(Throwable thrown) {
+  /// Empty if the strategy is not on the stack, as when it has returned an invalid value.
+  private static Optional<String> location(Throwable thrown) {
     if (isJdkException(thrown) || thrown instanceof ApiMisuseException) {
       for (StackTraceElement frame : thrown.getStackTrace()) {
         boolean ours = frame.getClassName().startsWith("dev.faultline.");
         boolean jdk = frame.getModuleName() != null;
         if (!ours && !jdk) {
-          return frame.getFileName() + ":" + frame.getLineNumber();
+          return Optional.of(frame.getFileName() + ":" + frame.getLineNumber());
         }
       }
     }
-    return "?";
+    return Optional.empty();
   }
 
   private static boolean isJdkException(Throwable thrown) {
