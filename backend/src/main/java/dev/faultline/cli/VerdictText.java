@@ -3,11 +3,10 @@ package dev.faultline.cli;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.ScaledPoints;
 import dev.faultline.debugger.observation.Observation;
-import dev.faultline.failingrun.TraceJsonReader;
+import dev.faultline.failingrun.FailingRunRendering;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.CompileMessage;
-import dev.faultline.grader.Verdict.Counterexample;
 import dev.faultline.grader.Verdict.FamilyResult;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.trace.RunNarration;
@@ -17,10 +16,10 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /// A verdict as lines for a terminal.
 final class VerdictText {
@@ -48,7 +47,8 @@ final class VerdictText {
     StringJoiner text = new StringJoiner("\n");
     text.add(
         "%s: %s, %d / 100".formatted(verdict.exercise(), name(verdict.verdict()), verdict.score()));
-    text.add(texts.headline(verdict));
+    text.add(texts.renderBriefly(verdict.says()));
+    texts.findings(verdict.says()).forEach(text::add);
     for (CompileMessage message : verdict.compile()) {
       text.add(compileLine(message, texts));
     }
@@ -73,13 +73,13 @@ final class VerdictText {
                           it.place().isEmpty() ? it.time() : it.time() + ", " + it.place(),
                           it.text())));
     }
-    @Nullable Counterexample counterexample = verdict.counterexample();
-    if (counterexample != null
-        && TraceJsonReader.read(counterexample.traceJson())
-            instanceof TraceJsonReader.ReadResult.Parsed parsed) {
+    RunNarration run =
+        Optional.ofNullable(verdict.counterexample())
+            .flatMap(it -> FailingRunRendering.narration(it, language.locale()))
+            .orElse(null);
+    if (run != null) {
       text.add("");
-      RunNarration run =
-          RunNarration.of(parsed.trace(), counterexample.brokenAt(), language.locale());
+
       excerpt(run, omitted -> texts.render(Sentence.of("transcript.omitted", omitted)))
           .forEach(text::add);
     }
@@ -137,7 +137,7 @@ final class VerdictText {
             family.passed() ? "+" : "-",
             family.id(),
             family.passed() ? points : BigDecimal.ZERO,
-            family.says() == null ? texts.family(family.id()) : texts.render(family.says()));
+            family.says() == null ? texts.family(family.id()) : texts.renderBriefly(family.says()));
   }
 
   private static String name(Enum<?> value) {

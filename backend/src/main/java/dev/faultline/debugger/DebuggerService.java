@@ -15,7 +15,10 @@ import dev.faultline.runner.SingleRunRequest;
 import dev.faultline.runner.debug.CallRecording;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.RecordedRandomDraws;
+import dev.faultline.sim.RunOutcome;
+import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Trace;
+import dev.faultline.sim.TraceExcerpt;
 import dev.faultline.sim.flow.FlowEngine;
 import dev.faultline.sim.flow.InvalidFlowScriptException;
 import dev.faultline.sim.flow.TrafficScript;
@@ -48,7 +51,13 @@ public final class DebuggerService {
   }
 
   /// @param stored the trace that unedited code must reproduce; empty in a panel
-  private record Target(DebugRequest request, Optional<Trace> stored) {}
+  /// @param message that of the stored run
+  private record Target(DebugRequest request, Optional<Trace> stored, Optional<Sentence> message) {
+
+    Target(DebugRequest request) {
+      this(request, Optional.empty(), Optional.empty());
+    }
+  }
 
   DebuggerView open(
       ExerciseSpec exercise, StoredSubmission stored, DebuggerForm form, Language language) {
@@ -76,12 +85,7 @@ public final class DebuggerService {
         form.call() == null && form.event() == null
             ? new DebugRequest(Optional.of(run), "", DebugRequest.Anchor.CALL, call)
             : form.toRequest(Optional.of(run), "");
-    return replay(
-        submission,
-        new Target(request, Optional.empty()),
-        /* isEdited= */ false,
-        learner,
-        language);
+    return replay(submission, new Target(request), /* isEdited= */ false, learner, language);
   }
 
   /// Has `replayer` record an overview of a stored run.
@@ -94,7 +98,8 @@ public final class DebuggerService {
         storedRun(
             run,
             (replay, family) -> new DebugRequest(replay, family, DebugRequest.Anchor.OVERVIEW, 0),
-            exercise);
+            exercise,
+            /* isEdited= */ false);
     if (replayer.apply(target.request()) instanceof DebugResult.Replayed replayed
         && traceOf(replayed.run().traceJson(), exercise)
             .map(Trace::digest)
@@ -128,6 +133,16 @@ public final class DebuggerService {
             && !trace.map(Trace::digest).equals(target.stored().map(Trace::digest))) {
           throw changed();
         }
+        if (!isEdited
+            && target
+                .stored()
+                .filter(it ->
+                    TraceExcerpt.isExcerpt(it)
+                        || replayed.run().outcome() instanceof RunOutcome.Passed)
+                .isPresent()) {
+          yield views.beforeFailure(
+              replayed, target.stored().orElseThrow(), target.message().orElseThrow());
+        }
         yield views.replayed(replayed, trace, /* withDiagram= */ target.stored().isPresent());
       }
     };
@@ -141,7 +156,7 @@ public final class DebuggerService {
         form.panel() != null
             ? panels.request(form.panel(), exercise.engine(), exercise.role())
             : trafficRun(form.script(), exercise);
-    return new Target(form.toRequest(Optional.of(run), ""), Optional.empty());
+    return new Target(form.toRequest(Optional.of(run), ""));
   }
 
   private Target storedRun(String hash, DebuggerForm form, ExerciseSpec exercise) {
@@ -150,13 +165,14 @@ public final class DebuggerService {
             .filter(it -> it.matches("[0-9a-f]{32}"))
             .flatMap(runs::find)
             .orElseThrow(RequestRefusedException::notFound);
-    return storedRun(run, form::toRequest, exercise);
+    return storedRun(run, form::toRequest, exercise, form.source() != null);
   }
 
   private static Target storedRun(
       StoredFailingRun run,
       BiFunction<Optional<SingleRunRequest>, String, DebugRequest> request,
-      ExerciseSpec exercise) {
+      ExerciseSpec exercise,
+      boolean isEdited) {
     if (run.isPurged()) {
       throw RequestRefusedException.of(HttpStatus.GONE, "run-let-go");
     }
@@ -165,14 +181,18 @@ public final class DebuggerService {
     if (exercise.custom().isPresent() && trace.engineVersion() != exercise.engineVersion()) {
       throw changed();
     }
+    // A fix must get through the whole run, and not only its excerpt.
+    int maxEvents = isEdited ? Integer.MAX_VALUE : TraceExcerpt.maxEvents(trace);
     Optional<SingleRunRequest> replay =
-        TraceJsonReader.replay(run.json()).map(SingleRunRequest::of);
+        TraceJsonReader.replay(run.json())
+            .map(it -> new SingleRunRequest(it.encode(), "", maxEvents));
     if (replay.isEmpty()
         && exercise.families().stream()
             .noneMatch(it -> it.isModelChecked() && it.id().equals(trace.family()))) {
       throw RequestRefusedException.of(HttpStatus.GONE, "panel-no-replay");
     }
-    return new Target(request.apply(replay, trace.family()), Optional.of(trace));
+    return new Target(
+        request.apply(replay, trace.family()), Optional.of(trace), Optional.of(run.message()));
   }
 
   private static SingleRunRequest trafficRun(@Nullable String text, ExerciseSpec exercise) {

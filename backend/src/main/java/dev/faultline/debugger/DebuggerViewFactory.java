@@ -50,7 +50,23 @@ record DebuggerViewFactory(
 
   DebuggerView replayed(
       DebugResult.Replayed replayed, Optional<Trace> recorded, boolean withDiagram) {
-    Outcome outcome = Outcome.of(replayed.run().outcome());
+    return replayed(replayed, Outcome.of(replayed.run().outcome()), recorded, withDiagram);
+  }
+
+  /// The view of a stored run that ends before its failure, such as an excerpt.
+  DebuggerView beforeFailure(DebugResult.Replayed replayed, Trace stored, Sentence message) {
+    return replayed(
+        replayed,
+        new Outcome("failed", stored.events().size() - 1, Optional.of(message)),
+        Optional.of(stored),
+        /* withDiagram= */ true);
+  }
+
+  private DebuggerView replayed(
+      DebugResult.Replayed replayed,
+      Outcome outcome,
+      Optional<Trace> recorded,
+      boolean withDiagram) {
     VerdictLocalizedText texts = VerdictLocalizedText.of(submission.exercise(), language);
     String message = outcome.message().map(texts::render).orElse("");
     String advice = texts.advice(replayed.run().outcome());
@@ -64,7 +80,11 @@ record DebuggerViewFactory(
             .filter(it -> !it.calls().isEmpty())
             .map(it -> new DebuggerTimelineBuilder(run, it).build(submission.files()));
     SequenceDiagram diagram =
-        SequenceDiagram.of(run.trace(), outcome.event(), language.locale()).inResultPane();
+        SequenceDiagram.of(
+                run.trace(),
+                Math.min(outcome.event(), run.trace().events().size() - 1),
+                language.locale())
+            .inResultPane();
     int cursor =
         timeline.map(it -> it.steps().get(it.selected()).lastEvent()).orElse(SequenceDiagram.NONE);
     return new DebuggerView(

@@ -1,14 +1,13 @@
 package dev.faultline.submission;
 
 import dev.faultline.content.model.Language;
+import dev.faultline.failingrun.FailingRunRendering;
 import dev.faultline.failingrun.StoredFailingRun;
-import dev.faultline.failingrun.TraceJsonReader;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.CompileMessage;
 import dev.faultline.grader.Verdict.Counterexample;
 import dev.faultline.grader.Verdict.FamilyResult;
 import dev.faultline.sim.Measurement;
-import dev.faultline.sim.trace.RunNarration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
@@ -124,12 +123,8 @@ public final class VerdictJson {
             counterexample.traceJson(), counterexample.brokenAt(), counterexample.says());
     json.put("replay", run.isPurged() ? "" : run.token());
     ArrayNode steps = json.putArray("steps");
-    if (TraceJsonReader.read(counterexample.traceJson())
-        instanceof TraceJsonReader.ReadResult.Parsed parsed) {
-      RunNarration.of(parsed.trace(), counterexample.brokenAt(), language.locale())
-          .lines()
-          .forEach(steps::add);
-    }
+    FailingRunRendering.narration(counterexample, language.locale())
+        .ifPresent(it -> it.lines().forEach(steps::add));
     json.put("brokenAt", counterexample.brokenAt());
     json.put("says", texts.render(counterexample.says()));
     return json;

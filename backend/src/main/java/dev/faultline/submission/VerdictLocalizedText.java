@@ -61,6 +61,22 @@ public final class VerdictLocalizedText {
     return render(verdict.says());
   }
 
+  /// `message` without its [#findings].
+  public String renderBriefly(Sentence message) {
+    List<String> arguments = message.arguments();
+    return render(
+        new Sentence(
+            message.key(), arguments.subList(0, arguments.size() - findings(message).size())));
+  }
+
+  /// The last notes of `message`, which say what used up a budget.
+  public List<String> findings(Sentence message) {
+    return message.notes().stream()
+        .filter(it -> it.key().startsWith("usage."))
+        .map(this::render)
+        .toList();
+  }
+
   /// Announces a newly passed stage and names the next one.
   public String stagePassed(PassedStageCount.StageProgress progress) {
     return MessageFormat.format(web.getString("advance"), progress.done(), progress.next());

@@ -238,6 +238,10 @@ final class Views {
       String stagePassed,
       String stageFailed,
       @Nullable Output output) {
+    public List<String> findings() {
+      return List.of();
+    }
+
     /// No fixture has unexecuted lines.
     public @Nullable Object unexecuted() {
       return null;

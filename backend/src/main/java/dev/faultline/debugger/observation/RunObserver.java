@@ -10,6 +10,7 @@ import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.Submission;
 import dev.faultline.runner.DebugRequest;
 import dev.faultline.runner.debug.CallRecording;
+import dev.faultline.sim.TraceExcerpt;
 import dev.faultline.web.RequestRefusedException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -54,6 +55,7 @@ public final class RunObserver {
       return choose(
           run,
           TraceJsonReader.replay(stored.json())
+              .filter(_ -> !TraceExcerpt.isExcerpt(parsed.trace()))
               .flatMap(it -> FaultFindings.of(run, it, parsed.isMinimal(), writer)),
           writer);
     } catch (RequestRefusedException _) {
@@ -68,11 +70,13 @@ public final class RunObserver {
   /// The best finding of each kind, and then the faults.
   static List<Observation> choose(
       RunDependencies run, Optional<Finding> faults, ObservationWriter writer) {
+    // An excerpt cannot show what the code never did.
+    boolean isWhole = !TraceExcerpt.isExcerpt(run.described.trace());
     List<Finding> ranked =
         Stream.of(
                 new CrashFindings(run).all(),
                 new CauseFindings(run).all(),
-                new OmissionFindings(run).all())
+                isWhole ? new OmissionFindings(run).all() : Stream.<Finding>of())
             .flatMap(it -> it)
             .filter(it -> it.rank() >= MIN_RANK)
             .sorted(Comparator.comparingInt(it -> -it.rank()))

@@ -142,7 +142,7 @@ final class StageResultViewFactory {
         family.done(),
         family.total(),
         family.hidden(),
-        family.says() == null ? "" : texts.render(family.says()),
+        family.says() == null ? "" : texts.renderBriefly(family.says()),
         family.id().equals(shownFamily) ? "" : openUrl(family.id()),
         Stream.ofNullable(status.verdict())
             .flatMap(verdict -> verdict.families().stream())

@@ -135,6 +135,7 @@ final class SubmissionTextRenderer {
     lines.add(verdict.stageFailed());
     lines.add(
         hasPassed && !isSubmit ? text("submission.previewPassed", language) : verdict.headline());
+    lines.addAll(verdict.findings());
     lines.add(
         verdict.reason().equals("property")
             ? VerdictLocalizedText.of(null, language).asRule(verdict.explanation())

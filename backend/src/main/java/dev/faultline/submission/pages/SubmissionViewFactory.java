@@ -5,6 +5,7 @@ import dev.faultline.content.model.Language;
 import dev.faultline.diagram.SequenceDiagram;
 import dev.faultline.failingrun.CounterexampleView;
 import dev.faultline.failingrun.DownloadableRun;
+import dev.faultline.failingrun.FailingRunRendering;
 import dev.faultline.failingrun.StoredFailingRun;
 import dev.faultline.failingrun.TraceJsonReader;
 import dev.faultline.grader.ExerciseSpec;
@@ -165,6 +166,7 @@ final class SubmissionViewFactory {
         "inconclusive",
         reason,
         texts.render(Sentence.of(reason)),
+        List.of(),
         texts.render(Sentence.of(reason + ".about")),
         "",
         0,
@@ -194,7 +196,8 @@ final class SubmissionViewFactory {
     return new VerdictView(
         LowerCaseEnumNames.of(verdict.verdict()),
         LowerCaseEnumNames.of(shown.reason()),
-        texts.headline(shown),
+        texts.renderBriefly(shown.says()),
+        texts.findings(shown.says()),
         texts.explanation(shown),
         texts.propertyName(shown),
         verdict.score(),
@@ -208,7 +211,8 @@ final class SubmissionViewFactory {
                     texts.message(message),
                     submission.files().size() > 1))
             .toList(),
-        counterexample(submission, shown, texts, language),
+        FailingRunRendering.attempt(() -> counterexample(submission, shown, texts, language))
+            .orElse(null),
         verdict.millis().compile(),
         verdict.millis().run(),
         verdict.steps().used(),

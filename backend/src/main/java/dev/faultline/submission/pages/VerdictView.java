@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// @param reason empty when passed, else such as `property`; `superseded` when a newer submission
 ///   replaced it
 /// @param headline one sentence that reports the violation or the pass
+/// @param findings what used up a budget
 /// @param explanation what that means, and what to do next
 /// @param property the name of the violated property, or empty
 /// @param stagePassed which stages passed; empty unless a later one failed
@@ -22,6 +23,7 @@ public record VerdictView(
     String kind,
     String reason,
     String headline,
+    List<String> findings,
     String explanation,
     String property,
     int score,
@@ -46,6 +48,7 @@ public record VerdictView(
         kind,
         reason,
         headline,
+        findings,
         explanation,
         property,
         score,

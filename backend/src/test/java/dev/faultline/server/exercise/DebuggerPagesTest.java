@@ -23,9 +23,12 @@ class DebuggerPagesTest {
   private record Failure(Browser owner, String url, String page) {
 
     static Failure of(String exercise, String strategy) {
+      return ofSource(exercise, Shipped.strategy(exercise, strategy));
+    }
+
+    static Failure ofSource(String exercise, String source) {
       Browser owner = SharedServers.real().browser();
-      String url =
-          "/en/submissions/" + owner.submitForId(exercise, Shipped.strategy(exercise, strategy));
+      String url = "/en/submissions/" + owner.submitForId(exercise, source);
       owner.body(url + "/events");
       return new Failure(owner, url, owner.body(url));
     }
@@ -90,6 +93,21 @@ class DebuggerPagesTest {
     assertThat(failure.debug("run", failure.run(), "source", "class <b>"))
         .contains("cannot run", "line 1");
     assertThat(failure.owner().body(latest)).isEqualTo(before);
+  }
+
+  @Test
+  void runThatIsTooLongOpensAsAnExcerptButAFixMustPassAllOfIt() {
+    String reference = Shipped.strategy(COFFEE, "Reference");
+    String endless = reference.replace("10_000", "0");
+    Failure failure = Failure.ofSource(COFFEE, endless);
+
+    assertThat(failure.page())
+        .contains(
+            "class=\"finding\">No delay", "data-reason=\"cycle\"", "more events are not shown");
+    assertThat(failure.debug("run", failure.run())).contains("data-timeline", "No delay");
+    assertThat(failure.debug("run", failure.run(), "source", endless)).contains("still fails");
+    assertThat(failure.debug("run", failure.run(), "source", reference))
+        .contains("this run passes");
   }
 
   @Test

@@ -23,9 +23,11 @@ import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.TraceExcerpt;
 import dev.faultline.sim.flow.FlowEngine;
 import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.sim.trace.Stall;
+import dev.faultline.sim.trace.TraceJson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -40,6 +42,9 @@ final class DebugJobRunner {
 
   /// A traffic simulation makes many similar calls.
   private static final int MAX_FLOW_CALLS = 400;
+
+  /// What is kept of a run that is too long for a report.
+  private static final int EXCERPT_EVENTS = 2_000;
 
   private final GradingJob job;
   private final DebugRequest request;
@@ -174,8 +179,22 @@ final class DebugJobRunner {
     RunResult result =
         counter.observe(loaded.strategy(), it -> replay.run(it, counter, /* withTrace= */ true));
     reuseCheck.onOutcome(result.outcome());
-    long[] positions = counter.positions();
     Trace trace = result.trace();
+    if (trace != null && ReportedTraces.json(trace, TraceJson::write).isEmpty()) {
+      int requested = request.run().map(SingleRunRequest::maxEvents).orElse(Integer.MAX_VALUE);
+      int size = trace.events().size();
+      trace =
+          TraceExcerpt.of(
+              trace,
+              requested < size ? requested : Math.min(EXCERPT_EVENTS, size),
+              result.events(),
+              List.of());
+    }
+    long end =
+        trace != null && TraceExcerpt.isExcerpt(trace)
+            ? TraceExcerpt.maxEvents(trace)
+            : Long.MAX_VALUE;
+    long[] positions = Arrays.stream(counter.positions()).takeWhile(it -> it < end).toArray();
     if (trace != null && positions.length > 0) {
       boolean isFlow = FlowEngine.isFlow(engine, job.role());
       int selected = selectedCall(positions, trace, result.outcome(), isFlow);
@@ -197,7 +216,7 @@ final class DebugJobRunner {
       }
       recording = window.toRecording();
     }
-    return InteractiveRunnerSession.report(result);
+    return InteractiveRunnerSession.report(result, trace);
   }
 
   private Replay replay(Engine engine, Strategy unobserved) throws IOException {

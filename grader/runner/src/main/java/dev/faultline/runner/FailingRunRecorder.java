@@ -112,12 +112,7 @@ record FailingRunRecorder(
         Math.min(
             profile.map(it -> it.excerptEvents(outcome)).orElse(LONG_EVENTS),
             RunLimits.MAX_FUZZED_EVENTS);
-    boolean isRunaway =
-        isLimit
-            || (result.events() > RunLimits.MAX_FUZZED_EVENTS && !result.measurements().isEmpty())
-            || (!findings.isEmpty()
-                && outcome instanceof RunOutcome.Broken broken
-                && broken.kind() != Property.Kind.SAFETY);
+    boolean isRunaway = isLimit || failsAsAWhole(result, findings);
     for (int maxEvents = isLong && isRunaway ? excerptEvents : Integer.MAX_VALUE;
         maxEvents > 0;
         maxEvents = Math.min(maxEvents / 2, excerptEvents)) {
@@ -134,11 +129,7 @@ record FailingRunRecorder(
       Optional<String> json = shown.json();
       if (json.isPresent()) {
         FailurePoint point = FailurePoint.of(outcome).orElseThrow().within(shown.trace());
-        FailureThreshold threshold = failure.threshold();
-        Sentence message =
-            threshold == null || TraceExcerpt.isExcerpt(shown.trace())
-                ? point.message()
-                : threshold.appendTo(point.message(), spec.plan(), shown.trace());
+        Sentence message = withThreshold(point.message(), failure, spec.plan(), shown.trace());
         for (Sentence finding : findings) {
           message = message.withNote(finding);
         }
@@ -147,6 +138,22 @@ record FailingRunRecorder(
       }
     }
     return Optional.empty();
+  }
+
+  /// Whether the end of the run says less than its start: it stalled in a repetition, or exceeded a
+  /// performance budget and is very long.
+  private static boolean failsAsAWhole(RunResult run, List<Sentence> findings) {
+    return run.outcome() instanceof RunOutcome.Broken broken
+        && broken.kind() != Property.Kind.SAFETY
+        && (!findings.isEmpty()
+            || (run.events() > RunLimits.MAX_FUZZED_EVENTS && !run.measurements().isEmpty()));
+  }
+
+  private static Sentence withThreshold(Sentence message, Failure failure, Plan plan, Trace trace) {
+    FailureThreshold threshold = failure.threshold();
+    return threshold == null || TraceExcerpt.isExcerpt(trace)
+        ? message
+        : threshold.appendTo(message, plan, trace);
   }
 
   private RunProfile profile(RunSpec spec, Strategy strategy) {

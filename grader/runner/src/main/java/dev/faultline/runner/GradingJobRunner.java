@@ -184,10 +184,7 @@ final class GradingJobRunner {
       events += result.events();
       armedRuns += result.faultsArmed() == result.faultsPlanned() ? 1 : 0;
       cost += result.steps() + RunLimits.STEPS_PER_EVENT * result.events();
-      outcome =
-          result.outcome() instanceof RunOutcome.Passed && cost > RunLimits.MAX_FAMILY_STEPS
-              ? RunLimits.familyLimitExceeded(result)
-              : result.outcome();
+      outcome = RunLimits.outcomeInFamily(result, cost);
       measured = measurements(measured, result, spec.isHidden(run));
       boolean isLast = run == runs - 1 || !(outcome instanceof RunOutcome.Passed);
       if (isNew

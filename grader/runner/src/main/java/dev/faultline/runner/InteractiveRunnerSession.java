@@ -11,6 +11,7 @@ import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Strategy;
+import dev.faultline.sim.Trace;
 import dev.faultline.sim.manual.ManualActionSearch;
 import dev.faultline.sim.manual.ManualActionText;
 import dev.faultline.sim.replay.ReplayableRun;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Serves runs of one strategy until the supervisor has no more requests, or searches for actions
 /// that break it.
@@ -97,13 +99,14 @@ final class InteractiveRunnerSession {
   }
 
   private RunnerReport runOnce(SingleRunRequest request, Strategy strategy) throws IOException {
-    return report(run(runSpec(request), strategy, request.maxEvents()));
+    RunResult result = run(runSpec(request), strategy, request.maxEvents());
+    return report(result, result.trace());
   }
 
-  static RunnerReport report(RunResult result) {
+  static RunnerReport report(RunResult result, @Nullable Trace trace) {
 
     return new RunnerReport.RunCompleted(
-        Optional.ofNullable(result.trace())
+        Optional.ofNullable(trace)
             .flatMap(it -> ReportedTraces.json(it, TraceJson::write))
             .orElse(""),
         result.outcome(),

@@ -1,6 +1,6 @@
 package dev.faultline.runner.profile;
 
-import dev.faultline.runner.profile.EventSource.Type;
+import dev.faultline.runner.profile.EventSource.EventType;
 import dev.faultline.sim.TraceEvent.Kind;
 import dev.faultline.sim.disk.Written;
 import dev.faultline.sim.value.RecordAccessor;
@@ -22,14 +22,14 @@ final class EventProfile {
   /// A strategy with many types is counted only in part.
   private static final int MAX_SOURCES = 256;
 
-  private static final Type START = new Type(Kind.START, "@usage.start");
+  private static final EventType START = new EventType(Kind.START, "@usage.start");
 
   private final SourceLocations locations;
-  private final Map<List<Type>, EventSource> sources = new LinkedHashMap<>();
+  private final Map<List<EventType>, EventSource> sources = new LinkedHashMap<>();
   private final List<@Nullable Effect> byEvent = new ArrayList<>();
-  private final Map<Integer, Map<Type, Integer>> pendingTimers = new HashMap<>();
-  private final Map<Type, Integer> maxPendingTimers = new LinkedHashMap<>();
-  private Type trigger = START;
+  private final Map<Integer, Map<EventType, Integer>> pendingTimers = new HashMap<>();
+  private final Map<EventType, Integer> maxPendingTimers = new LinkedHashMap<>();
+  private EventType trigger = START;
   private int parent = -1;
   private int requests;
 
@@ -47,16 +47,18 @@ final class EventProfile {
     byEvent.add(null);
     switch (kind) {
       case SEND, SET_TIMER, WRITE, SYNC, LOG ->
-          addEffect(micros, node, new Type(kind, name), value);
+          addEffect(micros, node, new EventType(kind, name), value);
       case CRASH -> pendingTimers.remove(node);
       // A client that gets a result before its next request is making progress.
-      case COMPLETE -> trigger = new Type(kind, trigger.name());
+      case COMPLETE -> trigger = new EventType(kind, trigger.name());
       case START, RESTART, CLIENT, DELIVER, TIMER -> {
         Effect origin = cause < 0 ? null : byEvent.get(cause);
         parent = cause;
         requests += kind == Kind.CLIENT ? 1 : 0;
         trigger =
-            origin != null ? origin.source().effect : name.isEmpty() ? START : new Type(kind, name);
+            origin != null
+                ? origin.source().effect
+                : name.isEmpty() ? START : new EventType(kind, name);
         if (kind == Kind.TIMER && origin != null) {
           origin.source().fired++;
           origin.source().delaysMicros += micros - origin.micros();
@@ -84,12 +86,12 @@ final class EventProfile {
     return sources.values().stream().sorted(Comparator.comparingInt(it -> -it.count));
   }
 
-  Stream<EventSource> sourcesOf(Type effect) {
+  Stream<EventSource> sourcesOf(EventType effect) {
     return sources().filter(it -> it.effect.equals(effect));
   }
 
   /// For each type of timer, the most that were pending on one node.
-  Map<Type, Integer> maxPendingTimers() {
+  Map<EventType, Integer> maxPendingTimers() {
     return maxPendingTimers;
   }
 
@@ -124,7 +126,7 @@ final class EventProfile {
         .reversed();
   }
 
-  private void addEffect(long micros, int node, Type type, @Nullable Object value) {
+  private void addEffect(long micros, int node, EventType type, @Nullable Object value) {
     EventSource source =
         sources.computeIfAbsent(
             List.of(trigger, type),
@@ -138,7 +140,7 @@ final class EventProfile {
     }
   }
 
-  private void addPending(int node, Type timer, int change) {
+  private void addPending(int node, EventType timer, int change) {
     int pending =
         pendingTimers
             .computeIfAbsent(node, _ -> new HashMap<>())

@@ -24,8 +24,8 @@ final class EventSource {
   private static final int MAX_EXAMPLE_CHARACTERS = 120;
   private static final int FRAMES = 2;
 
-  final Type trigger;
-  final Type effect;
+  final EventType trigger;
+  final EventType effect;
   int count;
   String example = "";
   long firstBytes;
@@ -39,9 +39,9 @@ final class EventSource {
   private final Map<String, Integer> stacks = new TreeMap<>();
 
   /// @param name of the payload's record
-  record Type(Kind kind, String name) {}
+  record EventType(Kind kind, String name) {}
 
-  EventSource(Type trigger, Type effect) {
+  EventSource(EventType trigger, EventType effect) {
     this.trigger = trigger;
     this.effect = effect;
   }

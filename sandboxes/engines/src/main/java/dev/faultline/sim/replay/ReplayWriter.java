@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /// Encodes a {@link ReplayableRun}. Only the network's minimum delay is stored; all other network
 /// behaviour is in the recorded draws.
@@ -58,8 +59,9 @@ final class ReplayWriter {
     for (Map.Entry<Integer, List<RecordedRandomDraws.Delivery>> link :
         new TreeMap<>(deliveries).entrySet()) {
       List<RecordedRandomDraws.Delivery> written =
-          link.getValue().stream()
-              .filter(delivery -> isWritten(delivery, link.getValue(), minDelay))
+          IntStream.range(0, link.getValue().size())
+              .filter(index -> isWritten(index, link.getValue(), minDelay))
+              .mapToObj(link.getValue()::get)
               .toList();
       out.number(link.getKey()).number(written.size());
       long previous = 0;
@@ -74,11 +76,11 @@ final class ReplayWriter {
   /// A default outcome is written too if another has the same send time, since they replay in
   /// order.
   private static boolean isWritten(
-      RecordedRandomDraws.Delivery delivery,
-      List<RecordedRandomDraws.Delivery> all,
-      long minDelay) {
-    return !delivery.equals(RecordedRandomDraws.Delivery.ordinary(delivery.sentMicros(), minDelay))
-        || all.stream().filter(other -> other.sentMicros() == delivery.sentMicros()).count() > 1;
+      int index, List<RecordedRandomDraws.Delivery> all, long minDelay) {
+    long sent = all.get(index).sentMicros();
+    return !all.get(index).equals(RecordedRandomDraws.Delivery.ordinary(sent, minDelay))
+        || (index > 0 && all.get(index - 1).sentMicros() == sent)
+        || (index + 1 < all.size() && all.get(index + 1).sentMicros() == sent);
   }
 
   private void delivery(RecordedRandomDraws.Delivery delivery) {

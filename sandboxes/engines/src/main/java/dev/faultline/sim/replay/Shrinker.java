@@ -28,8 +28,6 @@ public final class Shrinker {
   /// The cost of an event, in steps.
   private static final int EVENT_STEPS = 20;
 
-  private static final int DRAW_STEPS = 2;
-
   /// Above this many parts, removals are not combined with other changes.
   private static final int MAX_PAIRED = 100;
 
@@ -301,9 +299,7 @@ public final class Shrinker {
 
   private RunResult run(RunSpec spec, boolean recorded) {
     RunResult result = runs.run(spec, recorded);
-    RecordedRandomDraws draws = spec.chance().script();
-    // Building a candidate copies all draws, even if its run ends after a few events.
-    steps += Math.max(cost(result), draws == null ? 0 : (long) DRAW_STEPS * draws.size());
+    steps += cost(result);
     attempts++;
     return result;
   }

@@ -30,7 +30,7 @@ public final class RunLimits {
 
   /// The most steps that the runs of one scenario family may cost together. Without it, code that
   /// stays just within the limits of every run would take minutes.
-  public static final long MAX_FAMILY_STEPS = 2_000_000_000;
+  private static final long MAX_FAMILY_STEPS = 2_000_000_000;
 
   /// This many metered steps take about as long as one event.
   public static final int STEPS_PER_EVENT = 250;
@@ -65,8 +65,11 @@ public final class RunLimits {
             "limits.renewal", grouped(maxSteps), (int) (Meter.memoryBudget(maxSteps) / MEBIBYTE));
   }
 
-  /// The outcome of a family whose runs have cost too much, and ended with `last`.
-  public static RunOutcome familyLimitExceeded(RunResult last) {
+  /// The outcome of `last`, with which the runs of a family have cost `steps` together.
+  public static RunOutcome outcomeInFamily(RunResult last, long steps) {
+    if (steps <= MAX_FAMILY_STEPS || !(last.outcome() instanceof RunOutcome.Passed)) {
+      return last.outcome();
+    }
     return new RunOutcome.Stopped(
         RunOutcome.StopReason.STEPS,
         "",
