@@ -79,7 +79,8 @@ stages:
         en: "Sync the term, the vote and the entries before a message reveals them. A torn `put` would erase the term."
     families:
       - { id: power-cut, visible: 1, hidden: 3, points: 5 }
-      - { id: late-copies, visible: 1, hidden: 1, points: 5 }
+      - { id: voters-restart, visible: 1, hidden: 1, points: 2 }
+      - { id: late-copies, visible: 1, hidden: 1, points: 3 }
       - { id: crashes, visible: 1, hidden: 2, points: 5 }
       - { id: torn-writes, visible: 2, hidden: 12, points: 5 }
   - title: { zh: "组合故障", en: "Combined faults" }
@@ -102,6 +103,8 @@ texts:
   family.leader-isolated: { zh: "领导者被隔离或暂停", en: "The leader is partitioned or paused" }
   family.stale-leader: { zh: "在已被取代的领导者上读取", en: "Reads at a replaced leader" }
   family.stale-leader.about: { zh: "一个客户端在被隔离的领导者上读取，其他客户端在写入。", en: "A client reads at a partitioned leader while others write." }
+  family.voters-restart: { zh: "选举期间重启", en: "Restarts during an election" }
+  family.voters-restart.about: { zh: "三台服务器在两个候选者的请求之间重启。", en: "Three servers restart between the requests of two candidates." }
   family.bad-links: { zh: "不可靠的链路", en: "Unreliable links" }
   property.one-leader: { zh: "每个任期一个领导者", en: "One leader per term" }
   property.one-leader.about: { zh: "同一组中不会有两台服务器在同一任期当选。", en: "No two servers of a group are elected in the same term." }
@@ -144,14 +147,14 @@ wrong:
       + int majority = 1;
   ForgetsItsVote:
     breaks: one-leader
-    stage: 5
+    stage: 4
     edit: |
       - context.disk().log().forEach(this::apply);
       + context.disk().log().forEach(this::apply);
       + term = new Term(term(), Optional.empty());
   VotesTwice:
     breaks: one-leader
-    stage: 5
+    stage: 4
     edit: |
       - if (isUpToDate && log.vote().orElse(from).equals(from)) {
       + if (isUpToDate ) {
