@@ -71,7 +71,7 @@ final class VerdictText {
                   "    [%s] %s"
                       .formatted(
                           it.place().isEmpty() ? it.time() : it.time() + ", " + it.place(),
-                          it.text())));
+                          it.text().toString().replace("\n", "\n        "))));
     }
     RunNarration run =
         Optional.ofNullable(verdict.counterexample())

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +24,8 @@ record CauseFindings(RunDependencies run) {
   private static final Pattern ROLE = Pattern.compile("[A-Z][A-Za-z_]+");
 
   Stream<Finding> all() {
-    return Stream.of(exception(), dependencies(), roles(), lateMessages(), decreases())
+    return Stream.of(
+            exception(), dependencies(), roles(), rareOutputs(), lateMessages(), decreases())
         .flatMap(it -> it);
   }
 
@@ -77,35 +79,70 @@ record CauseFindings(RunDependencies run) {
                         .filter(it -> !it.isStartup()).map(it -> role(it, field)).stream()));
   }
 
-  /// Shows the change, and how the other nodes decided on the replies that it counted.
   private Finding role(RunStep change, String field) {
-    int since = run.source(change, field).map(RunStep::index).orElse(-1);
-    List<RunStep> inputs =
-        run.steps.subList(since + 1, change.index() + 1).reversed().stream()
-            .filter(it -> it.node() == change.node() && it.handles(Kind.DELIVER))
-            .filter(it -> it.handler().equals(change.handler()) && !run.changed(it).isEmpty())
-            .limit(3)
-            .toList();
-    List<RunStep> shown = new ArrayList<>(List.of(change));
-    inputs.forEach(it -> shown.add(run.sender(it).orElse(it)));
+    String value = change.after(field);
+    List<RunStep> inputs = inputs(change, run.source(change, field));
     boolean isOnly =
-        run.where(it -> it.changes(field) && it.after(field).equals(change.after(field))).size()
-            == 1;
-    boolean isInitial =
-        run.last(it -> it.isStartup() && it.after(field).equals(change.after(field))).isPresent();
+        run.where(it -> it.changes(field) && it.after(field).equals(value)).size() == 1;
+    boolean isInitial = run.last(it -> it.isStartup() && it.after(field).equals(value)).isPresent();
+    int rank = isInitial ? 25 : run.isStuck() || isOnly || inputs.isEmpty() ? 38 : 72;
+    return decision(
+        rank, inputs.isEmpty() ? "role" : "role.messages", field + " = " + value, change, inputs);
+  }
+
+  /// Code without a field for its role may still announce it, with an output that is rare.
+  private Stream<Finding> rareOutputs() {
+    Function<RunStep, TraceEvent> output =
+        it -> run.effects(it, Kind.DECIDE).findFirst().orElseThrow();
+    return run
+        .groups(
+            it -> it.handles(Kind.DELIVER) && run.effects(it, Kind.DECIDE).findAny().isPresent(),
+            it -> output.apply(it).type())
+        .stream()
+        .min(Comparator.comparingInt(List::size))
+        .filter(it -> it.size() > 1 && !run.isStuck())
+        .stream()
+        .flatMap(it -> it.reversed().stream().limit(2))
+        .map(it -> {
+          List<RunStep> inputs = inputs(it, run.sender(it).flatMap(run::sender));
+          boolean isQuorum =
+              inputs.size() > 1
+                  && inputs.stream().map(input -> input.trigger().peer()).distinct().count()
+                      == inputs.size();
+          return decision(
+              isQuorum ? 66 : 0,
+              "role.output",
+              RenderedValues.shorten(output.apply(it).content()),
+              it,
+              inputs);
+        });
+  }
+
+  /// The messages like that of `last` that changed its node after `since`, latest first.
+  private List<RunStep> inputs(RunStep last, Optional<RunStep> since) {
+    return run
+        .steps
+        .subList(since.map(RunStep::index).orElse(-1) + 1, last.index() + 1)
+        .reversed()
+        .stream()
+        .filter(it -> it.node() == last.node() && it.handles(Kind.DELIVER))
+        .filter(it -> it.handler().equals(last.handler()) && !run.changed(it).isEmpty())
+        .limit(4)
+        .toList();
+  }
+
+  /// Shows a step, and how the other nodes decided on the replies that it counted.
+  private Finding decision(int rank, String key, String value, RunStep step, List<RunStep> inputs) {
+    boolean isInViolation = run.subjects.stream().anyMatch(it -> it.node() == step.node());
+    String senders =
+        inputs.reversed().stream()
+            .map(it -> run.name(it.trigger().peer()))
+            .collect(Collectors.joining(", "));
     return new Finding(
-        (isInitial ? 25 : run.stall.isPresent() || isOnly || inputs.isEmpty() ? 38 : 72)
-            + (run.subjects.stream().anyMatch(it -> it.node() == change.node()) ? 4 : 0)
-            + 4 * change.index() / run.steps.size(),
-        Sentence.of(
-            inputs.isEmpty() ? "role" : "role.messages",
-            run.name(change.node()),
-            field + " = " + change.after(field),
-            change.trigger().type(),
-            inputs.reversed().stream()
-                .map(it -> run.name(it.trigger().peer()))
-                .collect(Collectors.joining(", "))),
-        shown);
+        rank + (isInViolation ? 4 : 0) + 4 * step.index() / run.steps.size(),
+        Sentence.of(key, run.name(step.node()), value, step.trigger().type(), senders),
+        Stream.concat(Stream.of(step), inputs.stream().map(it -> run.sender(it).orElse(it)))
+            .toList());
   }
 
   private Stream<Finding> lateMessages() {
@@ -121,7 +158,7 @@ record CauseFindings(RunDependencies run) {
                 ? null
                 : copies.putIfAbsent(message.peer() + message.content() + step.call().text(), step);
         boolean acts = !run.changed(step).isEmpty() || run.subjects.contains(step);
-        int rank = (run.stall.isPresent() ? 60 : 82) - 4 * (int) run.remoteness(step);
+        int rank = (run.isStuck() ? 50 : 82) - 4 * (int) run.remoteness(step);
         long sent = run.events.get(message.cause()).timeMicros();
         Object[] arguments = {
           run.name(step.node()),

@@ -36,7 +36,7 @@ record CrashFindings(RunDependencies run) {
     RunStep last = recovery.getLast();
     List<Finding> losses =
         first.before().keySet().stream()
-            .filter(it -> !run.isClock(it) && !first.before(it).equals(last.after(it)))
+            .filter(it -> !isNewDeadline(it, last) && !first.before(it).equals(last.after(it)))
             .filter(it ->
                 RenderedValues.isData(first.before(it)) && RenderedValues.isData(last.after(it)))
             .map(it -> lostField(it, first, last))
@@ -55,6 +55,12 @@ record CrashFindings(RunDependencies run) {
             main.steps(),
             main.field(),
             List.of()));
+  }
+
+  /// A time that recovery computes from the clock replaces the old one on purpose.
+  private static boolean isNewDeadline(String field, RunStep recovery) {
+    return recovery.after(field).matches("-?\\d{5,}")
+        && recovery.call().apiCalls().stream().anyMatch(it -> it.startsWith("nowMicros"));
   }
 
   /// Many fields are volatile by design. One ranks high if the failure depends on a read of it, if
@@ -84,7 +90,7 @@ record CrashFindings(RunDependencies run) {
         reader.map(it -> 74 - 3 * (int) run.distance(it)).orElse(44)
             + (isStored(field, old) ? 25 : restoresState ? -15 : 0)
             - (later.stream().anyMatch(it -> it.after(field).equals(old)) ? 12 : 0)
-            - (old.matches("[A-Z_]+") ? 10 : 0)
+            - (old.matches("[A-Z_]+") || run.isClock(field) ? 10 : 0)
             - (isUnfinished || RenderedValues.isEmpty(old) ? 35 : 0);
     return new Finding(
         rank,

@@ -32,6 +32,8 @@ final class ObservationWriter {
   /// Replaces those backticks, since a value may have its own.
   private static final String CODE = "\uE000";
 
+  private static final String BREAK = "\uE001";
+
   private static final int MAX_ITEMS = 8;
   private static final int MAX_ARGUMENTS_LENGTH = 400;
 
@@ -78,7 +80,8 @@ final class ObservationWriter {
 
   /// A learner's string must not control a terminal.
   private static Observation.Text text(String marked) {
-    return new Observation.Text(List.of(marked.replaceAll("\\p{Cc}+", " ").split(CODE, -1)));
+    return new Observation.Text(
+        List.of(marked.replaceAll("\\p{Cc}+", " ").replace(BREAK, "\n").split(CODE, -1)));
   }
 
   private Observation.Citation cite(int event) {
@@ -103,7 +106,7 @@ final class ObservationWriter {
         text(
             isFull
                 ? describe(step, finding.field())
-                : format("step", run.name(step.node()), step.handler()) + format("period")));
+                : format("step", run.name(step.node()), step.handler())));
   }
 
   /// The line of the exception, of the field, or of the main effect. Otherwise the line that the
@@ -191,7 +194,7 @@ final class ObservationWriter {
       parts.add(format("step.idle"));
     }
     call.stack().forEach(it -> parts.add(describe(it, call)));
-    return String.join("", parts) + format("period");
+    return String.join(BREAK, parts);
   }
 
   private String describe(RecordedCall.StackFrame frame, RecordedCall call) {
@@ -217,7 +220,9 @@ final class ObservationWriter {
   /// A field's name, without its owner unless that is ambiguous.
   private static String name(RunStep step, String field) {
     String name = RunStep.simpleName(field);
-    return step.after().keySet().stream().filter(it -> RunStep.simpleName(it).equals(name)).count()
+    return step.after().keySet().stream()
+                .filter(it -> ("." + it + ".").contains("." + name + "."))
+                .count()
             == 1
         ? name
         : field;

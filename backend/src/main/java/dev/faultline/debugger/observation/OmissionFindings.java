@@ -5,7 +5,6 @@ import dev.faultline.runner.debug.DebugProbes;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
-import dev.faultline.sim.trace.Stall;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,7 +30,12 @@ record OmissionFindings(RunDependencies run) {
     Stream<Finding> stalls =
         run.stall.stream()
             .flatMap(it ->
-                Stream.of(timers(), unanswered(), notResent(), repeats(it)).flatMap(all -> all));
+                Stream.of(
+                        timers(),
+                        unanswered(),
+                        notResent(),
+                        repeats(Math.min(it.lastProgress(), run.violation / 2)))
+                    .flatMap(all -> all));
     return Stream.of(handlers, unreadComponents(), unchangedFields(), stalls).flatMap(it -> it);
   }
 
@@ -218,12 +222,12 @@ record OmissionFindings(RunDependencies run) {
   }
 
   /// The last round of each exchange that went on without progress.
-  private Stream<Finding> repeats(Stall stall) {
+  private Stream<Finding> repeats(int since) {
     List<RunStep> latest =
         run
             .groups(
                 it ->
-                    it.event() > Math.min(stall.lastProgress(), run.violation / 2)
+                    it.event() > since
                         && (it.handles(Kind.DELIVER)
                             || run.effects(it, Kind.SEND).findAny().isPresent())
                         && run.sender(it).isPresent(),

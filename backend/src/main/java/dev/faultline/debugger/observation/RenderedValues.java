@@ -105,10 +105,12 @@ final class RenderedValues {
 
   private static String from(int first, String collection) {
     List<String> all = parts(collection);
-    List<String> shown = new ArrayList<>(first > 0 ? List.of("…+" + first) : List.of());
+    List<String> shown =
+        new ArrayList<>(
+            first > 0 ? List.of("…+" + size(all.subList(0, first).toString())) : List.of());
     all.stream().skip(first).limit(2).forEach(it -> shown.add(shorten(it)));
     if (all.size() > first + 2) {
-      shown.add("…+" + (size(collection) - first - 2));
+      shown.add("…+" + size(all.subList(first + 2, all.size()).toString()));
     }
     return collection.charAt(0)
         + String.join(", ", shown)
@@ -136,7 +138,7 @@ final class RenderedValues {
       first--;
     }
     return value.substring(0, open)
-        + (first > 0 ? "…+" + first + ", " : "")
+        + (first > 0 ? "…+" + size(parts.subList(0, first).toString()) + ", " : "")
         + parts.stream()
             .skip(first)
             .map(it -> shorten(it, levels - 1))

@@ -6,6 +6,7 @@ import dev.faultline.runner.debug.RecordedCall;
 import dev.faultline.sim.Evidence;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceEvent.Kind;
+import dev.faultline.sim.TraceExcerpt;
 import dev.faultline.sim.trace.Stall;
 import dev.faultline.sim.trace.TraceEventGroups;
 import java.util.ArrayList;
@@ -130,9 +131,13 @@ final class RunDependencies {
 
   /// A deadline that every heartbeat moves would make each of them look like a change of state.
   private boolean followsTime(String field) {
-    return changeCount(field) > 8
-        && where(it -> it.changes(field) && !it.isStartup()).stream()
-            .allMatch(it -> it.after(field).matches("-?\\d{5,}"));
+    List<RunStep> changes = where(it -> it.changes(field) && !it.isStartup());
+    boolean isRandom =
+        changes.stream()
+            .allMatch(
+                it -> it.call().apiCalls().stream().anyMatch(call -> call.startsWith("random")));
+    return changes.size() > (isRandom ? 3 : 8)
+        && changes.stream().allMatch(it -> it.after(field).matches("-?\\d{5,}"));
   }
 
   private List<RunStep> findSubjects() {
@@ -197,6 +202,11 @@ final class RunDependencies {
   /// Lowest for a step that is near the violation and takes an unusual path through the code.
   double remoteness(RunStep step) {
     return distance(step) + Math.log(pathCounts.getOrDefault(step.call().lines(), 1)) / 2;
+  }
+
+  /// Whether the run missed a deadline or was too long, rather than doing something wrong.
+  boolean isStuck() {
+    return stall.isPresent() || TraceExcerpt.isExcerpt(described.trace());
   }
 
   Optional<RunStep> at(int event) {

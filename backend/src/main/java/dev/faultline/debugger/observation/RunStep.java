@@ -64,7 +64,12 @@ record RunStep(
   }
 
   boolean reads(String field) {
-    return call.reads().containsKey(simpleName(field));
+    // Reads have only simple names, and a missing helper object is listed with null in all fields.
+    String owner = field.substring(0, field.lastIndexOf('.') + 1);
+    return call.reads().containsKey(simpleName(field))
+        && (owner.isEmpty()
+            || before.entrySet().stream()
+                .anyMatch(it -> it.getKey().startsWith(owner) && !it.getValue().equals("null")));
   }
 
   /// The location that wrote `field`, or else read it; 0 if there is none.

@@ -70,6 +70,7 @@ public final class CallRecorder implements FlowListener {
     this.window = window;
     this.renderer = renderer;
     this.output = output;
+    renderer.showsListEnds = window.isOverview();
   }
 
   /// Calls `run` with an observed `strategy`. The run must have this recorder as its listener.

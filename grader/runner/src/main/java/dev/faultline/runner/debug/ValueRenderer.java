@@ -50,6 +50,10 @@ public final class ValueRenderer {
   private final StringBuilder out = new StringBuilder();
   private boolean isRendering;
   private boolean wasAborted;
+  private int softLimit;
+
+  /// Whether a shortened list keeps its last element, which is what matters most in a log.
+  boolean showsListEnds;
 
   public ValueRenderer(ClassLoader strategyLoader, List<String> nodeNames) {
     this.strategyLoader = strategyLoader;
@@ -163,6 +167,7 @@ public final class ValueRenderer {
   String value(@Nullable Object value) {
     Meter.Account account = new Meter.Account(STEPS_PER_VALUE);
     out.setLength(0);
+    softLimit = MAX_CHARACTERS * 2 / 3;
     account.enter();
     isRendering = true;
     try {
@@ -258,7 +263,17 @@ public final class ValueRenderer {
       out.append('}');
     } else if (value instanceof Collection<?> collection) {
       out.append('[');
-      appendAll(collection.iterator(), collection.size(), this::append);
+      if (showsListEnds
+          && ancestors.size() <= 2
+          && value instanceof List<?> list
+          && list.size() > 1) {
+        appendAll(list.iterator(), list.size() - 1, this::append);
+        out.append(", ");
+        softLimit = MAX_CHARACTERS * 9 / 10;
+        append(list.getLast());
+      } else {
+        appendAll(collection.iterator(), collection.size(), this::append);
+      }
       out.append(']');
     } else if (value instanceof Map.Entry<?, ?> entry) {
       appendEntry(entry);
@@ -287,7 +302,7 @@ public final class ValueRenderer {
   private <T> void appendAll(Iterator<T> elements, int size, Consumer<T> appender) {
     for (int index = 0; index < size; index++) {
       out.append(index == 0 ? "" : ", ");
-      if (index == MAX_ELEMENTS || out.length() > MAX_CHARACTERS * 2 / 3) {
+      if (index == MAX_ELEMENTS || out.length() > softLimit) {
         out.append(OMITTED).append('+').append(size - index);
         return;
       }
