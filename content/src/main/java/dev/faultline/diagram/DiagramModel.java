@@ -2,6 +2,7 @@ package dev.faultline.diagram;
 
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.SentenceRenderer;
+import dev.faultline.sim.TraceExcerpt;
 import dev.faultline.sim.View;
 import dev.faultline.sim.trace.TraceEventGroups;
 import java.util.ArrayList;
@@ -46,6 +47,11 @@ record DiagramModel(
 
   boolean hasViolation(TraceEventGroups.Moment moment) {
     return moment.first() <= violationAt && violationAt <= moment.last();
+  }
+
+  /// The message that labels the marked step.
+  String violationKey() {
+    return TraceExcerpt.isExcerpt(view) ? "cause.excerpt-end" : "broke";
   }
 
   /// The cells that one moment changes, with the last value of each.

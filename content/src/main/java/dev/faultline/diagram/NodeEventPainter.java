@@ -200,7 +200,7 @@ final class NodeEventPainter {
     double lineY = y + BELOW + layout.stack(moment).textOffset();
     int free = maxLines(run);
     if (run.hasViolation(moment)) {
-      String text = texts.format("broke");
+      String text = texts.format(run.violationKey());
       double bold = TextTruncation.width(text, SIZE) * BOLD;
       double besideRing =
           side.isLeft() ? Math.max(at - 4, bold) : Math.min(at + 4, layout.width() - bold);

@@ -57,7 +57,7 @@ final class QueueStatePainter {
       drawLabel("role", from, y, rows.getFirst().label(), begin(layout) - from);
     }
     if (run.hasViolation(moment)) {
-      String violation = texts.format("broke");
+      String violation = texts.format(run.violationKey());
       out.label(
           "broke",
           XmlWriter.Anchor.START,

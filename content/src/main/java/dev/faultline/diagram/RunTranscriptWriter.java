@@ -130,7 +130,7 @@ final class RunTranscriptWriter {
         .filter(strip -> run.isNarrative() || !strip.pieces().isEmpty())
         .forEach(this::strip);
     if (violated) {
-      out.start("em").set("class", "broke").text(texts.format("broke")).end("em");
+      out.start("em").set("class", "broke").text(texts.format(run.violationKey())).end("em");
     }
     out.end("span").end("li");
   }

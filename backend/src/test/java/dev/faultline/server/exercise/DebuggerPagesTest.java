@@ -98,7 +98,8 @@ class DebuggerPagesTest {
   @Test
   void runThatIsTooLongOpensAsAnExcerptButAFixMustPassAllOfIt() {
     String reference = Shipped.strategy(COFFEE, "Reference");
-    String endless = reference.replace("10_000", "0");
+    String endless =
+        reference.replace("10_000", "0").replace("context.send(context.server(), request);", "");
     Failure failure = Failure.ofSource(COFFEE, endless);
 
     assertThat(failure.page())

@@ -36,7 +36,10 @@ record FailingRunRecorder(
     RunnerReuseCheck reuseCheck,
     long writesBefore) {
 
-  /// A longer run is profiled, and cut if it only repeats itself.
+  /// A longer run is profiled, even if it exceeded no limit.
+  private static final int PROFILED_EVENTS = 300;
+
+  /// A longer run is cut if it only repeats itself.
   private static final int LONG_EVENTS = 2_000;
 
   /// The random numbers of one node that a replay keeps. An endless loop may draw many more.
@@ -105,7 +108,9 @@ record FailingRunRecorder(
             && stopped.why() != RunOutcome.StopReason.THREW;
     boolean isLong = result.events() > LONG_EVENTS;
     Optional<RunProfile> profile =
-        isLimit || isLong ? attempt(() -> Optional.of(profile(spec, strategy))) : Optional.empty();
+        isLimit || result.events() > PROFILED_EVENTS
+            ? attempt(() -> Optional.of(profile(spec, strategy)))
+            : Optional.empty();
     List<Sentence> findings =
         attempt(() -> profile.map(it -> it.findings(outcome))).orElse(List.of());
     int excerptEvents =

@@ -8,6 +8,7 @@ import java.util.List;
 public final class TraceExcerpt {
 
   private static final String OMITTED = "omitted ";
+  private static final String OMITTED_KEY = "event.omitted";
 
   private TraceExcerpt() {}
 
@@ -40,6 +41,10 @@ public final class TraceExcerpt {
     return !trace.events().isEmpty() && isEnd(trace.events().getLast());
   }
 
+  public static boolean isExcerpt(View view) {
+    return !view.rows().isEmpty() && view.rows().getLast().says().key().equals(OMITTED_KEY);
+  }
+
   /// The event limit with which a replay reproduces `trace`.
   public static int maxEvents(Trace trace) {
     return isExcerpt(trace) ? trace.events().size() - 1 : Integer.MAX_VALUE;
@@ -59,6 +64,6 @@ public final class TraceExcerpt {
         -1,
         -1,
         "",
-        Sentence.of("event.omitted", end.content().substring(OMITTED.length())));
+        Sentence.of(OMITTED_KEY, end.content().substring(OMITTED.length())));
   }
 }

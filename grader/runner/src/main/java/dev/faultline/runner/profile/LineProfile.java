@@ -25,6 +25,9 @@ final class LineProfile {
   /// Limits the stack walks for a line that loops in every callback.
   private static final int MAX_STACK_SAMPLES = 8;
 
+  /// In a shorter callback, a loop matters only if its lines are expensive.
+  private static final int LONG_CALLBACK_VISITS = 1_000;
+
   private static final int MAX_LISTED = 4;
 
   private final SourceLocations locations;
@@ -96,6 +99,10 @@ final class LineProfile {
   /// The outermost loop that the last callback was still in.
   Optional<Sentence> loop(String callback) {
     Map<Line, Counters> lines = repeatedLines();
+    long steps = lines.values().stream().mapToLong(it -> it.steps).sum();
+    if (total.visits - beforeCallback.visits < LONG_CALLBACK_VISITS && steps < total.steps / 5) {
+      return Optional.empty();
+    }
     int outermost = lines.values().stream().mapToInt(it -> it.stackDepth).min().orElse(0);
     lines.values().removeIf(it -> it.stackDepth > outermost);
     return describe("usage.loop", callback, lines);

@@ -92,7 +92,8 @@ public final class RunProfile implements FaultInjectingRunListener, FlowListener
   /// The sentences that explain `outcome`. A violation gets some only if the run ran away.
   public List<Sentence> findings(RunOutcome outcome) {
     RunawayPatterns patterns = new RunawayPatterns(events);
-    if (!(outcome instanceof RunOutcome.Stopped stopped) || stopped.why() == StopReason.THREW) {
+    if (!(outcome instanceof RunOutcome.Stopped stopped)
+        || (stopped.why() == StopReason.THREW && !isFlooding())) {
       return Stream.concat(
               patterns.exchange().stream(), patterns.shortDelay(VERY_SHORT_MICROS).stream())
           .toList();
@@ -159,8 +160,12 @@ public final class RunProfile implements FaultInjectingRunListener, FlowListener
     return outcome instanceof RunOutcome.Stopped stopped
         && !stopped.handler().isEmpty()
         && (stopped.why() == StopReason.DEPTH
-            || events.count() - eventsBeforeCallback > MIN_EXCERPT_EVENTS
+            || isFlooding()
             || lines.isSpentByLastCallback(stopped.why() == StopReason.MEMORY));
+  }
+
+  private boolean isFlooding() {
+    return events.count() - eventsBeforeCallback > MIN_EXCERPT_EVENTS;
   }
 
   private void onProbe(int probe) {

@@ -15,7 +15,11 @@ record RunawayPatterns(EventProfile events) {
   /// A pattern must account for one event in this many.
   private static final int ONE_IN = 20;
 
-  private static final int MIN_EVENTS = 200;
+  private static final int MIN_EVENTS = 100;
+
+  /// A shorter exchange may be a legitimate conversation.
+  private static final int MIN_EXCHANGED = 500;
+
   private static final int MIN_PENDING_TIMERS = 30;
 
   /// This many are reported even if they do not set themselves again.
@@ -35,6 +39,7 @@ record RunawayPatterns(EventProfile events) {
     int all =
         cycle.stream().flatMap(it -> events.sourcesOf(it.effect)).mapToInt(it -> it.count).sum();
     if (!isFrequent(inside)
+        || inside < MIN_EXCHANGED
         || inside < MIN_AMPLIFICATION * (all - inside)
         || cycle.stream().anyMatch(it -> it.effect.kind() != Kind.SEND)) {
       return List.of();

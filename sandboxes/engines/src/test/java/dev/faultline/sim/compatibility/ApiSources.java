@@ -7,10 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
-import javax.tools.ToolProvider;
 
 /// The stable packages outside this module: `runtime.api`, and the `api` of each built-in exercise.
 /// The latter all have the same name, so they are compiled as `exercise.LESSON_EXERCISE.api`.
@@ -20,9 +18,9 @@ final class ApiSources {
 
   /// Compiles the packages of `project` into `classes`. The loader also finds this module's types.
   static URLClassLoader compile(Path project, Path classes) throws IOException {
-    List<JavaFileObject> sources = new ArrayList<>();
+    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", classes.toString()));
     for (Path file : apiFiles(project.resolve("sandboxes/runtime/src/main/java"))) {
-      sources.add(SimpleJavaFileObject.forSource(file.toUri(), Files.readString(file)));
+      arguments.add(file.toString());
     }
     for (Path file : apiFiles(project.resolve("content/lessons"))) {
       String folder = file.subpath(file.getNameCount() - 4, file.getNameCount() - 2).toString();
@@ -32,12 +30,13 @@ final class ApiSources {
               .replaceAll(
                   "(?m)^(package|import|import static) api\\b",
                   "$1 " + ApiSignature.ROOT + "exercise." + exercise + ".api");
-      sources.add(SimpleJavaFileObject.forSource(file.toUri(), source));
+      Path copy = Files.createDirectories(classes.resolve(exercise)).resolve(file.getFileName());
+      arguments.add(Files.writeString(copy, source).toString());
     }
-    List<String> options = List.of("-proc:none", "-d", classes.toString());
-    if (!ToolProvider.getSystemJavaCompiler()
-        .getTask(null, null, null, options, null, sources)
-        .call()) {
+    if (ToolProvider.findFirst("javac")
+            .orElseThrow()
+            .run(System.out, System.err, arguments.toArray(String[]::new))
+        != 0) {
       throw new IllegalStateException("The api packages of " + project + " do not compile");
     }
     return new URLClassLoader(
