@@ -68,7 +68,7 @@ record DebuggerViewFactory(
       Optional<Trace> recorded,
       boolean withDiagram) {
     VerdictLocalizedText texts = VerdictLocalizedText.of(submission.exercise(), language);
-    String message = outcome.message().map(texts::render).orElse("");
+    String message = outcome.message().map(texts::renderBriefly).orElse("");
     String advice = texts.advice(replayed.run().outcome());
     if (recorded.isEmpty()) {
       return new DebuggerView(

@@ -4,6 +4,14 @@ import java.util.List;
 
 /// A fact about a failing run, and the steps that show it, in the reader's language.
 public record Observation(String title, Text text, List<Citation> steps) {
+  private static final int MAX_BRIEF_CHARACTERS = 900;
+
+  /// Whether its steps are short enough to be shown without a click.
+  public boolean isBrief() {
+    return steps.stream().mapToInt(it -> it.text().toString().length()).sum()
+        <= MAX_BRIEF_CHARACTERS;
+  }
+
   /// Text whose parts are alternately prose and code.
   public record Text(List<String> parts) {
     @Override

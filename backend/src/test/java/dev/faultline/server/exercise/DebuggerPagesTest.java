@@ -105,7 +105,8 @@ class DebuggerPagesTest {
     assertThat(failure.page())
         .contains(
             "class=\"finding\">No delay", "data-reason=\"cycle\"", "more events are not shown");
-    assertThat(failure.debug("run", failure.run())).contains("data-timeline", "No delay");
+    assertThat(failure.debug("run", failure.run()))
+        .contains("data-timeline", "data-outcome=\"failed\"", "End of the excerpt");
     assertThat(failure.debug("run", failure.run(), "source", endless)).contains("still fails");
     assertThat(failure.debug("run", failure.run(), "source", reference))
         .contains("this run passes");

@@ -39,7 +39,7 @@ record FailingRunRecorder(
   /// A longer run is profiled, even if it exceeded no limit.
   private static final int PROFILED_EVENTS = 300;
 
-  /// A longer run is cut if it only repeats itself.
+  /// A longer run is cut if it exceeded a limit.
   private static final int LONG_EVENTS = 2_000;
 
   /// The random numbers of one node that a replay keeps. An endless loop may draw many more.
@@ -145,13 +145,13 @@ record FailingRunRecorder(
     return Optional.empty();
   }
 
-  /// Whether the end of the run says less than its start: it stalled in a repetition, or exceeded a
-  /// performance budget and is very long.
+  /// Whether the end of a very long run says less than its start: it stalled in a repetition, or
+  /// exceeded a performance budget.
   private static boolean failsAsAWhole(RunResult run, List<Sentence> findings) {
     return run.outcome() instanceof RunOutcome.Broken broken
         && broken.kind() != Property.Kind.SAFETY
-        && (!findings.isEmpty()
-            || (run.events() > RunLimits.MAX_FUZZED_EVENTS && !run.measurements().isEmpty()));
+        && run.events() > RunLimits.MAX_FUZZED_EVENTS
+        && (!findings.isEmpty() || !run.measurements().isEmpty());
   }
 
   private static Sentence withThreshold(Sentence message, Failure failure, Plan plan, Trace trace) {

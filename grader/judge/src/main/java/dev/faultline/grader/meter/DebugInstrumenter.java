@@ -3,6 +3,7 @@ package dev.faultline.grader.meter;
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.debug.DebugProbes;
 import dev.faultline.sim.metering.NodeStatics;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.objectweb.asm.ClassReader;
@@ -14,6 +15,7 @@ import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FrameNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
@@ -78,11 +80,21 @@ public final class DebugInstrumenter {
     FieldProbeInstrumenter.instrument(code);
     int location = 0;
     boolean startsLine = false;
+    // The head of a for-each loop is in the middle of its line.
+    Set<AbstractInsnNode> loopHeads = new HashSet<>();
+    for (AbstractInsnNode instruction : code) {
+      if (instruction instanceof JumpInsnNode jump
+          && code.indexOf(jump.label) < code.indexOf(jump)) {
+        loopHeads.add(jump.label);
+      }
+    }
     for (AbstractInsnNode instruction : code.toArray()) {
       int opcode = instruction.getOpcode();
       if (instruction instanceof LineNumberNode number) {
         location = fileOffset + number.line;
         startsLine = true;
+      } else if (loopHeads.contains(instruction)) {
+        startsLine = location > 0;
       } else if (startsLine && opcode >= 0 && opcode != Opcodes.NEW) {
         // Stack maps refer to the position of `new`, so nothing may precede it.
         insertProbe(instruction, mayBeCallback ? "line" : "lineWithoutFrame", location);

@@ -21,7 +21,7 @@ final class EventSource {
   /// match a protocol's period.
   private static final int SAMPLE_EVERY = 31;
 
-  private static final int MAX_EXAMPLE_CHARACTERS = 120;
+  private static final int MAX_EXAMPLE_CHARACTERS = 80;
   private static final int FRAMES = 2;
 
   final EventType trigger;

@@ -94,9 +94,13 @@ public final class RunProfile implements FaultInjectingRunListener, FlowListener
     RunawayPatterns patterns = new RunawayPatterns(events);
     if (!(outcome instanceof RunOutcome.Stopped stopped)
         || (stopped.why() == StopReason.THREW && !isFlooding())) {
-      return Stream.concat(
-              patterns.exchange().stream(), patterns.shortDelay(VERY_SHORT_MICROS).stream())
-          .toList();
+      List<Sentence> found = new ArrayList<>(patterns.exchange());
+      if (outcome instanceof RunOutcome.Broken broken && broken.says().key().equals("stalled")) {
+        found.addAll(found.isEmpty() ? patterns.multiplyingTimers() : List.of());
+        found.addAll(patterns.growingValue());
+      }
+      found.addAll(patterns.shortDelay(VERY_SHORT_MICROS));
+      return found;
     }
     if (stopped.why() == StopReason.DEPTH) {
       return lines.recursion(stopped.handler()).stream().toList();
