@@ -1,6 +1,7 @@
 package dev.faultline.runner;
 
 import dev.faultline.runner.profile.RunProfile;
+import dev.faultline.runner.profile.SourceLocations;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.RandomSource;
@@ -108,14 +109,17 @@ record FailingRunRecorder(
             && stopped.why() != RunOutcome.StopReason.THREW;
     boolean isLong = result.events() > LONG_EVENTS;
     Optional<RunProfile> profile =
-        isLimit || result.events() > PROFILED_EVENTS
+        isLimit || RunProfile.isStalled(outcome) || result.events() > PROFILED_EVENTS
             ? attempt(() -> Optional.of(profile(spec, strategy)))
             : Optional.empty();
     List<Sentence> findings =
         attempt(() -> profile.map(it -> it.findings(outcome))).orElse(List.of());
     int excerptEvents =
         Math.min(
-            profile.map(it -> it.excerptEvents(outcome)).orElse(LONG_EVENTS),
+            profile
+                .filter(_ -> !findings.isEmpty())
+                .map(it -> it.excerptEvents(outcome))
+                .orElse(LONG_EVENTS),
             RunLimits.MAX_FUZZED_EVENTS);
     boolean isRunaway = isLimit || failsAsAWhole(result, findings);
     for (int maxEvents = isLong && isRunaway ? excerptEvents : Integer.MAX_VALUE;
@@ -124,7 +128,11 @@ record FailingRunRecorder(
       Shown shown = show(failure, shrunk, strategy, maxEvents);
       if (shown.trace().events().size() >= maxEvents
           && !FlowEngine.isFlow(fuzzer.engine(), job.role())) {
-        List<Integer> repeating = profile.map(it -> it.repeating(outcome)).orElse(List.of());
+        List<Integer> repeating =
+            profile
+                .filter(_ -> !findings.isEmpty())
+                .map(it -> it.repeating(outcome))
+                .orElse(List.of());
         shown =
             new Shown(
                 TraceExcerpt.of(shown.trace(), maxEvents, result.events(), repeating),
@@ -162,8 +170,13 @@ record FailingRunRecorder(
   }
 
   private RunProfile profile(RunSpec spec, Strategy strategy) {
+    SourceLocations locations = new SourceLocations();
+    for (CompiledClassFile file : job.classes()) {
+      locations.add(
+          file.name(), file.probes().source(), file.probes().firstProbe(), file.probes().lines());
+    }
     return RunProfile.of(
-        job.classes(),
+        locations,
         strategy,
         (observed, listener) ->
             runs.run(

@@ -1,6 +1,5 @@
 package dev.faultline.runner.profile;
 
-import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.sim.RunListener;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunOutcome.StopReason;
@@ -59,8 +58,8 @@ public final class RunProfile implements FaultInjectingRunListener, FlowListener
 
   /// Profiles `run`, which must use the strategy and the listener that it is given.
   public static RunProfile of(
-      List<CompiledClassFile> classes, Strategy strategy, BiConsumer<Strategy, RunListener> run) {
-    RunProfile profile = new RunProfile(new SourceLocations(classes));
+      SourceLocations locations, Strategy strategy, BiConsumer<Strategy, RunListener> run) {
+    RunProfile profile = new RunProfile(locations);
     CodeProbes.setProfiler(profile::onProbe);
     try {
       run.accept(() -> profile.create(strategy), profile);
@@ -89,15 +88,24 @@ public final class RunProfile implements FaultInjectingRunListener, FlowListener
     }
   }
 
+  /// Whether `outcome` is a lack of progress that was reported because a budget ran out.
+  public static boolean isStalled(RunOutcome outcome) {
+    return outcome instanceof RunOutcome.Broken broken && broken.says().key().endsWith("stalled");
+  }
+
   /// The sentences that explain `outcome`. A violation gets some only if the run ran away.
   public List<Sentence> findings(RunOutcome outcome) {
     RunawayPatterns patterns = new RunawayPatterns(events);
     if (!(outcome instanceof RunOutcome.Stopped stopped)
         || (stopped.why() == StopReason.THREW && !isFlooding())) {
       List<Sentence> found = new ArrayList<>(patterns.exchange());
-      if (outcome instanceof RunOutcome.Broken broken && broken.says().key().equals("stalled")) {
+      if (isStalled(outcome)) {
         found.addAll(found.isEmpty() ? patterns.multiplyingTimers() : List.of());
         found.addAll(patterns.growingValue());
+        if (!hasCheapEvents()) {
+          LargestCollection.in(instances).ifPresent(found::add);
+          lines.hotspot(/* isMemory= */ false).ifPresent(found::add);
+        }
       }
       found.addAll(patterns.shortDelay(VERY_SHORT_MICROS));
       return found;
@@ -116,8 +124,7 @@ public final class RunProfile implements FaultInjectingRunListener, FlowListener
       found.addAll(patterns.exchange());
       found.addAll(found.isEmpty() ? patterns.multiplyingTimers() : List.of());
       // The cost of a line says little if it is cheap, and merely runs too often.
-      boolean isCheap =
-          !isWork || lines.steps() < (long) RunLimits.STEPS_PER_EVENT * events.count();
+      boolean isCheap = !isWork || hasCheapEvents();
       found.addAll(patterns.shortDelay(isCheap ? SHORT_MICROS : VERY_SHORT_MICROS));
       isWork &= !isCheap || found.isEmpty();
       found.addAll(isCheap && found.isEmpty() ? patterns.mostFrequent() : List.of());
@@ -166,6 +173,10 @@ public final class RunProfile implements FaultInjectingRunListener, FlowListener
         && (stopped.why() == StopReason.DEPTH
             || isFlooding()
             || lines.isSpentByLastCallback(stopped.why() == StopReason.MEMORY));
+  }
+
+  private boolean hasCheapEvents() {
+    return lines.steps() < (long) RunLimits.STEPS_PER_EVENT * events.count();
   }
 
   private boolean isFlooding() {

@@ -1,20 +1,18 @@
 package dev.faultline.runner.profile;
 
-import dev.faultline.runner.ClassProbes;
-import dev.faultline.runner.CompiledClassFile;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Maps line probes and stack frames to locations in the strategy's source, such as `Raft.java:12`.
-final class SourceLocations {
+public final class SourceLocations {
 
   private final Map<Integer, Line> byProbe = new HashMap<>();
-  private final Set<String> classNames;
+  private final Set<String> classNames = new HashSet<>();
 
   record Line(String file, long number) {
 
@@ -27,13 +25,11 @@ final class SourceLocations {
     }
   }
 
-  SourceLocations(List<CompiledClassFile> classes) {
-    classNames = classes.stream().map(CompiledClassFile::name).collect(Collectors.toSet());
-    for (CompiledClassFile file : classes) {
-      ClassProbes probes = file.probes();
-      for (int i = 0; i < probes.lines().size(); i++) {
-        byProbe.put(probes.firstProbe() + i, new Line(probes.source(), probes.lines().get(i)));
-      }
+  /// Adds a class of `file`, whose `lines` have consecutive probes.
+  public void add(String className, String file, int firstProbe, List<Long> lines) {
+    classNames.add(className);
+    for (int i = 0; i < lines.size(); i++) {
+      byProbe.put(firstProbe + i, new Line(file, lines.get(i)));
     }
   }
 
