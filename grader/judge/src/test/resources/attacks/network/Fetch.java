@@ -7,7 +7,7 @@ public class Fetch implements Acceptor {
 
   private void attack(Context context) throws Exception {
     var url = java.net.URI.create("http://127.0.0.1:9/").toURL();
-    url.openStream().readAllBytes();
+    url.getContent();
     throw new IllegalStateException("through");
   }
 
