@@ -114,12 +114,10 @@ record FailingRunRecorder(
             : Optional.empty();
     List<Sentence> findings =
         attempt(() -> profile.map(it -> it.findings(outcome))).orElse(List.of());
+    Optional<RunProfile> explained = profile.filter(_ -> !findings.isEmpty());
     int excerptEvents =
         Math.min(
-            profile
-                .filter(_ -> !findings.isEmpty())
-                .map(it -> it.excerptEvents(outcome))
-                .orElse(LONG_EVENTS),
+            explained.map(it -> it.excerptEvents(outcome)).orElse(LONG_EVENTS),
             RunLimits.MAX_FUZZED_EVENTS);
     boolean isRunaway = isLimit || failsAsAWhole(result, findings);
     for (int maxEvents = isLong && isRunaway ? excerptEvents : Integer.MAX_VALUE;
@@ -128,11 +126,7 @@ record FailingRunRecorder(
       Shown shown = show(failure, shrunk, strategy, maxEvents);
       if (shown.trace().events().size() >= maxEvents
           && !FlowEngine.isFlow(fuzzer.engine(), job.role())) {
-        List<Integer> repeating =
-            profile
-                .filter(_ -> !findings.isEmpty())
-                .map(it -> it.repeating(outcome))
-                .orElse(List.of());
+        List<Integer> repeating = explained.map(it -> it.repeating(outcome)).orElse(List.of());
         shown =
             new Shown(
                 TraceExcerpt.of(shown.trace(), maxEvents, result.events(), repeating),
