@@ -48,7 +48,7 @@ stages:
       - { id: calm, visible: 2, hidden: 6, points: 10 }
       - { id: lossy, visible: 1, hidden: 4, points: 5 }
       - { id: cut, visible: 2, hidden: 4, points: 5 }
-      - { id: sparse, visible: 6, hidden: 21, points: 5 }
+      - { id: sparse, visible: 11, hidden: 21, points: 5 }
   - title: { zh: 覆盖与冲突, en: Overwrites and conflicts }
     task:
       zh: |
