@@ -98,7 +98,10 @@ final class FuzzBudget {
   /// random.
   void runWhole(Plan plan, long seed) {
     RunOptions options = new RunOptions(stepBudget, false);
+    long stepsBefore = maxSteps;
     RunResult result = run(plan, seed, options);
+    // Like a limit scenario, it is larger than the runs that the step budget was made for.
+    maxSteps = stepsBefore;
     if (isFailure(result)
         && !referenceFails(plan, seed, options)
         && (!(result.outcome() instanceof RunOutcome.Stopped stopped)
