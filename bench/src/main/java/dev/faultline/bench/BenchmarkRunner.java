@@ -107,7 +107,7 @@ final class BenchmarkRunner {
               + ClusterBenchmark.REDIS
               + " to their URLs");
     }
-    if (List.of("paired", "alternating", "lab").contains(name)
+    if (List.of("paired", "alternating", "lab", "start").contains(name)
         && !Files.exists(PairedGradingBenchmark.PROCESS_STATUS)) {
       return Optional.of("Linux, which reports the processor time of child processes");
     }
@@ -190,7 +190,7 @@ final class BenchmarkRunner {
               new DatabaseEngineBenchmark(new BenchWorkload(exercise("wal-aries/recovery"))).run());
       case "room" -> results.addAll(new SubmissionDiskUsageBenchmark(home, catalogue).run());
       case "lessons" -> results.addAll(new LessonLoadingBenchmark().run());
-      case "start" -> results.add(new ServerStartupBenchmark(home).run());
+      case "start" -> results.addAll(new ServerStartupBenchmark(home, catalogue).run());
       default -> throw new IllegalArgumentException("there is no benchmark '" + name + "'");
     }
   }

@@ -62,6 +62,19 @@ final class ColdJavacBaseline implements AutoCloseable {
     return (System.nanoTime() - before) / 1e6;
   }
 
+  /// The wall-clock time to compile and run a one-line program in `folder`.
+  static double oneLineSeconds(Path folder) throws IOException, InterruptedException {
+    Path source =
+        Files.writeString(
+            folder.resolve("Hello.java"),
+            "class Hello { public static void main(String[] args) {} }");
+    Path bin = Path.of(System.getProperty("java.home"), "bin");
+    long before = System.nanoTime();
+    run(List.of(bin.resolve("javac").toString(), source.toString()));
+    run(List.of(bin.resolve("java").toString(), "-cp", folder.toString(), "Hello"));
+    return (System.nanoTime() - before) / 1e9;
+  }
+
   @Override
   public void close() throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
@@ -71,7 +84,7 @@ final class ColdJavacBaseline implements AutoCloseable {
     }
   }
 
-  private static void run(List<String> command) throws IOException, InterruptedException {
+  static void run(List<String> command) throws IOException, InterruptedException {
     int exit = new ProcessBuilder(command).inheritIO().start().waitFor();
     if (exit != 0) {
       throw new IllegalStateException(command.getFirst() + " ended with " + exit);

@@ -6,12 +6,13 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
-/// A server that was started through a build's launcher, on an empty data folder.
+/// A server that was started through a build's launcher.
 final class LaunchedServer implements AutoCloseable {
   private static final Pattern ADDRESS = Pattern.compile("http://[0-9.:]+/");
   private static final Duration IDLE_WINDOW = Duration.ofSeconds(1);
@@ -22,23 +23,24 @@ final class LaunchedServer implements AutoCloseable {
   /// and by both times of the children that have ended.
   private static final int FIRST_TIME_FIELD = 11;
 
-  private final Path data = Files.createTempDirectory("faultline-bench-data");
+  private final Path data;
   private final Process process;
   private final URI address;
 
+  /// Starts a server on an empty data folder, which is deleted with it.
   LaunchedServer(Path build) throws IOException {
-    process =
-        new ProcessBuilder(
-                build.resolve("faultline").toAbsolutePath().toString(),
-                "serve",
-                "--port",
-                "0",
-                "--management-port",
-                "0",
-                "--data",
-                data.toString())
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
+    this(
+        new ProcessBuilder(build.resolve("faultline").toAbsolutePath().toString(), "serve"),
+        Files.createTempDirectory("faultline-bench-data"));
+  }
+
+  /// @param serve the command, without ports and data folder
+  LaunchedServer(ProcessBuilder serve, Path data) throws IOException {
+    this.data = data;
+    serve
+        .command()
+        .addAll(List.of("--port", "0", "--management-port", "0", "--data", data.toString()));
+    process = serve.redirectError(ProcessBuilder.Redirect.DISCARD).start();
     address =
         process
             .inputReader()
@@ -47,7 +49,7 @@ final class LaunchedServer implements AutoCloseable {
             .filter(Matcher::find)
             .map(it -> URI.create(it.group()))
             .findFirst()
-            .orElseThrow(() -> new IOException("`faultline serve` fails in " + build));
+            .orElseThrow(() -> new IOException("this command fails: " + serve.command()));
   }
 
   SimulatedLearner newLearner() {
@@ -56,7 +58,17 @@ final class LaunchedServer implements AutoCloseable {
 
   /// The processor time of the server and all its child processes, past and present.
   double processorSeconds() {
-    return procLines("stat")
+    return processorSeconds(processes());
+  }
+
+  /// The processor time of the launcher's AOT training. Its subshell is the child with the
+  /// launcher's name, and stays a zombie because the JVM does not reap it.
+  double trainingSeconds() {
+    return processorSeconds(trainers());
+  }
+
+  private static double processorSeconds(Stream<ProcessHandle> processes) {
+    return procLines(processes, "stat")
             .flatMap(it ->
                 Stream.of(it.substring(it.lastIndexOf(')') + 2).split(" ", -1))
                     .skip(FIRST_TIME_FIELD)
@@ -68,20 +80,34 @@ final class LaunchedServer implements AutoCloseable {
 
   /// The proportional set size of all its processes, which counts a shared page once.
   double mebibytes() {
-    return procLines("smaps_rollup")
+    return procLines(processes(), "smaps_rollup")
             .filter(it -> it.startsWith("Pss:"))
             .mapToLong(it -> Long.parseLong(it.replaceAll("[^0-9]", "")))
             .sum()
         / 1024.0;
   }
 
-  /// Waits for the end of warm-ups and extended checks.
+  /// Waits for the end of AOT training, warm-ups and extended checks.
   void awaitIdle() throws InterruptedException {
-    double before;
-    do {
-      before = processorSeconds();
+    awaitIdle(1);
+  }
+
+  /// Waits until the server has been idle for that many seconds in a row.
+  void awaitIdle(int seconds) throws InterruptedException {
+    int quiet = 0;
+    while (quiet < seconds) {
+      double before = processorSeconds();
       Thread.sleep(IDLE_WINDOW);
-    } while (Math.abs(processorSeconds() - before) > MAX_IDLE_SECONDS);
+      boolean isTraining = procLines(trainers(), "stat").anyMatch(it -> !it.contains(") Z "));
+      quiet =
+          isTraining || Math.abs(processorSeconds() - before) > MAX_IDLE_SECONDS ? 0 : quiet + 1;
+    }
+  }
+
+  /// Stops the server as an operator would, and keeps its data folder.
+  void stop() {
+    process.destroy();
+    process.onExit().join();
   }
 
   @Override
@@ -95,14 +121,19 @@ final class LaunchedServer implements AutoCloseable {
     return Stream.concat(Stream.of(process.toHandle()), process.descendants());
   }
 
-  private Stream<String> procLines(String file) {
-    return processes()
-        .flatMap(it -> {
-          try {
-            return Files.readAllLines(Path.of("/proc", String.valueOf(it.pid()), file)).stream();
-          } catch (IOException _) {
-            return Stream.empty(); // The process has just ended.
-          }
-        });
+  private Stream<ProcessHandle> trainers() {
+    return process
+        .children()
+        .filter(it -> procLines(Stream.of(it), "comm").anyMatch("faultline"::equals));
+  }
+
+  private static Stream<String> procLines(Stream<ProcessHandle> processes, String file) {
+    return processes.flatMap(it -> {
+      try {
+        return Files.readAllLines(Path.of("/proc", String.valueOf(it.pid()), file)).stream();
+      } catch (IOException _) {
+        return Stream.empty(); // The process has just ended.
+      }
+    });
   }
 }

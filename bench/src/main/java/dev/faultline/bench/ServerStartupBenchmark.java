@@ -1,87 +1,207 @@
 package dev.faultline.bench;
 
+import static dev.faultline.bench.BenchmarkMeasurement.Goal.NONE;
+
+import dev.faultline.bench.BenchmarkMeasurement.Goal;
+import dev.faultline.bench.fixture.GeneratedCourse;
+import dev.faultline.bench.fixture.SimulatedLearner;
+import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.model.Exercise;
+import dev.faultline.content.model.Lesson;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.util.FileSystemUtils;
 
-/// `start`: from `./faultline serve`, once built, to the first page.
+/// `start`: the time, processor time and memory that `./faultline serve` needs until it serves a
+/// lesson, and until it is idle. See `bench/README.md`.
 final class ServerStartupBenchmark {
 
-  private static final int ROUNDS = 7;
-  private static final long LIMIT_NANOS = TimeUnit.SECONDS.toNanos(60);
-  private static final long POLL_MILLIS = 10;
+  private static final int ROUNDS = 3;
+  private static final int LESSON_FACTOR = 10;
+
+  /// Longer than any pause before deferred startup work.
+  private static final int IDLE_SECONDS = 6;
+
+  /// Samples in this unit are kept in seconds, until the median pair of the whole run is known.
+  private static final String PAIRS = "one-line pairs";
+
+  private static final Row PAIR = new Row("one-line pair", "s", NONE);
+  private static final Row LATER_LESSON = new Row("later, lesson", PAIRS, atMost(5));
 
   private final Path home;
+  private final CourseCatalogue catalogue;
+  private final Path folder = Files.createTempDirectory("faultline-start");
+  private final Map<Row, List<Double>> samples = new LinkedHashMap<>();
+
+  private record Row(String name, String unit, Goal goal) {}
+
+  private interface ServerAction {
+    void run(LaunchedServer server) throws IOException, InterruptedException;
+  }
 
   /// @param home the folder of the launcher
-  ServerStartupBenchmark(Path home) {
+  ServerStartupBenchmark(Path home, CourseCatalogue catalogue) throws IOException {
     this.home = home;
+    this.catalogue = catalogue;
   }
 
-  /// Seconds.
-  BenchmarkMeasurement run() throws IOException, InterruptedException {
-    double[] samples = new double[ROUNDS];
-    for (int round = -1; round < ROUNDS; round++) {
-      double seconds = seconds();
-      if (round >= 0) {
-        samples[round] = seconds;
-      }
-    }
-    return BenchmarkMeasurement.of("start", "s", samples, new BenchmarkMeasurement.Goal(4, false));
-  }
-
-  private double seconds() throws IOException, InterruptedException {
-    Path data = Files.createTempDirectory("faultline-bench-data");
-    int port = freePort();
-    long before = System.nanoTime();
-    Process server =
-        new ProcessBuilder(
-                home.resolve("faultline").toString(),
-                "serve",
-                "--port",
-                String.valueOf(port),
-                "--management-port",
-                String.valueOf(freePort()),
-                "--data",
-                data.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      URI page = URI.create("http://127.0.0.1:" + port + "/en/");
-      while (!responds(client, page)) {
-        if (!server.isAlive() || System.nanoTime() - before > LIMIT_NANOS) {
-          throw new IllegalStateException("the server did not come up");
-        }
-        Thread.sleep(POLL_MILLIS);
-      }
-      return (System.nanoTime() - before) / 1e9;
-    } finally {
-      server.descendants().forEach(ProcessHandle::destroy);
-      server.destroy();
-      server.waitFor(10, TimeUnit.SECONDS);
-    }
-  }
-
-  private static boolean responds(HttpClient client, URI page) throws InterruptedException {
+  List<BenchmarkMeasurement> run() throws IOException, InterruptedException {
     try {
-      HttpRequest request = HttpRequest.newBuilder(page).build();
-      return client.send(request, HttpResponse.BodyHandlers.ofString()).statusCode() == 200;
-    } catch (IOException notYet) {
-      return false;
+      TemporaryInstallation checkout =
+          TemporaryInstallation.ofCheckout(home, folder.resolve("checkout"));
+      firstStart(checkout);
+      laterStarts(checkout);
+      ProcessBuilder packaged = checkout.packageAs(folder.resolve("package")).command("serve");
+      // The first server does not use the cache that it trains.
+      packaged.environment().put("FAULTLINE_AOT_TRAINING", "none");
+      start(
+          packaged,
+          server -> {
+            server.awaitIdle(IDLE_SECONDS);
+            firstViews(server, "package", atMost(1));
+          });
+      moreLessons(checkout);
+    } finally {
+      FileSystemUtils.deleteRecursively(folder);
+    }
+    return samples.keySet().stream()
+        .map(row -> summary(row, row.unit.equals(PAIRS) ? median(PAIR) : 1))
+        .toList();
+  }
+
+  private void firstStart(TemporaryInstallation checkout) throws IOException, InterruptedException {
+    double seconds =
+        start(
+            checkout.command("serve"),
+            server -> {
+              server.awaitIdle(IDLE_SECONDS);
+              add(new Row("first, processor time", PAIRS, atMost(100)), server.processorSeconds());
+              add(
+                  new Row("first, of which the server's AOT training", PAIRS, NONE),
+                  server.trainingSeconds());
+              add(new Row("first, idle memory", "MiB", atMost(600)), server.mebibytes());
+              firstViews(server, "checkout", atMost(3));
+            });
+    add(new Row("first, lesson", PAIRS, atMost(12)), seconds);
+  }
+
+  private void laterStarts(TemporaryInstallation checkout)
+      throws IOException, InterruptedException {
+    for (int round = 0; round < ROUNDS; round++) {
+      add(
+          LATER_LESSON,
+          start(
+              checkout.command("serve"),
+              server -> {
+                server.awaitIdle(IDLE_SECONDS);
+                add(new Row("later, processor time", PAIRS, atMost(25)), server.processorSeconds());
+                add(new Row("later, idle memory", "MiB", atMost(600)), server.mebibytes());
+                firstVerdict(server, "when idle");
+              }));
+    }
+    start(checkout.command("serve"), server -> firstVerdict(server, "immediately"));
+    ProcessBuilder uncached = checkout.command("serve");
+    uncached.environment().put("FAULTLINE_AOT_TRAINING", "none");
+    Path aside = folder.resolve("start.aot");
+    Path cache = checkout.aotCache();
+    Files.move(cache, aside);
+    add(
+        new Row("later without AOT cache, lesson", PAIRS, NONE),
+        start(
+            uncached,
+            server -> {
+              server.awaitIdle(IDLE_SECONDS);
+              add(
+                  new Row("later without AOT cache, processor time", PAIRS, NONE),
+                  server.processorSeconds());
+            }));
+    Files.move(aside, cache);
+  }
+
+  private void moreLessons(TemporaryInstallation checkout)
+      throws IOException, InterruptedException {
+    String unit = "times a later start";
+    Path course = folder.resolve("course");
+    GeneratedCourse.write(course, LESSON_FACTOR * catalogue.lessons().size(), 0);
+    Path outline = course.resolve("outline.yaml");
+    Files.writeString(outline, Files.readString(outline).replace("standalone: true\n", ""));
+    add(
+        new Row("10 times the lessons, in --content", unit, NONE),
+        start(checkout.command("serve", "--content", course.toString()), _ -> {})
+            / median(LATER_LESSON));
+    checkout.multiplyLessons(catalogue, LESSON_FACTOR);
+    start(checkout.command("serve"), LaunchedServer::awaitIdle);
+    for (int round = 0; round < ROUNDS; round++) {
+      add(
+          new Row("10 times the lessons, built in", unit, atMost(2)),
+          start(checkout.command("serve"), _ -> {}) / median(LATER_LESSON));
     }
   }
 
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+  /// Times a pair, starts a server, reads the first lesson, runs `action` and stops the server.
+  ///
+  /// @return the seconds from the launch until the lesson had arrived
+  private double start(ProcessBuilder serve, ServerAction action)
+      throws IOException, InterruptedException {
+    add(PAIR, ColdJavacBaseline.oneLineSeconds(folder));
+    long before = System.nanoTime();
+    LaunchedServer server = new LaunchedServer(serve, folder.resolve("data"));
+    try {
+      server.newLearner().read("en/lessons/" + catalogue.lessons().getFirst().id());
+      double seconds = (System.nanoTime() - before) / 1e9;
+      action.run(server);
+      return seconds;
+    } finally {
+      server.stop();
     }
+  }
+
+  private void firstViews(LaunchedServer server, String name, Goal goal)
+      throws IOException, InterruptedException {
+    SimulatedLearner reader = server.newLearner();
+    TreeMap<Double, String> views = new TreeMap<>();
+    for (Lesson lesson : catalogue.lessons().stream().skip(1).toList()) {
+      long before = System.nanoTime();
+      reader.read("en/lessons/" + lesson.id());
+      views.put((System.nanoTime() - before) / 1e9, lesson.id());
+    }
+    views.keySet().forEach(seconds -> add(new Row(name + ", first view", PAIRS, NONE), seconds));
+    add(
+        new Row(name + ", slowest first view (" + views.lastEntry().getValue() + ")", PAIRS, goal),
+        views.lastKey());
+  }
+
+  private void firstVerdict(LaunchedServer server, String when)
+      throws IOException, InterruptedException {
+    Exercise exercise = catalogue.exercises().getFirst();
+    SimulatedLearner learner = server.newLearner();
+    learner.open(exercise.id());
+    add(
+        new Row("later, first verdict " + when, PAIRS, NONE),
+        learner.submitReference(exercise, "run") / 1e3);
+  }
+
+  private void add(Row row, double sample) {
+    samples.computeIfAbsent(row, _ -> new ArrayList<>()).add(sample);
+  }
+
+  private double median(Row row) {
+    return summary(row, 1).median();
+  }
+
+  private BenchmarkMeasurement summary(Row row, double divisor) {
+    double[] values =
+        samples.getOrDefault(row, List.of()).stream().mapToDouble(it -> it / divisor).toArray();
+    return BenchmarkMeasurement.of("start, " + row.name, row.unit, values, row.goal);
+  }
+
+  private static Goal atMost(double target) {
+    return new Goal(target, false);
   }
 }
