@@ -289,8 +289,8 @@
           </annotationProcessorPaths>
         </configuration>
       </plugin>
-      <!-- Recorded traces, out of a jar of 96 MB: no build needs them, `./faultline serve` asks for them
-           behind its back (docs/adr/0015-traces.md). -->
+      <!-- Recorded traces, out of a jar of 96 MB: no build needs them, `./faultline traces` unpacks
+           them (docs/adr/0015-traces.md). -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

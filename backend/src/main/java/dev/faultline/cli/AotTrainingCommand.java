@@ -2,28 +2,31 @@ package dev.faultline.cli;
 
 import dev.faultline.content.ContentLoader;
 import dev.faultline.content.CourseCatalogue;
-import dev.faultline.content.model.Language;
+import dev.faultline.content.model.Exercise;
 import dev.faultline.server.FaultlineServer;
 import dev.faultline.storage.EmbeddedDatabase;
 import dev.faultline.web.ServerOptions;
 import java.io.IOException;
+import java.net.CookieManager;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.springframework.context.ConfigurableApplicationContext;
+import tools.jackson.databind.json.JsonMapper;
 
-/// `train`: starts a server on an empty data folder, requests every page once, and exits.
+/// `train`: starts a server on an empty data folder, sends the requests of a short first visit, and
+/// exits.
 ///
 /// Only the launcher runs it, after a build, while the JVM records its AOT cache; see
-/// `-XX:AOTCacheOutput`.
+/// `-XX:AOTMode=record`.
 final class AotTrainingCommand {
 
   private final CommandOutput console;
@@ -60,25 +63,51 @@ final class AotTrainingCommand {
     ServerOptions options = new ServerOptions(0, "127.0.0.1", 0, data, content, false);
     try (ConfigurableApplicationContext context =
             FaultlineServer.start(options, loader, EmbeddedDatabase.openAsync(data));
-        HttpClient client = HttpClient.newHttpClient()) {
+        HttpClient client = HttpClient.newBuilder().cookieHandler(new CookieManager()).build()) {
       URI site = URI.create(ServeCommand.address(options, context));
       for (String path : paths(loader.catalogue())) {
         client.send(HttpRequest.newBuilder(site.resolve(path)).build(), BodyHandlers.discarding());
       }
+      runStarter(client, site, loader.catalogue().exercises().getFirst());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
+  /// Further lessons would load few more classes, and their figures are expensive.
   private static List<String> paths(CourseCatalogue catalogue) {
-    List<String> paths = new ArrayList<>(List.of("/", "/api/lessons"));
-    for (Language language : Language.values()) {
-      String prefix = "/" + language.code() + "/";
-      paths.add(prefix);
-      catalogue.lessons().forEach(lesson -> paths.add(prefix + "lessons/" + lesson.id()));
-      catalogue.exercises().forEach(exercise -> paths.add(prefix + "exercises/" + exercise.id()));
+    String lesson = catalogue.lessons().getFirst().id();
+    return List.of(
+        "/",
+        "/en/",
+        "/en/lessons/" + lesson,
+        "/zh/lessons/" + lesson,
+        "/en/exercises/" + catalogue.exercises().getFirst().id());
+  }
+
+  /// Loads the classes that a first verdict needs, unless the server refuses the submission.
+  private static void runStarter(HttpClient client, URI site, Exercise exercise)
+      throws IOException, InterruptedException {
+    String json =
+        JsonMapper.shared().writeValueAsString(Map.of("source", exercise.starter(), "mode", "run"));
+    HttpRequest post =
+        HttpRequest.newBuilder(site.resolve("/api/exercises/" + exercise.id() + "/submissions"))
+            .headers(
+                "Content-Type",
+                "application/json",
+                "Cookie",
+                "XSRF-TOKEN=train",
+                "X-XSRF-TOKEN",
+                "train")
+            .POST(HttpRequest.BodyPublishers.ofString(json))
+            .build();
+    Optional<String> submission =
+        client.send(post, BodyHandlers.discarding()).headers().firstValue("Location");
+    if (submission.isPresent()) {
+      client.send(
+          HttpRequest.newBuilder(site.resolve(submission.get() + "/events")).build(),
+          BodyHandlers.discarding());
     }
-    return paths;
   }
 
   private static void delete(Path folder) throws IOException {

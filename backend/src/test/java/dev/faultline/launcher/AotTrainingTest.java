@@ -70,6 +70,26 @@ class AotTrainingTest {
   }
 
   @Test
+  void trainingWaitsForAnIdleServerAndHasIdlePriority() throws IOException {
+    // A child of the server uses processor time during the first ten polls.
+    machine.addTool(
+        "ps",
+        """
+        until [ -s server ]; do sleep 1; done
+        echo >>polls
+        echo "1 $(cat server) $(head -n 10 polls | grep -c '')"
+        """);
+    machine.addTool("chrt", "[ $3 = true ] || { echo $1 >policy; shift 2; exec \"$@\"; }");
+
+    serve();
+    machine.write("server", String.valueOf(servers.getFirst().pid()));
+    await(() -> Files.exists(machine.root.resolve("training")));
+
+    assertThat(Files.readAllLines(machine.root.resolve("polls"))).hasSizeGreaterThan(10);
+    assertThat(machine.root.resolve("policy")).hasContent("--idle");
+  }
+
+  @Test
   void trainingEndsWithTheServerAndIsRepeated() throws Exception {
     serve();
     Path pid = machine.root.resolve("training");

@@ -40,7 +40,7 @@ class LauncherTest {
   @ValueSource(
       strings = {
         "serve", "test", "check", "grade", "bench", "replay", "seek", "new", "format", "backup",
-        "restore"
+        "restore", "traces"
       })
   void everyCommandHasHelp(String command) throws Exception {
     RunResult help = run(LAUNCHER, command, "--help");

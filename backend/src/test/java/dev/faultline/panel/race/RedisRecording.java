@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 /// mvn -pl backend -am test -Dtest=RedisRecording -Dsurefire.failIfNoSpecifiedTests=false
 /// ```
 ///
-/// The recorded traces have to be in `target/traces`, where `./faultline serve` puts them.
+/// The recorded traces have to be in `target/traces`, where `./faultline traces` puts them.
 class RedisRecording {
 
   private static final Path FOLDER = Path.of("..", "target", "traces");
