@@ -24,6 +24,7 @@ import dev.faultline.panel.epidemic.EpidemicViewFactory;
 import dev.faultline.panel.exhibit.ExhibitView;
 import dev.faultline.panel.flow.TrafficPanelSettings;
 import dev.faultline.panel.protocols.ProtocolComparisonViewFactory;
+import dev.faultline.panel.simulation.FigureRunRequest;
 import dev.faultline.panel.simulation.SimulationExperiment;
 import dev.faultline.panel.simulation.SimulationPanelService;
 import dev.faultline.panel.sql.SqlConsoleCard;
@@ -72,8 +73,9 @@ final class LessonViewFactory {
     return parts;
   }
 
-  LessonView lesson(Lesson lesson, Language language, LessonFigureSources figures) {
+  LessonView lesson(Lesson lesson, Language language, LessonFigureSources sources) {
     LessonText text = lesson.text(language);
+    LessonFigureSources figures = sources.forPage(FigureRunRequest.allOf(text, catalogue));
     return new LessonView(
         lesson.id(),
         text.title(),
@@ -84,7 +86,11 @@ final class LessonViewFactory {
         new TableOfContents(catalogue, language).of(text),
         IntStream.range(0, text.blocks().size())
             .mapToObj(i ->
-                block(text.blocks().get(i), experimentAfter(text.blocks(), i), language, figures))
+                block(
+                    text.blocks().get(i),
+                    SimulationExperiment.after(text.blocks(), i),
+                    language,
+                    figures))
             .toList(),
         text.sources(),
         catalogue.nextLesson(lesson.id()).map(next -> link(next, language)).orElse(null));
@@ -184,15 +190,6 @@ final class LessonViewFactory {
         .map(part -> part.title().in(language))
         .findFirst()
         .orElse("");
-  }
-
-  /// The first experiment of block `index`, if that is a simulation panel.
-  private static Optional<SimulationExperiment> experimentAfter(
-      List<LessonBlock> blocks, int index) {
-    return index + 1 < blocks.size()
-            && blocks.get(index + 1) instanceof LessonBlock.Experiments next
-        ? SimulationExperiment.of(next.all().getFirst())
-        : Optional.empty();
   }
 
   private LessonView.BlockView block(

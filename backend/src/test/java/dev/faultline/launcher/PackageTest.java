@@ -42,7 +42,16 @@ class PackageTest {
     Path installDir = Files.createDirectory(folder.resolve("断层线 100%"));
 
     run(
-        Map.of("PATH", System.getenv("PATH"), "FAULTLINE_LIB", JARS.toString()),
+        Map.of(
+            "PATH",
+            System.getenv("PATH"),
+            "JAVA_HOME",
+            System.getProperty("java.home"),
+            // The earlier tests have left most figures there.
+            "XDG_CACHE_HOME",
+            System.getenv().getOrDefault("XDG_CACHE_HOME", ""),
+            "FAULTLINE_LIB",
+            JARS.toString()),
         Tree.root().resolve("faultline").toString(),
         "package",
         archive.toString());
@@ -71,6 +80,7 @@ class PackageTest {
 
     assertThat(verdict).startsWith("hello-fault/coffee: passed");
     assertThat(home.resolve("data/grading.secret")).exists();
+    assertThat(home.resolve("figures")).isNotEmptyDirectory();
   }
 
   /// `-Dpodman.base=IMAGE` enables this; see `docker/README.md`.

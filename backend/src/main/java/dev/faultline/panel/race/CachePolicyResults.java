@@ -4,12 +4,14 @@ import dev.faultline.engine.cache.policy.BuiltInCachePolicy;
 import dev.faultline.engine.cache.policy.CacheAccessSequence;
 import dev.faultline.engine.cache.replay.CacheTraceReplay;
 import dev.faultline.engine.cache.replay.NamedAccessTrace;
+import dev.faultline.panel.cache.DiskCache;
+import java.nio.ByteBuffer;
+import java.nio.IntBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
 /// The results of cache policies on one trace, at every cache size.
@@ -39,16 +41,24 @@ final class CachePolicyResults {
     capacities = CacheTraceReplay.capacities(accesses, CacheTraceReplay.SIZES);
   }
 
-  /// Replays a trace through all built-in policies in parallel.
-  static CachePolicyResults of(NamedAccessTrace trace, CacheAccessSequence accesses) {
+  /// Replays a trace through all built-in policies in parallel, unless `cache` has their hits.
+  static CachePolicyResults of(
+      NamedAccessTrace trace, CacheAccessSequence accesses, DiskCache cache) {
     int[] capacities = CacheTraceReplay.capacities(accesses, CacheTraceReplay.SIZES);
-    Map<BuiltInCachePolicy, int[][]> found = new ConcurrentHashMap<>();
-    Arrays.stream(BuiltInCachePolicy.values())
-        .parallel()
-        .forEach(policy -> found.put(policy, hits(accesses, policy, capacities)));
+    int[] keys = IntStream.range(0, accesses.length()).map(accesses::key).toArray();
+    String key =
+        "hits by policy, size and segment " + Arrays.toString(capacities) + Arrays.toString(keys);
+    byte[] bytes = cache.get(key).orElse(null);
+    if (bytes == null) {
+      bytes = replay(accesses, capacities);
+      cache.put(key, bytes);
+    }
+    IntBuffer found = ByteBuffer.wrap(bytes).asIntBuffer();
     Map<String, int[][]> hits = new LinkedHashMap<>();
     for (BuiltInCachePolicy policy : BuiltInCachePolicy.values()) {
-      hits.put(policy.id(), found.get(policy));
+      int[][] bySize = new int[capacities.length][CacheTraceReplay.PARTS];
+      Arrays.stream(bySize).forEach(found::get);
+      hits.put(policy.id(), bySize);
     }
     List<RedisComparison> real =
         RedisTraceResult.all().stream()
@@ -129,6 +139,19 @@ final class CachePolicyResults {
 
   private int[][] of(String policy) {
     return Objects.requireNonNull(hits.get(policy), policy);
+  }
+
+  /// The hits by policy, size and segment. Another layout needs another cache key.
+  private static byte[] replay(CacheAccessSequence accesses, int[] capacities) {
+    int[] hits =
+        Arrays.stream(BuiltInCachePolicy.values())
+            .parallel()
+            .flatMap(policy -> Arrays.stream(hits(accesses, policy, capacities)))
+            .flatMapToInt(Arrays::stream)
+            .toArray();
+    byte[] bytes = new byte[hits.length * Integer.BYTES];
+    ByteBuffer.wrap(bytes).asIntBuffer().put(hits);
+    return bytes;
   }
 
   private static int[][] hits(

@@ -8,6 +8,8 @@ import dev.faultline.engine.cache.policy.BuiltInCachePolicy;
 import dev.faultline.engine.cache.policy.CacheAccessSequence;
 import dev.faultline.engine.cache.replay.NamedAccessTrace;
 import dev.faultline.engine.cache.replay.SyntheticAccessTraces;
+import dev.faultline.panel.cache.DiskCache;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,14 +36,26 @@ public final class PolicyComparisonResultCache {
 
   private final DownloadedAccessTraces downloads;
   private final LearnerCachePolicyRunner learnerPolicies;
+  private final DiskCache disk;
   private final Map<NamedAccessTrace, CachePolicyResults> results = new ConcurrentHashMap<>();
   private final SingletonSupplier<BaselinePolicyScores> familyResults =
       SingletonSupplier.of(BaselinePolicyScores::new);
 
   PolicyComparisonResultCache(
-      DownloadedAccessTraces downloads, LearnerCachePolicyRunner learnerPolicies) {
+      DownloadedAccessTraces downloads, LearnerCachePolicyRunner learnerPolicies, DiskCache disk) {
+    this.disk = disk;
     this.downloads = downloads;
     this.learnerPolicies = learnerPolicies;
+  }
+
+  /// Stores in `disk` the results that a lesson shows for `trace`.
+  ///
+  /// @param downloads the folder of the recorded traces
+  public static void store(NamedAccessTrace trace, Path downloads, DiskCache disk) {
+    accesses(trace, new DownloadedAccessTraces(downloads))
+        .ifPresentOrElse(
+            it -> CachePolicyResults.of(trace, it, disk),
+            () -> store(FALLBACK_TRACE, downloads, disk));
   }
 
   /// Whether submissions for this role can be compared.
@@ -93,9 +107,14 @@ public final class PolicyComparisonResultCache {
     if (cached != null) {
       return Optional.of(cached);
     }
-    Optional<CacheAccessSequence> accesses =
-        trace.isRecorded() ? downloads.read(trace) : Optional.of(SyntheticAccessTraces.of(trace));
-    return accesses.map(
-        it -> results.computeIfAbsent(trace, _ -> CachePolicyResults.of(trace, it)));
+    return accesses(trace, downloads)
+        .map(it -> results.computeIfAbsent(trace, _ -> CachePolicyResults.of(trace, it, disk)));
+  }
+
+  private static Optional<CacheAccessSequence> accesses(
+      NamedAccessTrace trace, DownloadedAccessTraces downloads) {
+    return trace.isRecorded()
+        ? downloads.read(trace)
+        : Optional.of(SyntheticAccessTraces.of(trace));
   }
 }

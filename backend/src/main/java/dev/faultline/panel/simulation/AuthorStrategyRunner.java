@@ -1,9 +1,9 @@
 package dev.faultline.panel.simulation;
 
 import dev.faultline.content.model.AuthorDemoStrategy;
+import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.content.trace.CompletedRun;
 import dev.faultline.content.trace.FigureRunInputs;
-import dev.faultline.content.validation.FigureValidator;
 import dev.faultline.content.validation.FigureValidator.NoRunException;
 import dev.faultline.failingrun.TraceJsonReader;
 import dev.faultline.grader.InvalidSpecException;
@@ -12,16 +12,23 @@ import dev.faultline.grader.Submission;
 import dev.faultline.grader.compile.SourceDiagnostic;
 import dev.faultline.grader.process.ChildProcessException;
 import dev.faultline.grader.process.InteractiveRunner;
+import dev.faultline.panel.cache.DiskCache;
 import dev.faultline.runner.RunnerReport;
+import dev.faultline.runner.RunnerReportCodec;
 import dev.faultline.runner.SingleRunRequest;
+import dev.faultline.runner.ipc.IpcFrame;
+import dev.faultline.runner.ipc.MalformedFrameException;
 import dev.faultline.sim.Engines;
+import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.sim.replay.ShareLinkToken;
+import java.util.Optional;
 
 /// Runs authors' strategies for figures, each run in a new runner process.
-public final class AuthorStrategyRunner implements FigureValidator.Runner {
+public final class AuthorStrategyRunner implements FigureRunProvider {
 
   private final Opener opener;
+  private final DiskCache cache;
 
   /// Opens a strategy in an interactive runner.
   @FunctionalInterface
@@ -31,7 +38,27 @@ public final class AuthorStrategyRunner implements FigureValidator.Runner {
   }
 
   public AuthorStrategyRunner(Opener opener) {
+    this(opener, DiskCache.NONE);
+  }
+
+  /// @param cache where [#run] stores its results; only [#stored] reads them
+  public AuthorStrategyRunner(Opener opener, DiskCache cache) {
     this.opener = opener;
+    this.cache = cache;
+  }
+
+  @Override
+  public Optional<CompletedRun> stored(AuthorDemoStrategy strategy, FigureRunInputs inputs) {
+    Optional<byte[]> report = cacheKey(strategy, inputs).flatMap(cache::get);
+    if (report.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      IpcFrame frame = new IpcFrame(IpcFrame.Type.REPORT, report.get());
+      return Optional.of(toRun(RunnerReportCodec.from(frame), inputs));
+    } catch (MalformedFrameException | NoRunException _) {
+      return Optional.empty(); // The next run replaces the entry.
+    }
   }
 
   @Override
@@ -41,7 +68,12 @@ public final class AuthorStrategyRunner implements FigureValidator.Runner {
       return switch (opener.open(strategy.submission())) {
         case Judge.OpenResult.Opened(InteractiveRunner runner) -> {
           try (runner) {
-            yield toRun(runner.run(toRequest(strategy, inputs)), inputs);
+            RunnerReport report = runner.run(toRequest(strategy, inputs));
+            CompletedRun run = toRun(report, inputs);
+            cacheKey(strategy, inputs)
+                .filter(_ -> !(run.outcome() instanceof RunOutcome.Inconclusive))
+                .ifPresent(key -> cache.put(key, RunnerReportCodec.toFrame(report).payload()));
+            yield run;
           }
         }
         case Judge.OpenResult.Refused(var diagnostics) -> throw refused(diagnostics.getFirst());
@@ -70,6 +102,14 @@ public final class AuthorStrategyRunner implements FigureValidator.Runner {
   /// The reference to `strategy` in a link.
   static ShareLinkToken.StrategyRef refOf(AuthorDemoStrategy strategy) {
     return new ShareLinkToken.StrategyRef.Author(strategy.id(), strategy.fingerprint());
+  }
+
+  /// All that the runner receives. Empty for a course's strategy: its runs are private, and must
+  /// not outlive the course.
+  private static Optional<String> cacheKey(AuthorDemoStrategy strategy, FigureRunInputs inputs) {
+    return ContentNamespace.of(strategy.id()).isPresent()
+        ? Optional.empty()
+        : Optional.of(toRequest(strategy, inputs) + " " + strategy.submission());
   }
 
   private static SingleRunRequest toRequest(AuthorDemoStrategy strategy, FigureRunInputs inputs) {

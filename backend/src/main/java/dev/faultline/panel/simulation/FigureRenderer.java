@@ -13,9 +13,12 @@ import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.replay.ShareLinkToken;
 import dev.faultline.sim.trace.TraceEventGroups;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Service;
 
 /// Draws figures from runs. Runs of an engine's built-in strategy are computed inline; others come
@@ -23,10 +26,31 @@ import org.springframework.stereotype.Service;
 @Service
 public final class FigureRenderer {
 
-  private final FigureRunCache runs;
+  private static final Duration READER_TIMEOUT = Duration.ofSeconds(2);
+  private static final int MAX_PREFETCHED = 16;
 
+  private final FigureRunCache runs;
+  private final Supplier<Duration> timeLeft;
+
+  @Autowired
   FigureRenderer(FigureRunCache runs) {
+    this(runs, () -> READER_TIMEOUT);
+  }
+
+  private FigureRenderer(FigureRunCache runs, Supplier<Duration> timeLeft) {
     this.runs = runs;
+    this.timeLeft = timeLeft;
+  }
+
+  /// Starts the runs of one page, and returns a renderer with one timeout for all of them.
+  public FigureRenderer forPage(List<FigureRunRequest> requests) {
+    long startNanos = System.nanoTime();
+    requests.stream()
+        .filter(it -> isServed(it.inputs()) && matchesServedSpec(it.strategy()))
+        .limit(MAX_PREFETCHED)
+        .forEach(runs::prefetch);
+    return new FigureRenderer(
+        runs, () -> READER_TIMEOUT.minusNanos(System.nanoTime() - startNanos));
   }
 
   /// The figure of `trace`. A run that is not ready is shown without its diagram.
@@ -48,10 +72,7 @@ public final class FigureRenderer {
       Optional<SimulationExperiment> experiment,
       Language language) {
     Engine engine = Engines.named(exercise.spec().engine());
-    FigureRunInputs inputs =
-        experiment
-            .map(SimulationExperiment::start)
-            .orElse(new FigureRunInputs(engine.name(), preset, Optional.empty(), List.of()));
+    FigureRunInputs inputs = FigureRunRequest.panelInputs(engine.name(), preset, experiment);
     ShareLinkToken.Panel panel =
         AuthorStrategyRunner.panel(inputs, new ShareLinkToken.StrategyRef.Engine());
     Optional<SimulationPanelRun> run =
@@ -104,14 +125,20 @@ public final class FigureRenderer {
 
   private Optional<CompletedRun> runOf(
       FigureRunInputs inputs, Optional<AuthorDemoStrategy> strategy) {
-    // While an edited spec is validated, its lesson may name a preset that is not served yet.
-    if (Engines.isCustom(inputs.engine())
-        && Engines.named(inputs.engine()).preset(inputs.preset()).isEmpty()) {
+    if (!isServed(inputs)) {
       return Optional.empty();
     }
     return strategy.isEmpty()
         ? Optional.of(inputs.runDefault())
-        : strategy.filter(FigureRenderer::matchesServedSpec).flatMap(it -> runs.tryGet(it, inputs));
+        : strategy
+            .filter(FigureRenderer::matchesServedSpec)
+            .flatMap(it -> runs.tryGet(it, inputs, timeLeft.get()));
+  }
+
+  /// While an edited spec is validated, its lesson may name a preset that is not served yet.
+  private static boolean isServed(FigureRunInputs inputs) {
+    return !Engines.isCustom(inputs.engine())
+        || Engines.named(inputs.engine()).preset(inputs.preset()).isPresent();
   }
 
   /// False for a strategy of an edited spec, while the spec's previous version is still served.

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -20,25 +21,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
 
-/// A bounded cache of the runs of authors' strategies that figures show. They are computed
-/// sequentially on a separate thread, so that pages wait only briefly.
+/// A bounded cache of the runs of authors' strategies that figures show. Those that are not on disk
+/// are computed sequentially on a separate thread, so that pages wait only briefly.
 @Component
 final class FigureRunCache implements FigureValidator.Runner, AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(FigureRunCache.class);
   private static final int CAPACITY = 128;
-  private static final Duration READER_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration RETRY_AFTER = Duration.ofSeconds(10);
 
-  private final FigureValidator.Runner source;
+  private final FigureRunProvider source;
   private final ExecutorService executor =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("figure-runs").factory());
 
   /// Least recently used first.
-  private final Map<Key, Attempt> attempts = new LinkedHashMap<>();
-
-  /// It holds the whole source, since a course's author could make a short hash collide.
-  private record Key(AuthorDemoStrategy strategy, FigureRunInputs inputs) {}
+  private final Map<FigureRunRequest, Attempt> attempts = new LinkedHashMap<>();
 
   private record Attempt(Future<CompletedRun> run, long startNanos) {
 
@@ -54,11 +51,21 @@ final class FigureRunCache implements FigureValidator.Runner, AutoCloseable {
     this.source = source;
   }
 
-  /// The run, or empty if it fails or is not ready within the timeout.
-  Optional<CompletedRun> tryGet(AuthorDemoStrategy strategy, FigureRunInputs inputs) {
+  /// Starts the run unless it is cached, and does not wait.
+  void prefetch(FigureRunRequest request) {
+    var _ = attempt(request);
+  }
+
+  /// The run, or empty if it fails or is not ready within `timeout`. If no time is left, no run is
+  /// started, so that a page with many figures cannot flood the queue.
+  Optional<CompletedRun> tryGet(
+      AuthorDemoStrategy strategy, FigureRunInputs inputs, Duration timeout) {
+    FigureRunRequest request = new FigureRunRequest(strategy, inputs);
+    if (!timeout.isPositive() && !contains(request)) {
+      return source.stored(strategy, inputs);
+    }
     try {
-      return Optional.of(
-          attempt(strategy, inputs).get(READER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
+      return Optional.of(attempt(request).get(timeout.toMillis(), TimeUnit.MILLISECONDS));
     } catch (TimeoutException | ExecutionException _) {
       return Optional.empty(); // Failures have been logged.
     } catch (InterruptedException _) {
@@ -72,7 +79,7 @@ final class FigureRunCache implements FigureValidator.Runner, AutoCloseable {
   public CompletedRun run(AuthorDemoStrategy strategy, FigureRunInputs inputs)
       throws NoRunException {
     try {
-      return attempt(strategy, inputs).get();
+      return attempt(new FigureRunRequest(strategy, inputs)).get();
     } catch (ExecutionException e) {
       if (e.getCause() instanceof NoRunException cause) {
         throw cause;
@@ -89,19 +96,28 @@ final class FigureRunCache implements FigureValidator.Runner, AutoCloseable {
     executor.shutdownNow();
   }
 
-  private synchronized Future<CompletedRun> attempt(
-      AuthorDemoStrategy strategy, FigureRunInputs inputs) {
-    Key key = new Key(strategy, inputs);
+  private synchronized boolean contains(FigureRunRequest request) {
+    return attempts.containsKey(request);
+  }
+
+  private synchronized Future<CompletedRun> attempt(FigureRunRequest key) {
     @Nullable Attempt cached = attempts.remove(key);
     Attempt attempt =
         cached == null || cached.canRetry()
-            ? new Attempt(executor.submit(() -> compute(strategy, inputs)), System.nanoTime())
+            ? new Attempt(load(key.strategy(), key.inputs()), System.nanoTime())
             : cached;
     attempts.put(key, attempt);
     if (attempts.size() > CAPACITY) {
       attempts.remove(attempts.keySet().iterator().next());
     }
     return attempt.run();
+  }
+
+  private Future<CompletedRun> load(AuthorDemoStrategy strategy, FigureRunInputs inputs) {
+    return source
+        .stored(strategy, inputs)
+        .<Future<CompletedRun>>map(CompletableFuture::completedFuture)
+        .orElseGet(() -> executor.submit(() -> compute(strategy, inputs)));
   }
 
   private CompletedRun compute(AuthorDemoStrategy strategy, FigureRunInputs inputs)

@@ -2,6 +2,7 @@ package dev.faultline.panel.simulation;
 
 import dev.faultline.content.model.Experiment;
 import dev.faultline.content.model.Language;
+import dev.faultline.content.model.LessonBlock;
 import dev.faultline.content.trace.FigureRunInputs;
 import dev.faultline.content.trace.FigureRunSpec;
 import dev.faultline.sim.Engines;
@@ -25,6 +26,14 @@ public record SimulationExperiment(FigureRunSpec spec, int setupActions) {
     return experiment
         .run()
         .map(it -> new SimulationExperiment(it.figure().runs().getFirst(), (int) setup));
+  }
+
+  /// The first experiment of block `index`, if that is a simulation panel.
+  public static Optional<SimulationExperiment> after(List<LessonBlock> blocks, int index) {
+    return index + 1 < blocks.size()
+            && blocks.get(index + 1) instanceof LessonBlock.Experiments next
+        ? of(next.all().getFirst())
+        : Optional.empty();
   }
 
   /// The panel's URL before each action, and after the last.

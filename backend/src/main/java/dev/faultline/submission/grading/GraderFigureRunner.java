@@ -5,8 +5,10 @@ import dev.faultline.content.trace.CompletedRun;
 import dev.faultline.content.trace.FigureRunInputs;
 import dev.faultline.content.validation.FigureValidator.NoRunException;
 import dev.faultline.grader.Judge;
+import dev.faultline.panel.cache.DiskCache;
 import dev.faultline.panel.simulation.AuthorStrategyRunner;
 import dev.faultline.panel.simulation.FigureRunProvider;
+import java.util.Optional;
 import org.springframework.stereotype.Component;
 
 /// Computes the runs of figures in the grader's processes.
@@ -15,12 +17,19 @@ final class GraderFigureRunner implements FigureRunProvider {
 
   private final AuthorStrategyRunner runner;
 
-  GraderFigureRunner(GraderGateway grader, JailExecutionPolicy permission) {
+  GraderFigureRunner(GraderGateway grader, JailExecutionPolicy permission, DiskCache cache) {
     runner =
-        new AuthorStrategyRunner(it ->
-            permission.allowsStrategy(it.exercise().id())
-                ? grader.open(it)
-                : new Judge.OpenResult.Failed());
+        new AuthorStrategyRunner(
+            it ->
+                permission.allowsStrategy(it.exercise().id())
+                    ? grader.open(it)
+                    : new Judge.OpenResult.Failed(),
+            cache);
+  }
+
+  @Override
+  public Optional<CompletedRun> stored(AuthorDemoStrategy strategy, FigureRunInputs inputs) {
+    return runner.stored(strategy, inputs);
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.faultline.content.model.Language;
 import dev.faultline.engine.cache.admission.AccessTraceFamily;
 import dev.faultline.engine.cache.api.AdmissionPolicy;
 import dev.faultline.engine.cache.replay.NamedAccessTrace;
+import dev.faultline.panel.cache.DiskCache;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.Strategy;
 import dev.faultline.web.RequestRefusedException;
@@ -37,7 +38,9 @@ class LearnerAdmissionPolicyTest {
   static void createCache(@TempDir Path noTraces) {
     shared =
         new PolicyComparisonResultCache(
-            new DownloadedAccessTraces(noTraces), new LearnerCachePolicyRunner(STRATEGIES));
+            new DownloadedAccessTraces(noTraces),
+            new LearnerCachePolicyRunner(STRATEGIES),
+            DiskCache.NONE);
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.faultline.content.model.Language;
 import dev.faultline.content.model.LessonBlock;
 import dev.faultline.engine.cache.policy.BuiltInCachePolicy;
 import dev.faultline.engine.cache.replay.NamedAccessTrace;
+import dev.faultline.panel.cache.DiskCache;
 import dev.faultline.web.RequestRefusedException;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -184,7 +185,9 @@ class PolicyComparisonResultCacheTest {
 
   private static PolicyComparisonResultCache newCache(Path folder) {
     return new PolicyComparisonResultCache(
-        new DownloadedAccessTraces(folder), new LearnerCachePolicyRunner(STRATEGIES));
+        new DownloadedAccessTraces(folder),
+        new LearnerCachePolicyRunner(STRATEGIES),
+        DiskCache.NONE);
   }
 
   private void record(String name, int length, IntUnaryOperator key) throws IOException {

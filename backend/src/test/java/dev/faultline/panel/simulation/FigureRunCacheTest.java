@@ -9,19 +9,20 @@ import dev.faultline.content.trace.FigureRunInputs;
 import dev.faultline.content.validation.FigureValidator.NoRunException;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.SourceFile;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Runs of authors' strategies are cached, and never block a page for long.
-@Tag("slow")
 class FigureRunCacheTest {
 
   private static final FigureRunInputs INPUTS =
       new FigureRunInputs("remote", "calm", Optional.of("Forgetful"), List.of());
+
+  private static final Duration TIMEOUT = Duration.ofMillis(10);
 
   private final AtomicInteger runCount = new AtomicInteger();
 
@@ -30,7 +31,7 @@ class FigureRunCacheTest {
     try (FigureRunCache runs = new FigureRunCache(this::runDefault)) {
       CompletedRun first = runs.run(strategy("1"), INPUTS);
 
-      assertThat(runs.tryGet(strategy("1"), INPUTS)).hasValue(first);
+      assertThat(runs.tryGet(strategy("1"), INPUTS, TIMEOUT)).hasValue(first);
       assertThat(runCount).hasValue(1);
       runs.run(strategy("2"), INPUTS);
       assertThat(runCount).hasValue(2);
@@ -60,7 +61,7 @@ class FigureRunCacheTest {
       assertThatThrownBy(() -> runs.run(strategy("1"), INPUTS))
           .isInstanceOf(NoRunException.class)
           .hasMessage("no runner");
-      assertThat(runs.tryGet(strategy("1"), INPUTS)).isEmpty();
+      assertThat(runs.tryGet(strategy("1"), INPUTS, TIMEOUT)).isEmpty();
       assertThat(runCount).hasValue(1);
     }
   }
@@ -78,7 +79,18 @@ class FigureRunCacheTest {
           return runDefault(strategy, inputs);
         };
     try (FigureRunCache runs = new FigureRunCache(hanging)) {
-      assertThat(runs.tryGet(strategy("1"), INPUTS)).isEmpty();
+      assertThat(runs.tryGet(strategy("1"), INPUTS, TIMEOUT)).isEmpty();
+    }
+  }
+
+  @Test
+  void readerWithNoTimeLeftGetsFinishedRunsAndStartsNone() throws NoRunException {
+    try (FigureRunCache runs = new FigureRunCache(this::runDefault)) {
+      assertThat(runs.tryGet(strategy("1"), INPUTS, Duration.ZERO)).isEmpty();
+      CompletedRun second = runs.run(strategy("2"), INPUTS);
+
+      assertThat(runs.tryGet(strategy("2"), INPUTS, TIMEOUT.negated())).hasValue(second);
+      assertThat(runCount).hasValue(1);
     }
   }
 

@@ -46,12 +46,13 @@ class FigureProblemsTest {
   @Test
   void failedExpectationIsReportedUntilFixed() throws InterruptedException {
     InstructorLessons lessons = lessons();
+    // A built-in figure would get a wrong run, and add a problem, if the server validated it.
     FigureRunProvider provider = (_, inputs) -> runDefault(inputs);
     try (TestServer server = TestServer.withFigures(data, folder, provider)) {
       ContentSnapshotHolder contentHolder = server.context().getBean(ContentSnapshotHolder.class);
       BlockingQueue<List<ContentProblem>> updates = new LinkedBlockingQueue<>();
-      contentHolder.onChange(() -> updates.add(instructorProblems(contentHolder)));
-      updates.add(instructorProblems(contentHolder));
+      contentHolder.onChange(() -> updates.add(contentHolder.current().problems()));
+      updates.add(contentHolder.current().problems());
 
       List<ContentProblem> problems = next(updates, false);
 
@@ -105,13 +106,6 @@ class FigureProblemsTest {
     InstructorLessons lessons = new InstructorLessons(folder);
     lessons.write(STRATEGY, "public class Forgetful {}\n");
     return lessons.text(FIGURE);
-  }
-
-  /// Only the instructor's folder counts, since the stub gives the built-in figures wrong runs.
-  private List<ContentProblem> instructorProblems(ContentSnapshotHolder contentHolder) {
-    return contentHolder.current().problems().stream()
-        .filter(problem -> problem.folder().equals(folder))
-        .toList();
   }
 
   /// Waits for the next update whose emptiness matches `isEmpty`.

@@ -67,8 +67,9 @@ class FigurePagesTest {
   @Tag("integration")
   void everyShippedFigureMatchesItsScript() throws NoRunException {
     CourseCatalogue catalogue = Shipped.catalogue();
+    // Unlike the pages, this bean never takes a run from a cache.
     FigureValidator.Runner runs =
-        server.context().getBean("figureRunCache", FigureValidator.Runner.class);
+        server.context().getBean("graderFigureRunner", FigureValidator.Runner.class);
     FigureValidator validator =
         new FigureValidator(catalogue, ContentFolders.only(TestServer.CONTENT), runs);
 

@@ -16,7 +16,9 @@ import dev.faultline.content.trace.FigureRunSpec;
 import dev.faultline.content.wording.AuthoringError;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /// Validates the figures that are drawn from runs of a lesson's own strategies against their
 /// scripts. Runs of an engine's default strategy are checked when the lesson is read.
@@ -88,17 +90,36 @@ public final class FigureValidator {
     List<ContentProblem> problems = new ArrayList<>();
     for (Lesson lesson : lessons) {
       Path folder = catalogue.folderOfLesson(lesson.id()).orElseThrow();
+      Runner cached = cachingRunner();
       for (Language language : Language.values()) {
         for (LessonBlock.Trace trace : lesson.traces(language)) {
-          check(trace, folder, lesson.text(language).language(), problems);
+          check(trace, folder, lesson.text(language).language(), cached, problems);
         }
       }
     }
     return problems.stream().distinct().toList();
   }
 
+  /// Both languages show the same runs, and each run costs a process.
+  private Runner cachingRunner() {
+    Map<List<Record>, CompletedRun> runs = new HashMap<>();
+    return (strategy, inputs) -> {
+      List<Record> key = List.of(strategy, inputs);
+      CompletedRun run = runs.get(key);
+      if (run == null) {
+        run = runner.run(strategy, inputs);
+        runs.put(key, run);
+      }
+      return run;
+    };
+  }
+
   private void check(
-      LessonBlock.Trace trace, Path folder, Language language, List<ContentProblem> problems)
+      LessonBlock.Trace trace,
+      Path folder,
+      Language language,
+      Runner cached,
+      List<ContentProblem> problems)
       throws NoRunException {
     for (FigureRunSpec run : trace.figure().runs()) {
       if (!run.inputs().needsRunner()) {
@@ -107,7 +128,7 @@ public final class FigureValidator {
       AuthorDemoStrategy strategy = trace.strategyOf(run.inputs()).orElseThrow();
       try {
         for (FigureRunChecker.Mismatch mismatch :
-            FigureRunChecker.of(run, runner.run(strategy, run.inputs()))) {
+            FigureRunChecker.of(run, cached.run(strategy, run.inputs()))) {
           Path file = folder.resolve(LessonReader.fileName(language));
           problems.add(problem(file, mismatch.line(), mismatch.error()));
         }

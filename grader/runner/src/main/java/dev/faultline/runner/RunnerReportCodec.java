@@ -48,7 +48,7 @@ public final class RunnerReportCodec {
 
   private RunnerReportCodec() {}
 
-  static IpcFrame toFrame(RunnerReport report) {
+  public static IpcFrame toFrame(RunnerReport report) {
     FrameFieldWriter out = new FrameFieldWriter();
     switch (report) {
       case RunnerReport.Progress(int family, int done) ->

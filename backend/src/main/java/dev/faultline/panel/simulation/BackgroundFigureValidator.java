@@ -1,38 +1,56 @@
 package dev.faultline.panel.simulation;
 
 import dev.faultline.cluster.NodeOptions;
+import dev.faultline.content.ContentFolders;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.model.ContentProblem;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Lesson;
 import dev.faultline.content.validation.FigureValidator;
 import dev.faultline.content.validation.FigureValidator.NoRunException;
+import dev.faultline.web.ServerOptions;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
-/// Computes the runs of figures before readers request them, and reports to authors in the
-/// background those that do not match their scripts.
+/// Reports to authors the figures that do not match their scripts. It skips built-in lessons that
+/// have not changed since the start, because `check` validates those.
 @Component
-final class FigurePreloader implements SmartLifecycle {
+final class BackgroundFigureValidator implements SmartLifecycle {
 
-  private static final Logger LOG = LoggerFactory.getLogger(FigurePreloader.class);
+  private static final Logger LOG = LoggerFactory.getLogger(BackgroundFigureValidator.class);
 
   private final ContentSnapshotHolder contentHolder;
   private final FigureRunCache runs;
   private final NodeOptions node;
+  private final Map<String, Lesson> builtIn;
   private final Semaphore changes = new Semaphore(0);
   private volatile Optional<Thread> thread = Optional.empty();
 
-  FigurePreloader(ContentSnapshotHolder contentHolder, FigureRunCache runs, NodeOptions node) {
+  BackgroundFigureValidator(
+      ContentSnapshotHolder contentHolder,
+      FigureRunCache runs,
+      NodeOptions node,
+      ServerOptions options) {
     this.node = node;
     this.contentHolder = contentHolder;
     this.runs = runs;
+    ContentFolders folders = contentHolder.folders();
+    CourseCatalogue catalogue = contentHolder.current().catalogue();
+    // A standalone folder takes the place of the built-in one.
+    boolean isAllAuthored = options.content().isAuthoring() && folders.own().isEmpty();
+    this.builtIn =
+        catalogue.lessons().stream()
+            .filter(it ->
+                !isAllAuthored && !folders.isOwn(catalogue.folderOfLesson(it.id()).orElseThrow()))
+            .collect(Collectors.toMap(Lesson::id, it -> it));
   }
 
   @Override
@@ -75,14 +93,23 @@ final class FigurePreloader implements SmartLifecycle {
     try {
       List<ContentProblem> problems =
           new FigureValidator(catalogue, contentHolder.folders(), runs)
-              .check(catalogue.lessons().stream().filter(FigurePreloader::canRunFigures).toList());
+              .check(
+                  catalogue.lessons().stream()
+                      .filter(it -> isAuthored(it) && canRunFigures(it))
+                      .toList());
       problems.forEach(problem -> LOG.warn("{}", problem));
       contentHolder.setFigureProblems(problems);
     } catch (NoRunException _) {
       // Already logged. Pages omit the figure and retry later.
     } catch (RuntimeException e) {
-      LOG.error("the figures could not be preloaded", e);
+      LOG.error("the figures could not be validated", e);
     }
+  }
+
+  /// The texts include their figures' strategies.
+  private boolean isAuthored(Lesson lesson) {
+    Lesson original = builtIn.get(lesson.id());
+    return original == null || !original.texts().equals(lesson.texts());
   }
 
   private static boolean canRunFigures(Lesson lesson) {

@@ -1,0 +1,63 @@
+package dev.faultline.panel.cache;
+
+import dev.faultline.grader.Judge;
+import dev.faultline.grader.process.ChildProcessClassPath;
+import dev.faultline.runner.RunnerReport;
+import dev.faultline.sim.Engine;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.ZipFile;
+import org.springframework.util.function.SingletonSupplier;
+
+/// A hash of compiled code. It ignores locations and timestamps, so it holds wherever a package is
+/// unpacked, and a jar has the same one as its class folder.
+final class BuildFingerprint {
+
+  /// That of the engines, the runner and the grader, computed on first use.
+  static final Supplier<String> CURRENT =
+      SingletonSupplier.of(() ->
+          of(ChildProcessClassPath.of(Engine.class, RunnerReport.class, Judge.class).entries()));
+
+  private BuildFingerprint() {}
+
+  static String of(List<Path> classPath) {
+    Map<String, Long> checksums = new TreeMap<>();
+    for (Path entry : classPath) {
+      try {
+        if (Files.isDirectory(entry)) {
+          addFolder(entry, checksums);
+        } else {
+          addJar(entry, checksums);
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException("the classes in " + entry + " cannot be read", e);
+      }
+    }
+    checksums.keySet().removeIf(name -> name.endsWith("/") || name.startsWith("META-INF/"));
+    return DiskCache.hash(Runtime.version().feature() + " " + checksums);
+  }
+
+  private static void addJar(Path file, Map<String, Long> checksums) throws IOException {
+    try (ZipFile jar = new ZipFile(file.toFile())) {
+      jar.stream().forEach(entry -> checksums.put(entry.getName(), entry.getCrc()));
+    }
+  }
+
+  private static void addFolder(Path folder, Map<String, Long> checksums) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        CRC32 checksum = new CRC32();
+        checksum.update(Files.readAllBytes(file));
+        checksums.put(folder.relativize(file).toString(), checksum.getValue());
+      }
+    }
+  }
+}

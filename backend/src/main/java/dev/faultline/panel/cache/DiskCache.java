@@ -1,0 +1,146 @@
+package dev.faultline.panel.cache;
+
+import dev.faultline.grader.JudgeOptions;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/// A disk cache of deterministic results, with LRU eviction. A missing, damaged or read-only folder
+/// only causes misses. Threads and processes may share a folder.
+///
+/// An entry is a file, named by the hash of its key and the [BuildFingerprint]. It holds the
+/// SHA-256 of its name and value, and then the value. Only its owner can read it.
+public final class DiskCache {
+
+  /// Stores nothing.
+  public static final DiskCache NONE = new DiskCache(Optional.empty(), Optional.empty());
+
+  /// The folder's name, in a package and in the user's cache folder.
+  public static final String FOLDER = "figures";
+
+  private static final int MAX_BYTES = 16 << 20;
+  private static final int CHECKSUM_BYTES = 32;
+
+  /// The least that a file counts, which also bounds the number of files.
+  private static final int BLOCK_BYTES = 4096;
+
+  private final Optional<Path> folder;
+  private final Optional<Path> fallback;
+  private final Supplier<String> build;
+  private final int maxBytes;
+
+  private record Entry(File file, long usedMillis) {}
+
+  /// @param fallback is only read; an entry that is found there is copied to `folder`
+  public DiskCache(Optional<Path> folder, Optional<Path> fallback) {
+    this(folder, fallback, BuildFingerprint.CURRENT, MAX_BYTES);
+  }
+
+  DiskCache(Optional<Path> folder, Optional<Path> fallback, Supplier<String> build, int maxBytes) {
+    this.folder = folder;
+    this.fallback = fallback;
+    this.build = build;
+    this.maxBytes = maxBytes;
+  }
+
+  /// The folder that this user's servers share; empty if it cannot be written.
+  public static Optional<Path> userFolder() {
+    return JudgeOptions.defaults().cacheFolder().map(it -> it.resolve(FOLDER));
+  }
+
+  /// The value that this build has stored for `key`.
+  public Optional<byte[]> get(String key) {
+    Optional<Path> file = folder.map(it -> file(it, key));
+    Optional<byte[]> value = file.flatMap(this::read);
+    if (value.isPresent()) {
+      var _ = file.orElseThrow().toFile().setLastModified(System.currentTimeMillis());
+      return value;
+    }
+    value = fallback.flatMap(it -> read(file(it, key)));
+    value.ifPresent(it -> put(key, it));
+    return value;
+  }
+
+  /// Stores `value`, if the folder allows it.
+  ///
+  /// @param key everything that `value` depends on, except the code of the engines and the grader
+  public void put(String key, byte[] value) {
+    if (folder.isEmpty()) {
+      return;
+    }
+    Path file = file(folder.get(), key);
+    try {
+      Path unfinished = Files.createTempFile(Files.createDirectories(folder.get()), "", ".part");
+      try (OutputStream out = Files.newOutputStream(unfinished)) {
+        out.write(checksum(file, value));
+        out.write(value);
+      }
+      Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+    } catch (IOException _) {
+      // The next process computes the value again. An unfinished file is evicted like an entry.
+    }
+    evict(folder.get());
+  }
+
+  private Path file(Path parent, String key) {
+    return parent.resolve(hash(build.get() + key));
+  }
+
+  private Optional<byte[]> read(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      byte[] checksum = in.readNBytes(CHECKSUM_BYTES);
+      return Optional.of(in.readNBytes(maxBytes))
+          .filter(value -> Arrays.equals(checksum, checksum(file, value)));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  /// Uses [File], whose methods do not throw if another process has just deleted an entry.
+  private void evict(Path parent) {
+    List<Entry> newestFirst =
+        Arrays.stream(Objects.requireNonNullElse(parent.toFile().listFiles(), new File[0]))
+            .map(file -> new Entry(file, file.lastModified()))
+            .sorted(Comparator.comparingLong(Entry::usedMillis).reversed())
+            .toList();
+    long bytes = 0;
+    for (Entry entry : newestFirst) {
+      bytes += Math.max(BLOCK_BYTES, entry.file().length());
+      if (bytes > maxBytes) {
+        var _ = entry.file().delete();
+      }
+    }
+  }
+
+  private static byte[] checksum(Path file, byte[] value) {
+    return sha256(String.valueOf(file.getFileName())).digest(value);
+  }
+
+  static String hash(String text) {
+    return HexFormat.of().formatHex(sha256(text).digest());
+  }
+
+  private static MessageDigest sha256(String prefix) {
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      digest.update(prefix.getBytes(StandardCharsets.UTF_8));
+      return digest;
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
+}
