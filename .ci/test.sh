@@ -122,17 +122,71 @@ is_engine() {
   [ -d "$root/sandboxes/engines/src/main/java/dev/faultline/engine/$1" ] && [ ! -f "$root/$1/pom.xml" ]
 }
 
-# Reads the arguments of `test` into $mode, $modules, $engines, $classes and $may_install.
+list_shards() {
+  awk '/^[a-z]/ { for (i = 1; i <= $2; i++) print $1 ($2 > 1 ? "-" i : "") }' "$root/.ci/shards.txt"
+}
+
+# Prints "SHARD MODULE CLASS INDEX COUNT" for each class of each shard, which runs part INDEX of COUNT of its cases.
+shard_classes() {
+  (
+    cd "$root"
+    sed -n 's:.*<module>\(.*\)</module>.*:\1/src/test/java:p' pom.xml | sort -u | while read -r folder; do
+      [ ! -d "$folder" ] || find "$folder" -name '*Test.java' -o -name '*Suite.java'
+    done
+  ) | LC_ALL=C sort | awk '
+    NR == FNR { if (/^[a-z]/) { name[++rows] = $1; count[rows] = $2; by_case[rows] = $3 == "cases"; pattern[rows] = $5 }; next }
+    {
+      row = 1
+      while (row < rows && $0 !~ pattern[row]) row++
+      turn = seen[row]++ % count[row]
+      sub("/src/test/java/", " ")
+      for (i = 0; i < count[row]; i++) {
+        shard = name[row] (count[row] > 1 ? "-" (i + 1) : "")
+        if (by_case[row]) print shard, $0, i, count[row]
+        else if (i == turn) print shard, $0, 0, 1
+      }
+    }' "$root/.ci/shards.txt" -
+}
+
+# Sets $modules, $patterns, $goal, $shard_index and $shard_count for $shard.
+select_shard() {
+  list_shards | grep -qxF -e "$shard" || die 64 "there is no shard '$shard'; the shards are: $(list_shards | tr '\n' ' ')"
+  # shellcheck disable=SC2046 # four words for each class, to be split
+  set -- $(shard_classes | sed -n "s/^$shard //p")
+  [ $# -gt 0 ] || die 1 "the shard '$shard' has no test class; correct its row in .ci/shards.txt."
+  goal=package shard_index=$3 shard_count=$4
+  while [ $# -gt 0 ]; do
+    case ,$modules, in *,"$1",*) ;; *) modules=$modules${modules:+,}$1 ;; esac
+    case $2 in */PackageTest.java) goal=verify ;; esac
+    patterns=$patterns$2,
+    shift 4
+  done
+  patterns="$patterns!PackageTest"
+  [ "$shard" != lint ] || lint=yes modules=
+}
+
+# Reads the arguments of `test` into $mode, $modules, $engines, $classes, $shard, $lint and $may_install.
 parse_test_arguments() {
   mode=
   modules=
   engines=
   classes=
   names_modules=
+  shard=
+  lint=
   case ${CI:-} in '' | false | 0) in_ci= ;; *) in_ci=yes ;; esac
   may_install=$in_ci
-  for argument in "$@"; do
+  while [ $# -gt 0 ]; do
+    argument=$1
+    shift
     case $argument in
+      --list-shards) list_shards; exit ;;
+      --shard=*) set -- --shard "${argument#*=}" "$@" ;;
+      --shard)
+        if [ -n "$shard" ] || [ -z "${1:-}" ]; then die 64 "--shard takes one name; see ./faultline test --list-shards."; fi
+        shard=$1
+        shift ;;
+      --lint) lint=yes ;;
       --install-packages) may_install=yes ;;
       --quick | --integration | --full | --update-counterexamples)
         [ "${mode:-$argument}" = "$argument" ] || die 64 "pass $mode or $argument, not both."
@@ -153,6 +207,7 @@ parse_test_arguments() {
   [ -z "$classes" ] || [ -z "$names_modules$engines" ] || die 64 "name test classes without modules or engines."
   [ "$mode" != --quick ] || [ -z "$engines$classes" ] || die 64 "--quick takes modules only; run engines and classes without it."
   [ "$mode" != --update-counterexamples ] || [ -z "$modules" ] || die 64 "$mode takes engines only."
+  [ -z "$shard" ] || [ "$mode$modules$engines" = --full ] || die 64 "--shard needs --full, and takes no modules, engines or classes."
 }
 
 # Translates the arguments into Maven's terms: $modules, $patterns (of test classes), $excluded_tags and $goal.
@@ -165,13 +220,17 @@ select_tests() {
     --full) excluded_tags= ;;
     *) excluded_tags=integration,full ;;
   esac
-  if [ "$mode" = --update-counterexamples ]; then
-    modules=content patterns=EveryExerciseTest goal=package
+  case $mode$shard$engines$classes in --integration | --full) lint=yes ;; esac
+  if [ -n "$shard" ]; then
+    select_shard
+  elif [ "$mode" = --update-counterexamples ]; then
+    modules=content patterns='EveryCounterexampleTest,EveryExerciseTest#shipped*+reference*' excluded_tags=full goal=package
   elif [ -n "$engines" ]; then
+    [ -n "$mode" ] || excluded_tags=full
     modules=sandboxes/engines
     patterns=EveryEngineTest,$(printf '%s\n' "$engines" | sed 's:[^,][^,]*:dev/faultline/engine/&/**/*Test:g')
-    case ,$engines, in *,custom,*) modules=content patterns="$patterns,Custom*Test,EveryExerciseTest" ;; esac
-    [ "$mode" != --full ] || modules=content patterns="$patterns,EveryExerciseTest,dev/faultline/content/**/*Suite"
+    case ,$engines, in *,custom,*) modules=content patterns="$patterns,Custom*Test,EveryCounterexampleTest,EveryExerciseTest" ;; esac
+    [ "$mode" != --full ] || modules=content patterns="$patterns,EveryCounterexampleTest,EveryExerciseTest,dev/faultline/content/**/*Suite"
   elif [ -n "$classes" ]; then
     # PackageTest needs the jars, so backend/pom.xml runs it in a later phase.
     case ,$classes, in *,PackageTest[,#]*) ;; *) goal='test' ;; esac
@@ -182,6 +241,8 @@ select_tests() {
 # Has Maven build and run the selected tests.
 run_selected_tests() {
   set -- -T2 --fail-at-end -Dmaven.test.failure.ignore=true "-Dfaultline.tmp=$scratch" "-DexcludedGroups=$excluded_tags"
+  [ -z "$lint" ] || set -- "$@" -Plint
+  [ -z "$shard" ] || set -- "$@" "-Dfaultline.shardIndex=$shard_index" "-Dfaultline.shardCount=$shard_count"
   [ -z "$modules" ] || set -- "$@" -pl "$modules" -am
   [ -z "$engines" ] || set -- "$@" "-Dfaultline.engines=$engines"
   [ -z "$patterns" ] || set -- "$@" "-Dtest=$patterns" -Dsurefire.failIfNoSpecifiedTests=false
@@ -217,7 +278,7 @@ run_tests() {
   if [ -z "$modules" ] && [ "$goal" = verify ]; then installs=yes; else installs=; fi
   [ -z "$installs" ] || is_built || rm -rf "$installed"
   find "$root" -path '*/target/surefire-reports/*.xml' -exec rm -f {} +
-  say "Testing ${engines:-${classes:-${modules:-all modules}}}${mode:+ ($mode)} …"
+  say "Testing ${shard:-${engines:-${classes:-${modules:-all modules}}}}${mode:+ ($mode)} …"
   code=0
   run_selected_tests || code=$?
   if [ "$code" -ne 0 ]; then
@@ -233,6 +294,7 @@ run_tests() {
   [ -z "$not_run" ] || say "Not run: $not_run."
   what_was_skipped | awk -v told="$not_run" '!(told && /no Chromium/)' >&2
   [ -z "$excluded_tags" ] || say "Tests with these tags were not selected: $excluded_tags (see ./faultline test --help)."
+  [ -n "$lint" ] || say "Error Prone, NullAway and the formatting check did not run; --lint adds them."
   class_times | awk 'NR == 1 { print "Slowest classes:" } NR <= 10 { printf "%9s s  %s\n", $1, $2 }' >&2
   failed=$2
   [ "$code" -eq 0 ] || { failed=$((failed + 1)); say "The build itself counts as a failure."; }

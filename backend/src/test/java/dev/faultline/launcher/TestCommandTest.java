@@ -3,7 +3,9 @@ package dev.faultline.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.launcher.FakeMachine.Result;
+import dev.faultline.tidy.Tree;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,6 +52,9 @@ class TestCommandTest {
             "sandboxes/engines/src/main/java/dev/faultline/engine/web/WebEngine.java")) {
       machine.write(file, "");
     }
+    for (String file : List.of("pom.xml", ".ci/shards.txt")) {
+      machine.write(file, Files.readString(Tree.root().resolve(file)));
+    }
     machine.addTool("mvn", MAVEN);
     machine.addTool("npm", NPM);
     machine.addTool("chromium-headless-shell", "");
@@ -66,11 +71,12 @@ class TestCommandTest {
           FastTest#one | -DexcludedGroups= -pl content -am -Dtest=FastTest#one,!PackageTest \\S+ test
           PackageTest | -pl backend -am -Dtest=PackageTest,!PackageTest \\S+ verify
           cache web | -Dfaultline.engines=cache,web \\S+/cache/\\S+,dev/faultline/engine/web/\\S+ \\S+ verify
-          --integration | -DexcludedGroups=full verify
-          --full | -DexcludedGroups= -Dfaultline.tier=4 -Dfaultline.full=true -Dkills=100 verify
+          --integration | -DexcludedGroups=full -Plint verify
+          --quick --lint content | -Plint -pl content -am test
+          --full | -DexcludedGroups= -Plint -Dfaultline.tier=4 -Dfaultline.full=true -Dkills=100 verify
           --full cache | -pl content -am -Dfaultline.engines=cache \\S+/cache/\\S+,EveryExerciseTest,\\S+Suite .*full=true.*
           --full custom | -pl content -am -Dfaultline.engines=custom \\S+,EveryExerciseTest,\\S+Suite .*full=true.*
-          --update-counterexamples cache | engines=cache -Dtest=EveryExerciseTest \\S+ -Dfaultline.updateCounterexamples=true package
+          --update-counterexamples cache | engines=cache -Dtest=EveryCounterexampleTest,\\S+ \\S+ -Dfaultline.updateCounterexamples=true package
           """)
   void argumentsSelectTests(String arguments, String endOfMavenCall) throws Exception {
     assertThat(test(arguments).exitCode()).isZero();
@@ -84,6 +90,11 @@ class TestCommandTest {
     "Fast*, is not the name of a test class",
     "FastTest content, without modules or engines",
     "--quick --full, not both",
+    "--full --shard, takes one name",
+    "--full --shard load --shard kills, takes one name",
+    "--shard load, needs --full",
+    "--full --shard load content, takes no modules",
+    "--full --shard=blind, there is no shard 'blind'; the shards are: engine-seeds-1",
     "content cache, not both",
     "--update-counterexamples content, takes engines only",
     "--quick cache, takes modules only"
@@ -131,6 +142,28 @@ class TestCommandTest {
     assertThat(project.resolve("backend/target/faultline/stamp")).doesNotExist();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          fast-2 | Index=1 \\S+Count=2 -pl content -am -Dtest=a/FastTest.java,!PackageTest .*full=true.* package
+          lint | -Plint \\S+ \\S+Count=1 -Dtest=a/PackageTest.java,!PackageTest .* verify
+          """)
+  void shardSelectsItsClassesAndCases(String shard, String endOfMavenCall) throws Exception {
+    machine.write(".ci/shards.txt", "fast 2 cases 1 /Fast\nlint 1 classes 1 .\n");
+
+    argumentsSelectTests("--full --shard " + shard, endOfMavenCall);
+  }
+
+  @Test
+  void listsTheShards() throws Exception {
+    assertThat(test("--list-shards").out().lines())
+        .contains("lint", "blind-1")
+        .doesNotHaveDuplicates();
+    assertThat(project.resolve("mvn-arguments")).doesNotExist();
+  }
+
   @Test
   void npmPackagesAreInstalledOnlyWhenMissingOrStale() throws Exception {
     test("");
@@ -150,7 +183,7 @@ class TestCommandTest {
 
     assertThat(project.resolve("mvn-arguments"))
         .content()
-        .endsWith(" -DexcludedGroups=full verify\n");
+        .endsWith(" -DexcludedGroups=full -Plint verify\n");
   }
 
   @Test

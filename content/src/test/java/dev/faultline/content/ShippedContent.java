@@ -5,6 +5,7 @@ import dev.faultline.content.model.Puzzle;
 import dev.faultline.grader.ExerciseSpec;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Named;
@@ -37,9 +38,13 @@ public final class ShippedContent {
   }
 
   static Stream<Named<Exercise>> selectedExercises() {
-    return catalogue().exercises().stream()
-        .filter(exercise -> isSelected(exercise.spec()))
-        .map(exercise -> Named.of(exercise.id(), exercise));
+    return exercises(_ -> 1).stream().map(exercise -> Named.of(exercise.id(), exercise));
+  }
+
+  /// The selected exercises of the current [Shard], balanced by `cost`.
+  public static List<Exercise> exercises(ToLongFunction<Exercise> cost) {
+    return Shard.CURRENT.select(
+        catalogue().exercises().stream().filter(it -> isSelected(it.spec())).toList(), cost);
   }
 
   static Stream<Named<Puzzle>> selectedPuzzles() {

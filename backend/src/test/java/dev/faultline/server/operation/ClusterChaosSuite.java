@@ -41,8 +41,13 @@ import org.springframework.util.FileSystemUtils;
 class ClusterChaosSuite {
 
   private static final int LEARNERS = 6;
-  private static final int KILLS = Integer.getInteger("kills", 100);
-  private static final long SEED = Long.getLong("seed", 1);
+
+  /// Shards divide the kills, and each has its own seed.
+  private static final int KILLS =
+      Math.ceilDiv(Integer.getInteger("kills", 100), Integer.getInteger("faultline.shardCount", 1));
+
+  private static final long SEED =
+      Long.getLong("seed", 1) + Integer.getInteger("faultline.shardIndex", 0);
 
   /// A trigger sees a second verdict even though the table's key would drop it silently.
   private static final String AUDIT =

@@ -11,6 +11,7 @@ import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -60,8 +61,9 @@ class BlindStrategySuite {
   }
 
   Stream<String> exerciseIds() {
-    return exercises.stream()
-        .filter(exercise -> ShippedContent.isSelected(exercise.spec()))
+    return ShippedContent.exercises(
+            it -> count(archive(it.id(), "right")) + count(archive(it.id(), "wrong")))
+        .stream()
         .map(Exercise::id)
         .filter(id -> Files.exists(archive(id, "right")) || Files.exists(archive(id, "wrong")));
   }
@@ -126,6 +128,15 @@ class BlindStrategySuite {
 
   private static Path archive(String id, String kind) {
     return ARCHIVES.resolve(id.replace('/', '-') + "-" + kind + ".zip");
+  }
+
+  /// The number of strategies in `archive`; 0 if it does not exist.
+  static long count(Path archive) {
+    try {
+      return Files.exists(archive) ? strategies(archive).size() : 0;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   static List<SourceFile> strategies(Path archive) throws IOException {

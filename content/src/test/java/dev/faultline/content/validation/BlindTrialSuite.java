@@ -55,7 +55,8 @@ class BlindTrialSuite {
         .anyMatch(Files::exists);
 
     try (Judge judge = Judges.withProductionLimits()) {
-      for (Exercise exercise : exercises) {
+      for (Exercise exercise :
+          ShippedContent.exercises(it -> BlindStrategySuite.count(archive(folder, it, "wrong")))) {
         gradeArchive(judge, folder, exercise, "right");
         gradeArchive(judge, folder, exercise, "wrong");
       }
@@ -72,7 +73,7 @@ class BlindTrialSuite {
   private void gradeArchive(Judge judge, Path folder, Exercise exercise, String kind)
       throws IOException {
     Path archive = archive(folder, exercise, kind);
-    if (!ShippedContent.isSelected(exercise.spec()) || !Files.exists(archive)) {
+    if (!Files.exists(archive)) {
       return;
     }
     for (SourceFile strategy : BlindStrategySuite.strategies(archive)) {

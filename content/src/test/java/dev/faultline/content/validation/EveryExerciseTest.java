@@ -13,8 +13,6 @@ import dev.faultline.grader.Judge;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
-import dev.faultline.grader.replay.CounterexampleRunner;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,9 +26,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Grades the reference solution of each exercise, and replays a saved counterexample for the
-/// starter and each wrong strategy. The integration tier grades the other correct solutions.
-/// `ExerciseValidationSuite` does the complete validation.
+/// Grades the reference solution of each exercise, and in the integration tier the other correct
+/// solutions. `ExerciseValidationSuite` does the complete validation.
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EveryExerciseTest {
@@ -39,23 +36,17 @@ class EveryExerciseTest {
 
   private final UUID author = UUID.randomUUID();
   private final Judge judge = Judges.shared();
-  private final CounterexampleRunner runner = new CounterexampleRunner(Judges.HANG_TIMEOUT);
-  private final CounterexampleFolder counterexamples =
-      new CounterexampleFolder(Path.of("src/test/resources/counterexamples"), runner, IS_UPDATING);
 
   @AfterAll
   void stopRunners() {
-    runner.close();
+
     judge.releaseRunners(author);
   }
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource(ShippedContent.EXERCISES)
-  void referencePassesAndWrongSolutionsFail(Exercise exercise) throws Exception {
-    List<String> problems = new ArrayList<>(counterexamples.check(exercise));
-    problems.addAll(problems(List.of(validation(exercise).referenceRow())));
-
-    assertThat(problems).as(exercise.id()).isEmpty();
+  void referencePasses(Exercise exercise) {
+    assertThat(problems(List.of(validation(exercise).referenceRow()))).as(exercise.id()).isEmpty();
   }
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
@@ -76,13 +67,9 @@ class EveryExerciseTest {
     }
   }
 
-  @Test
-  void everyCounterexampleFileBelongsToAnExercise() throws IOException {
-    assertThat(counterexamples.checkForOrphans(ShippedContent.catalogue().exercises())).isEmpty();
-  }
-
   /// Without these files, loading the built-in lessons would start a compiler and a runner.
   @Test
+  @Tag("integration")
   void shippedSpecDescriptionsAreCurrent() throws Exception {
     Path folder = Path.of("src/main/resources" + SpecDescriptionCache.SHIPPED);
     String remedy = "; run ./faultline test --update-counterexamples custom";

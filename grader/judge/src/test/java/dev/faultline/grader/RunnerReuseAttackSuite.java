@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,15 @@ class RunnerReuseAttackSuite {
     }
   }
 
+  private static Stream<Attack> attacksOfThisShard() {
+    List<Attack> all = Attack.all();
+    return IntStream.range(0, all.size())
+        .filter(i ->
+            i % Integer.getInteger("faultline.shardCount", 1)
+                == Integer.getInteger("faultline.shardIndex", 0))
+        .mapToObj(all::get);
+  }
+
   @Test
   void reusedRunnerLeaksNoState() {
     RecordingJail jail = new RecordingJail();
@@ -49,7 +59,7 @@ class RunnerReuseAttackSuite {
       Case correct =
           Case.of(judge, "right", Acceptors.submission(Acceptors.CORRECT, Submission.Mode.RUN));
       List<Case> cases = new ArrayList<>();
-      Attack.all().forEach(it -> cases.add(Case.of(judge, it, it.submission())));
+      attacksOfThisShard().forEach(it -> cases.add(Case.of(judge, it, it.submission())));
       HarmlessProgram.all().forEach(it -> cases.add(Case.of(judge, it, it.submission())));
       // Rejected code never reaches a runner.
       cases.removeIf(it -> it.fresh().verdict() == Verdict.Kind.REJECTED);

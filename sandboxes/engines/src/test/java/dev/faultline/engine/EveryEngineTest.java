@@ -41,11 +41,17 @@ class EveryEngineTest {
   private static final Fuzzer.Runner ALWAYS_PASSES =
       (spec, options) -> new RunResult(new RunOutcome.Passed(), 0, 0, 0, 0, 0, null);
 
-  /// All engines, or those named in `./faultline test ENGINE`.
+  /// The engines of the current shard, or those named in `./faultline test ENGINE`.
   static List<String> selectedEngines() throws IOException {
     String selected = System.getProperty("faultline.engines");
+    List<String> all = EngineNames.all();
     return selected == null
-        ? EngineNames.all()
+        ? IntStream.range(0, all.size())
+            .filter(i ->
+                i % Integer.getInteger("faultline.shardCount", 1)
+                    == Integer.getInteger("faultline.shardIndex", 0))
+            .mapToObj(all::get)
+            .toList()
         : Stream.of(selected.split(",")).filter(it -> !it.equals("custom")).toList();
   }
 
@@ -74,6 +80,7 @@ class EveryEngineTest {
 
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("selectedEngines")
+  @Tag("integration")
   void builtInStrategiesSurviveFuzzing(String name) {
     Engine engine = Engines.named(name);
     for (Role role : engine.roles()) {
