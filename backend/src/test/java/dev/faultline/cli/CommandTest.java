@@ -180,6 +180,7 @@ class CommandTest {
   }
 
   @Test
+  @Tag("integration")
   void referencePasses() throws Exception {
     int code =
         grade("paxos/acceptor", ACCEPTOR.resolve("Reference.java"), "--json", "--secret", SECRET);

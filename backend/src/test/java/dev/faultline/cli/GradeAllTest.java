@@ -110,7 +110,15 @@ class GradeAllTest {
             .zip());
     Path table = elsewhere.resolve("table.txt");
 
-    int code = run("hello-fault/coffee", zip.toString(), "--lang", "zh", "--csv", table.toString());
+    int code =
+        run(
+            "hello-fault/coffee",
+            zip.toString(),
+            "--quick",
+            "--lang",
+            "zh",
+            "--csv",
+            table.toString());
 
     assertThat(code).isZero();
     assertThat(Files.readAllLines(table).stream().skip(1))
@@ -227,7 +235,12 @@ class GradeAllTest {
   private int run(String... args) {
     List<String> line =
         Stream.concat(
-                Stream.of("grade-all", "--secret", "ab".repeat(32), "--content", "../content"),
+                Stream.of(
+                    "grade-all",
+                    "--secret",
+                    "ab".repeat(32),
+                    "--content",
+                    Shipped.CONTENT.toString()),
                 Stream.of(args))
             .toList();
     CommandOutput console =

@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Objects;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Gives each token of the generated scenarios to the reference JWT verifier and to Nimbus. A
@@ -80,6 +81,7 @@ class NimbusJwtComparisonTest {
   }
 
   @Test
+  @Tag("integration")
   void referenceAgreesWithNimbus() throws GeneralSecurityException {
     List<Decision> all = new ArrayList<>();
 

@@ -8,7 +8,6 @@ import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Lesson;
-import dev.faultline.content.validation.ExerciseStrictness;
 import dev.faultline.content.validation.ExerciseValidationReport;
 import dev.faultline.content.validation.ExerciseValidator;
 import dev.faultline.grader.Judge;
@@ -196,15 +195,9 @@ class ContentScaffoldTest {
 
   @Test
   @Tag("integration")
-  void customTemplatesPassValidation() throws Exception {
+  void puzzleCanBuildOnACustomExercise() throws Exception {
     lesson("course/week-one");
-    for (CustomExerciseTemplate template :
-        List.of(
-            CustomExerciseTemplate.SERVICE,
-            CustomExerciseTemplate.REPLICATED,
-            CustomExerciseTemplate.FUNCTION)) {
-      template.scaffold("week-one/" + template.id(), folder, Path.of("..")).write();
-    }
+    CustomExerciseTemplate.FUNCTION.scaffold("week-one/function", folder, Path.of("..")).write();
     new PuzzleScaffold(folder, Path.of(".."), CourseCatalogue.load(folder).exercises())
         .of("week-one/flaw", Optional.empty())
         .write();
@@ -213,14 +206,6 @@ class ContentScaffoldTest {
 
     assertThat(catalogue.warnings()).isEmpty();
     assertThat(catalogue.puzzles().getFirst().strategy().spec().custom()).isPresent();
-    try (Judge grader = Judge.start(JudgeOptions.defaults().withCompilers(1))) {
-      for (Exercise exercise : catalogue.exercises()) {
-        ExerciseValidationReport report =
-            new ExerciseValidator().check(exercise, grader, ExerciseValidator.fixedSecrets(1));
-        assertThat(report.rows()).filteredOn(row -> !row.ok()).isEmpty();
-        assertThat(ExerciseStrictness.untestedProperties(exercise, "")).isEmpty();
-      }
-    }
   }
 
   @Test

@@ -7,6 +7,8 @@ import dev.faultline.content.model.Exercise;
 import dev.faultline.content.validation.ExerciseStrictness;
 import dev.faultline.content.validation.ExerciseValidationReport;
 import dev.faultline.content.validation.ExerciseValidator;
+import dev.faultline.content.validation.FastExerciseValidator;
+import dev.faultline.content.validation.ValidationListener;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
 import dev.faultline.tidy.Tree;
@@ -15,12 +17,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class CustomExerciseTemplateTest {
   private static final Path HOME = Tree.root();
@@ -68,38 +72,62 @@ class CustomExerciseTemplateTest {
         .isEqualTo("follows: b/x\n# Task\ntask: See [it](lesson:b#b)\n");
   }
 
-  /// [ContentScaffoldTest] validates the three small templates.
-  @ParameterizedTest
-  @EnumSource(
-      mode = EnumSource.Mode.EXCLUDE,
-      names = {"SERVICE", "REPLICATED", "FUNCTION"})
+  @Test
   @Tag("integration")
-  void labPassesValidationUnderOneSecret(CustomExerciseTemplate template) throws Exception {
-    validate(template, 1);
+  void everyTemplatePassesTheFastCheck() throws Exception {
+    try (Judge judge = Judge.start(JudgeOptions.oneAtATime())) {
+      for (CustomExerciseTemplate template : templatesOfThisShard().toList()) {
+        Exercise exercise = scaffold(template);
+        assertValid(
+            template,
+            FastExerciseValidator.check(
+                exercise,
+                judge,
+                ExerciseValidator.fixedSecrets(1).getFirst(),
+                ValidationListener.NONE));
+      }
+    }
+  }
+
+  static Stream<CustomExerciseTemplate> templatesOfThisShard() {
+    CustomExerciseTemplate[] all = CustomExerciseTemplate.values();
+    return IntStream.range(0, all.length)
+        .filter(i ->
+            i % Integer.getInteger("faultline.shardCount", 1)
+                == Integer.getInteger("faultline.shardIndex", 0))
+        .mapToObj(i -> all[i]);
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("templatesOfThisShard")
   @Tag("full")
   void passesValidationUnderManySecrets(CustomExerciseTemplate template) throws Exception {
-    validate(template, 20);
+    Exercise exercise = scaffold(template);
+
+    try (Judge judge = Judge.start(JudgeOptions.defaults().withCompilers(1))) {
+      assertValid(
+          template,
+          new ExerciseValidator().check(exercise, judge, ExerciseValidator.fixedSecrets(20)));
+    }
   }
 
-  private void validate(CustomExerciseTemplate template, int secrets) throws Exception {
-    new LessonScaffold(folder, Optional.of(HOME.resolve("content")))
+  private Exercise scaffold(CustomExerciseTemplate template) throws Exception {
+    Path content = Files.createDirectory(folder.resolve(template.id()));
+    new LessonScaffold(content, Optional.of(HOME.resolve("content")))
         .of("course/week-one", new LessonScaffold.Titles(Optional.empty(), Optional.empty()))
         .write();
-    template.scaffold("week-one/lab", folder, HOME).write();
-    CourseCatalogue catalogue = CourseCatalogue.load(folder);
+    template.scaffold("week-one/lab", content, HOME).write();
+    CourseCatalogue catalogue = CourseCatalogue.load(content);
     Exercise exercise = catalogue.exercises().getFirst();
 
     assertThat(catalogue.warnings()).isEmpty();
     assertThat(ExerciseStrictness.untestedProperties(exercise, "")).isEmpty();
-    try (Judge judge = Judge.start(JudgeOptions.defaults().withCompilers(1))) {
-      ExerciseValidationReport report =
-          new ExerciseValidator().check(exercise, judge, ExerciseValidator.fixedSecrets(secrets));
-      assertThat(report.rows()).filteredOn(row -> !row.ok()).isEmpty();
-      assertThat(report.ok()).isTrue();
-    }
+    return exercise;
+  }
+
+  private static void assertValid(
+      CustomExerciseTemplate template, ExerciseValidationReport report) {
+    assertThat(report.rows()).filteredOn(row -> !row.ok()).as(template.id()).isEmpty();
+    assertThat(report.ok()).as(template.id()).isTrue();
   }
 }

@@ -16,6 +16,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class ReleasedSpecsTest {
   private static final Path ARCHIVE = Path.of("src/test/resources/released/specs-3be818cf.zip");
+  private static final UUID AUTHOR = new UUID(0, 1);
 
   @TempDir private Path folder;
 
@@ -47,7 +49,8 @@ class ReleasedSpecsTest {
   private static void assertPasses(Judge judge, Exercise exercise, SourceFile solution) {
     Submission submission =
         new Submission(exercise.spec(), List.of(solution), Submission.Mode.SUBMIT);
-    Verdict verdict = judge.gradeUnder(ExerciseValidator.fixedSecrets(1), submission).getFirst();
+    Verdict verdict =
+        judge.gradeUnder(ExerciseValidator.fixedSecrets(1), submission, AUTHOR).getFirst();
 
     assertThat(verdict.verdict())
         .as("%s: %s", exercise.id(), verdict.says())

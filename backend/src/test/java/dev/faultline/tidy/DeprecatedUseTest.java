@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The engines' module is compiled without deprecation warnings, for the sake of existing engines.
@@ -23,6 +24,7 @@ class DeprecatedUseTest {
           "TraceFormatter.java");
 
   @Test
+  @Tag("integration")
   void onlyAdaptersUseDeprecatedMembers() {
     assertThat(
             new ClassFileImporter()

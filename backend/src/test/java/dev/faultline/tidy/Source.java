@@ -52,6 +52,10 @@ record Source(String path, String text) {
 
   /// The end of the comment or literal that starts at `at`; `at` itself if none starts there.
   private int endOfCommentOrLiteral(int at) {
+    char first = text.charAt(at);
+    if (first != '/' && first != '"' && first != '\'') {
+      return at;
+    }
     if (text.startsWith("//", at)) {
       return endOfLine(at);
     }
@@ -61,7 +65,6 @@ record Source(String path, String text) {
     if (text.startsWith(TEXT_BLOCK, at)) {
       return endOfLiteral(TEXT_BLOCK, at + TEXT_BLOCK.length(), text.length());
     }
-    char first = text.charAt(at);
     return first == '"' || first == '\''
         ? endOfLiteral(String.valueOf(first), at + 1, endOfLine(at))
         : at;

@@ -92,6 +92,7 @@ class HostileDiagramTest {
   }
 
   @Test
+  @Tag("integration")
   void hugeRunsAreShownAroundTheCursor() {
     List<TraceEvent> events = new ArrayList<>();
     for (int i = 0; i < 200_000; i += 2) {

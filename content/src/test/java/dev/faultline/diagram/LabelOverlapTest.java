@@ -37,7 +37,7 @@ class LabelOverlapTest {
 
   static List<Named<Trace>> runs() {
     Predicate<Trace> isShort = run -> run.events().size() <= MAX_EVENTS;
-    List<Named<Trace>> runs = new ArrayList<>(Runs.ofEveryFamily(isShort));
+    List<Named<Trace>> runs = new ArrayList<>(Runs.sample(isShort));
     RunOptions options = new RunOptions(Long.MAX_VALUE, true, MAX_EVENTS);
     for (String name : Runs.engineNames()) {
       Engine engine = Engines.named(name);

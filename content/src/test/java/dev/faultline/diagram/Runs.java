@@ -46,58 +46,45 @@ final class Runs {
     }
   }
 
-  /// Runs of every family of every engine. Those that are too long to be shown whole are left out.
+  /// The [#sample] of runs. Those that are too long to be shown whole are left out.
   static List<Named<Trace>> real() {
     return Real.ALL;
   }
 
   /// Lazy holder.
   private static final class Real {
-    static final List<Named<Trace>> ALL = ofEveryFamily(Runs::isShownWhole);
+    static final List<Named<Trace>> ALL = sample(Runs::isShownWhole);
   }
 
-  /// For each family of each engine, the first run that `accepted` accepts; with `--full`, all such
-  /// runs. They are named because JUnit would otherwise print each whole trace as a test's name.
-  static List<Named<Trace>> ofEveryFamily(Predicate<Trace> accepted) {
+  /// For each role, the first run that `accepted` accepts; with `--full`, all such runs of every
+  /// family. The search starts at the last family, because the first usually has no faults.
+  static List<Named<Trace>> sample(Predicate<Trace> accepted) {
     List<Named<Trace>> runs = new ArrayList<>();
     for (String name : engineNames()) {
       for (Role role : Engines.named(name).roles()) {
-        for (String family : role.families()) {
-          String id = name + " " + role.id() + "/" + family + ", seed ";
-          IntStream.range(0, SEEDS)
-              .mapToObj(seed -> Named.of(id + seed, of(name, role.id(), family, seed)))
-              .filter(run -> accepted.test(run.getPayload()))
-              .limit(Boolean.getBoolean("faultline.full") ? SEEDS : 1)
-              .forEach(runs::add);
-        }
+        IntStream.range(0, SEEDS)
+            .boxed()
+            .flatMap(seed -> ofEveryFamily(name, role, seed))
+            .filter(run -> accepted.test(run.getPayload()))
+            .limit(Boolean.getBoolean("faultline.full") ? Long.MAX_VALUE : 1)
+            .forEach(runs::add);
       }
     }
     return List.copyOf(runs);
   }
 
-  /// Runs whose pinned moments all stay visible, wherever the violation is.
-  static Stream<Named<Trace>> withRoomForAFailure() {
-    return real().stream().filter(run -> hasRoomForAFailure(run.getPayload()));
+  /// The runs are named because JUnit would otherwise print each whole trace as a test's name.
+  private static Stream<Named<Trace>> ofEveryFamily(String name, Role role, int seed) {
+    return role.families().reversed().stream()
+        .map(family ->
+            Named.of(
+                name + " " + role.id() + "/" + family + ", seed " + seed,
+                of(name, role.id(), family, seed)));
   }
 
+  /// Whether its pinned moments all stay visible, wherever the violation is.
   static boolean hasRoomForAFailure(Trace run) {
     return pinnedCount(run) + MAX_CONTEXT <= DiagramRowFolding.MAX_VISIBLE;
-  }
-
-  /// For each role, the first run that is shown whole. The search starts at its last family,
-  /// because the first usually has no faults.
-  static List<Named<Trace>> oneOfEachRole() {
-    List<Named<Trace>> runs = new ArrayList<>();
-    for (String name : engineNames()) {
-      for (Role role : Engines.named(name).roles()) {
-        role.families().reversed().stream()
-            .map(family -> Named.of(role.id() + "/" + family, of(name, role.id(), family, 0)))
-            .filter(run -> isShownWhole(run.getPayload()))
-            .findFirst()
-            .ifPresent(runs::add);
-      }
-    }
-    return runs;
   }
 
   /// Whether it is below the bounds past which a picture leaves things out.

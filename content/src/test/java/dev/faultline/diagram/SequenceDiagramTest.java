@@ -9,25 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 
-/// Invariants of every diagram. The default tier checks them on one run of each role, and the
-/// integration tier on runs of all scenario families.
+/// Invariants of every diagram, checked on [Runs#real].
 @Tag("slow")
 class SequenceDiagramTest {
 
-  static List<Named<Trace>> runs() {
-    return Runs.real();
-  }
-
   @ParameterizedTest
-  @MethodSource("dev.faultline.diagram.Runs#oneOfEachRole")
-  void invariantsHoldForEachRole(Trace run) {
+  @MethodSource("dev.faultline.diagram.Runs#real")
+  void contentInvariantsHold(Trace run) {
     outputIsWellFormedWithUniqueIds(run);
     eachCopyOfAMessageIsDrawnOnce(run);
     transcriptListsEachEventOnceInOrder(run);
@@ -37,9 +31,14 @@ class SequenceDiagramTest {
   }
 
   @ParameterizedTest
-  @MethodSource("runs")
+  @MethodSource("dev.faultline.diagram.Runs#real")
   @Tag("integration")
-  void outputIsWellFormedWithUniqueIds(Trace run) {
+  void layoutInvariantsHold(Trace run) {
+    nothingLiesOutsideOfThePicture(run);
+    phoneLayoutHasSameContentAndLargerText(run);
+  }
+
+  private static void outputIsWellFormedWithUniqueIds(Trace run) {
     SequenceDiagram.Rendered rendered = draw(run, run.events().size() / 2, false, Locale.CHINESE);
 
     Drawing all =
@@ -54,10 +53,7 @@ class SequenceDiagramTest {
         .hasSize(1);
   }
 
-  @ParameterizedTest
-  @MethodSource("runs")
-  @Tag("integration")
-  void nothingLiesOutsideOfThePicture(Trace run) {
+  private static void nothingLiesOutsideOfThePicture(Trace run) {
     for (boolean whole : List.of(true, false)) {
       SequenceDiagram.Rendered rendered = draw(run, run.events().size() / 2, whole, Locale.ENGLISH);
 
@@ -66,10 +62,7 @@ class SequenceDiagramTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("runs")
-  @Tag("integration")
-  void phoneLayoutHasSameContentAndLargerText(Trace run) {
+  private static void phoneLayoutHasSameContentAndLargerText(Trace run) {
     SequenceDiagram.Rendered rendered = draw(run, SequenceDiagram.NONE, true, Locale.CHINESE);
     Drawing wide = Drawing.read(rendered.pictureHtml());
 
@@ -83,10 +76,7 @@ class SequenceDiagramTest {
     }
   }
 
-  @ParameterizedTest
-  @MethodSource("runs")
-  @Tag("integration")
-  void eachCopyOfAMessageIsDrawnOnce(Trace run) {
+  private static void eachCopyOfAMessageIsDrawnOnce(Trace run) {
     Drawing picture =
         Drawing.read(draw(run, SequenceDiagram.NONE, true, Locale.ENGLISH).pictureHtml());
 
@@ -98,10 +88,7 @@ class SequenceDiagramTest {
     assertThat(picture.ofClass("cross")).hasSize((int) count(run, Kind.LOSE));
   }
 
-  @ParameterizedTest
-  @MethodSource("runs")
-  @Tag("integration")
-  void transcriptListsEachEventOnceInOrder(Trace run) {
+  private static void transcriptListsEachEventOnceInOrder(Trace run) {
     Drawing transcript =
         Drawing.read(draw(run, SequenceDiagram.NONE, false, Locale.ENGLISH).transcriptHtml());
 
@@ -115,10 +102,7 @@ class SequenceDiagramTest {
     assertThat(transcript.ofClass("moment")).hasSize(TraceEventGroups.of(run).size());
   }
 
-  @ParameterizedTest
-  @MethodSource("dev.faultline.diagram.Runs#withRoomForAFailure")
-  @Tag("integration")
-  void foldingKeepsCrashesDecisionsAndViolation(Trace run) {
+  private static void foldingKeepsCrashesDecisionsAndViolation(Trace run) {
     int violationAt = run.events().size() - 1;
     Drawing picture =
         Drawing.read(
@@ -222,8 +206,7 @@ class SequenceDiagramTest {
   }
 
   private static List<Element> messages(Drawing picture, String css) {
-    List<Element> messages = picture.ofClass("msg");
-    return picture.ofClass(css).stream().filter(messages::contains).toList();
+    return new Drawing(picture.ofClass("msg")).ofClass(css);
   }
 
   private static long withoutEnd(Drawing picture, String css) {

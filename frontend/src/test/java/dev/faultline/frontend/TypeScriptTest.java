@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ final class TypeScriptTest {
     "lint, export const isOne = (n: number) => n == 1;, noDoubleEquals",
     "lint, export const count: any = 1;, noExplicitAny"
   })
+  @Tag("integration")
   void errorInANewFileFails(String script, String source, String rule, @TempDir Path project)
       throws Exception {
     for (String file : List.of("package.json", "tsconfig.json", "biome.json")) {

@@ -76,6 +76,7 @@ class ArchiveTest {
   }
 
   @Test
+  @Tag("integration")
   void noArchiveAllocatesWithoutBound() throws Exception {
     for (int seed = 0; seed < 30; seed++) {
       byte[] zip = bomb(new Random(seed));
@@ -88,6 +89,7 @@ class ArchiveTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"\n", "import \n", "class ", "/*", "\"\"\"\\", "a.", "package a."})
+  @Tag("integration")
   void sourceIsScannedInLinearTime(String unit) throws Exception {
     byte[] zip =
         new UploadBuilder()

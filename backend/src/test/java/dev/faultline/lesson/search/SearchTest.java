@@ -44,6 +44,7 @@ class SearchTest {
   }
 
   @Test
+  @Tag("integration")
   void anyQueryIsAnsweredInBoundedMemory() throws Exception {
     List<String> words =
         List.of(

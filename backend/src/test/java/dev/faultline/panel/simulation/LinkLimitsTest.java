@@ -54,6 +54,7 @@ class LinkLimitsTest {
 
   @ParameterizedTest
   @MethodSource("engines")
+  @Tag("integration")
   void arbitraryActionsAreShownInBoundedMemory(String name) throws Exception {
     Engine engine = Engines.named(name);
     for (Preset preset : engine.presets()) {
@@ -79,6 +80,7 @@ class LinkLimitsTest {
 
   @ParameterizedTest
   @MethodSource("flowEngines")
+  @Tag("integration")
   void extremeFlowScriptsRunInBoundedMemory(String name) throws Exception {
     FlowEngine engine = (FlowEngine) Engines.named(name);
     for (FlowRole<?> role : engine.flows()) {

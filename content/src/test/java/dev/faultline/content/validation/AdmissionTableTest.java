@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The minimum scores and policy results in the lesson and the task match actual runs.
-@Tag("slow")
+@Tag("integration")
 class AdmissionTableTest {
 
   private static Path folder;

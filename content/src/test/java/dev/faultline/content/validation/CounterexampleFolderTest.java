@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("slow")
+@Tag("integration")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CounterexampleFolderTest {
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Tests which acceptor strategies the exercise's model checks catch.
-@Tag("slow")
+@Tag("integration")
 class ShippedSearchTest {
 
   private static final String HOLDS = "holds";

@@ -46,6 +46,7 @@ class LimitScenariosTest {
 
   @ParameterizedTest
   @MethodSource("roles")
+  @Tag("integration")
   void builtInStrategyPassesAtEverySize(String name, String role) {
     Engine engine = Engines.named(name);
     LimitScenarios limits =

@@ -9,6 +9,7 @@ import dev.faultline.sql.SqlScriptResult;
 import dev.faultline.sql.SqlScriptRunner;
 import java.util.List;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,6 +28,7 @@ class SerialOrderTest {
   }
 
   @Test
+  @Tag("integration")
   void everyRandomScriptHasASerialOrder() {
     int deadlocks = 0;
     for (int seed = 0; seed < SCRIPTS; seed++) {
