@@ -35,6 +35,10 @@ final class GracefulShutdown {
     return requested;
   }
 
+  boolean isRequested() {
+    return requested;
+  }
+
   void onNotStarted() {
     server.complete(Optional.empty());
   }

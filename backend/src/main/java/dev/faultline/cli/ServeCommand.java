@@ -21,13 +21,16 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 
 /// `serve` and `worker`: run one node until the process is stopped.
 final class ServeCommand {
@@ -65,6 +68,9 @@ final class ServeCommand {
 
   /// A running server keeps waiting, because it may have to print its token.
   private static final Duration JAIL_REPORT_TIMEOUT = Duration.ofDays(365);
+
+  /// About the time that a cold server needs for its first page.
+  private static final Duration GRADER_DELAY = Duration.ofSeconds(2);
 
   private final CommandOutput console;
 
@@ -138,25 +144,24 @@ final class ServeCommand {
     }
     try {
       ConfigurableApplicationContext context =
-          FaultlineServer.start(options, node, loader.get(), database, _ -> {});
+          FaultlineServer.start(
+              options,
+              node,
+              loader.get(),
+              database,
+              starting -> {
+                delayGrader(starting, node);
+                // This listener precedes the beans' listeners, of which one starts the grader.
+                starting.addApplicationListener(event -> {
+                  if (event instanceof ApplicationStartedEvent && !shutdown.isRequested()) {
+                    printAddresses(options, node, starting);
+                  }
+                });
+              });
       if (shutdown.onStarted(context)) {
         return OptionalInt.empty();
       }
       String address = address(options, context);
-      if (node.servesSite()) {
-        console.out().println("Faultline is ready: " + address);
-        printHealthUrl(options, node, context);
-        printSetupLink(address, node, context);
-      } else {
-        console
-            .out()
-            .println(
-                "Faultline worker is ready: http://"
-                    + node.managementHost()
-                    + ":"
-                    + URI.create(address).getPort()
-                    + "/actuator/health");
-      }
       JailExecutionPolicy executionPolicy = context.getBean(JailExecutionPolicy.class);
       GraderGateway grader = context.getBean(GraderGateway.class);
       Thread.ofPlatform()
@@ -171,6 +176,34 @@ final class ServeCommand {
               .orElseGet(() -> EnvironmentErrorDescriber.ofStart(e, options.data()))
               .orElseThrow(() -> e));
       return OptionalInt.of(ExitCode.FAILED);
+    }
+  }
+
+  private static void delayGrader(ConfigurableApplicationContext context, NodeOptions node) {
+    if (!node.isClustered()) {
+      context
+          .getEnvironment()
+          .getPropertySources()
+          .addLast(new MapPropertySource("serve", Map.of(GraderGateway.START_DELAY, GRADER_DELAY)));
+    }
+  }
+
+  private void printAddresses(
+      ServerOptions options, NodeOptions node, ConfigurableApplicationContext context) {
+    String address = address(options, context);
+    if (node.servesSite()) {
+      console.out().println("Faultline is ready: " + address);
+      printHealthUrl(options, node, context);
+      printSetupLink(address, node, context);
+    } else {
+      console
+          .out()
+          .println(
+              "Faultline worker is ready: http://"
+                  + node.managementHost()
+                  + ":"
+                  + URI.create(address).getPort()
+                  + "/actuator/health");
     }
   }
 

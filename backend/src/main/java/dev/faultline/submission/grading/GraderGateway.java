@@ -23,6 +23,9 @@ import java.util.UUID;
 /// The server's interface to the grader.
 public interface GraderGateway {
 
+  /// The setting for how long the grader's processes leave the processors to the first pages.
+  String START_DELAY = "faultline.graderStartDelay";
+
   /// Grades a submission on the calling thread. Never throws because of the learner's code.
   Verdict grade(Submission submission, GradingProgressListener progress);
 

@@ -45,6 +45,7 @@ final class LocalGraderGateway implements GraderGateway, AutoCloseable {
   private static final Duration WARMUP_INTERVAL = Duration.ofSeconds(5);
 
   private final CompletableFuture<Judge> grader = new CompletableFuture<>();
+  private final CompletableFuture<Boolean> needed = new CompletableFuture<>();
   private final WarmupScheduler warmups = new WarmupScheduler(this::warmUp, WARMUP_INTERVAL);
   private final Supplier<Judge> starter;
   private final GradingSecret secret;
@@ -68,14 +69,25 @@ final class LocalGraderGateway implements GraderGateway, AutoCloseable {
     this.firstExercise = firstExercise;
   }
 
-  @EventListener(ApplicationStartedEvent.class)
-  void start() {
+  @EventListener
+  void onStarted(ApplicationStartedEvent event) {
+    start(
+        event
+            .getApplicationContext()
+            .getEnvironment()
+            .getProperty(START_DELAY, Duration.class, Duration.ZERO));
+  }
+
+  /// Starts the grader after `delay`, or as soon as a request needs it.
+  void start(Duration delay) {
+    needed.completeOnTimeout(false, delay.toMillis(), TimeUnit.MILLISECONDS).join();
     grader.complete(starter.get());
     firstExercise.get().ifPresent(warmups::schedule);
   }
 
   @EventListener
   void onExerciseOpened(ExerciseOpenedEvent event) {
+    needed.complete(true);
     warmups.schedule(event.exercise());
   }
 
@@ -91,6 +103,7 @@ final class LocalGraderGateway implements GraderGateway, AutoCloseable {
 
   @Override
   public void expectSubmission() {
+    needed.complete(true);
     if (grader.isDone()) {
       grader.join().pauseWarmups();
     }
@@ -121,12 +134,12 @@ final class LocalGraderGateway implements GraderGateway, AutoCloseable {
   @Override
   public SpecDescription describe(CustomSources sources)
       throws InvalidSpecException, ChildProcessException, InterruptedException {
-    return grader.join().describe(sources);
+    return judge().describe(sources);
   }
 
   @Override
   public List<SourceDiagnostic> compileErrors(Submission submission) throws InterruptedException {
-    return switch (grader.join().compile(submission)) {
+    return switch (judge().compile(submission)) {
       case CompileReply.Invalid it -> it.diagnostics();
       case CompileReply.Forbidden it -> it.diagnostics();
       case CompileReply.Compiled _, CompileReply.InternalFailure _ -> List.of();
@@ -172,6 +185,9 @@ final class LocalGraderGateway implements GraderGateway, AutoCloseable {
 
   @Override
   public JailStatus jailStatus(Duration timeout) throws InterruptedException {
+    if (timeout.isPositive()) {
+      needed.complete(true);
+    }
     long deadline = System.nanoTime() + timeout.toNanos();
     try {
       Judge started = grader.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -196,6 +212,11 @@ final class LocalGraderGateway implements GraderGateway, AutoCloseable {
     if (exercise.custom().isPresent() && !allowsAuthorCode.test(exercise.id())) {
       throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "content-jail");
     }
+    return judge();
+  }
+
+  private Judge judge() {
+    needed.complete(true);
     return grader.join();
   }
 

@@ -8,11 +8,31 @@ import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class LocalGraderGatewayTest {
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void requestEndsTheStartDelay() throws InterruptedException {
+    try (LocalGraderGateway gateway =
+        new LocalGraderGateway(
+            () -> {
+              throw new IllegalStateException("starting");
+            },
+            GradingSecret.PUBLIC,
+            Optional::empty,
+            /* warmsUp= */ false,
+            _ -> false)) {
+      var _ = gateway.jailStatus(Duration.ofNanos(1));
+
+      assertThatThrownBy(() -> gateway.start(Duration.ofDays(1))).hasMessage("starting");
+    }
+  }
+
   @Test
   void specThatMayNotRunNeverReachesTheGrader() {
     SourceFile source = new SourceFile("A.java", "");
