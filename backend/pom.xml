@@ -295,6 +295,36 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Parses the built-in lessons, so that a start need not (docs/adr/0037-cached-lessons.md). -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>lessons</id>
+            <phase>package</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-Dfaultline.home=${project.basedir}/..</argument>
+                <argument>-cp</argument>
+                <argument>target/faultline/lib/*</argument>
+                <argument>dev.faultline.cli.Main</argument>
+                <argument>precompute</argument>
+                <argument>lessons</argument>
+                <argument>target/faultline</argument>
+              </arguments>
+              <!-- Invalid or missing lessons must not prevent the build that `check` needs to report them. -->
+              <successCodes>0,1,3,64</successCodes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 

@@ -10,7 +10,7 @@ WORKDIR /build
 COPY . ./
 RUN --mount=type=cache,target=/maven \
     MAVEN_OPTS=-Dmaven.repo.local=/maven ./faultline package /package.tar.gz \
-    && mkdir -p /package/traces /package/figures \
+    && mkdir -p /package/traces /package/computed \
     && tar -xzf /package.tar.gz -C /package --strip-components=1
 # Netty would unpack its epoll library into /tmp, and could not load it there: a tmpfs is mounted noexec.
 WORKDIR /netty
@@ -28,7 +28,7 @@ COPY --from=build /package/traces/ traces/
 COPY --from=build /netty/META-INF/native/ native/
 COPY --from=build /package/lib/ lib/
 COPY --from=build /package/LICENSE /package/NOTICE ./
-COPY --from=build /package/figures/ figures/
+COPY --from=build /package/computed/ computed/
 COPY --from=build /package/content/ content/
 
 ENV LANG=C.UTF-8

@@ -50,7 +50,7 @@ public final class Main {
         case "grade-all" -> OptionalInt.of(new GradeAllCommand(console).run(rest));
         case "check" -> OptionalInt.of(new CheckCommand(console).run(rest));
         case "train" -> OptionalInt.of(new AotTrainingCommand(console).run(rest));
-        case "export-figures" -> OptionalInt.of(FigureExportCommand.run(console));
+        case "precompute" -> OptionalInt.of(PrecomputeCommand.run(rest, console));
         case "replay" -> OptionalInt.of(new ReplayCommand(console).run(rest));
         case "backup" -> OptionalInt.of(new BackupCommand(console).run(rest));
         case "restore" -> OptionalInt.of(new RestoreCommand(console).run(rest));

@@ -171,7 +171,7 @@ final class LessonViewFactory {
         entry.title().in(language.other()),
         entry.planned() ? null : lessonUrl(entry.id(), language),
         entry.planned(),
-        catalogue.lesson(entry.id()).map(found -> found.steps().size()).orElse(0));
+        catalogue.lesson(entry.id()).map(Lesson::stepCount).orElse(0));
   }
 
   private static LessonLink link(Lesson lesson, Language language) {
@@ -181,7 +181,7 @@ final class LessonViewFactory {
         lesson.text(language.other()).title(),
         lessonUrl(lesson.id(), language),
         false,
-        lesson.steps().size());
+        lesson.stepCount());
   }
 
   private String partTitle(Lesson lesson, Language language) {

@@ -1,9 +1,6 @@
 package dev.faultline.lesson;
 
-import dev.faultline.content.model.Language;
-import dev.faultline.panel.demo.LostReplyDemo;
 import dev.faultline.web.CachedResponseBody;
-import dev.faultline.web.HtmlTemplateRenderer;
 import dev.faultline.web.PlatformThreads;
 import dev.faultline.web.content.ContentSnapshot;
 import java.util.Map;
@@ -12,9 +9,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
 
 /// Caches the pages shared by all visitors. Each is rendered on its first request, and only those
 /// of the newest content snapshot are retained.
+@Component
 public final class RenderedPageCache {
 
   private static final Executor RENDERERS =
@@ -23,26 +22,10 @@ public final class RenderedPageCache {
 
   private volatile SnapshotPages newest = new SnapshotPages(0);
 
-  RenderedPageCache() {}
-
   private record SnapshotPages(long number, Map<String, CompletableFuture<Rendered>> pages) {
     SnapshotPages(long number) {
       this(number, new ConcurrentHashMap<>());
     }
-  }
-
-  /// Creates a cache with the front pages already rendered.
-  public static RenderedPageCache withFrontPages(
-      ContentSnapshot snapshot, HtmlTemplateRenderer renderer) {
-    RenderedPageCache pages = new RenderedPageCache();
-    FrontPage front = new FrontPage(renderer);
-    for (Language language : Language.values()) {
-      pages.get(
-          snapshot,
-          FrontPage.path(language, LostReplyDemo.NORMAL),
-          () -> front.render(snapshot, language, LostReplyDemo.NORMAL));
-    }
-    return pages;
   }
 
   /// A rendered page.

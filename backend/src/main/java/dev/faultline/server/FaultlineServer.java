@@ -2,7 +2,6 @@ package dev.faultline.server;
 
 import dev.faultline.cluster.NodeOptions;
 import dev.faultline.content.ContentLoader;
-import dev.faultline.lesson.RenderedPageCache;
 import dev.faultline.storage.EmbeddedDatabase;
 import dev.faultline.storage.FreeDiskSpaceCheck;
 import dev.faultline.storage.GuardedJdbcTemplate;
@@ -118,9 +117,6 @@ public final class FaultlineServer {
     boolean allowsAuthoring = AuthorAccessPolicy.isPossible(options);
     CompletableFuture<HtmlTemplateRenderer> renderer =
         inBackground("templates-start", () -> HtmlTemplateRenderer.create(allowsAuthoring));
-    CompletableFuture<RenderedPageCache> pages =
-        renderer.thenApply(
-            ready -> RenderedPageCache.withFrontPages(contentHolder.current(), ready));
     // Logging is already configured; see LoggingConfigurator.
     System.setProperty(LoggingSystem.SYSTEM_PROPERTY, LoggingSystem.NONE);
     SpringApplication application = new SpringApplication(FaultlineServer.class);
@@ -147,7 +143,6 @@ public final class FaultlineServer {
           JdbcTemplate.class,
           () -> new GuardedJdbcTemplate(context.getBean("database", DataSource.class), diskSpace));
       context.registerBean("renderer", HtmlTemplateRenderer.class, () -> await(renderer));
-      context.registerBean("cachedPages", RenderedPageCache.class, () -> await(pages));
       customizer.accept(context);
     });
     return application.run();

@@ -80,7 +80,7 @@ class PackageTest {
 
     assertThat(verdict).startsWith("hello-fault/coffee: passed");
     assertThat(home.resolve("data/grading.secret")).exists();
-    assertThat(home.resolve("figures")).isNotEmptyDirectory();
+    assertThat(home.resolve("computed")).isNotEmptyDirectory();
   }
 
   /// `-Dpodman.base=IMAGE` enables this; see `docker/README.md`.

@@ -1,12 +1,15 @@
 package dev.faultline.content;
 
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.custom.OnDemandSpecDescriber;
 import dev.faultline.content.custom.SpecDescriber;
 import dev.faultline.content.model.ContentProblem;
 import dev.faultline.content.parsing.FolderFingerprint;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Loads and reloads content: it holds the last valid state of the folders and the problems of
@@ -26,6 +29,7 @@ public final class ContentLoader {
   private static final int RETRY_POLLS = 20;
 
   private final ContentFolders folders;
+  private final DiskCache cache;
   private FolderFingerprint lastLoaded;
   private FolderFingerprint lastPolled;
   private int unstablePolls;
@@ -36,38 +40,53 @@ public final class ContentLoader {
 
   private ContentLoader(
       ContentFolders folders,
+      DiskCache cache,
       FolderFingerprint fingerprint,
       CourseCatalogue catalogue,
       List<ContentProblem> problems) {
     this.folders = folders;
+    this.cache = cache;
     this.lastLoaded = fingerprint;
     this.lastPolled = fingerprint;
     this.catalogue = catalogue;
     this.problems = problems;
   }
 
-  /// Reads `folders`. If the instructor's folder has errors, the lessons that contain them are left
-  /// out, or the whole folder if that is not enough.
+  /// Reads `folders`, with this installation's cache.
+  public static ContentLoader open(ContentFolders folders) throws ContentException {
+    return open(folders, DiskCache.shared());
+  }
+
+  /// Reads `folders`, and parses only the lessons that `cache` lacks. If the instructor's folder
+  /// has errors, the lessons that contain them are left out, or the whole folder if that is not
+  /// enough.
   ///
   /// @throws ContentException when the built-in lessons are invalid
-  public static ContentLoader open(ContentFolders folders) throws ContentException {
-    FolderFingerprint fingerprint = FolderFingerprint.of(folders.all(), FolderFingerprint.empty());
-    try {
-      return new ContentLoader(folders, fingerprint, CourseCatalogue.load(folders), List.of());
-    } catch (ContentException e) {
-      if (folders.own().isEmpty()) {
-        throw e;
+  public static ContentLoader open(ContentFolders folders, DiskCache cache)
+      throws ContentException {
+    FolderFingerprint now = FolderFingerprint.of(folders.all(), FolderFingerprint.empty());
+    try (OnDemandSpecDescriber describer = new OnDemandSpecDescriber()) {
+      Function<List<Path>, CourseCatalogueReader> reader =
+          roots -> new CourseCatalogueReader(roots, describer).cachedIn(cache, now);
+      try {
+        return new ContentLoader(
+            folders, cache, now, reader.apply(folders.all()).read(), List.of());
+      } catch (ContentException e) {
+        if (folders.own().isEmpty()) {
+          throw e;
+        }
+        CourseCatalogue builtIn = reader.apply(List.of(folders.builtIn())).read();
+        CourseCatalogue valid =
+            validLessons(reader.apply(folders.all()), e.problems()).orElse(builtIn);
+        return new ContentLoader(folders, cache, now, valid, e.problems());
       }
-      CourseCatalogue builtIn = CourseCatalogue.load(folders.builtIn());
-      return new ContentLoader(
-          folders, fingerprint, validLessons(folders, e.problems()).orElse(builtIn), e.problems());
     }
   }
 
   private static Optional<CourseCatalogue> validLessons(
-      ContentFolders folders, List<ContentProblem> errors) {
-    try (OnDemandSpecDescriber describer = new OnDemandSpecDescriber()) {
-      return Optional.of(new CourseCatalogueReader(folders.all(), describer).readWithout(errors));
+      CourseCatalogueReader reader, List<ContentProblem> errors) {
+    try {
+      return Optional.of(reader.readWithout(errors));
     } catch (ContentException _) {
       return Optional.empty();
     }
@@ -118,6 +137,7 @@ public final class ContentLoader {
     try (OnDemandSpecDescriber fallback = new OnDemandSpecDescriber()) {
       catalogue =
           new CourseCatalogueReader(folders.all(), Objects.requireNonNullElse(describer, fallback))
+              .cachedIn(cache, now)
               .read();
       problems = List.of();
     } catch (ContentException e) {

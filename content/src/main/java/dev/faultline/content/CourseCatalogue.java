@@ -31,7 +31,6 @@ public final class CourseCatalogue {
   private final Map<String, Lesson> lessons;
   private final Map<String, Exercise> exercises;
   private final Map<String, Puzzle> puzzles;
-  private final Map<String, AuthorDemoStrategy> demoStrategies;
   private final Map<String, Path> folders;
   private final Map<String, Attachment> attachments = new HashMap<>();
   private final Glossary glossary;
@@ -63,15 +62,11 @@ public final class CourseCatalogue {
     this.lessons = new LinkedHashMap<>();
     this.exercises = new LinkedHashMap<>();
     this.puzzles = new LinkedHashMap<>();
-    this.demoStrategies = new LinkedHashMap<>();
     for (Lesson lesson : lessons) {
       this.lessons.put(lesson.id(), lesson);
       lesson.exercises().forEach(exercise -> this.exercises.put(exercise.id(), exercise));
       lesson.puzzles().forEach(puzzle -> this.puzzles.put(puzzle.id(), puzzle));
       lesson.attachments().forEach(file -> this.attachments.put(file.id(), file));
-      lesson.traces(Language.ZH).stream()
-          .flatMap(trace -> trace.strategies().values().stream())
-          .forEach(strategy -> this.demoStrategies.put(strategy.id(), strategy));
     }
   }
 
@@ -80,7 +75,6 @@ public final class CourseCatalogue {
     this.lessons = site.lessons;
     this.exercises = site.exercises;
     this.puzzles = site.puzzles;
-    this.demoStrategies = site.demoStrategies;
     this.folders = site.folders;
     this.attachments.putAll(site.attachments);
     this.glossary = site.glossary;
@@ -212,8 +206,16 @@ public final class CourseCatalogue {
         .map(Puzzle::strategy)
         .or(() ->
             exercise(id).filter(it -> it.custom().isPresent()).map(Exercise::referenceStrategy))
-        .or(() -> Optional.ofNullable(containing(id).demoStrategies.get(id)))
+        .or(() -> figureStrategy(id))
         .or(() -> draftWrongStrategy(id));
+  }
+
+  private Optional<AuthorDemoStrategy> figureStrategy(String id) {
+    return lesson(id.split("/", 2)[0]).stream()
+        .flatMap(lesson -> lesson.traces(Language.ZH).stream())
+        .flatMap(trace -> trace.strategies().values().stream())
+        .filter(strategy -> strategy.id().equals(id))
+        .reduce((_, last) -> last);
   }
 
   private Optional<AuthorDemoStrategy> draftWrongStrategy(String id) {

@@ -1,5 +1,6 @@
 package dev.faultline.content;
 
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.custom.SpecDescriber;
 import dev.faultline.content.model.ContentProblem;
 import dev.faultline.content.model.CourseOutlineEntry;
@@ -14,6 +15,7 @@ import dev.faultline.content.parsing.ContentProblemCollector;
 import dev.faultline.content.parsing.ContentReadBudget;
 import dev.faultline.content.parsing.CourseOutline;
 import dev.faultline.content.parsing.CourseOutline.PartOutline;
+import dev.faultline.content.parsing.FolderFingerprint;
 import dev.faultline.content.parsing.GlossaryReader;
 import dev.faultline.content.parsing.LessonAnchorLink;
 import dev.faultline.content.parsing.LessonCache;
@@ -34,11 +36,11 @@ import org.jspecify.annotations.Nullable;
 /// Reads content folders; any error fails the whole read.
 final class CourseCatalogueReader {
 
-  private static final LessonCache LESSONS = new LessonCache();
-
   private final List<Path> roots;
   private final @Nullable ContentReadBudget budget;
   private final SpecDescriber describer;
+  private DiskCache disk = DiskCache.NONE;
+  private FolderFingerprint known = FolderFingerprint.empty();
 
   /// The findings so far. Lessons are read in parallel, so each has its own collector.
   private final List<FolderFindings> collectors = new ArrayList<>();
@@ -58,6 +60,15 @@ final class CourseCatalogueReader {
     this.budget = budget;
   }
 
+  /// Takes unchanged lessons from `disk`, and stores the others there.
+  ///
+  /// @param known a recent fingerprint of the folders
+  CourseCatalogueReader cachedIn(DiskCache disk, FolderFingerprint known) {
+    this.disk = disk;
+    this.known = known;
+    return this;
+  }
+
   CourseCatalogue read() throws ContentException {
     return readWithout(List.of());
   }
@@ -75,7 +86,8 @@ final class CourseCatalogueReader {
       }
       new LinkTargetsReader(root, problems).read(read.get()).forEach(folders::putIfAbsent);
       outline = outline.with(read.get());
-      glossary = glossary.with(GlossaryReader.read(root, outline, read.get().strict(), problems));
+      glossary =
+          glossary.with(GlossaryReader.read(root, outline, read.get().strict(), disk, problems));
     }
     folders.replaceAll(
         (_, it) -> errors.stream().anyMatch(error -> isIn(it, error)) ? planned(it) : it);
@@ -121,18 +133,19 @@ final class CourseCatalogueReader {
             .toList();
     List<ContentProblemCollector> each =
         written.stream().map(folder -> findingsIn(folder.root())).toList();
+    LessonCache cache = new LessonCache(site, disk, known);
     List<Optional<ParsedLesson>> read =
         IntStream.range(0, written.size())
             .parallel()
-            .mapToObj(i -> lesson(site, written.get(i), each.get(i)))
+            .mapToObj(i -> lesson(cache, written.get(i), each.get(i)))
             .toList();
     return read.stream().flatMap(Optional::stream).toList();
   }
 
   private static Optional<ParsedLesson> lesson(
-      LinkTargets site, LinkTargets.LessonFolder folder, ContentProblemCollector findings) {
+      LessonCache cache, LinkTargets.LessonFolder folder, ContentProblemCollector findings) {
     try {
-      return LESSONS.read(site, folder, findings);
+      return cache.read(folder, findings);
     } catch (ContentReadBudget.ExceededException e) {
       e.reportTo(findings);
       return Optional.empty();
@@ -185,7 +198,10 @@ final class CourseCatalogueReader {
     for (LessonAnchorLink anchor : anchors) {
       Lesson target = byId.get(anchor.lessonId());
       // A lesson that could not be read has problems of its own.
-      if (target != null) {
+      // Most links lead to a heading, which is found without loading the lesson's body.
+      if (target != null
+          && target.text(anchor.language()).headings().stream()
+              .noneMatch(it -> it.id().equals(anchor.id()))) {
         anchor.check(anchorIds(target.text(anchor.language())));
       }
     }

@@ -1,5 +1,6 @@
 package dev.faultline.content;
 
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.custom.SpecDescriber;
 import dev.faultline.content.model.BilingualText;
 import dev.faultline.content.model.ContentNamespace;
@@ -60,7 +61,8 @@ final class CourseContentReader {
         .read(outline)
         .forEach((id, folder) -> folders.put(id, qualified(folder)));
     Glossary glossary =
-        site.glossary().with(GlossaryReader.read(root, before.with(outline), false, problems));
+        site.glossary()
+            .with(GlossaryReader.read(root, before.with(outline), false, DiskCache.NONE, problems));
     LinkTargets targets = new LinkTargets(folders, glossary, _ -> {});
 
     List<ParsedLesson> parsed = reader.lessons(outline, targets);

@@ -1,10 +1,10 @@
 package dev.faultline.panel.race;
 
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.engine.cache.policy.BuiltInCachePolicy;
 import dev.faultline.engine.cache.policy.CacheAccessSequence;
 import dev.faultline.engine.cache.replay.CacheTraceReplay;
 import dev.faultline.engine.cache.replay.NamedAccessTrace;
-import dev.faultline.panel.cache.DiskCache;
 import java.nio.ByteBuffer;
 import java.nio.IntBuffer;
 import java.util.Arrays;

@@ -1,5 +1,6 @@
 package dev.faultline.panel.race;
 
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.LessonBlock;
 import dev.faultline.engine.cache.CacheEngine;
@@ -8,7 +9,6 @@ import dev.faultline.engine.cache.policy.BuiltInCachePolicy;
 import dev.faultline.engine.cache.policy.CacheAccessSequence;
 import dev.faultline.engine.cache.replay.NamedAccessTrace;
 import dev.faultline.engine.cache.replay.SyntheticAccessTraces;
-import dev.faultline.panel.cache.DiskCache;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

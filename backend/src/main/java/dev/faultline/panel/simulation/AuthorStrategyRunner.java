@@ -1,5 +1,6 @@
 package dev.faultline.panel.simulation;
 
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.model.AuthorDemoStrategy;
 import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.content.trace.CompletedRun;
@@ -12,7 +13,6 @@ import dev.faultline.grader.Submission;
 import dev.faultline.grader.compile.SourceDiagnostic;
 import dev.faultline.grader.process.ChildProcessException;
 import dev.faultline.grader.process.InteractiveRunner;
-import dev.faultline.panel.cache.DiskCache;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.runner.RunnerReportCodec;
 import dev.faultline.runner.SingleRunRequest;

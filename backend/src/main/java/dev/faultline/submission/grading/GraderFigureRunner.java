@@ -1,11 +1,11 @@
 package dev.faultline.submission.grading;
 
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.model.AuthorDemoStrategy;
 import dev.faultline.content.trace.CompletedRun;
 import dev.faultline.content.trace.FigureRunInputs;
 import dev.faultline.content.validation.FigureValidator.NoRunException;
 import dev.faultline.grader.Judge;
-import dev.faultline.panel.cache.DiskCache;
 import dev.faultline.panel.simulation.AuthorStrategyRunner;
 import dev.faultline.panel.simulation.FigureRunProvider;
 import java.util.Optional;

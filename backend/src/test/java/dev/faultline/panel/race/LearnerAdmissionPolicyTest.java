@@ -3,11 +3,11 @@ package dev.faultline.panel.race;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.model.Language;
 import dev.faultline.engine.cache.admission.AccessTraceFamily;
 import dev.faultline.engine.cache.api.AdmissionPolicy;
 import dev.faultline.engine.cache.replay.NamedAccessTrace;
-import dev.faultline.panel.cache.DiskCache;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.Strategy;
 import dev.faultline.web.RequestRefusedException;

@@ -3,11 +3,11 @@ package dev.faultline.panel.race;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.LessonBlock;
 import dev.faultline.engine.cache.policy.BuiltInCachePolicy;
 import dev.faultline.engine.cache.replay.NamedAccessTrace;
-import dev.faultline.panel.cache.DiskCache;
 import dev.faultline.web.RequestRefusedException;
 import java.io.DataOutputStream;
 import java.io.IOException;

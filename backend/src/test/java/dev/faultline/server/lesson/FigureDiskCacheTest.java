@@ -2,6 +2,7 @@ package dev.faultline.server.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.model.AuthorDemoStrategy;
 import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.content.model.Language;
@@ -11,7 +12,6 @@ import dev.faultline.content.trace.FigureRunInputs;
 import dev.faultline.content.validation.FigureValidator;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.SourceFile;
-import dev.faultline.panel.cache.DiskCache;
 import dev.faultline.panel.simulation.AuthorStrategyRunner;
 import dev.faultline.panel.simulation.FigureRunRequest;
 import dev.faultline.server.fixture.ScriptedGrader;

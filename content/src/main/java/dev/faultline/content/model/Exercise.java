@@ -1,5 +1,6 @@
 package dev.faultline.content.model;
 
+import dev.faultline.content.cache.LazyList;
 import dev.faultline.content.markdown.HtmlEscaper;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.SourceFile;
@@ -47,8 +48,8 @@ public record Exercise(
   public Exercise {
     stages = List.copyOf(stages);
     hints = List.copyOf(hints);
-    wrong = List.copyOf(wrong);
-    right = List.copyOf(right);
+    wrong = LazyList.copyOf(wrong);
+    right = LazyList.copyOf(right);
     equivalentMutants = Map.copyOf(equivalentMutants);
   }
 

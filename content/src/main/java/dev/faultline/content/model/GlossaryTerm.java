@@ -1,8 +1,10 @@
 package dev.faultline.content.model;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 
 /// A term of the field, as the glossary explains it.
 ///
@@ -28,7 +30,8 @@ public record GlossaryTerm(
     zh = List.copyOf(zh);
     en = List.copyOf(en);
     aliases = List.copyOf(aliases);
-    lessons = Set.copyOf(lessons);
+    // Sorted, because cache keys contain it.
+    lessons = Collections.unmodifiableSet(new TreeSet<>(lessons));
   }
 
   /// Its names in `language`, the usual one first.

@@ -56,6 +56,11 @@ public record Lesson(
         .toList();
   }
 
+  /// The number of [#steps], without loading the text.
+  public int stepCount() {
+    return exercises.size() + puzzles.size();
+  }
+
   /// The runs of figures and of experiments, in the text in `language`.
   public List<LessonBlock.Trace> traces(Language language) {
     return text(language).blocksOf(LessonBlock.Trace.class);

@@ -1,5 +1,6 @@
 package dev.faultline.content.model;
 
+import dev.faultline.content.cache.LazyList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,7 +23,7 @@ public record LessonText(
 
   public LessonText {
     headings = List.copyOf(headings);
-    blocks = List.copyOf(blocks);
+    blocks = LazyList.copyOf(blocks);
     sources = List.copyOf(sources);
   }
 

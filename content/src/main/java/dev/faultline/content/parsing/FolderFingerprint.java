@@ -1,5 +1,6 @@
 package dev.faultline.content.parsing;
 
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.model.ContentFileNames;
 import dev.faultline.content.parsing.source.ContentFileText;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -77,7 +79,7 @@ public final class FolderFingerprint {
   }
 
   /// The fingerprint of files and folders, which need not exist.
-  static FolderFingerprint ofAll(List<Path> paths, FolderFingerprint before) {
+  private static FolderFingerprint ofAll(List<Path> paths, FolderFingerprint before) {
     Map<Path, FileState> files = new HashMap<>();
     FileTime recentSince = FileTime.fromMillis(System.currentTimeMillis() - RECENT.toMillis());
     paths.forEach(path -> walk(path, new Visitor(files, before, recentSince)));
@@ -91,6 +93,15 @@ public final class FolderFingerprint {
       // Being unreadable must change the fingerprint.
       visitor.unreadable(start);
     }
+  }
+
+  /// A hash of the file or folder `path`, which is all that this fingerprint covers. It stays the
+  /// same when Markdown, YAML, Java and SVG files are copied to another place.
+  String hash(Path path) {
+    Map<String, Long> byName = new TreeMap<>();
+    int prefix = path.toString().length();
+    files.forEach((file, state) -> byName.put(file.toString().substring(prefix), state.checksum()));
+    return DiskCache.hash(byName.toString());
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.faultline.content.parsing;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.markdown.LinkDestination;
 import dev.faultline.content.markdown.MarkdownParser;
 import dev.faultline.content.markdown.StrictMarkdownContext;
@@ -25,8 +26,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Reads one `glossary.yaml`.
 public final class GlossaryReader {
@@ -38,13 +41,16 @@ public final class GlossaryReader {
   /// A tooltip must be readable at a glance.
   private static final int MAX_CHARACTERS = 400;
 
-  /// The glossaries without problems. A reload then skips an unchanged file, and [LessonCache]
-  /// compares its terms by identity.
-  private static final Cache<Input, Glossary> VALID =
+  /// The glossaries without problems. A reload then skips an unchanged file.
+  private static final Cache<Input, @Nullable Glossary> VALID =
       Caffeine.newBuilder().maximumSize(16).executor(Runnable::run).build();
 
-  /// Everything that a glossary depends on.
-  private record Input(String text, Set<String> lessons, boolean strict) {}
+  private record Input(String text, Set<String> lessons, boolean strict, DiskCache disk) {
+    /// Everything that a glossary depends on.
+    String key() {
+      return "glossary " + strict + new TreeSet<>(lessons) + text;
+    }
+  }
 
   private final Set<String> lessons;
   private final boolean strict;
@@ -64,14 +70,16 @@ public final class GlossaryReader {
   ///
   /// @param outline all lessons that a term may name
   public static Glossary read(
-      Path root, CourseOutline outline, boolean strict, List<ContentProblem> all) {
+      Path root, CourseOutline outline, boolean strict, DiskCache disk, List<ContentProblem> all) {
     if (!Files.exists(root.resolve(FILE))) {
       return Glossary.EMPTY;
     }
     return ContentFileText.read(root.resolve(FILE), new FileProblemCollector(FILE, all))
-        .map(source -> new Input(source.text(), Set.copyOf(outline.byId().keySet()), strict))
+        .map(source -> new Input(source.text(), Set.copyOf(outline.byId().keySet()), strict, disk))
         .map(input ->
-            Objects.requireNonNullElseGet(VALID.getIfPresent(input), () -> parse(input, all)))
+            Objects.requireNonNullElseGet(
+                VALID.get(input, it -> disk.getRecord(it.key(), Glossary.class).orElse(null)),
+                () -> parse(input, all)))
         .orElse(Glossary.EMPTY);
   }
 
@@ -84,6 +92,7 @@ public final class GlossaryReader {
             .orElse(Glossary.EMPTY);
     if (all.size() == earlierProblems) {
       VALID.put(input, glossary);
+      input.disk().putRecord(input.key(), glossary);
     }
     return glossary;
   }

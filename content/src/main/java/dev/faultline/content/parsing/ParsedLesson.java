@@ -10,4 +10,11 @@ import java.util.List;
 /// @param problems of the file that lists its prerequisites
 /// @param prerequisiteIds its prerequisites, with lines of that file
 public record ParsedLesson(
-    Lesson lesson, FileProblemCollector problems, List<YamlScalar> prerequisiteIds) {}
+    Lesson lesson, FileProblemCollector problems, List<YamlScalar> prerequisiteIds) {
+
+  /// The same lesson, which reports to `findings`.
+  ParsedLesson reportingTo(ContentProblemCollector findings) {
+    return new ParsedLesson(
+        lesson, new FileProblemCollector(problems.file(), findings.problems()), prerequisiteIds);
+  }
+}

@@ -1,11 +1,13 @@
 package dev.faultline.content.validation;
 
+import dev.faultline.content.cache.LazyList;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.WrongStrategy;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.SourceFile;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// Everything about an exercise that validation depends on: exercises with equal keys have the same
 /// result.
@@ -20,9 +22,15 @@ public record ValidationCacheKey(
 
   public ValidationCacheKey {
     familiesByStage = List.copyOf(familiesByStage);
-    wrong = List.copyOf(wrong);
-    right = List.copyOf(right);
+    wrong = LazyList.copyOf(wrong);
+    right = LazyList.copyOf(right);
     solutions = Map.copyOf(solutions);
+  }
+
+  /// Leaves out the sample solutions, so that a lookup does not load them.
+  @Override
+  public int hashCode() {
+    return Objects.hash(spec.id(), spec.version());
   }
 
   public static ValidationCacheKey of(Exercise exercise) {

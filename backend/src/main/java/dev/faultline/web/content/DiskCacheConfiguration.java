@@ -1,5 +1,6 @@
-package dev.faultline.panel.cache;
+package dev.faultline.web.content;
 
+import dev.faultline.content.cache.DiskCache;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.springframework.beans.factory.annotation.Value;
@@ -12,10 +13,9 @@ class DiskCacheConfiguration {
 
   /// @param folder replaces the user's folder, unless it is empty
   @Bean
-  DiskCache diskCache(
-      @Value("${faultline.home:.}") String home, @Value("${faultline.figures:}") String folder) {
-    return new DiskCache(
-        folder.isEmpty() ? DiskCache.userFolder() : Optional.of(Path.of(folder)),
-        Optional.of(Path.of(home, DiskCache.FOLDER)));
+  DiskCache diskCache(@Value("${faultline.figures:}") String folder) {
+    return folder.isEmpty()
+        ? DiskCache.shared()
+        : new DiskCache(Optional.of(Path.of(folder)), DiskCache.installedFolder());
   }
 }

@@ -1,6 +1,9 @@
 package dev.faultline.cli;
 
+import dev.faultline.content.ContentException;
+import dev.faultline.content.ContentLoader;
 import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.custom.OnDemandSpecDescriber;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Lesson;
@@ -9,36 +12,46 @@ import dev.faultline.content.model.LessonText;
 import dev.faultline.content.validation.FigureValidator.NoRunException;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
-import dev.faultline.panel.cache.DiskCache;
 import dev.faultline.panel.race.PolicyComparisonResultCache;
 import dev.faultline.panel.simulation.AuthorStrategyRunner;
 import dev.faultline.panel.simulation.FigureRunRequest;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
-/// `export-figures`: fills the disk cache that this installation ships, with exactly the entries
-/// that the built-in lessons need. Only the launcher runs it, in a package that it is building.
-final class FigureExportCommand {
+/// `precompute lessons|figures FOLDER`: fills an installation's disk cache with the built-in
+/// lessons, or with those and their figures. Only the build and `package` run it.
+final class PrecomputeCommand {
 
-  private FigureExportCommand() {}
+  private PrecomputeCommand() {}
 
-  static int run(CommandOutput console) throws UsageException {
-    Optional<CourseCatalogue> catalogue =
-        CommandContentLoader.load(CommandContentLoader.folders(Optional.empty()), console);
-    if (catalogue.isEmpty()) {
+  static int run(List<String> args, CommandOutput console) throws UsageException {
+    if (args.size() != 2 || !List.of("lessons", "figures").contains(args.getFirst())) {
+      throw new UsageException(
+          "precompute takes 'lessons' or 'figures', and then a folder, not " + args);
+    }
+    Path folder = Path.of(args.getLast(), DiskCache.FOLDER);
+    DiskCache cache = new DiskCache(Optional.of(folder), DiskCache.userFolder());
+    try {
+      CourseCatalogue catalogue =
+          ContentLoader.open(CommandContentLoader.folders(Optional.empty()), cache).catalogue();
+      return args.getFirst().equals("figures") ? figures(catalogue, cache, console) : ExitCode.OK;
+    } catch (ContentException e) {
+      e.problems().forEach(console.err()::println);
       return ExitCode.FAILED;
     }
+  }
+
+  private static int figures(CourseCatalogue catalogue, DiskCache cache, CommandOutput console) {
     Path home = InstallationPaths.folder();
-    DiskCache cache =
-        new DiskCache(Optional.of(home.resolve(DiskCache.FOLDER)), DiskCache.userFolder());
     JudgeOptions options =
         JudgeOptions.oneAtATime().withCompileLimit(OnDemandSpecDescriber.COMPILE_LIMIT);
     try (Judge judge = Judge.start(options)) {
       AuthorStrategyRunner runner = new AuthorStrategyRunner(judge::open, cache);
-      for (Lesson lesson : catalogue.get().lessons()) {
+      for (Lesson lesson : catalogue.lessons()) {
         // Both languages show the same runs.
         LessonText text = lesson.text(Language.EN);
-        for (FigureRunRequest run : FigureRunRequest.allOf(text, catalogue.get())) {
+        for (FigureRunRequest run : FigureRunRequest.allOf(text, catalogue)) {
           if (runner.stored(run.strategy(), run.inputs()).isEmpty()) {
             runner.run(run.strategy(), run.inputs());
           }

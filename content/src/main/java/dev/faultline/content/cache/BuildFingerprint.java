@@ -1,9 +1,11 @@
-package dev.faultline.panel.cache;
+package dev.faultline.content.cache;
 
+import com.vladsch.flexmark.parser.Parser;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.process.ChildProcessClassPath;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.Engine;
+import dev.faultline.sql.SqlScriptPresets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,20 +13,31 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipFile;
-import org.springframework.util.function.SingletonSupplier;
+import org.fife.ui.rsyntaxtextarea.Token;
+import org.owasp.html.PolicyFactory;
+import org.yaml.snakeyaml.Yaml;
 
 /// A hash of compiled code. It ignores locations and timestamps, so it holds wherever a package is
 /// unpacked, and a jar has the same one as its class folder.
 final class BuildFingerprint {
 
-  /// That of the engines, the runner and the grader, computed on first use.
-  static final Supplier<String> CURRENT =
-      SingletonSupplier.of(() ->
-          of(ChildProcessClassPath.of(Engine.class, RunnerReport.class, Judge.class).entries()));
+  /// That of the code and the libraries that read lessons and run figures.
+  static final String CURRENT =
+      of(
+          ChildProcessClassPath.of(
+                  Engine.class,
+                  SqlScriptPresets.class,
+                  RunnerReport.class,
+                  Judge.class,
+                  DiskCache.class,
+                  Parser.class,
+                  PolicyFactory.class,
+                  Yaml.class,
+                  Token.class)
+              .entries());
 
   private BuildFingerprint() {}
 

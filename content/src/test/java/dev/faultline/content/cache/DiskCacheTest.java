@@ -1,4 +1,4 @@
-package dev.faultline.panel.cache;
+package dev.faultline.content.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,7 @@
-package dev.faultline.panel.cache;
+package dev.faultline.content.cache;
 
 import dev.faultline.grader.JudgeOptions;
+import dev.faultline.grader.process.ChildProcessClassPath;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /// A disk cache of deterministic results, with LRU eviction. A missing, damaged or read-only folder
@@ -30,9 +32,9 @@ public final class DiskCache {
   public static final DiskCache NONE = new DiskCache(Optional.empty(), Optional.empty());
 
   /// The folder's name, in a package and in the user's cache folder.
-  public static final String FOLDER = "figures";
+  public static final String FOLDER = "computed";
 
-  private static final int MAX_BYTES = 16 << 20;
+  private static final int MAX_BYTES = 128 << 20;
   private static final int CHECKSUM_BYTES = 32;
 
   /// The least that a file counts, which also bounds the number of files.
@@ -43,11 +45,14 @@ public final class DiskCache {
   private final Supplier<String> build;
   private final int maxBytes;
 
+  /// The bytes that may be written before the next eviction, which lists the whole folder.
+  private final AtomicLong allowance = new AtomicLong();
+
   private record Entry(File file, long usedMillis) {}
 
   /// @param fallback is only read; an entry that is found there is copied to `folder`
   public DiskCache(Optional<Path> folder, Optional<Path> fallback) {
-    this(folder, fallback, BuildFingerprint.CURRENT, MAX_BYTES);
+    this(folder, fallback, () -> BuildFingerprint.CURRENT, MAX_BYTES);
   }
 
   DiskCache(Optional<Path> folder, Optional<Path> fallback, Supplier<String> build, int maxBytes) {
@@ -55,6 +60,24 @@ public final class DiskCache {
     this.fallback = fallback;
     this.build = build;
     this.maxBytes = maxBytes;
+  }
+
+  /// The cache of this user's servers, backed by the folder that the build or the package provides.
+  public static DiskCache shared() {
+    return Shared.INSTANCE;
+  }
+
+  private static final class Shared {
+    static final DiskCache INSTANCE = new DiskCache(userFolder(), installedFolder());
+  }
+
+  /// The folder beside the installation's `lib`; empty if the classes are not in a jar.
+  public static Optional<Path> installedFolder() {
+    return ChildProcessClassPath.of(DiskCache.class).entries().stream()
+        .filter(Files::isRegularFile)
+        .findFirst()
+        .map(Path::getParent)
+        .map(lib -> lib.resolveSibling(FOLDER));
   }
 
   /// The folder that this user's servers share; empty if it cannot be written.
@@ -77,7 +100,7 @@ public final class DiskCache {
 
   /// Stores `value`, if the folder allows it.
   ///
-  /// @param key everything that `value` depends on, except the code of the engines and the grader
+  /// @param key everything that `value` depends on, except the code in the [BuildFingerprint]
   public void put(String key, byte[] value) {
     if (folder.isEmpty()) {
       return;
@@ -93,7 +116,22 @@ public final class DiskCache {
     } catch (IOException _) {
       // The next process computes the value again. An unfinished file is evicted like an entry.
     }
-    evict(folder.get());
+    if (allowance.addAndGet(-Math.max(BLOCK_BYTES, value.length)) < 0) {
+      allowance.set(maxBytes / 16);
+      evict(folder.get());
+    }
+  }
+
+  /// The record that [#putRecord] has stored for `key`.
+  public <T extends Record> Optional<T> getRecord(String key, Class<T> type) {
+    return get(key).map(bytes -> RecordCodec.decode(bytes, type));
+  }
+
+  /// Stores a record that [RecordCodec] supports.
+  public void putRecord(String key, Record value) {
+    if (folder.isPresent()) {
+      put(key, RecordCodec.encode(value));
+    }
   }
 
   private Path file(Path parent, String key) {
@@ -130,7 +168,8 @@ public final class DiskCache {
     return sha256(String.valueOf(file.getFileName())).digest(value);
   }
 
-  static String hash(String text) {
+  /// The SHA-256 of `text`, in hexadecimal.
+  public static String hash(String text) {
     return HexFormat.of().formatHex(sha256(text).digest());
   }
 

@@ -1,0 +1,79 @@
+package dev.faultline.content.parsing;
+
+import dev.faultline.content.model.ContentNamespace;
+import dev.faultline.content.model.ContentProblem;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/// A valid lesson, with the state of the other files and lessons that it was read from.
+///
+/// @param files the hashes of shared files and of its exercises' predecessors, by their paths below
+///   the content folder
+/// @param linked the descriptions of the lessons that it links to, by id
+public record CachedLesson(
+    Map<String, String> files,
+    Map<String, String> linked,
+    ParsedLesson lesson,
+    List<LessonAnchorLink> anchors,
+    List<ContentProblem> warnings) {
+
+  static CachedLesson of(
+      ParsedLesson lesson,
+      Path root,
+      Set<LinkTargets.LessonFolder> linked,
+      ContentProblemCollector findings) {
+    Map<Path, FolderFingerprint> read = new HashMap<>(findings.predecessors());
+    findings
+        .sharedFiles()
+        .forEach(it -> read.put(it, FolderFingerprint.ofFolder(it, FolderFingerprint.empty())));
+    Map<String, String> files = new TreeMap<>();
+    read.forEach((path, it) -> files.put(root.relativize(path).toString(), it.hash(path)));
+    Map<String, String> targets = new TreeMap<>();
+    linked.forEach(it -> targets.put(ContentNamespace.local(it.id()), describe(it)));
+    // Later checks add to `findings`, so the entry must not refer to it.
+    ContentProblemCollector detached = findings.discarding();
+    return new CachedLesson(
+        files,
+        targets,
+        lesson.reportingTo(detached),
+        findings.anchors().stream().map(it -> it.reportingTo(detached)).toList(),
+        List.copyOf(findings.problems()));
+  }
+
+  /// A built-in lesson has no attachments, so it is the same wherever Faultline is installed.
+  static String describe(LinkTargets.LessonFolder it) {
+    return List.of(
+            it.id(),
+            it.partId(),
+            it.strict() ? "" : it.root(),
+            it.path(),
+            it.written(),
+            it.exercises(),
+            it.title(),
+            it.strict())
+        .toString();
+  }
+
+  boolean isCurrent(Path root, LinkTargets site, Function<Path, String> hashOf) {
+    return files.entrySet().stream()
+            .allMatch(it -> it.getValue().equals(hashOf.apply(root.resolve(it.getKey()))))
+        && linked.entrySet().stream()
+            .allMatch(it ->
+                site.lesson(it.getKey())
+                    .map(CachedLesson::describe)
+                    .equals(Optional.of(it.getValue())));
+  }
+
+  /// The lesson, with its warnings and later problems going to `findings`.
+  ParsedLesson reportingTo(ContentProblemCollector findings) {
+    anchors.forEach(anchor -> findings.anchors().add(anchor.reportingTo(findings)));
+    findings.problems().addAll(warnings);
+    return lesson.reportingTo(findings);
+  }
+}
