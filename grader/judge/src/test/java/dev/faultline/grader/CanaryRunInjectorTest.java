@@ -16,9 +16,12 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.RepeatedTest;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the injection of canary runs, which no strategy passes.
 class CanaryRunInjectorTest {
@@ -34,10 +37,10 @@ class CanaryRunInjectorTest {
 
   private final List<RunnerReport> reports = new ArrayList<>();
 
-  @RepeatedTest(20)
-  void canaryIsRemovedFromReports() throws ChildProcessException {
-    RunnerPool.Work work = inject(FAMILIES);
-    int canaryIndex = canaryIndex(work.job());
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void canaryIsRemovedFromReports(int canaryIndex) throws ChildProcessException {
+    RunnerPool.Work work = withCanaryAt(canaryIndex, () -> inject(FAMILIES));
 
     for (int family = 0; family < work.job().families().size(); family++) {
       work.listener().onReport(new RunnerReport.Progress(family, 1));
@@ -58,10 +61,10 @@ class CanaryRunInjectorTest {
             new RunnerReport.Done());
   }
 
-  @RepeatedTest(20)
-  void rejectsPassedCanary() {
-    RunnerPool.Work work = inject(FAMILIES);
-    int canaryIndex = canaryIndex(work.job());
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void rejectsPassedCanary(int canaryIndex) {
+    RunnerPool.Work work = withCanaryAt(canaryIndex, () -> inject(FAMILIES));
 
     assertThatThrownBy(
             () -> work.listener().onReport(ended(canaryIndex, new RunOutcome.Passed(), work.job())))
@@ -82,10 +85,10 @@ class CanaryRunInjectorTest {
         .isInstanceOf(ChildProcessException.class);
   }
 
-  @RepeatedTest(20)
-  void mismatchUsesOriginalFamilyIndex() throws ChildProcessException {
-    RunnerPool.Work work = inject(FAMILIES);
-    int canaryIndex = canaryIndex(work.job());
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void mismatchUsesOriginalFamilyIndex(int canaryIndex) throws ChildProcessException {
+    RunnerPool.Work work = withCanaryAt(canaryIndex, () -> inject(FAMILIES));
 
     for (int family = 0; family <= FAMILIES.size(); family++) {
       work.listener().onReport(new RunnerReport.Mismatch(family, 0));
@@ -98,13 +101,18 @@ class CanaryRunInjectorTest {
             new RunnerReport.Mismatch(1, 0));
   }
 
-  @RepeatedTest(20)
-  void runnerOfSharedJobGetsCanary() throws ChildProcessException {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void runnerOfSharedJobGetsCanary(int canaryIndex) throws ChildProcessException {
     Iterator<NextRunnerInstruction> assigned =
         List.of(new NextRunnerInstruction(1, true), NextRunnerInstruction.STOP).iterator();
     GradingJob job = inject(FAMILIES).job().withFamilies(FAMILIES);
     RunnerPool.Work work =
-        CanaryRunInjector.inject(new RunnerPool.Work(job, 1, reports::add, assigned::next));
+        withCanaryAt(
+            canaryIndex,
+            () ->
+                CanaryRunInjector.inject(
+                    new RunnerPool.Work(job, 1, reports::add, assigned::next)));
     RunnerPool.InstructionSource instructions = Objects.requireNonNull(work.instructions());
 
     assertThat(List.of(instructions.next().family(), instructions.next().family()))
@@ -135,6 +143,15 @@ class CanaryRunInjectorTest {
         new GradingJob(
             "consensus", "acceptor", "MyAcceptor", List.of(), families, 1_000, true, true);
     return CanaryRunInjector.inject(job, 1, reports::add);
+  }
+
+  /// Injects until the random position is `index`.
+  private static RunnerPool.Work withCanaryAt(int index, Supplier<RunnerPool.Work> injection) {
+    return Stream.generate(injection)
+        .limit(200)
+        .filter(work -> canaryIndex(work.job()) == index)
+        .findFirst()
+        .orElseThrow();
   }
 
   private static int canaryIndex(GradingJob job) {
