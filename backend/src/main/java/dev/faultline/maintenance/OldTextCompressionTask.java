@@ -22,13 +22,17 @@ final class OldTextCompressionTask implements MaintenanceTask {
   private UUID lastVerdict = new UUID(0, 0);
   private String lastRun = "";
 
+  /// Finding that nothing is left reads three whole tables, and new rows never need this task.
+  private boolean isDone;
+
   OldTextCompressionTask(JdbcClient jdbc) {
     this.jdbc = jdbc;
   }
 
   @Override
   public boolean step() {
-    return compressSources() || compressVerdicts() || compressRuns();
+    isDone = isDone || !(compressSources() || compressVerdicts() || compressRuns());
+    return !isDone;
   }
 
   private boolean compressSources() {

@@ -22,6 +22,17 @@ class OldTextCompressionTaskTest {
   }
 
   @Test
+  void finishedTaskDoesNotScanTheTablesAgain() {
+    JdbcClient jdbc = database().empty();
+    OldTextCompressionTask task = new OldTextCompressionTask(jdbc);
+    task.step();
+
+    store(jdbc, 1);
+
+    assertThat(task.step()).isFalse();
+  }
+
+  @Test
   void compressesOldTextsWithoutChangingThem() {
     JdbcClient jdbc = database().empty();
     for (int i = 1; i <= ROW_COUNT; i++) {
