@@ -12,7 +12,9 @@ import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
 import dev.faultline.course.CourseTable;
 import dev.faultline.course.LatePolicy;
+import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.GradeService;
+import dev.faultline.course.grade.LearnerGrades;
 import dev.faultline.coursework.ItemKind;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.AccountRole;
@@ -42,11 +44,14 @@ final class GradebookBenchmark {
   private static final int EXERCISES_PER_ASSIGNMENT = 5;
   private static final int LARGER = 10;
   private static final int ROUNDS = 22;
+  private static final int MAX_WAIT_SECONDS = 900;
   private static final Instant START = Instant.parse("2026-09-01T00:00:00Z");
 
   private final Path content;
   private final List<String> exercises;
   private long submissionCount;
+
+  private record TimedView(double millis, List<Double> totals) {}
 
   /// @param home the folder of the launcher
   GradebookBenchmark(Path home, CourseCatalogue catalogue) {
@@ -63,9 +68,10 @@ final class GradebookBenchmark {
     }
   }
 
-  /// The first view summarises all submissions. Later ones only read the summaries.
+  /// Only the server's own maintenance prepares the first view. The last view has no summaries, as
+  /// immediately after an upgrade that discards them.
   private List<BenchmarkMeasurement> measure(
-      String name, ConfigurableApplicationContext beans, int scale) {
+      String name, ConfigurableApplicationContext beans, int scale) throws InterruptedException {
     UUID course = createCourse(beans);
     Random random = new Random(scale);
     int learners = LEARNERS * scale;
@@ -82,20 +88,58 @@ final class GradebookBenchmark {
             submit(beans.getBean(JdbcTemplate.class), account.id(), count, random);
           });
     }
-    double[] millis = new double[ROUNDS];
+    JdbcTemplate jdbc = beans.getBean(JdbcTemplate.class);
+    GradeService grades = beans.getBean(GradeService.class);
+    awaitSummaries(jdbc, course);
+    List<TimedView> views = new ArrayList<>();
     for (int round = 0; round < ROUNDS; round++) {
-      long before = System.nanoTime();
-      int rows = beans.getBean(GradeService.class).gradebook(course).size();
-      millis[round] = (System.nanoTime() - before) / 1e6;
-      if (rows != learners) {
-        throw new IllegalStateException("the gradebook has " + rows + " rows, not " + learners);
-      }
+      views.add(view(grades, course, learners));
     }
+    jdbc.update(
+        "delete from attempt_summary where visitor in (select visitor from course_member where course = ?)",
+        course);
+    TimedView unprepared = view(grades, course, learners);
+    if (!unprepared.totals().equals(views.getFirst().totals())) {
+      throw new IllegalStateException("the grades differ without summaries");
+    }
+    double[] millis = views.stream().mapToDouble(TimedView::millis).toArray();
     BenchmarkMeasurement.Goal goal = new BenchmarkMeasurement.Goal(200 * scale, false);
     return List.of(
         BenchmarkMeasurement.of(
             name + ", first view", "ms", Arrays.copyOf(millis, 1), BenchmarkMeasurement.Goal.NONE),
-        BenchmarkMeasurement.of(name, "ms", Arrays.copyOfRange(millis, 1, ROUNDS), goal));
+        BenchmarkMeasurement.of(name, "ms", Arrays.copyOfRange(millis, 1, ROUNDS), goal),
+        BenchmarkMeasurement.of(
+            name + ", without summaries",
+            "ms",
+            new double[] {unprepared.millis()},
+            BenchmarkMeasurement.Goal.NONE));
+  }
+
+  private static TimedView view(GradeService grades, UUID course, int learners) {
+    long before = System.nanoTime();
+    List<LearnerGrades> rows = grades.gradebook(course);
+    double millis = (System.nanoTime() - before) / 1e6;
+    if (rows.size() != learners) {
+      throw new IllegalStateException(
+          "the gradebook has " + rows.size() + " rows, not " + learners);
+    }
+    return new TimedView(
+        millis,
+        rows.stream()
+            .map(it -> it.assignments().stream().mapToDouble(AssignmentGrade::percent).sum())
+            .toList());
+  }
+
+  /// A term's submissions were inserted within minutes, so the server has to catch up.
+  private static void awaitSummaries(JdbcTemplate jdbc, UUID course) throws InterruptedException {
+    String missing =
+        "select 1 from course_member m where course = ? and not exists (select 1 from attempt_summary a where a.visitor = m.visitor) limit 1";
+    for (int seconds = 0; !jdbc.queryForList(missing, course).isEmpty(); seconds++) {
+      if (seconds == MAX_WAIT_SECONDS) {
+        throw new IllegalStateException("summaries are still missing after " + seconds + " s");
+      }
+      Thread.sleep(Duration.ofSeconds(1));
+    }
   }
 
   private UUID createCourse(ConfigurableApplicationContext beans) {

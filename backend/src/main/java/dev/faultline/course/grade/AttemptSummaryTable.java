@@ -15,7 +15,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
 /// Stores, for each account, the older submissions that beat all before them. No other can count,
-/// whatever the deadline. A summary is a cache: [#invalidate] makes the next reader rebuild it.
+/// whatever the deadline. A summary is a cache: after [#invalidate], [AttemptSummaryTask] or the
+/// next reader rebuilds it.
 @Repository
 public final class AttemptSummaryTable implements UserRecords {
 
@@ -60,17 +61,24 @@ public final class AttemptSummaryTable implements UserRecords {
         .orElse(AttemptSummary.EMPTY);
   }
 
-  /// Stores `summary`, unless the row has changed since its revision was read.
+  /// Stores `summary`, unless the row has changed or the account was deleted since it was read.
   void store(UUID account, AttemptSummary summary) {
-    insertEmpty(account);
-    jdbc.sql(
-            "update attempt_summary set revision = revision + 1, received_by = ?, attempts = ? where visitor = ? and revision = ?")
-        .params(
-            summary.receivedBy().atOffset(ZoneOffset.UTC),
-            summary.text(),
-            account,
-            summary.revision())
-        .update();
+    OffsetDateTime receivedBy = summary.receivedBy().atOffset(ZoneOffset.UTC);
+    int updated =
+        jdbc.sql(
+                "update attempt_summary set revision = revision + 1, received_by = ?, attempts = ? where visitor = ? and revision = ?")
+            .params(receivedBy, summary.text(), account, summary.revision())
+            .update();
+    if (updated == 0 && summary.revision() == 0) {
+      jdbc.sql(
+              """
+              insert into attempt_summary (visitor, revision, received_by, attempts)
+              select visitor, 1, ?, ? from course_member where visitor = ? limit 1
+              on conflict do nothing
+              """)
+          .params(receivedBy, summary.text(), account)
+          .update();
+    }
   }
 
   /// Call it in the transaction that changes the account's older submissions or their verdicts.

@@ -34,6 +34,7 @@ final class ItemAttemptReader {
   /// A submission is stored a moment after it is received, so the newest are never summarised.
   private static final Duration SETTLING = Duration.ofMinutes(10);
 
+  private static final String IS_SUBMIT = "s.mode = 'submit' and s.superseded_by is null";
   private static final String IS_PENDING =
       "(v.submission is null or v.kind = 'inconclusive' or (v.kind = 'passed' and coalesce(v.second_look, '') = 'due'))";
   private static final String LATEST_VERDICT =
@@ -103,6 +104,39 @@ final class ItemAttemptReader {
     return attempts;
   }
 
+  /// The learners, of all courses, whose summary could cover more submissions. A summary that ends
+  /// at a pending submission cannot.
+  List<UUID> accountsWithStaleSummary() {
+    return jdbc.sql(
+            """
+            select distinct m.visitor
+            from course_member m left join attempt_summary a on a.visitor = m.visitor
+            where m.status = 'ACTIVE' and m.course_role = 'LEARNER'
+              and exists (
+                select 1 from submission s where s.visitor = m.visitor
+                  and s.created_at >= coalesce(a.received_by, ?) and s.created_at < ?)
+              and not exists (
+                select 1 from submission s %s
+                where s.visitor = m.visitor and s.created_at = a.received_by and %s and %s)
+            """
+                .formatted(LATEST_VERDICT, IS_SUBMIT, IS_PENDING))
+        .params(
+            Instant.EPOCH.atOffset(ZoneOffset.UTC),
+            settledBefore(List.of()).atOffset(ZoneOffset.UTC))
+        .query(UUID.class)
+        .list();
+  }
+
+  /// Extends the summary of `account` over its settled submissions, even if none of them counts.
+  void refreshSummary(UUID account) {
+    AttemptSummary summary = summaries.of(account);
+    List<ExerciseAttempt> newer = submitted(account, summary.receivedBy(), Map.of());
+    Instant settled = settledBefore(newer);
+    if (settled.isAfter(summary.receivedBy())) {
+      summaries.store(account, extended(summary, newer, settled));
+    }
+  }
+
   private void readSolved(
       MemberScope scope,
       ItemKind kind,
@@ -132,23 +166,25 @@ final class ItemAttemptReader {
     }
     AttemptSummary summary = summaries.of(account);
     List<ExerciseAttempt> newer = submitted(account, summary.receivedBy(), Map.of());
-    Instant settled =
-        Stream.concat(
-                newer.stream()
-                    .map(ExerciseAttempt::attempt)
-                    .filter(ItemAttempt::isPending)
-                    .map(ItemAttempt::receivedAt),
-                Stream.of(clock.instant().minus(SETTLING).truncatedTo(ChronoUnit.SECONDS)))
-            .min(Comparator.naturalOrder())
-            .orElseThrow();
+    Instant settled = settledBefore(newer);
     if (!newer.isEmpty() && newer.getFirst().attempt().receivedAt().isBefore(settled)) {
-      summary =
-          new AttemptSummary(
-              summary.revision(), settled, improvements(summary.followedBy(newer), settled));
+      summary = extended(summary, newer, settled);
       store(account, summary);
       newer = newer.stream().filter(it -> !it.attempt().receivedAt().isBefore(settled)).toList();
     }
     return new AccountWork(summary, newer, solved);
+  }
+
+  /// The time before which every submission is stored, and none of `attempts` is pending.
+  private Instant settledBefore(List<ExerciseAttempt> attempts) {
+    return Stream.concat(
+            attempts.stream()
+                .map(ExerciseAttempt::attempt)
+                .filter(ItemAttempt::isPending)
+                .map(ItemAttempt::receivedAt),
+            Stream.of(clock.instant().minus(SETTLING).truncatedTo(ChronoUnit.SECONDS)))
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   private void store(UUID account, AttemptSummary summary) {
@@ -162,18 +198,18 @@ final class ItemAttemptReader {
     }
   }
 
-  private static List<ExerciseAttempt> improvements(
-      List<ExerciseAttempt> oldestFirst, Instant before) {
+  private static AttemptSummary extended(
+      AttemptSummary summary, List<ExerciseAttempt> newer, Instant before) {
     Map<String, Integer> best = new HashMap<>();
     List<ExerciseAttempt> improved = new ArrayList<>();
-    for (ExerciseAttempt it : oldestFirst) {
+    for (ExerciseAttempt it : summary.followedBy(newer)) {
       if (it.attempt().receivedAt().isBefore(before)
           && it.attempt().score() > best.getOrDefault(it.exercise(), -1)) {
         best.put(it.exercise(), it.attempt().score());
         improved.add(it);
       }
     }
-    return improved;
+    return new AttemptSummary(summary.revision(), before, improved);
   }
 
   private List<ExerciseAttempt> submitted(UUID account, Instant from, Map<UUID, Integer> scores) {
@@ -183,7 +219,9 @@ final class ItemAttemptReader {
                 + IS_PENDING
                 + ", v.kind from submission s"
                 + LATEST_VERDICT
-                + " where s.visitor = ? and s.created_at >= ? and s.mode = 'submit' and s.superseded_by is null order by s.created_at")
+                + " where s.visitor = ? and s.created_at >= ? and "
+                + IS_SUBMIT
+                + " order by s.created_at")
         .params(account, from.atOffset(ZoneOffset.UTC))
         .query((row, _) -> {
           UUID id = row.getObject(2, UUID.class);
