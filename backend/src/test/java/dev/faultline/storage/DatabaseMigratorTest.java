@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.flywaydb.core.api.callback.BaseCallback;
 import org.flywaydb.core.api.callback.Context;
@@ -55,9 +58,12 @@ class DatabaseMigratorTest {
     migrate(() -> killed.add(snapshot(snapshots.resolve("kill" + killed.size()))));
 
     assertThat(killed).hasSizeGreaterThanOrEqualTo(3);
+    Set<ByteBuffer> distinctFiles = new HashSet<>();
     for (Path folder : killed) {
       assertThat(EmbeddedDatabase.file(folder.resolve("migrating"))).exists();
-      assertThat(version(folder)).isEqualTo("5");
+      if (distinctFiles.add(ByteBuffer.wrap(Files.readAllBytes(EmbeddedDatabase.file(folder))))) {
+        assertThat(version(folder)).isEqualTo("5");
+      }
     }
     // Each start repeats the whole migration, so only `--full` makes one after every kill.
     int step = Boolean.getBoolean("faultline.full") ? 1 : 10;

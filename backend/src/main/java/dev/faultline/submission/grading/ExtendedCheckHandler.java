@@ -13,7 +13,6 @@ import dev.faultline.submission.job.GradingJobKind;
 import dev.faultline.submission.queue.GradingProgressTracker;
 import dev.faultline.web.content.ContentSnapshot;
 import dev.faultline.web.content.ContentSnapshotHolder;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.springframework.stereotype.Component;
@@ -22,9 +21,6 @@ import org.springframework.stereotype.Component;
 /// an inconclusive submission is graded again.
 @Component
 final class ExtendedCheckHandler implements GradingJobHandler {
-
-  /// Lets the first verdict reach the learner before a new process competes for the processor.
-  private static final Duration HEAD_START = Duration.ofMillis(100);
 
   private final SubmissionTables tables;
   private final ContentSnapshotHolder content;
@@ -49,7 +45,7 @@ final class ExtendedCheckHandler implements GradingJobHandler {
 
   @Override
   public Optional<Runnable> grade(StoredSubmission stored, int attempt) {
-    LockSupport.parkNanos(HEAD_START.toNanos());
+    LockSupport.parkNanos(grader.extendedCheckDelay().toNanos());
     Optional<Verdict> first = tables.verdicts().latest(stored.id());
     ContentSnapshot snapshot = GradingService.awaitValidated(content, stored.exercise());
     Optional<Exercise> exercise = snapshot.catalogue().exercise(stored.exercise());

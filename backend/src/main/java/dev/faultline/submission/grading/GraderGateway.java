@@ -41,6 +41,11 @@ public interface GraderGateway {
   /// Sets whether extended checks keep running while first verdicts are being graded.
   default void setExtendedChecksUrgent(boolean isUrgent) {}
 
+  /// Lets the first verdict reach the learner before a new process competes for the processor.
+  default Duration extendedCheckDelay() {
+    return Duration.ofMillis(100);
+  }
+
   /// Confirms a pass in a fresh runner, and runs its extended check.
   ///
   /// @return `first`, or the failing verdict that replaces it; empty if the grader failed

@@ -84,14 +84,16 @@ class ClosedGradesPropertyTest {
 
   @Test
   void holdsOnH2() {
-    check(SharedServers.scripted(TestTerm.grader()));
+    check(SharedServers.scripted(TestTerm.grader().withoutDelay()));
   }
 
   @Test
   @Tag("integration")
   void holdsOnPostgres(@TempDir Path data) throws IOException {
     try (TestCluster cluster = new TestCluster(data)) {
-      check(cluster.start(NodeOptions.NodeRole.BOTH, Optional.of(TestTerm.grader()), Map.of()));
+      check(
+          cluster.start(
+              NodeOptions.NodeRole.BOTH, Optional.of(TestTerm.grader().withoutDelay()), Map.of()));
     }
   }
 
@@ -271,8 +273,7 @@ class ClosedGradesPropertyTest {
     /// Trying a right solution in the debugger changes no grade, open or closed, and uses no
     /// attempt.
     private void debug() {
-      List<List<ItemGrade>> before =
-          assignments.stream().map(id -> term.record(id).items()).toList();
+      List<List<ItemGrade>> before = itemGrades();
       String path =
           (lastSubmission.isEmpty() ? "/en/submissions/" + UUID.randomUUID() : lastSubmission)
               + "/debug";
@@ -280,10 +281,15 @@ class ClosedGradesPropertyTest {
       assertThat(term.learner().post(path, "panel", PANEL, "source", RIGHT).getStatus().value())
           .as("%s", history)
           .isIn(404, 503);
-      assertThat(assignments)
-          .map(id -> term.record(id).items())
-          .as("%s", history)
-          .isEqualTo(before);
+      assertThat(itemGrades()).as("%s", history).isEqualTo(before);
+    }
+
+    private List<List<ItemGrade>> itemGrades() {
+      LearnerGrades grades =
+          term.server().context().getBean(GradeService.class).of(term.course().member());
+      return assignments.stream()
+          .map(id -> grades.find(UUID.fromString(id)).orElseThrow().items())
+          .toList();
     }
 
     private void post(Browser browser, String path, String... fields) {
