@@ -5,45 +5,57 @@ import static dev.faultline.browser.AccessibilityScanner.violationsInBothThemes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.options.ColorScheme;
+import dev.faultline.server.fixture.Sweep;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// WCAG 2.2 AA, as far as axe-core can tell. Each kind of page is scanned in one language.
 @Tag("integration")
 @ExtendWith(InBrowser.class)
 class AccessibilityTest {
 
+  /// The sample leaves out the kinds of page that another test scans, and all but two exhibits.
+  static List<String> pages() {
+    return Sweep.of(
+        List.of(
+            "/en/?demo=reply-lost",
+            "/en/apidocs/consensus",
+            "/en/exercises/hello-fault/told-twice",
+            "/en/race",
+            "/zh/protocols?with=partition",
+            "/zh/exhibits/sketch?done=AAAAAB",
+            "/en/exhibits/hashing?done=11011030",
+            "/en/epidemic?preset=expiry&churn=10",
+            "/zh/exercises/monolith/never-a-queue",
+            "/zh/glossary",
+            "/en/search?q=commit"),
+        List.of(
+            "/en/",
+            "/en/lessons/wal-aries",
+            "/en/lessons/hello-fault",
+            "/zh/explore/remote/reply-lost",
+            "/en/oauth2",
+            "/en/sql?preset=deadlock",
+            "/zh/exercises/paxos/last-line",
+            "/en/exhibits/orders?done=0110",
+            "/en/exhibits/redis",
+            "/en/exhibits/tls?done=1.3-1-11",
+            "/en/exhibits/waterfall?done=3",
+            "/en/explore/traffic/one-slow-server"));
+  }
+
+  static List<String> phonePages() {
+    return Sweep.of(
+        List.of("/zh/lessons/hello-fault", "/zh/sql", "/zh/explore/traffic/slow-reviews"),
+        List.of("/zh/", "/zh/lessons/paxos", "/zh/explore/consensus/duel"));
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "/en/",
-        "/en/?demo=reply-lost",
-        "/en/lessons/wal-aries",
-        "/en/lessons/hello-fault",
-        "/en/apidocs/consensus",
-        "/zh/explore/remote/reply-lost",
-        "/en/oauth2",
-        "/en/sql?preset=deadlock",
-        "/en/exercises/hello-fault/told-twice",
-        "/zh/exercises/paxos/last-line",
-        "/en/race",
-        "/zh/protocols?with=partition",
-        "/zh/exhibits/sketch?done=AAAAAB",
-        "/en/exhibits/orders?done=0110",
-        "/en/exhibits/redis",
-        "/en/exhibits/hashing?done=11011030",
-        "/en/exhibits/tls?done=1.3-1-11",
-        "/en/exhibits/waterfall?done=3",
-        "/en/epidemic?preset=expiry&churn=10",
-        "/en/explore/traffic/one-slow-server",
-        "/zh/exercises/monolith/never-a-queue",
-        "/zh/glossary",
-        "/en/search?q=commit"
-      })
+  @MethodSource("pages")
   void pageIsAccessible(String path, Visitor visitor) {
     visitor.open(path);
 
@@ -51,14 +63,7 @@ class AccessibilityTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "/zh/",
-        "/zh/lessons/paxos",
-        "/zh/explore/consensus/duel",
-        "/zh/sql",
-        "/zh/explore/traffic/slow-reviews"
-      })
+  @MethodSource("phonePages")
   void pageIsAccessibleOnAPhone(String path, Visitor visitor) {
     Visitor phone = visitor.withPhone(ColorScheme.LIGHT);
 
@@ -136,9 +141,14 @@ class AccessibilityTest {
     assertThat(violationsInBothThemes(phone)).isEmpty();
   }
 
-  @Test
-  void everyTabOfAPanelIsAccessible(Visitor visitor) {
-    visitor.open("/en/explore/consensus/raft-log");
+  static List<String> presets() {
+    return Sweep.of(List.of("remote/reply-lost"), List.of("consensus/raft-log"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("presets")
+  void everyTabOfAPanelIsAccessible(String preset, Visitor visitor) {
+    visitor.open("/en/explore/" + preset);
     visitor.page().locator(".step-on").click();
     visitor.page().locator(".state-message").first().click();
     assertThat(violationsInBothThemes(visitor)).as("state").isEmpty();
@@ -151,7 +161,7 @@ class AccessibilityTest {
 
   @Test
   void buttonWithoutANameIsFound(Visitor visitor) {
-    visitor.open("/en/");
+    visitor.open("/en/search");
 
     visitor
         .page()
@@ -162,7 +172,7 @@ class AccessibilityTest {
 
   @Test
   void mismatchedLabelAndEmptyTableHeaderAreFound(Visitor visitor) {
-    visitor.open("/en/");
+    visitor.open("/en/search");
     visitor
         .page()
         .evaluate(

@@ -3,13 +3,14 @@ package dev.faultline.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.server.fixture.Sweep;
 import dev.faultline.tidy.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// The authorization server: from the starter to a first stage, and to all of them.
 @Tag("integration")
@@ -27,9 +28,9 @@ class AuthorizationServerTest {
       """;
 
   @ParameterizedTest
-  @CsvSource({"zh, 未登记的重定向地址", "en, has not registered"})
-  void learnerWritesTheServerStageByStage(String language, String message, Visitor visitor)
-      throws IOException {
+  @MethodSource(Sweep.LANGUAGES)
+  void learnerWritesTheServerStageByStage(String language, Visitor visitor) throws IOException {
+    String message = language.equals("zh") ? "未登记的重定向地址" : "has not registered";
     visitor.open("/" + language + "/exercises/oauth2-code/server");
     AcceptorPanel panel = new AcceptorPanel(visitor);
     panel.run();

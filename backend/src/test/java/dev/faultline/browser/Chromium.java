@@ -33,8 +33,17 @@ final class Chromium {
           "--no-sandbox", "--disable-dev-shm-usage", "--disable-gpu", "--disable-smooth-scrolling");
 
   private static @Nullable Playwright driver;
+  private static @Nullable Browser shared;
 
   private Chromium() {}
+
+  /// The browser that the tests of this JVM share. A test must not close it.
+  static synchronized Browser shared() {
+    if (shared == null) {
+      shared = launch();
+    }
+    return shared;
+  }
 
   /// Starts a browser, which runs until it is closed or the JVM exits. If Chromium is not
   /// installed, the calling test is skipped, or fails in CI.

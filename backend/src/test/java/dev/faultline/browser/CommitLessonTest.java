@@ -4,12 +4,13 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import dev.faultline.server.fixture.Sweep;
 import dev.faultline.tidy.Shipped;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// The lesson on two-phase commit: its first exercise, stage by stage, and a coordinator that is
 /// crashed by hand.
@@ -20,8 +21,9 @@ class CommitLessonTest {
   private static final String LESSON = "/lessons/two-phase-commit";
 
   @ParameterizedTest
-  @CsvSource({"zh, 的赞成票还没有到", "en, before it had received a yes vote from"})
-  void learnerSolvesCoordinatorStageByStage(String language, String message, Visitor visitor) {
+  @MethodSource(Sweep.LANGUAGES)
+  void learnerSolvesCoordinatorStageByStage(String language, Visitor visitor) {
+    String message = language.equals("zh") ? "的赞成票还没有到" : "before it had received a yes vote from";
     visitor.open("/" + language + LESSON);
     AcceptorPanel panel = new AcceptorPanel(visitor);
 

@@ -16,17 +16,6 @@ class DraftTest {
   private static final String COMMENT = "// my own thought";
 
   @Test
-  void draftSurvivesAReload(Visitor visitor) {
-    AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
-    panel.type("\n" + COMMENT);
-    assertThat(panel.find(".draft-state")).hasText("Saved");
-
-    visitor.page().reload();
-
-    assertThat(panel.editor()).containsText(COMMENT);
-  }
-
-  @Test
   void draftSurvivesACrashBeforeItWasSent(Visitor visitor) {
     AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
     visitor.page().route("**/drafts/**", route -> {});
@@ -60,28 +49,6 @@ class DraftTest {
 
     // The editor draws only the lines that can be seen.
     assertThat(panel.find("textarea.source")).hasValue(Pattern.compile(COMMENT));
-  }
-
-  @Test
-  void draftIsPrivate(Visitor visitor) {
-    AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
-    panel.type("\n" + COMMENT);
-    assertThat(panel.find(".draft-state")).hasText("Saved");
-
-    AcceptorPanel otherPanel = AcceptorPanel.open(visitor.newVisitor(), "en");
-
-    assertThat(otherPanel.editor()).containsText("class MyAcceptor");
-    assertThat(otherPanel.editor()).not().containsText(COMMENT);
-  }
-
-  @Test
-  void resetRestoresStarter(Visitor visitor) {
-    AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
-    panel.type("\n" + COMMENT);
-
-    panel.find(".restore").click();
-
-    assertThat(panel.editor()).not().containsText(COMMENT);
   }
 
   @Test

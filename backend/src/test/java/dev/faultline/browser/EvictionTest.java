@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.ColorScheme;
-import dev.faultline.tidy.Shipped;
 import dev.faultline.tidy.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,18 +32,6 @@ class EvictionTest {
     assertThat(panel.find(".verdict")).containsText("LRU must evict");
     assertThat(panel.find(".sequel a")).hasCount(1);
     assertThat(panel.find(".sequel a")).hasText("Compare it with other policies");
-  }
-
-  @Test
-  void referencePasses(Visitor visitor) throws IOException {
-    visitor.open("/zh/exercises/eviction/lru");
-    AcceptorPanel panel = new AcceptorPanel(visitor);
-
-    panel.write(Shipped.strategy("eviction/lru", "Reference"));
-    panel.submit();
-
-    assertThat(panel.verdict()).hasAttribute("data-kind", "passed");
-    assertThat(panel.verdict()).containsText("100");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
+import dev.faultline.server.fixture.Sweep;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A failing run's diagram: stepping, scrubbing, causes, filters, and without script.
 @Tag("integration")
@@ -27,7 +28,7 @@ class FailingRunTest {
   private static final Map<String, String> LINKS = new HashMap<>();
 
   @ParameterizedTest
-  @ValueSource(strings = {"zh", "en"})
+  @MethodSource(Sweep.LANGUAGES)
   void opensAtTheViolation(String language, Visitor visitor) {
     Page page = open(visitor, language);
 
@@ -130,7 +131,7 @@ class FailingRunTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"zh", "en"})
+  @MethodSource(Sweep.LANGUAGES)
   void linksStepWithoutScript(String language, Visitor visitor) {
     String address = link(visitor, language);
     Visitor plain = visitor.withoutScript();

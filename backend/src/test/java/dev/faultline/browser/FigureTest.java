@@ -9,12 +9,14 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Media;
+import dev.faultline.server.fixture.Sweep;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Browser tests of trace figures.
@@ -91,7 +93,7 @@ class FigureTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"en", "zh"})
+  @MethodSource(Sweep.LANGUAGES)
   void traceExpandsWithoutScriptAndIsNotPrinted(String language, Visitor visitor) {
     Visitor plain = visitor.withoutScript();
     Locator figure = figure(plain, "/" + language + "/lessons/hello-fault", "#figure-once");

@@ -4,12 +4,13 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
+import dev.faultline.server.fixture.Sweep;
 import dev.faultline.tidy.Shipped;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// The stages and hints of the first exercise.
 @Tag("integration")
@@ -19,7 +20,7 @@ class FirstLessonTest {
   private static final String FIRST_LINE = "    context.send(context.server(), request);\n";
 
   @ParameterizedTest
-  @ValueSource(strings = {"zh", "en"})
+  @MethodSource(Sweep.LANGUAGES)
   void lastHintOfAStageHoldsCode(String language, Visitor visitor) {
     visitor.open("/" + language + "/exercises/hello-fault/coffee");
     Locator stage = visitor.page().locator(".stages > li").nth(3);

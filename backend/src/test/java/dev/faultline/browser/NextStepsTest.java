@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.ColorScheme;
+import dev.faultline.server.fixture.Sweep;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the reference comparison and next-step link after a pass, and the exercise download.
@@ -27,7 +29,7 @@ class NextStepsTest {
   private static final String LEARNER_TEXT = "keeps nothing in memory";
 
   @ParameterizedTest
-  @ValueSource(strings = {"zh", "en"})
+  @MethodSource(Sweep.LANGUAGES)
   void passUnlocksSideBySideComparison(String language, Visitor visitor) {
     AcceptorPanel panel = AcceptorPanel.open(visitor, language);
     panel.write(AcceptorPanel.source("TwoKeys"));
@@ -61,7 +63,7 @@ class NextStepsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"zh", "en"})
+  @MethodSource(Sweep.LANGUAGES)
   void passLinksToNextExercise(String language, Visitor visitor) {
     AcceptorPanel panel = AcceptorPanel.open(visitor, language);
     panel.write(AcceptorPanel.source("Reference"));

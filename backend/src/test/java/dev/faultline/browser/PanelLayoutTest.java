@@ -6,6 +6,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.LessonBlock;
+import dev.faultline.server.fixture.Sweep;
 import dev.faultline.sim.Engines;
 import dev.faultline.tidy.Shipped;
 import java.util.List;
@@ -52,7 +53,7 @@ class PanelLayoutTest {
       """;
 
   @Test
-  void picturesOfAllLessonsFitALaptopAndAPhone(Visitor visitor) {
+  void picturesOfLessonsFitALaptopAndAPhone(Visitor visitor) {
     Page page = visitor.page();
     SoftAssertions softly = new SoftAssertions();
     int pictures = 0;
@@ -70,7 +71,7 @@ class PanelLayoutTest {
       }
     }
 
-    softly.assertThat(pictures).isGreaterThan(30);
+    softly.assertThat(pictures).isGreaterThan(Sweep.IS_FULL ? 30 : 5);
     softly.assertAll();
   }
 
@@ -94,11 +95,14 @@ class PanelLayoutTest {
 
   /// The pages of the presets that lessons open, except those of custom exercises.
   private static List<String> lessonPanels() {
-    return Shipped.catalogue().lessons().stream()
-        .flatMap(lesson -> lesson.text(Language.EN).blocks().stream())
-        .filter(LessonBlock.SandboxPlaceholder.class::isInstance)
-        .map(LessonBlock.SandboxPlaceholder.class::cast)
-        .filter(it -> !Engines.isCustom(it.engine()))
+    List<LessonBlock.SandboxPlaceholder> panels =
+        Shipped.catalogue().lessons().stream()
+            .flatMap(lesson -> lesson.text(Language.EN).blocks().stream())
+            .filter(LessonBlock.SandboxPlaceholder.class::isInstance)
+            .map(LessonBlock.SandboxPlaceholder.class::cast)
+            .filter(it -> !Engines.isCustom(it.engine()))
+            .toList();
+    return Sweep.ofEachKind(panels, it -> List.of(it.engine())).stream()
         .map(it -> "/en/explore/" + it.engine() + "/" + it.preset())
         .toList();
   }

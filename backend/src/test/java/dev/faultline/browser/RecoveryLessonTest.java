@@ -4,12 +4,13 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import dev.faultline.server.fixture.Sweep;
 import dev.faultline.tidy.Shipped;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// The lesson on write-ahead logging: its exercise, and a database whose power is cut by hand.
 @Tag("integration")
@@ -17,8 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecoveryLessonTest {
 
   @ParameterizedTest
-  @CsvSource({"zh, 的改动不见了", "en, is missing"})
-  void learnerSolvesRecoveryStageByStage(String language, String message, Visitor visitor) {
+  @MethodSource(Sweep.LANGUAGES)
+  void learnerSolvesRecoveryStageByStage(String language, Visitor visitor) {
+    String message = language.equals("zh") ? "的改动不见了" : "is missing";
     visitor.open("/" + language + "/lessons/wal-aries");
     AcceptorPanel panel = new AcceptorPanel(visitor);
 

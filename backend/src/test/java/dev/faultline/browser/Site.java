@@ -16,7 +16,7 @@ record Site(TestServer server, Browser browser) {
   /// Returns the instance of this JVM, which starts on first use and stops at exit.
   static synchronized Site shared() {
     if (shared == null) {
-      Browser browser = Chromium.launch();
+      Browser browser = Chromium.shared();
       shared = new Site(SharedServers.real(), browser);
     }
     return shared;

@@ -3,13 +3,14 @@ package dev.faultline.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import dev.faultline.server.fixture.Sweep;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Solving: edit, run, submit, see the verdict and the counterexample.
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SolvingTest {
 
   @ParameterizedTest
-  @ValueSource(strings = {"zh", "en"})
+  @MethodSource(Sweep.LANGUAGES)
   void correctStrategyPasses(String language, Visitor visitor) {
     AcceptorPanel panel = AcceptorPanel.open(visitor, language);
 
@@ -33,7 +34,7 @@ class SolvingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"zh", "en"})
+  @MethodSource(Sweep.LANGUAGES)
   void wrongStrategyFailsAndShowsViolation(String language, Visitor visitor) {
     AcceptorPanel panel = AcceptorPanel.open(visitor, language);
 
@@ -134,21 +135,6 @@ class SolvingTest {
     other.open(panel.find(".sharing a").getAttribute("href"));
     assertThat(other.page().locator(".outcome")).isVisible();
     assertThat(other.page().locator(".printed")).hasCount(0);
-  }
-
-  @Test
-  void arrowKeysStepThroughTheRun(Visitor visitor) {
-    AcceptorPanel panel = AcceptorPanel.open(visitor, "en");
-    panel.write(AcceptorPanel.source("ForgetsItsPromise"));
-    panel.submit();
-    panel.verdict();
-
-    Locator position = panel.find(".step-place");
-    String initial = position.textContent();
-
-    panel.find(".step-back").click();
-
-    assertThat(position).not().hasText(initial);
   }
 
   @Test

@@ -80,6 +80,8 @@ class TimedAssessmentTest {
     assertThat(teacher.page().locator("#extension-window")).containsText("Time limit: 44 min");
     Assertions.assertThat(AccessibilityScanner.violations(teacher)).isEmpty();
     press(teacher, "Save extension");
+    assertThat(teacher.page().locator("#extension-window")).hasCount(0);
+    skipToNextPoll(learner);
     assertThat(tab.page().locator(".session"))
         .containsText(Pattern.compile("Time left: [34]\\d:\\d\\d\\s*$"));
     assertThat(learner.page().locator("main")).containsText("Time limit: 44 min");
@@ -87,6 +89,7 @@ class TimedAssessmentTest {
     sql(
         "update assignment_timer set started_at = started_at - interval '44' minute where member = ?",
         course.member().id());
+    skipToNextPoll(learner);
     assertThat(tab.page().locator(".session")).containsText("Your time is up");
     assertThat(tab.page().locator(".assigned:has(.assignment-notice)"))
         .containsText("New work does not count");
@@ -95,6 +98,7 @@ class TimedAssessmentTest {
 
   @Test
   void endedSessionRefusesTheSubmitAndKeepsTheDraft(Visitor learner) {
+    learner.page().clock().install();
     signIn(learner, course.learner().account()).open(coursePage);
     press(learner, "Start");
     AcceptorPanel panel = AcceptorPanel.open(learner, "en");
@@ -116,6 +120,7 @@ class TimedAssessmentTest {
 
     Visitor tab = signIn(learner.inAnotherTab(), course.learner().account());
     assertThat(AcceptorPanel.open(tab, "en").find("textarea.source")).hasValue(panel.source());
+    skipToNextPoll(learner);
     assertThat(page.locator(".account-link")).hasText("Lea");
     assertThat(panel.find(".verdict")).containsText("Try it again");
     panel.submit();
@@ -173,6 +178,7 @@ class TimedAssessmentTest {
 
   @Test
   void quizInACachedLessonBecomesAssessedAndOpensAfterStart(Visitor learner) {
+    learner.page().clock().install();
     assess("QUIZ:hello-fault/duplicate-request");
     signIn(learner, course.learner().account()).open("/en/lessons/hello-fault");
     Locator quiz = learner.page().locator(".quiz:has(.assignment-notice)");
@@ -181,6 +187,7 @@ class TimedAssessmentTest {
 
     course.learner().browser().post(assignment + "/start");
 
+    skipToNextPoll(learner);
     quiz.locator("input[name=answer]").first().check();
     quiz.locator("button").click();
     assertThat(quiz).containsText("Attempts used: 1 of 3");
@@ -218,6 +225,11 @@ class TimedAssessmentTest {
     Cookie session = new Cookie("session", TestAccounts.browser(server, account).cookie("session"));
     visitor.page().context().addCookies(List.of(session.setUrl(visitor.address().toString())));
     return visitor;
+  }
+
+  /// Pages request the session's state every ten seconds. The visitor's clock must be installed.
+  private static void skipToNextPoll(Visitor visitor) {
+    visitor.page().clock().fastForward(10_000);
   }
 
   private void sql(String statement, UUID id) {

@@ -2,7 +2,7 @@ package dev.faultline.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import dev.faultline.cluster.NodeOptions;
 import dev.faultline.server.fixture.RoundRobinProxy;
@@ -29,7 +29,7 @@ class WorkerFailoverTest {
 
   @Test
   void verdictArrivesAlthoughItsWorkerIsKilled(@TempDir Path folder) throws Exception {
-    try (Browser chromium = Chromium.launch();
+    try (BrowserContext chromium = Chromium.shared().newContext();
         TestCluster cluster = new TestCluster(folder.resolve("data"));
         RoundRobinProxy proxy = new RoundRobinProxy(List.of(web(cluster), web(cluster)))) {
       Page page = chromium.newPage();
@@ -52,6 +52,7 @@ class WorkerFailoverTest {
                   .query(Integer.class)
                   .single())
           .isOne();
+      expireLeases(cluster);
       page.getByText("Grading is delayed").first().waitFor();
       cluster.start(NodeOptions.NodeRole.WORKER, Optional.empty(), Map.of());
 
@@ -66,6 +67,18 @@ class WorkerFailoverTest {
             .contains("step-on");
       }
     }
+  }
+
+  /// Saves waiting for the killed worker's leases. Their expiry still has to be noticed.
+  private static void expireLeases(TestCluster cluster) {
+    cluster
+        .jdbc()
+        .sql("update grading_worker set live_until = live_until - interval '10' second")
+        .update();
+    cluster
+        .jdbc()
+        .sql("update grading_job set available_at = available_at - interval '10' second")
+        .update();
   }
 
   private static URI web(TestCluster cluster) {

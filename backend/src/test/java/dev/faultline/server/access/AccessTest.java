@@ -11,7 +11,9 @@ import dev.faultline.server.fixture.TestAccounts;
 import dev.faultline.server.fixture.TestServer;
 import dev.faultline.visitor.AccountRole;
 import java.io.IOException;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -158,6 +160,9 @@ class AccessTest {
           new Row("GET", "/api/submissions/{id}", 404, 200, 404, 404),
           new Row("GET", "/api/submissions/{id}/events", 404, 200, 404, 404));
 
+  /// The callers with a submission of their own, for requests that change nothing.
+  private static final Map<Caller, Browser> READERS = new EnumMap<>(Caller.class);
+
   private static TestServer server;
   private static Browser owner;
   private static UUID submission;
@@ -197,6 +202,7 @@ class AccessTest {
   @BeforeAll
   static void start() {
     server = SharedServers.scripted(ScriptedGrader.immediate(FailingRun::verdictOn));
+    READERS.clear();
     owner = server.browser();
     submission = owner.submitForId("paxos/acceptor", "class A {}");
     owner.sendJson("PUT", "/drafts/paxos/acceptor", "{\"source\": \"class Mine {}\"}");
@@ -231,9 +237,10 @@ class AccessTest {
 
   @ParameterizedTest
   @MethodSource("table")
+  @Tag("integration")
   void routeReturnsExpectedStatusForEachCaller(Row row) {
     for (Caller caller : Caller.values()) {
-      Browser browser = browser(caller);
+      Browser browser = row.method().equals("GET") ? reader(caller) : browser(caller);
       browser.get("/api/lessons");
 
       assertThat(browser.send(request(browser, row, browser.csrf())).getStatus().value())
@@ -244,12 +251,13 @@ class AccessTest {
 
   @ParameterizedTest
   @MethodSource("table")
+  @Tag("integration")
   void changeWithoutTheTokenIsRefused(Row row) {
     if (row.method().equals("GET")) {
       return;
     }
     for (Caller caller : Caller.values()) {
-      Browser browser = browser(caller);
+      Browser browser = reader(caller);
       browser.get("/api/lessons");
 
       assertThat(browser.send(request(browser, row, "")).getStatus().value())
@@ -264,7 +272,7 @@ class AccessTest {
     for (String path :
         List.of(
             "/admin", "/actuator/health", "/actuator/env", "/fr", "/fr/", "/api/", "/h2-console")) {
-      assertThat(browser(caller).get(path).getStatus().value()).as(path).isEqualTo(404);
+      assertThat(reader(caller).get(path).getStatus().value()).as(path).isEqualTo(404);
     }
   }
 
@@ -278,6 +286,14 @@ class AccessTest {
         .extracting(browser -> browser.get("/drafts/paxos/acceptor").getResponseBody())
         .asString()
         .doesNotContain("Theirs");
+  }
+
+  private static Browser reader(Caller caller) {
+    return switch (caller) {
+      case ANONYMOUS, OWNER, FORGED -> browser(caller);
+      case OTHER, LEARNER, INSTRUCTOR, ADMINISTRATOR ->
+          READERS.computeIfAbsent(caller, AccessTest::browser);
+    };
   }
 
   private static Browser browser(Caller caller) {

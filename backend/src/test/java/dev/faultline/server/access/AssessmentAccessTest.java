@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -50,6 +51,9 @@ class AssessmentAccessTest {
   private static final List<String> SECRETS =
       List.of("Apply each addition once", "Is the total secret");
 
+  /// The visits that GET requests share, by caller and by whether there is a submission.
+  private static final Map<Map.Entry<Caller, Boolean>, Visit> READERS = new HashMap<>();
+
   private static TestServer server;
   private static CustomLesson lesson;
   private static TestTerm term;
@@ -69,6 +73,7 @@ class AssessmentAccessTest {
   @BeforeAll
   static void assign() throws IOException {
     server = SharedServers.real();
+    READERS.clear();
     lesson = CustomLesson.publishedOn(server);
     lesson.change(
         "box.svg", _ -> "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 9 9\"/>");
@@ -111,7 +116,7 @@ class AssessmentAccessTest {
   void routeRespondsToEachCallerAsListed(RoleAccessTest.RoleRow row) {
     List<Integer> statuses = new ArrayList<>();
     for (Caller caller : Caller.values()) {
-      EntityExchangeResult<String> response = new Visit(caller, row).send();
+      EntityExchangeResult<String> response = visit(caller, row).send(row);
       statuses.add(response.getStatus().value());
       if (caller != Caller.WITHHELD && caller != Caller.ASSISTANT) {
         assertThat(String.valueOf(response.getResponseBody()))
@@ -122,6 +127,14 @@ class AssessmentAccessTest {
     assertThat(statuses).as(row.route()).isEqualTo(row.statuses());
   }
 
+  /// Each change comes from a new account, since some routes end its session or its membership.
+  private static Visit visit(Caller caller, RoleAccessTest.RoleRow row) {
+    boolean submits = row.pattern().matches(".*(/submissions/|/runs/|/shared/|/latest).*");
+    return row.method().equals("GET")
+        ? READERS.computeIfAbsent(Map.entry(caller, submits), _ -> new Visit(caller, submits))
+        : new Visit(caller, submits);
+  }
+
   private static String find(String pattern, String text) {
     return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1);
   }
@@ -130,19 +143,17 @@ class AssessmentAccessTest {
     return server.context().getBean(type);
   }
 
-  /// One request by a new account, since some routes end its session or its membership.
+  /// A new account in the situation of a caller.
   private static final class Visit {
 
-    private final RoleAccessTest.RoleRow row;
     private final TestAccounts.TestUser user =
         TestAccounts.signedIn(server, "Val", AccountRole.LEARNER);
     private String submission = UUID.randomUUID().toString();
     private String run = "";
     private String share = "";
 
-    Visit(Caller caller, RoleAccessTest.RoleRow row) {
-      this.row = row;
-      if (row.pattern().matches(".*(/submissions/|/runs/|/shared/|/latest).*")) {
+    Visit(Caller caller, boolean submits) {
+      if (submits) {
         submit();
       }
       CourseMember member =
@@ -163,9 +174,9 @@ class AssessmentAccessTest {
       }
     }
 
-    EntityExchangeResult<String> send() {
+    EntityExchangeResult<String> send(RoleAccessTest.RoleRow row) {
       Browser browser = user.browser();
-      String path = path();
+      String path = path(row.pattern());
       WebTestClient.RequestBodySpec request =
           browser.to(row.method(), path).header("X-XSRF-TOKEN", browser.csrf());
       if (path.contains("ide-submissions")) {
@@ -211,8 +222,7 @@ class AssessmentAccessTest {
       share = bean(VerdictShareTable.class).token(stored.id()).orElseThrow();
     }
 
-    private String path() {
-      String pattern = row.pattern();
+    private String path(String pattern) {
       String query =
           pattern.startsWith("/api/exercises/")
               ? "?mode=run"

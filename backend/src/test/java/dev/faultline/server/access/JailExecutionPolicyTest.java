@@ -176,6 +176,7 @@ class JailExecutionPolicyTest {
   }
 
   @Test
+  @Tag("integration")
   void weakerJailOptionAcceptsAnyVisitor(@TempDir Path otherFolder) {
     grader.removeJailLayer("outer landlock");
 

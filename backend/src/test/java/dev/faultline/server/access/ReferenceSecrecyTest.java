@@ -93,6 +93,7 @@ class ReferenceSecrecyTest {
   }
 
   @Test
+  @Tag("integration")
   void hiddenDuringGrading(@TempDir Path data) throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.blocking();
     try (TestServer blocked = TestServer.start(data, grader)) {

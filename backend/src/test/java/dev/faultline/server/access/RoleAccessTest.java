@@ -1,5 +1,7 @@
 package dev.faultline.server.access;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.account.SecretTokens;
@@ -23,6 +25,7 @@ import org.springframework.test.web.reactive.server.WebTestClient;
 
 /// The routes of accounts and courses, for each role. The expected statuses are in
 /// `src/test/resources/access`. [AccessTest] fails for a route that has a row in neither table.
+@Tag("integration")
 class RoleAccessTest extends WithServer {
 
   /// Anonymous; a member and a non-member learner; the course's instructor and another; an

@@ -33,7 +33,7 @@ import org.springframework.core.env.MutablePropertySources;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Signing in at mock-oauth2-server, a provider that we did not write, on loopback.
-@Tag("slow")
+@Tag("integration")
 class OidcSignInTest {
 
   private static final String SITE = "https://faultline.example.edu";

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Sign-up and password reset through a real SMTP server on loopback.
-@Tag("slow")
+@Tag("integration")
 class PasswordMailTest {
 
   private static final String SITE = "https://faultline.example.edu";

@@ -44,6 +44,7 @@ class AuthoringTest {
   }
 
   @Test
+  @Tag("integration")
   void customLessonsFollowBuiltInOnes() {
     try (TestServer server = start()) {
       assertThat(page(server, "/en/")).has(inOrder("Paxos", "Week one", "My lesson"));
@@ -52,6 +53,7 @@ class AuthoringTest {
   }
 
   @Test
+  @Tag("integration")
   void editChangesPageAndETag() {
     try (TestServer server = start()) {
       String before = get(server, LESSON).getResponseHeaders().getETag();
@@ -81,6 +83,7 @@ class AuthoringTest {
   }
 
   @Test
+  @Tag("integration")
   void pollingReportsEveryChange() {
     try (TestServer server = start()) {
       String poll = pollUrl(page(server, LESSON));
@@ -104,6 +107,7 @@ class AuthoringTest {
   }
 
   @Test
+  @Tag("integration")
   void staleProblemListIsReloaded() {
     try (TestServer server = start()) {
       String poll = pollUrl(page(server, "/en/problems"));
@@ -118,6 +122,7 @@ class AuthoringTest {
   }
 
   @Test
+  @Tag("integration")
   void siteStartsDespiteInvalidFolder() {
     lessons.text(BROKEN);
     try (TestServer server = start()) {
@@ -134,6 +139,7 @@ class AuthoringTest {
   }
 
   @Test
+  @Tag("integration")
   void lessonsSurviveRemovalOfTheirFolder() {
     try (TestServer server = start()) {
       lessons.moveAway();
@@ -164,6 +170,7 @@ class AuthoringTest {
   }
 
   @Test
+  @Tag("integration")
   void invalidExerciseStaysClosedWithAReason() throws InterruptedException {
     lessons.withAcceptor("With an exercise.");
     try (TestServer server = start()) {
@@ -184,6 +191,7 @@ class AuthoringTest {
   }
 
   @Test
+  @Tag("integration")
   void gradedSubmitIsStoredWhileItsExerciseIsValidated() throws InterruptedException {
     lessons.withAcceptor("With an exercise.");
     try (TestServer server = start()) {
@@ -200,6 +208,7 @@ class AuthoringTest {
   }
 
   @Test
+  @Tag("integration")
   void failedEditKeepsPreviousVersionOpen() throws InterruptedException {
     lessons.withAcceptor("With an exercise.");
     try (TestServer server = start()) {
@@ -227,6 +236,7 @@ class AuthoringTest {
   }
 
   @Test
+  @Tag("integration")
   void proseEditNeedsNoValidation() throws InterruptedException {
     lessons.withAcceptor("With an exercise.");
     try (TestServer server = start()) {
@@ -240,6 +250,7 @@ class AuthoringTest {
   }
 
   @Test
+  @Tag("integration")
   void builtInExercisesAreOpenImmediately() throws InterruptedException {
     lessons.withAcceptor("With an exercise.");
     try (TestServer server = start()) {
@@ -250,6 +261,7 @@ class AuthoringTest {
   }
 
   @Test
+  @Tag("integration")
   void verdictOutlivesItsExercise() throws InterruptedException {
     lessons.withAcceptor("With an exercise.");
     try (TestServer server = start()) {
@@ -271,6 +283,7 @@ class AuthoringTest {
   }
 
   @Test
+  @Tag("integration")
   void withheldReferenceIsHiddenEvenAfterAPass() throws InterruptedException {
     lessons
         .withAcceptor("Text.")

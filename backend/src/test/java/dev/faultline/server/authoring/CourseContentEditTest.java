@@ -303,6 +303,7 @@ class CourseContentEditTest extends WithServer {
   }
 
   @Test
+  @Tag("integration")
   void repeatedStrategiesAreBounded() {
     TestAuthor author = TestAuthor.withLesson(server);
     String call = TestAuthor.FOLDER + "/call/";
@@ -337,6 +338,7 @@ class CourseContentEditTest extends WithServer {
   }
 
   @Test
+  @Tag("integration")
   void largeCoursesEvictTheOldestCheckout() throws IOException {
     String big = "x".repeat(6 << 20);
     byte[] zip = zip(Map.of("a.txt", big, "b.txt", big, "c.txt", big, "outline.yaml", "parts:"));

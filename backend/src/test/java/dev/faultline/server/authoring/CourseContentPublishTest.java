@@ -126,6 +126,7 @@ class CourseContentPublishTest {
 
   /// The second server has nothing cached about the course, like another node.
   @Test
+  @Tag("integration")
   void gradingFindsThePublishedVersionInTheDatabase(@TempDir Path data)
       throws InterruptedException {
     TestAuthor author;

@@ -9,11 +9,13 @@ import dev.faultline.content.flow.TrafficFlowPreset;
 import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.content.model.ContentProblem;
 import dev.faultline.content.model.Exercise;
+import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Lesson;
 import dev.faultline.content.trace.FigureRunInputs;
 import dev.faultline.content.trace.TraceDirectiveWriter;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
+import dev.faultline.server.fixture.Sweep;
 import dev.faultline.server.fixture.TestAuthor;
 import dev.faultline.server.fixture.TestCourse;
 import dev.faultline.server.fixture.WithServer;
@@ -31,13 +33,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Everything that the editor writes for an author loads without a problem.
+@Tag("integration")
 class CourseContentTemplatesTest extends WithServer {
 
   @Test
-  @Tag("integration")
-  void everyBuiltInLessonCanBeCopied() {
+  void builtInLessonsCanBeCopied() {
     List<ContentProblem> problems = new ArrayList<>();
-    for (Lesson lesson : builtIn().lessons()) {
+    for (Lesson lesson :
+        Sweep.ofEachKind(builtIn().lessons(), CourseContentTemplatesTest::blockTypes)) {
       TestAuthor author = new TestAuthor(server, TestCourse.create(server));
       assertThat(
               author.post(
@@ -54,7 +57,6 @@ class CourseContentTemplatesTest extends WithServer {
   }
 
   @Test
-  @Tag("integration")
   void projectLessonsThatAreCopiedInOrderFollowEachOther() {
     TestAuthor author = new TestAuthor(server, TestCourse.create(server));
 
@@ -97,8 +99,7 @@ class CourseContentTemplatesTest extends WithServer {
   }
 
   @Test
-  @Tag("integration")
-  void everyScenarioBecomesAFigure() {
+  void scenariosBecomeFigures() {
     TestAuthor author = TestAuthor.withLesson(server);
     List<String> figures = new ArrayList<>();
     for (Engine engine :
@@ -108,16 +109,18 @@ class CourseContentTemplatesTest extends WithServer {
             .distinct()
             .map(Engines::named)
             .toList()) {
-      for (Preset preset : engine.presets()) {
-        if (TrafficFlowPreset.find(engine.name(), preset.name()).isEmpty()) {
-          figures.add(figure(engine, preset, "run-" + figures.size()));
-        }
+      List<Preset> presets =
+          engine.presets().stream()
+              .filter(it -> TrafficFlowPreset.find(engine.name(), it.name()).isEmpty())
+              .toList();
+      for (Preset preset : Sweep.ofEachKind(presets, it -> List.of(it.role()))) {
+        figures.add(figure(engine, preset, "run-" + figures.size()));
       }
     }
 
     author.edit(TestAuthor.TEXT, text -> text + "\n" + String.join("\n", figures));
 
-    assertThat(figures).hasSizeGreaterThan(50);
+    assertThat(figures).hasSizeGreaterThan(Sweep.IS_FULL ? 50 : 25);
     assertThat(author.content().problems()).isEmpty();
     assertThat(
             author
@@ -126,6 +129,10 @@ class CourseContentTemplatesTest extends WithServer {
                 .getStatus()
                 .value())
         .isEqualTo(200);
+  }
+
+  private static List<?> blockTypes(Lesson lesson) {
+    return lesson.text(Language.EN).blocks().stream().map(Object::getClass).toList();
   }
 
   /// With its first message dropped, where that is possible.

@@ -199,6 +199,7 @@ class AssessedExerciseTest {
   }
 
   @Test
+  @Tag("integration")
   void settingRequiresSignInForEverythingButReading(@TempDir Path data) {
     try (TestServer strict =
         TestServer.configured(data, Map.of("faultline.require.sign.in", "true"))) {

@@ -34,7 +34,7 @@ import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// What learners and operators get from a queue that is full or does not move. Each test starts
 /// with grading stopped.
-@Tag("slow")
+@Tag("integration")
 class CrowdedQueueTest {
 
   private static final String EXERCISE = "paxos/acceptor";

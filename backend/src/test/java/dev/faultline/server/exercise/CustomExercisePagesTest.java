@@ -92,6 +92,7 @@ class CustomExercisePagesTest {
   }
 
   @Test
+  @Tag("integration")
   void lessonReturnsOnceItsSpecCanBeDescribedInTheJail() throws IOException {
     ScriptedGrader grader = ScriptedGrader.immediate();
     TestServer server = SharedServers.scripted(grader);

@@ -96,6 +96,7 @@ class DebuggerPagesTest {
   }
 
   @Test
+  @Tag("integration")
   void runThatIsTooLongOpensAsAnExcerptButAFixMustPassAllOfIt() {
     String reference = Shipped.strategy(COFFEE, "Reference");
     String endless =
@@ -154,6 +155,7 @@ class DebuggerPagesTest {
   }
 
   @Test
+  @Tag("integration")
   void missedDeadlineOfACustomSpecOpensOnTheMessageThatRepeats() {
     Failure failure = Failure.of("partitioned-log/consumer", "CommitsLastOffset");
     String debugger = failure.debug("run", failure.run());
@@ -167,6 +169,7 @@ class DebuggerPagesTest {
 
   /// Its plan has no fault but the network's, and a fault-free run has a shorter deadline.
   @Test
+  @Tag("integration")
   void gossipThatNeverConvergesCanBeDebugged() {
     Failure failure = Failure.of("gossip/peer", "DirectMail");
 

@@ -75,6 +75,7 @@ class ExtendedCheckWorkerTest {
   }
 
   @Test
+  @Tag("integration")
   void pendingCheckResumesAfterRestart() throws InterruptedException {
     ScriptedGrader endless = ScriptedGrader.immediate();
     endless.setExtendedCheck(ExtendedCheckWorkerTest::blockForever);
@@ -113,6 +114,7 @@ class ExtendedCheckWorkerTest {
   }
 
   @Test
+  @Tag("integration")
   void passWithoutFuzzerGetsOnlyAConfirmation() throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.immediate(ScriptedGrader::passedWithoutFuzzer);
     grader.confirmWith(ExtendedCheckWorkerTest::failIfSubtle);

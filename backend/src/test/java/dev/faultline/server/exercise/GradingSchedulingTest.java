@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Tests how a node allocates its grading slots and handles repeatedly failing jobs.
-@Tag("slow")
+@Tag("integration")
 class GradingSchedulingTest {
 
   private static final String EXERCISE = "paxos/acceptor";

@@ -74,6 +74,7 @@ class SubmissionFlowTest {
   }
 
   @Test
+  @Tag("integration")
   void streamEndsWhenTheServerStops() throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.blocking();
     TestServer server = TestServer.start(data, grader);

@@ -37,6 +37,7 @@ class SearchAndGlossaryPagesTest {
     "oauth2, oauth2-code#page-oauth2",
     "apidocs/commit, two-phase-commit#exercise-two-phase-commit-coordinator"
   })
+  @Tag("integration")
   void standalonePageLinksBackToItsLesson(String page, String target) {
     for (String language : new String[] {"zh", "en"}) {
       String home = "/" + language + "/";

@@ -1,5 +1,7 @@
 package dev.faultline.server.lti;
 
+import org.junit.jupiter.api.Tag;
+
 import static dev.faultline.server.fixture.TestLtiPlatform.CORE;
 import static dev.faultline.server.fixture.TestLtiPlatform.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -312,6 +314,7 @@ class LtiCourseTest extends WithLtiPlatform {
 
   @ParameterizedTest
   @ValueSource(strings = {"leave", "delete", "delete and join"})
+  @Tag("integration")
   void learnerWhoLaunchesAgainHasTheSameRowAndGrade(String action) {
     Browser ann = learnerWithHalfMarks();
     UUID row = member("ann").id();

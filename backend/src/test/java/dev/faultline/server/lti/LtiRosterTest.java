@@ -1,5 +1,7 @@
 package dev.faultline.server.lti;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.account.AccountTable;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// What a roster import does with people who have left the platform's course, or never launched.
+@Tag("integration")
 class LtiRosterTest extends WithLtiPlatform {
 
   @Test

@@ -50,6 +50,7 @@ class CrashRecoveryTest {
   }
 
   @Test
+  @Tag("integration")
   void interruptedGradingResumesAfterRestart() throws InterruptedException {
     ScriptedGrader blocking = ScriptedGrader.blocking();
     Browser browser;
@@ -69,6 +70,7 @@ class CrashRecoveryTest {
   }
 
   @Test
+  @Tag("integration")
   void restartDoesNotRegrade() throws InterruptedException {
     UUID id;
     try (TestServer server = TestServer.start(data, ScriptedGrader.immediate())) {

@@ -5,15 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.server.fixture.Browser;
 import dev.faultline.server.fixture.ScriptedGrader;
 import dev.faultline.server.fixture.ServedProcess;
+import dev.faultline.server.fixture.Sweep;
 import dev.faultline.server.fixture.TestServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,18 +37,6 @@ class KillTest {
   /// The visitor cookie of each acknowledged submission.
   private final Map<UUID, String> acknowledged = new LinkedHashMap<>();
 
-  @Test
-  void eachSubmissionGetsOneVerdictAfterKill() throws IOException, InterruptedException {
-    try (ServedProcess server =
-        ServedProcess.withAcceptorOnly(folder.resolve("data"), /* warmsUp= */ false)) {
-      for (int i = 0; i < SUBMISSIONS; i++) {
-        submit(server.browser());
-      }
-    }
-
-    assertOneVerdictEach();
-  }
-
   /// One learner keeps submitting, so runners are reused. Each round kills a child process, and the
   /// last kills the server. `-Dkills=100` takes a few minutes.
   @Test
@@ -55,18 +46,27 @@ class KillTest {
         kills < Integer.getInteger("kills", KILLS_PER_START);
         kills += KILLS_PER_START) {
       try (ServedProcess server =
-          ServedProcess.withAcceptorOnly(folder.resolve("data"), /* warmsUp= */ true)) {
+          ServedProcess.withAcceptorOnly(folder.resolve("data"), /* warmsUp= */ Sweep.IS_FULL)) {
         acknowledged.forEach(
             (id, visitor) -> assertPasses(server.browser().with("visitor", visitor), id));
         Browser browser = server.browser();
         for (int kill = 1; kill < KILLS_PER_START; kill++) {
           UUID id = submit(browser);
           poll(browser, id, random);
-          List<ProcessHandle> children = server.children();
+          List<ProcessHandle> children =
+              Awaitility.await()
+                  .pollDelay(Duration.ZERO)
+                  .atMost(TestServer.TIMEOUT)
+                  .dontCatchUncaughtExceptions()
+                  .until(server::children, it -> !it.isEmpty());
           children.get(random.nextInt(children.size())).destroyForcibly();
           assertPasses(browser, id);
         }
         poll(browser, submit(browser), random);
+        // At the first kill of the server, other learners' submissions are waiting.
+        for (int i = 0; kills == 0 && i < SUBMISSIONS; i++) {
+          submit(server.browser());
+        }
       }
     }
 

@@ -1,5 +1,7 @@
 package dev.faultline.server.panel;
 
+import org.junit.jupiter.api.Tag;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.oauth2.OAuthRealm;
@@ -245,6 +247,7 @@ class OAuthPanelPagesTest extends WithServer {
 
   /// Needs its own server because it exhausts the limit.
   @Test
+  @Tag("integration")
   void walkthroughsAreLimitedPerAddress(@TempDir Path data) {
     try (TestServer isolated = TestServer.start(data, ScriptedGrader.immediate())) {
       int started = 0;

@@ -8,6 +8,7 @@ import dev.faultline.content.model.Puzzle;
 import dev.faultline.server.fixture.Browser;
 import dev.faultline.server.fixture.PuzzlePlayer;
 import dev.faultline.server.fixture.SharedServers;
+import dev.faultline.server.fixture.Sweep;
 import dev.faultline.server.fixture.TestServer;
 import dev.faultline.server.fixture.TestTerm;
 import dev.faultline.sim.ManualAction;
@@ -274,9 +275,9 @@ class PuzzlePagesTest {
   /// Starts a runner for every puzzle, and for every figure in its lesson.
   @Test
   @Tag("integration")
-  void everySolutionIsHiddenAndCanBeEnteredWithThePagesControls() {
+  void solutionsAreHiddenAndCanBeEnteredWithThePagesControls() {
     assertAll(
-        catalogue.puzzles().stream()
+        Sweep.ofEachKind(catalogue.puzzles(), PuzzlePagesTest::engineAndActions).stream()
             .map(puzzle ->
                 () -> {
                   assertNothingRevealed(List.of(puzzle));
@@ -287,6 +288,17 @@ class PuzzlePagesTest {
                       .asString()
                       .contains("Solved in " + puzzle.shortestSolution().size() + " action");
                 }));
+  }
+
+  private static List<String> engineAndActions(Puzzle puzzle) {
+    String engine =
+        puzzle.strategy().spec().custom().isPresent()
+            ? "custom"
+            : puzzle.strategy().spec().engine();
+    return Stream.concat(
+            Stream.of(engine),
+            puzzle.shortestSolution().stream().map(it -> it.getClass().getName()))
+        .toList();
   }
 
   private void assertNothingRevealed(List<Puzzle> puzzles) {

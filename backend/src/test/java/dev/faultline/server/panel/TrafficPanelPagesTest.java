@@ -145,6 +145,7 @@ class TrafficPanelPagesTest {
 
   @ParameterizedTest
   @CsvSource({"return 1_000;, Violated rule:", "while (true) {}, Stopped."})
+  @Tag("integration")
   void faultyPolicyIsReportedAndLimitedToItsRole(String body, String message) {
     String flow =
         link(

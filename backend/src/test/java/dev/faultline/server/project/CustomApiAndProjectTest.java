@@ -37,7 +37,7 @@ import org.springframework.beans.BeanUtils;
 import org.springframework.test.util.ReflectionTestUtils;
 
 /// The API pages and the Maven project of a course's custom exercise.
-@Tag("slow")
+@Tag("integration")
 class CustomApiAndProjectTest extends WithServer {
 
   private static final Path SAMPLE = Path.of("../grader/judge/src/test/resources/custom/counter");

@@ -162,8 +162,8 @@ class ProjectBuildTest {
     command.command().addAll(List.of(options));
     command.environment().put("JAVA_HOME", System.getProperty("java.home"));
     command.environment().put("LC_ALL", "C.UTF-8");
-    // The build is too short to benefit from C2.
-    command.environment().put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+    // Maven and its test JVM run too briefly to benefit from C2.
+    command.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
     command.directory(project.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
     Process process = command.start();
     if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {

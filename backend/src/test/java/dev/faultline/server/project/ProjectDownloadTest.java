@@ -44,16 +44,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ProjectDownloadTest {
 
-  private static DownloadedProject fromOtherServer;
+  
   private static TestServer server;
   private static GradingSecret secret;
   private static Exercise exercise;
 
   @BeforeAll
-  static void start(@TempDir Path otherData) {
-    try (TestServer other = TestServer.start(otherData, ScriptedGrader.immediate())) {
-      fromOtherServer = DownloadedProject.of(other.browser(), "?lang=en");
-    }
+  static void start() {
     server = SharedServers.scripted();
     secret = server.context().getBean(ServerKeys.class).grading();
     exercise = Shipped.catalogue().exercise("paxos/acceptor").orElseThrow();
@@ -64,7 +61,9 @@ class ProjectDownloadTest {
   }
 
   @Test
-  void downloadsAreIdenticalAcrossVisitorsAndServers() {
+  @Tag("integration") void downloadsAreIdenticalAcrossVisitorsAndServers(@TempDir Path otherData) {
+DownloadedProject fromOtherServer;
+try (TestServer other = TestServer.start(otherData, ScriptedGrader.immediate())) { fromOtherServer = DownloadedProject.of(other.browser(), "?lang=en"); }
     DownloadedProject first = download("en");
 
     assertThat(download("en").zip()).isEqualTo(first.zip());
@@ -185,6 +184,7 @@ class ProjectDownloadTest {
   /// the other, so its project contains the other side.
   @ParameterizedTest
   @MethodSource("exercises")
+  @Tag("integration")
   void noClassImplementsTheLearnersInterface(Exercise shipped) {
     String otherSide =
         Map.of("coordinator", "Participant", "participant", "Coordinator")
