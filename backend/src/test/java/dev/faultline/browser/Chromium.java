@@ -40,7 +40,8 @@ final class Chromium {
   /// The browser that the tests of this JVM share. A test must not close it.
   static synchronized Browser shared() {
     if (shared == null) {
-      shared = launch();
+      // The pages of a ReusableContext then share one renderer process.
+      shared = launch("--process-per-site");
     }
     return shared;
   }

@@ -2,7 +2,6 @@ package dev.faultline.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -25,10 +24,7 @@ final class InBrowser implements ParameterResolver, AfterEachCallback {
     Site site = Site.shared();
     return context
         .getStore(NAMESPACE)
-        .computeIfAbsent(
-            Visitor.class,
-            key -> new Visitor(site, new Browser.NewContextOptions()),
-            Visitor.class);
+        .computeIfAbsent(Visitor.class, key -> new Visitor(site), Visitor.class);
   }
 
   @Override

@@ -37,15 +37,13 @@ final class Visitor implements AutoCloseable {
   private final Set<String> missing = new HashSet<>();
   private @Nullable Page page;
 
-  Visitor(Site site, Browser.NewContextOptions options) {
+  /// A test's first visitor. Only one may be open at a time, since it has the [ReusableContext].
+  Visitor(Site site) {
     this(
         site,
         () ->
-            site.browser()
-                .newContext(
-                    options
-                        .setBaseURL(Objects.requireNonNullElse(options.baseURL, site.url()))
-                        .setPermissions(List.of("clipboard-read", "clipboard-write"))));
+            ReusableContext.acquire(
+                site.url(), () -> newContext(site, new Browser.NewContextOptions())));
   }
 
   private Visitor(Site site, Supplier<BrowserContext> contextSource) {
@@ -202,14 +200,22 @@ final class Visitor implements AutoCloseable {
   public void close() {
     others.forEach(Visitor::close);
     if (page != null) {
-      page.context().close();
+      ReusableContext.release(page.context());
     }
   }
 
   private Visitor another(Browser.NewContextOptions options) {
-    Visitor other = new Visitor(site, options);
+    Visitor other = new Visitor(site, () -> newContext(site, options));
     others.add(other);
     return other;
+  }
+
+  private static BrowserContext newContext(Site site, Browser.NewContextOptions options) {
+    return site.browser()
+        .newContext(
+            options
+                .setBaseURL(Objects.requireNonNullElse(options.baseURL, site.url()))
+                .setPermissions(List.of("clipboard-read", "clipboard-write")));
   }
 
   private Page newPage(BrowserContext context) {

@@ -32,9 +32,11 @@ record EngineJars(byte[] api, byte[] apiSources, byte[] simulator) {
           "commit/service", "commit/twophase/PlainCoordinator");
 
   /// Roles with the same key get the same jars.
-static String cacheKey(String engine, String role) { return COUNTERPARTS.getOrDefault(engine + "/" + role, engine); }
+  static String cacheKey(String engine, String role) {
+    return COUNTERPARTS.getOrDefault(engine + "/" + role, engine);
+  }
 
-/// @param engine name of the engine, of the form `[a-z]+`
+  /// @param engine name of the engine, of the form `[a-z]+`
   /// @param role the role that the learner implements
   static EngineJars of(String engine, String role) {
     String enginePath = ENGINES + engine + "/";

@@ -52,7 +52,8 @@ final class ProjectDownloadService {
     EngineJars roleJars =
         exercise.spec().custom().isPresent()
             ? jars.computeIfAbsent("custom", _ -> EngineJars.custom())
-            : jars.computeIfAbsent(EngineJars.cacheKey(engine, role), _ -> EngineJars.of(engine, role));
+            : jars.computeIfAbsent(
+                EngineJars.cacheKey(engine, role), _ -> EngineJars.of(engine, role));
     return new ExerciseMavenProject(contents, language, messages).zip(roleJars, source);
   }
 }

@@ -1,7 +1,5 @@
 package dev.faultline.server.lti;
 
-import org.junit.jupiter.api.Tag;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.account.AccountTable;
@@ -16,6 +14,7 @@ import dev.faultline.visitor.Account;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What a roster import does with people who have left the platform's course, or never launched.

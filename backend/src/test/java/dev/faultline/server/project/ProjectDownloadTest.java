@@ -44,7 +44,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ProjectDownloadTest {
 
-  
   private static TestServer server;
   private static GradingSecret secret;
   private static Exercise exercise;
@@ -61,9 +60,12 @@ class ProjectDownloadTest {
   }
 
   @Test
-  @Tag("integration") void downloadsAreIdenticalAcrossVisitorsAndServers(@TempDir Path otherData) {
-DownloadedProject fromOtherServer;
-try (TestServer other = TestServer.start(otherData, ScriptedGrader.immediate())) { fromOtherServer = DownloadedProject.of(other.browser(), "?lang=en"); }
+  @Tag("integration")
+  void downloadsAreIdenticalAcrossVisitorsAndServers(@TempDir Path otherData) {
+    DownloadedProject fromOtherServer;
+    try (TestServer other = TestServer.start(otherData, ScriptedGrader.immediate())) {
+      fromOtherServer = DownloadedProject.of(other.browser(), "?lang=en");
+    }
     DownloadedProject first = download("en");
 
     assertThat(download("en").zip()).isEqualTo(first.zip());
