@@ -2,6 +2,7 @@ package dev.faultline.content.custom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.custom.SpecDescription;
 import dev.faultline.grader.CustomSources;
 import dev.faultline.grader.SourceFile;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,15 +39,16 @@ class SpecDescriptionCacheTest {
 
   @Test
   void corruptFileIsReplaced() throws Exception {
-    Path file = Files.writeString(folder.resolve(SpecDescriptionCache.fileName(SOURCES)), "node");
-
     String description = loadInNewCache();
-
-    assertThat(file).hasContent(description);
+    try (Stream<Path> files = Files.list(folder)) {
+      Files.writeString(files.findAny().orElseThrow(), "node");
+    }
+    assertThat(List.of(loadInNewCache(), loadInNewCache())).containsOnly(description);
+    assertThat(described).isEqualTo(2);
   }
 
   private String loadInNewCache() throws Exception {
-    return new SpecDescriptionCache(() -> Optional.of(folder))
+    return new SpecDescriptionCache(new DiskCache(Optional.of(folder), Optional.empty()))
         .get(SOURCES, _ -> describe())
         .encode();
   }
