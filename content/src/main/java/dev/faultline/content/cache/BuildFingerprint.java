@@ -1,10 +1,7 @@
 package dev.faultline.content.cache;
 
 import com.vladsch.flexmark.parser.Parser;
-import dev.faultline.grader.Judge;
 import dev.faultline.grader.process.ChildProcessClassPath;
-import dev.faultline.runner.RunnerReport;
-import dev.faultline.sim.Engine;
 import dev.faultline.sql.SqlScriptPresets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,18 +23,16 @@ final class BuildFingerprint {
 
   /// That of the code and the libraries that read lessons and run figures.
   static final String CURRENT =
-      of(
-          ChildProcessClassPath.of(
-                  Engine.class,
-                  SqlScriptPresets.class,
-                  RunnerReport.class,
-                  Judge.class,
-                  DiskCache.class,
-                  Parser.class,
-                  PolicyFactory.class,
-                  Yaml.class,
-                  Token.class)
-              .entries());
+      of(ChildProcessClassPath.ofGrader().entries())
+          + of(
+              ChildProcessClassPath.of(
+                      DiskCache.class,
+                      SqlScriptPresets.class,
+                      Parser.class,
+                      PolicyFactory.class,
+                      Yaml.class,
+                      Token.class)
+                  .entries());
 
   private BuildFingerprint() {}
 

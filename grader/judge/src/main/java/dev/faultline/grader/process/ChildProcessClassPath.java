@@ -37,8 +37,12 @@ public record ChildProcessClassPath(List<Path> entries) {
   ///
   /// @param folder the cache folder, if any
   public static Path meteredJdk(Optional<Path> folder) {
-    return MeteredJdkJar.file(
-        folder, of(Payload.class, RunnerMain.class, MeteredJdkJar.class).entries());
+    return MeteredJdkJar.file(folder, ofGrader().entries());
+  }
+
+  /// The engines, the runner and the grader itself.
+  public static ChildProcessClassPath ofGrader() {
+    return of(Payload.class, RunnerMain.class, MeteredJdkJar.class);
   }
 
   /// A compiler's class path.
