@@ -270,9 +270,6 @@ run_tests() {
   chmod 755 "$scratch" # Some tests look at what they leave there as other users.
   TMPDIR=$scratch
   export TMPDIR
-  # A jailed process cannot list its descriptors, so each start closes every number up to this limit.
-  # shellcheck disable=SC3045 # a shell without -n keeps its limit
-  ulimit -n 8192 2>/dev/null || :
   stamp=$(sources_hash)
   # Only a run that packages every module leaves an application that other commands can use.
   if [ -z "$modules" ] && [ "$goal" = verify ]; then installs=yes; else installs=; fi

@@ -26,23 +26,29 @@ final class WeakJail implements ProcessJail {
 
   private final ProcessJail delegate = ProcessJail.system();
   private final boolean hasOuterLayer;
+  private final boolean hasIntactRunners;
   private final Path classes;
 
   WeakJail(Set<Weakness> weaknesses) {
     hasOuterLayer = !weaknesses.contains(Weakness.OUTER_LANDLOCK);
+    hasIntactRunners = weaknesses.equals(Set.of(Weakness.VERIFIER));
     classes = archive(weaknesses);
   }
 
   @Override
   public Process start(ProcessBuilder builder, Policy policy) throws IOException {
+    if (hasIntactRunners && policy.program().equals("runner")) {
+      return delegate.start(builder, policy);
+    }
     List<String> command = new ArrayList<>(builder.command());
+    command.removeIf(option -> option.startsWith("-XX:AOTCache=")); // It has the real classes.
     int at = command.indexOf(CLASS_PATH) + 1;
     command.set(at, classes + ":" + command.get(at));
     builder.command(command);
     List<JailPathGrant> grants = new ArrayList<>(policy.grants());
     grants.add(JailPathGrant.read(classes));
     return hasOuterLayer
-        ? delegate.start(builder, new Policy(policy.program(), grants, policy.isLowPriority()))
+        ? delegate.start(builder, new Policy(policy.program(), grants, policy.niceness()))
         : builder.start();
   }
 

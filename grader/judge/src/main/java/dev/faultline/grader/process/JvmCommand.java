@@ -20,6 +20,13 @@ final class JvmCommand {
   private static final boolean ALLOWS_LOW_PRIORITY =
       Boolean.parseBoolean(System.getProperty("faultline.lowPriority", "true"));
 
+  /// A process with this niceness still gets a quarter of a core that another one keeps busy.
+  private static final int LOW_PRIORITY_NICENESS = 5;
+
+  /// Training gets a tenth of a busy core. With less it would never end on a saturated server,
+  /// which needs the cache most.
+  private static final int TRAINING_NICENESS = 10;
+
   private final String program;
   private final ProcessEnvironment environment;
   private final List<String> options;
@@ -57,7 +64,7 @@ final class JvmCommand {
             .toList(),
         List.of(),
         cache.map(JailPathGrant::read).stream().toList(),
-        isLowPriority && ALLOWS_LOW_PRIORITY);
+        isLowPriority ? LOW_PRIORITY_NICENESS : 0);
   }
 
   /// Waits until `child` is warm and jailed. The layers count as active once a process of this kind
@@ -106,10 +113,13 @@ final class JvmCommand {
     Path file = unfinished.get();
     ChildProcess child =
         launch(
-            List.of("-XX:AOTCacheOutput=" + file),
+            // It starts a process too, so it must keep the lowered limit of descriptors. It
+            // runs most code only a few times, so early JIT compilation would be wasted.
+            List.of(
+                "-XX:AOTCacheOutput=" + file, "-XX:-MaxFDLimit", "-XX:CompileThresholdScaling=2"),
             List.of(arguments),
             environment.cacheFolder().map(JvmCommand::createGrant).stream().toList(),
-            /* isLowPriority= */ false);
+            TRAINING_NICENESS);
     return Optional.of(new Training(child, () -> aotCache.finish(file)));
   }
 
@@ -121,7 +131,7 @@ final class JvmCommand {
   }
 
   private ChildProcess launch(
-      List<String> more, List<String> arguments, List<JailPathGrant> grants, boolean isLowPriority)
+      List<String> more, List<String> arguments, List<JailPathGrant> grants, int niceness)
       throws ChildProcessException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -139,7 +149,9 @@ final class JvmCommand {
     classPath.entries().forEach(entry -> all.add(JailPathGrant.read(entry)));
     all.addAll(grants);
     return ChildProcess.start(
-        () -> jail.start(builder, new ProcessJail.Policy(program, all, isLowPriority)),
+        () ->
+            jail.start(
+                builder, new ProcessJail.Policy(program, all, ALLOWS_LOW_PRIORITY ? niceness : 0)),
         environment.clock());
   }
 }

@@ -1,6 +1,7 @@
 package dev.faultline.grader.process;
 
 import dev.faultline.runner.ProcessReadyMessage;
+import dev.faultline.runner.jail.DescriptorLimit;
 import dev.faultline.runner.jail.InProcessJail;
 import dev.faultline.runner.jail.InheritedProcessJail;
 import dev.faultline.runner.jail.JailLayer;
@@ -35,9 +36,6 @@ final class LinuxProcessJail implements ProcessJail {
 
   private static final System.Logger LOG = System.getLogger(LinuxProcessJail.class.getName());
 
-  /// A process with this niceness still gets a quarter of a core that another one keeps busy.
-  private static final long LOW_PRIORITY_NICENESS = 5;
-
   /// The two programs that handle learners' code.
   private final Map<String, CountDownLatch> reported =
       Map.of("compiler", new CountDownLatch(1), "runner", new CountDownLatch(1));
@@ -59,7 +57,12 @@ final class LinuxProcessJail implements ProcessJail {
   @Override
   public Process start(ProcessBuilder builder, Policy policy) throws IOException {
     return inThread(
-        "process-start", () -> inThread("jailed-process-start", () -> startHere(builder, policy)));
+        "process-start",
+        () -> {
+          try (var _ = DescriptorLimit.lower()) {
+            return inThread("jailed-process-start", () -> startHere(builder, policy));
+          }
+        });
   }
 
   private Process startHere(ProcessBuilder builder, Policy policy) throws IOException {
@@ -71,17 +74,17 @@ final class LinuxProcessJail implements ProcessJail {
           new JailLayer(JailLayer.Kind.OUTER_LANDLOCK, false, String.valueOf(e.getMessage()));
     }
     outer.put(policy.program(), outerLayer);
-    if (policy.isLowPriority()) {
-      lowerPriority();
+    if (policy.niceness() > 0) {
+      lowerPriority(policy.niceness());
     }
     return builder.start();
   }
 
   /// If the system calls are unavailable, the process keeps normal priority.
-  private static void lowerPriority() {
+  private static void lowerPriority(int niceness) {
     try {
       // With `which` and `who` both 0, it applies to the calling thread and its future children.
-      LinuxSyscalls.link().call(Syscall.SETPRIORITY, 0, 0, LOW_PRIORITY_NICENESS);
+      LinuxSyscalls.link().call(Syscall.SETPRIORITY, 0, 0, niceness);
     } catch (UnsupportedOperationException e) {
       LOG.log(
           System.Logger.Level.DEBUG, "process priorities cannot be lowered: {0}", e.getMessage());

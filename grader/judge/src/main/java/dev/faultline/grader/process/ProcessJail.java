@@ -58,8 +58,8 @@ public interface ProcessJail {
   /// The files that the outer jail layer lets a process access.
   ///
   /// @param program its name
-  /// @param isLowPriority whether it has a low scheduling priority
-  record Policy(String program, List<JailPathGrant> grants, boolean isLowPriority) {
+  /// @param niceness from 0, the normal scheduling priority, to 19, the lowest
+  record Policy(String program, List<JailPathGrant> grants, int niceness) {
 
     public Policy {
       grants = List.copyOf(grants);

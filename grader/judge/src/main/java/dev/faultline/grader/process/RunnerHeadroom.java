@@ -1,6 +1,7 @@
 package dev.faultline.grader.process;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import dev.faultline.runner.jail.DescriptorLimit;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -59,7 +60,8 @@ final class RunnerHeadroom {
   private static long byDescriptors() {
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
         ? Math.floorDiv(
-            unix.getMaxFileDescriptorCount() / 2 - unix.getOpenFileDescriptorCount(),
+            DescriptorLimit.usual(unix::getMaxFileDescriptorCount) / 2
+                - unix.getOpenFileDescriptorCount(),
             DESCRIPTORS_PER_RUNNER)
         : Long.MAX_VALUE;
   }

@@ -110,7 +110,7 @@ class OuterJailLayerTest {
       List<JailPathGrant> grants = new ArrayList<>(JvmFileAccessGrants.ofVirtualMachine());
       grants.add(JailPathGrant.read(classes));
       grants.addAll(more);
-      Process process = jail.start(builder, new ProcessJail.Policy("outsider", grants, false));
+      Process process = jail.start(builder, new ProcessJail.Policy("outsider", grants, 0));
       return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           .toList();

@@ -39,6 +39,29 @@ final class Rlimits {
     return JailLayer.active(JailLayer.Kind.RLIMITS);
   }
 
+  /// @throws UnsupportedOperationException if the limits cannot be read
+  static long softOpenFiles(LinuxSyscalls calls) {
+    return openFiles(calls)[0];
+  }
+
+  /// Keeps the hard limit, so the change can be undone.
+  static void setSoftOpenFiles(LinuxSyscalls calls, long soft) {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment limit = NativeLongArray.of(arena, soft, openFiles(calls)[1]);
+      calls.call(Syscall.PRLIMIT64, 0, NOFILE, limit.address(), 0);
+    }
+  }
+
+  private static long[] openFiles(LinuxSyscalls calls) {
+    try (Arena arena = Arena.ofConfined()) {
+      MemorySegment limit = NativeLongArray.of(arena, 0, 0);
+      if (calls.call(Syscall.PRLIMIT64, 0, NOFILE, 0, limit.address()) < 0) {
+        throw new UnsupportedOperationException("the limit of open files cannot be read");
+      }
+      return NativeLongArray.in(limit);
+    }
+  }
+
   /// Sets both limits to `max`, unless the hard one is lower already.
   private static long lower(LinuxSyscalls calls, int resource, long max) {
     try (Arena arena = Arena.ofConfined()) {

@@ -1,0 +1,72 @@
+package dev.faultline.runner.jail;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.LongSupplier;
+
+/// Lowers this process's soft limit of file descriptors while it starts jailed processes.
+///
+/// The outer jail keeps the JDK's spawn helper from listing `/proc/self/fd`, so the helper closes
+/// every number below the soft limit, which may be a billion. The lowered limit stays above every
+/// open descriptor, so a child inherits none.
+public final class DescriptorLimit implements AutoCloseable {
+  /// Far more descriptors than other threads open in the milliseconds of a start.
+  private static final long HEADROOM = 4096;
+
+  private static final String TABLE_SIZE = "FDSize:";
+  private static final long NOT_LOWERED = -1;
+
+  private static int holders;
+  private static long original = NOT_LOWERED;
+
+  private DescriptorLimit() {}
+
+  /// Lowers the limit until all results are closed. The calling thread must not be jailed.
+  public static synchronized DescriptorLimit lower() {
+    try {
+      LinuxSyscalls calls = LinuxSyscalls.link();
+      original = original == NOT_LOWERED ? Rlimits.softOpenFiles(calls) : original;
+      long size;
+      do { // The table only grows, and may do so before the new limit applies.
+        size = tableSize();
+        Rlimits.setSoftOpenFiles(calls, Math.min(original, size + HEADROOM));
+      } while (tableSize() > size);
+    } catch (IOException | UnsupportedOperationException _) {
+      restore(); // This only costs time.
+    }
+    holders++;
+    return new DescriptorLimit();
+  }
+
+  /// The limit that applies between starts, given a way to read the `current` one.
+  public static synchronized long usual(LongSupplier current) {
+    return original == NOT_LOWERED ? current.getAsLong() : original;
+  }
+
+  @Override
+  public void close() {
+    synchronized (DescriptorLimit.class) {
+      if (--holders == 0) {
+        restore();
+      }
+    }
+  }
+
+  private static void restore() {
+    if (original != NOT_LOWERED) {
+      Rlimits.setSoftOpenFiles(LinuxSyscalls.link(), original);
+      original = NOT_LOWERED;
+    }
+  }
+
+  /// The size of the kernel's descriptor table, which exceeds every open descriptor.
+  private static long tableSize() throws IOException {
+    return Files.readAllLines(Path.of("/proc/self/status"), StandardCharsets.ISO_8859_1).stream()
+        .filter(line -> line.startsWith(TABLE_SIZE))
+        .map(line -> Long.valueOf(line.substring(TABLE_SIZE.length()).strip()))
+        .findFirst()
+        .orElseThrow(() -> new IOException("the kernel reports no " + TABLE_SIZE));
+  }
+}
