@@ -11,7 +11,7 @@ import java.util.Optional;
 ///
 /// @param prestartedRunners pre-started runner processes, which is also how many submissions run at
 ///   once
-/// @param compilers compiler processes, one hot and the others spare
+/// @param compilers the maximum number of compiler processes; all but one start on demand
 /// @param startLimit processor time until a process is ready
 /// @param compileLimit processor time for compiling one submission
 /// @param runLimit processor time for all runs of one submission
@@ -54,8 +54,8 @@ public record JudgeOptions(
         Integer.MAX_VALUE);
   }
 
-  /// For this machine: a runner for each core, two compilers, and the user's cache folder if it is
-  /// writable.
+  /// For this machine: a runner for each core, up to two compilers, and the user's cache folder if
+  /// it is writable.
   public static JudgeOptions defaults() {
     return new JudgeOptions(
         Runtime.getRuntime().availableProcessors(),

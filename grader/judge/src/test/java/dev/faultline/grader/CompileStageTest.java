@@ -8,11 +8,14 @@ import dev.faultline.grader.compile.CompilerSource;
 import dev.faultline.grader.process.CompilerPool;
 import dev.faultline.grader.process.ProcessFixtures;
 import dev.faultline.grader.process.ProcessJail;
+import dev.faultline.grader.process.RecordingJail;
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Role;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +45,31 @@ class CompileStageTest {
       assertThat(stage.compileCached(submit, other)).isInstanceOf(CompileReply.Invalid.class);
       assertThat(stage.compileCached(submit, role)).isSameAs(first);
       assertThat(stage.compile(submit, role)).isNotSameAs(first);
+    }
+  }
+
+  @Test
+  @Tag("integration")
+  void secondCompilerStartsWhenRequestsOverlap() throws Exception {
+    // Type inference takes exponential time, so javac never finishes this.
+    String nested = "java.util.Optional.of(true ? ".repeat(30) + "1" + " : null)".repeat(30);
+    Submission endless =
+        Acceptors.submission(
+            Acceptors.acceptor("", "var o = " + nested + ";"), Submission.Mode.RUN);
+    Submission correct = Acceptors.submission(Acceptors.CORRECT, Submission.Mode.RUN);
+    Role role = correct.exercise().resolveRole();
+    RecordingJail jail = new RecordingJail();
+    try (CompilerPool compilers = ProcessFixtures.compilers(jail, 2)) {
+      CompileStage stage = new CompileStage(compilers, ProcessFixtures.HANG_TIMEOUT);
+      var first = new FutureTask<>(() -> stage.compile(endless, role));
+      Thread thread = Thread.ofPlatform().daemon().start(first);
+      ProcessFixtures.await(
+          () -> Arrays.toString(thread.getStackTrace()).contains("ChildProcess.within"));
+      assertThat(jail.alive("compiler")).hasSize(1);
+
+      assertThat(stage.compile(correct, role)).isInstanceOf(CompileReply.Compiled.class);
+
+      assertThat(first.isDone()).isFalse();
     }
   }
 

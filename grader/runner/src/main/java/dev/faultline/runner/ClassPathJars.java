@@ -5,7 +5,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,41 +23,50 @@ final class ClassPathJars {
   private static final Pattern ENGINE =
       Pattern.compile("(?i)dev/faultline/engine/([a-z]+)/\\1Engine\\.class");
 
-  private static final Pattern API =
-      Pattern.compile("(dev/faultline/(?:engine/[a-z]+/)?api/[^/-]+)\\.class");
+  private static final Pattern API_PACKAGE =
+      Pattern.compile("dev/faultline/(?:engine/[a-z]+/)?api");
+  private static final String CLASS = ".class";
 
   private ClassPathJars() {}
 
   /// The names of the engines in them.
   static List<String> engines() throws IOException {
-    return find("Engine.class", ENGINE);
+    return entries().stream()
+        .map(ENGINE::matcher)
+        .filter(Matcher::matches)
+        .map(it -> it.group(1))
+        .toList();
   }
 
   /// The binary names of the classes of the learner API in them.
   static List<String> apiClasses() throws IOException {
-    return find("/api/", API).stream().map(name -> name.replace('/', '.')).toList();
-  }
-
-  /// The first group of `pattern` in each entry that matches it.
-  ///
-  /// @param literal a part of every match, which is much cheaper to look for
-  private static List<String> find(String literal, Pattern pattern) throws IOException {
+    // Every start runs this, so the pattern is matched only once for each package.
+    Map<String, Boolean> isApi = new HashMap<>();
     List<String> names = new ArrayList<>();
-    for (String path : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-      for (String entry : PackageFileLister.entriesOf(Path.of(path))) {
-        if (entry.contains(literal)) {
-          Matcher matcher = pattern.matcher(entry);
-          if (matcher.matches()) {
-            names.add(matcher.group(1));
-          }
-        }
+    for (String entry : entries()) {
+      if (entry.contains("/api/")
+          && entry.endsWith(CLASS)
+          && !entry.contains("-")
+          && isApi.computeIfAbsent(
+              entry.substring(0, entry.lastIndexOf('/')),
+              it -> API_PACKAGE.matcher(it).matches())) {
+        names.add(entry.substring(0, entry.length() - CLASS.length()).replace('/', '.'));
       }
     }
     return names;
   }
 
-  /// Opens all jars, so that their classes can still be loaded inside the jail.
-  static void open() {
+  private static List<String> entries() throws IOException {
+    List<String> entries = new ArrayList<>();
+    for (String path : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      entries.addAll(PackageFileLister.entriesOf(Path.of(path)));
+    }
+    return entries;
+  }
+
+  /// Opens and lists all jars, so that their classes can still be found inside the jail.
+  static void open() throws IOException {
+    var _ = entries();
     if (ClassPathJars.class.getClassLoader().getResource(MISSING_RESOURCE) != null) {
       throw new IllegalStateException(MISSING_RESOURCE + " is on the class path");
     }

@@ -5,7 +5,6 @@ import dev.faultline.runner.ipc.IpcFrame;
 import dev.faultline.runner.ipc.MalformedFrameException;
 import dev.faultline.runner.jail.InProcessJail;
 import dev.faultline.runner.jail.JailLayer;
-import dev.faultline.sim.Engines;
 import dev.faultline.sim.metering.StrategyLoader;
 import dev.faultline.sim.value.CollectionFactory;
 import dev.faultline.sim.value.PayloadValues;
@@ -129,7 +128,6 @@ public final class RunnerMain {
       return List.of();
     }
     ClassPathJars.open();
-    ClassPathJars.engines().forEach(Engines::preload);
     ClassPathJars.loadProbeClass();
     StrategyLoader.defineSampleClass();
     return preparedJail().enter();
@@ -178,7 +176,6 @@ public final class RunnerMain {
     if (isJailed) {
       preparedJail();
       ClassPathJars.open();
-      ClassPathJars.engines().forEach(Engines::preload);
       new ProcessReadyMessage(List.of()).toFrame();
     }
   }

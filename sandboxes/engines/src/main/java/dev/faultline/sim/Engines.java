@@ -70,12 +70,6 @@ public final class Engines {
     }
   }
 
-  /// Lists the files of the engine `name` now, so that [#named] later needs no file access. A
-  /// runner calls this before it enters its jail.
-  public static void preload(String name) {
-    PackageFileLister.endingIn("", typeOf(name));
-  }
-
   /// The class of the engine `name`, without creating it.
   ///
   /// @throws MissingResourceException when there is none

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -33,7 +34,7 @@ public final class PackageFileLister {
         }
       };
 
-  /// Every runner lists all engines at its start, and they share a jar.
+  /// A runner fills this before it enters its jail, and then lists packages without file access.
   private static final Map<Path, List<String>> JAR_ENTRIES = new LinkedHashMap<>();
 
   private PackageFileLister() {}
@@ -46,14 +47,14 @@ public final class PackageFileLister {
 
   private static List<String> list(Class<?> member) throws IOException, URISyntaxException {
     String file = "/" + member.getName().replace('.', '/') + ".class";
+    String prefix = member.getPackageName().replace('.', '/') + "/";
+    Optional<List<String>> known = knownJarWith(file.substring(1));
+    if (known.isPresent()) {
+      return below(prefix, known.get());
+    }
     URL url = Objects.requireNonNull(member.getResource(file), file);
     if (url.openConnection() instanceof JarURLConnection jar) {
-      String prefix = member.getPackageName().replace('.', '/') + "/";
-      return entriesOf(Path.of(jar.getJarFileURL().toURI())).stream()
-          .filter(name -> name.startsWith(prefix))
-          .map(name -> name.substring(prefix.length()))
-          .sorted()
-          .toList();
+      return below(prefix, entriesOf(Path.of(jar.getJarFileURL().toURI())));
     }
     Path folder = Path.of(url.toURI()).resolveSibling("");
     try (Stream<Path> files = Files.walk(folder)) {
@@ -62,6 +63,18 @@ public final class PackageFileLister {
           .sorted()
           .toList();
     }
+  }
+
+  private static synchronized Optional<List<String>> knownJarWith(String entry) {
+    return JAR_ENTRIES.values().stream().filter(names -> names.contains(entry)).findFirst();
+  }
+
+  private static List<String> below(String prefix, List<String> entries) {
+    return entries.stream()
+        .filter(name -> name.startsWith(prefix))
+        .map(name -> name.substring(prefix.length()))
+        .sorted()
+        .toList();
   }
 
   /// The names of all entries of a jar on the class path. It is read once.

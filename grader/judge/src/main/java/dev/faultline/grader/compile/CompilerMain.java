@@ -31,13 +31,13 @@ public final class CompilerMain {
   private static final int WARM_UP_ROUNDS = 15;
 
   /// Delay of all rounds but the first: they take seconds of CPU that a starting server needs.
-  private static final Duration WARM_UP_DELAY = Duration.ofSeconds(10);
+  private static final Duration WARM_UP_DELAY = Duration.ofSeconds(4);
 
   /// The argument that makes the process warm up and exit, to write an AOT cache.
   public static final String TRAIN = "train";
 
-  /// Enough rounds to load the classes that compiling needs.
-  private static final int TRAINING_ROUNDS = 5;
+  /// One round without preloading and one with it load the classes that compiling needs.
+  private static final int TRAINING_ROUNDS = 2;
 
   private final InputStream in;
   private final OutputStream out;

@@ -9,10 +9,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
-/// The pool of compiler processes: one is warm and the others are spares.
+/// The pool of compiler processes. It starts with one, and grows when requests overlap.
 public final class CompilerPool implements AutoCloseable {
 
   private static final List<String> OPTIONS =
@@ -38,14 +39,18 @@ public final class CompilerPool implements AutoCloseable {
   private final JvmCommand command;
   private final PrestartedProcesses spares;
   private final ReentrantLock extraSlot = new ReentrantLock(/* fair= */ true);
+  private final int maxSize;
+  private final AtomicInteger requests = new AtomicInteger();
+  private int size = 1;
   private boolean hasExtraSlot;
   private volatile boolean shouldWarmUp;
 
   /// @param meteredJdk the jar of the metered JDK
-  /// @param count the pool size
+  /// @param count the maximum pool size
   public CompilerPool(
       ProcessEnvironment environment, Path meteredJdk, int count, ProcessTimeouts limits) {
     this.limits = limits;
+    this.maxSize = count;
     this.command =
         new JvmCommand(
             "compiler",
@@ -56,7 +61,7 @@ public final class CompilerPool implements AutoCloseable {
     this.spares =
         new PrestartedProcesses(
             _ -> start(),
-            ProcessPoolSizer.fixed(count),
+            ProcessPoolSizer.fixed(1),
             limits.start().multipliedBy(2),
             environment.clock());
   }
@@ -65,6 +70,22 @@ public final class CompilerPool implements AutoCloseable {
   ///
   /// @throws ChildProcessException when the process was too slow or died; another takes its place
   public CompileReply compile(CompileRequest request)
+      throws ChildProcessException, InterruptedException {
+    try {
+      growTo(requests.incrementAndGet());
+      return compileInNextFree(request);
+    } finally {
+      requests.decrementAndGet();
+    }
+  }
+
+  private synchronized void growTo(int wanted) {
+    for (; size < Math.min(wanted, maxSize); size++) {
+      spares.enlarge();
+    }
+  }
+
+  private CompileReply compileInNextFree(CompileRequest request)
       throws ChildProcessException, InterruptedException {
     ChildProcess child = spares.take();
     boolean isReusable = false;
@@ -97,18 +118,21 @@ public final class CompilerPool implements AutoCloseable {
         hasExtraSlot = true;
         spares.enlarge();
       }
-      return compile(request);
+      return compileInNextFree(request);
     } finally {
       extraSlot.unlock();
     }
   }
 
-  /// Makes idle compilers preload for their next request, after the verdict has been sent.
+  /// Makes idle compilers preload for their next request, after the verdict has been sent. Does
+  /// nothing before [#warmUp].
   ///
   /// @param isQuiet whether no submission is waiting by then; preloading costs more CPU than it
   ///   saves
   public void schedulePreload(BooleanSupplier isQuiet) {
-    spares.broadcastSoon(new IpcFrame(IpcFrame.Type.PRELOAD, new byte[0]), isQuiet);
+    spares.broadcastSoon(
+        new IpcFrame(IpcFrame.Type.PRELOAD, new byte[0]),
+        () -> shouldWarmUp && isQuiet.getAsBoolean());
   }
 
   /// Makes current and future compilers warm up while idle. This costs each several CPU seconds,

@@ -81,14 +81,14 @@ class ProcessReplacementTest {
   @Test
   void compilerThatIsKilledWhileItWaitsIsReplaced() throws Exception {
 
-    try (CompilerPool compilers = ProcessFixtures.compilers(jail, 2)) {
-      await(() -> compilers.ready() == 2);
+    try (CompilerPool compilers = ProcessFixtures.compilers(jail, 1)) {
+      await(() -> compilers.ready() == 1);
       List<ProcessHandle> before = jail.alive("compiler");
 
       before.forEach(ProcessHandle::destroyForcibly);
 
-      await(() -> startedSince("compiler", before).size() == 2);
-      await(() -> compilers.ready() == 2);
+      await(() -> startedSince("compiler", before).size() == 1);
+      await(() -> compilers.ready() == 1);
     }
   }
 
