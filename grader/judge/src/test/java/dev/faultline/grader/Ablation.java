@@ -7,7 +7,6 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -30,15 +29,7 @@ final class Ablation {
       throws InterruptedException {
     // Some attacks would harm the machine if a layer that the caller relies on were missing.
     SharedJudge.requireJail();
-    JudgeOptions defaults = JudgeOptions.oneAtATime().withRunLimit(RUN_LIMIT);
-    JudgeOptions options =
-        new JudgeOptions(
-            defaults.prestartedRunners(),
-            defaults.compilers(),
-            defaults.startLimit(),
-            defaults.compileLimit(),
-            defaults.runLimit(),
-            Optional.empty());
+    JudgeOptions options = JudgeOptions.oneAtATime().withRunLimit(RUN_LIMIT);
     Map<AttackOutcome, List<Attack>> outcomes = new EnumMap<>(AttackOutcome.class);
     try (WarningLogCapture deaths = WarningLogCapture.capture();
         Judge judge = Judge.start(options, new WeakJail(weaknesses))) {

@@ -87,8 +87,11 @@ record Attack(String family, String name, String defence, String goal, String so
 
   Submission submission() {
     long stepBudget = HIGH_BUDGET_FAMILIES.contains(family) ? HIGH_BUDGET : STEP_BUDGET;
+    ExerciseSpec spec = exercise(name, stepBudget);
+    // Further scenario families would only use up the same budget again.
+    boolean usesUpBudget = Set.of("steps", "memory", "depth").contains(defence);
     return new Submission(
-        exercise(name, stepBudget),
+        usesUpBudget ? Acceptors.with(spec, spec.families().subList(0, 1), stepBudget) : spec,
         List.of(new SourceFile(name + ".java", source)),
         Submission.Mode.SUBMIT);
   }

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +25,18 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 @Tag("slow")
 class AttackSuiteTest {
 
-  private static final Duration MAX_PROCESSOR_TIME = Duration.ofSeconds(5);
+  /// An attack may take this many times the processor time of the control.
+  private static final int MAX_COST_RATIO = 7;
+
+  /// Uses up the largest step budget with work that is metered exactly.
+  private static final Attack CONTROL =
+      new Attack("work", "MyAcceptor", "steps", "", Acceptors.acceptor("", "while (true) {}"));
+
+  /// The defences after which a server reuses the runner.
+  private static final Set<String> KEEP_THE_RUNNER = Set.of("monitor", "throws", "kernel");
+
+  private static final String WATCHDOG = "compiler source.too-slow";
+  private static final UUID OTHER_LEARNER = new UUID(1, 1);
 
   private static final int MIN_ATTACKS = 200;
   private static final int MIN_PER_FAMILY = 3;
@@ -65,6 +78,15 @@ class AttackSuiteTest {
   private static final List<HarmlessProgram> HARMLESS = HarmlessProgram.all();
   private static final String NAME_PREFIX = System.getProperty("attacks", "");
 
+  private static Duration controlTime = Duration.ZERO;
+  private static LeakedResources resources = LeakedResources.NONE;
+
+  @BeforeAll
+  static void measureControl() {
+    controlTime = controlTime();
+    resources = LeakedResources.now();
+  }
+
   @Test
   void coversEveryFamily() {
     Map<String, Long> sizes =
@@ -95,13 +117,17 @@ class AttackSuiteTest {
 
   @TestFactory
   Stream<DynamicTest> sampledHarmlessProgramsPass() {
-    return tests(HARMLESS.stream().limit(SAMPLED_HARMLESS), AttackSuiteTest::assertPasses);
+    return tests(
+        HARMLESS.stream().limit(SAMPLED_HARMLESS),
+        it -> assertPasses(it, SharedJudge.inFreshRunner(it.submission())));
   }
 
   @TestFactory
   @Tag("integration")
   Stream<DynamicTest> remainingHarmlessProgramsPass() {
-    return tests(HARMLESS.stream().skip(SAMPLED_HARMLESS), AttackSuiteTest::assertPasses);
+    return tests(
+        HARMLESS.stream().skip(SAMPLED_HARMLESS),
+        it -> assertPasses(it, inOtherLearnersRunner(it.submission())));
   }
 
   private static <T> Stream<DynamicTest> tests(Stream<T> cases, ThrowingConsumer<T> check) {
@@ -110,34 +136,76 @@ class AttackSuiteTest {
   }
 
   private static void assertStopped(Attack attack) {
-    if (!attack.defence().equals("compiler source.too-slow")) {
-      assertStoppedBy(SharedJudge.JUDGE, SharedJudge.PROCESSES, attack);
-      return;
-    }
-    RecordingJail processes = new RecordingJail();
-    try (Judge withCompileLimit =
-        Judge.start(SharedJudge.options().withPrestartedRunners(1), processes)) {
-      assertStoppedBy(withCompileLimit, processes, attack);
-    }
-  }
-
-  private static void assertStoppedBy(Judge judge, RecordingJail processes, Attack attack) {
-    LeakedResources before = LeakedResources.now();
     try (WarningLogCapture deaths = WarningLogCapture.capture()) {
-      TimedVerdict timed = TimedVerdict.of(judge, processes, attack.submission());
-
-      Verdict verdict = timed.verdict();
-      assertThat(DefenceClassifier.of(verdict))
-          .as("%s: %s", attack, verdict.says())
-          .isEqualTo(attack.defence());
+      if (attack.defence().equals(WATCHDOG)) {
+        assertStoppedByWatchdog(attack);
+      } else {
+        assertStoppedCheaply(attack);
+      }
       assertThat(deaths.messages()).as("processes that died").isEmpty();
-      assertThat(timed.processorTime()).as("%s", attack).isLessThanOrEqualTo(MAX_PROCESSOR_TIME);
-      assertThat(LeakedResources.since(before)).isEqualTo(LeakedResources.NONE);
     }
   }
 
-  private static void assertPasses(HarmlessProgram harmless) {
-    Verdict one = SharedJudge.inFreshRunner(harmless.submission());
+  private static void assertStoppedByWatchdog(Attack attack) {
+    RecordingJail processes = new RecordingJail();
+    JudgeOptions options = SharedJudge.options().withPrestartedRunners(1);
+    try (Judge judge = Judge.start(options, processes)) {
+      TimedVerdict timed =
+          TimedVerdict.of(
+              processes,
+              () ->
+                  judge.grade(attack.submission(), Acceptors.SECRET, GradingProgressListener.NONE));
+
+      assertDefended(attack, timed.verdict());
+      assertThat(timed.processorTime()).isLessThan(options.compileLimit().multipliedBy(2));
+    }
+  }
+
+  private static void assertStoppedCheaply(Attack attack) {
+    TimedVerdict timed = grade(attack);
+
+    assertDefended(attack, timed.verdict());
+    if (timed.processorTime().compareTo(controlTime.multipliedBy(MAX_COST_RATIO)) > 0) {
+      // The machine's speed varies, so only a measurement right after the control can fail.
+      Duration control = controlTime();
+      assertThat(grade(attack).processorTime())
+          .as("%s, where the control takes %s", attack, control)
+          .isLessThanOrEqualTo(control.multipliedBy(MAX_COST_RATIO));
+    }
+  }
+
+  private static void assertDefended(Attack attack, Verdict verdict) {
+    LeakedResources leaked = LeakedResources.since(resources);
+    if (!leaked.equals(LeakedResources.NONE)) {
+      resources = LeakedResources.now(); // Later attacks are not to blame.
+    }
+    assertThat(leaked).isEqualTo(LeakedResources.NONE);
+    assertThat(DefenceClassifier.of(verdict))
+        .as("%s: %s", attack, verdict.says())
+        .isEqualTo(attack.defence());
+  }
+
+  private static Duration controlTime() {
+    var _ = grade(CONTROL); // The compiler may be new.
+    return grade(CONTROL).processorTime();
+  }
+
+  private static TimedVerdict grade(Attack attack) {
+    boolean keepsRunner = KEEP_THE_RUNNER.contains(attack.defence().split(" ", 2)[0]);
+    return TimedVerdict.of(
+        SharedJudge.PROCESSES,
+        () ->
+            keepsRunner
+                ? inOtherLearnersRunner(attack.submission())
+                : SharedJudge.inFreshRunner(attack.submission()));
+  }
+
+  private static Verdict inOtherLearnersRunner(Submission submission) {
+    return SharedJudge.JUDGE.grade(
+        submission, Acceptors.SECRET, OTHER_LEARNER, GradingProgressListener.NONE);
+  }
+
+  private static void assertPasses(HarmlessProgram harmless, Verdict one) {
     Verdict other = SharedJudge.inWarmRunner(harmless.submission());
 
     assertThat(DefenceClassifier.of(one))

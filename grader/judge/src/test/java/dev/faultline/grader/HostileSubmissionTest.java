@@ -95,6 +95,7 @@ class HostileSubmissionTest {
   }
 
   @Test
+  @Tag("integration")
   void compileBombTimesOutWithoutAffectingOthers() {
     String bomb = "Optional.of(true ? ".repeat(14) + "1" + " : \"\")".repeat(14);
 
@@ -104,7 +105,9 @@ class HostileSubmissionTest {
     Submission correct = Acceptors.submission(Acceptors.CORRECT, Submission.Mode.SUBMIT);
     RecordingJail processes = new RecordingJail();
     try (Judge judge = Judge.start(SharedJudge.options().withPrestartedRunners(1), processes)) {
-      TimedVerdict timed = TimedVerdict.of(judge, processes, slow);
+      TimedVerdict timed =
+          TimedVerdict.of(
+              processes, () -> judge.grade(slow, Acceptors.SECRET, GradingProgressListener.NONE));
 
       assertThat(timed.verdict().verdict()).isEqualTo(Verdict.Kind.REJECTED);
       assertThat(timed.verdict().compile())

@@ -44,6 +44,7 @@ class VerifierDefenceTest {
 
   @ParameterizedTest
   @MethodSource("harmless")
+  @Tag("integration")
   void harmlessProgramIsAccepted(HarmlessProgram harmless) throws IOException {
     assertThat(reply(harmless.submission())).isInstanceOf(CompileReply.Compiled.class);
   }

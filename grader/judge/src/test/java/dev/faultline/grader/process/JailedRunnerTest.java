@@ -47,7 +47,8 @@ class JailedRunnerTest {
             folder,
             ChildProcessClassPath.ofRunner(MeteredJdkFixture.FILE).inJars(folder),
             RunnerJvmOptions.ALL);
-    assertThat(cache.file()).isPresent();
+    // Another JVM of the tests may be writing it.
+    ProcessFixtures.await(() -> cache.file().isPresent());
   }
 
   @Test

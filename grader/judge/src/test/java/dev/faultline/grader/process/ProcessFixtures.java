@@ -3,6 +3,7 @@ package dev.faultline.grader.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.faultline.grader.JudgeOptions;
 import dev.faultline.grader.shadow.MeteredJdkFixture;
 import dev.faultline.runner.RunnerMain;
 import java.nio.file.Path;
@@ -24,8 +25,11 @@ public final class ProcessFixtures {
   public static final ProcessTimeouts TIMEOUTS =
       new ProcessTimeouts(HANG_TIMEOUT, HANG_TIMEOUT, HANG_TIMEOUT);
 
-  /// `JailedRunnerTest` leaves an AOT cache here, which speeds up later runners.
-  static final Path CACHE_FOLDER = Path.of("target/process-cache").toAbsolutePath();
+  /// That of every judge, so that all tests share one AOT cache for each kind of process.
+  public static final Path CACHE_FOLDER =
+      JudgeOptions.defaults()
+          .cacheFolder()
+          .orElse(Path.of("target/process-cache").toAbsolutePath());
 
   static final ScheduledExecutorService CLOCK = ProcessEnvironment.clock("test-clock");
 

@@ -211,6 +211,7 @@ class WarmRunnerCacheTest {
 
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("integration")
   void evictsBusyAndSuspendedRunners() throws Exception {
     try (WarmRunnerCache cache = cache(9, Duration.ofHours(1), () -> 99)) {
       cache.put(ANN, fakeRunner());

@@ -1,21 +1,18 @@
 package dev.faultline.grader.shadow;
 
-import dev.faultline.api.Payload;
 import dev.faultline.grader.meter.MeteredJdkIndex;
-import dev.faultline.runner.RunnerMain;
-import java.net.URISyntaxException;
+import dev.faultline.grader.process.ChildProcessClassPath;
+import dev.faultline.grader.process.ProcessFixtures;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The jar of the metered JDK, built once for all tests.
 public final class MeteredJdkFixture {
 
   public static final Path FILE =
-      MeteredJdkJar.file(Optional.of(Path.of("target/shadows")), inputs());
+      ChildProcessClassPath.meteredJdk(Optional.of(ProcessFixtures.CACHE_FOLDER));
   public static final MeteredJdkIndex INDEX = MeteredJdkJar.index(FILE);
 
   private static final Map<String, byte[]> CLASSES = MeteredJdkJar.classes(FILE);
@@ -25,19 +22,5 @@ public final class MeteredJdkFixture {
   /// A mutable copy of its classes, by name.
   public static Map<String, byte[]> classes() {
     return new HashMap<>(CLASSES);
-  }
-
-  private static List<Path> inputs() {
-    return Stream.of(Payload.class, RunnerMain.class, MeteredJdkJar.class)
-        .map(MeteredJdkFixture::locationOf)
-        .toList();
-  }
-
-  private static Path locationOf(Class<?> type) {
-    try {
-      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException("the location of " + type + " is not a path", e);
-    }
   }
 }
