@@ -56,7 +56,8 @@ final class ClassPathJars {
     return names;
   }
 
-  private static List<String> entries() throws IOException {
+  /// The entries of all jars. After the first call, engines find their roles without file access.
+  static List<String> entries() throws IOException {
     List<String> entries = new ArrayList<>();
     for (String path : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       entries.addAll(PackageFileLister.entriesOf(Path.of(path)));
@@ -64,9 +65,8 @@ final class ClassPathJars {
     return entries;
   }
 
-  /// Opens and lists all jars, so that their classes can still be found inside the jail.
-  static void open() throws IOException {
-    var _ = entries();
+  /// Opens all jars, so that their classes can still be loaded inside the jail.
+  static void open() {
     if (ClassPathJars.class.getClassLoader().getResource(MISSING_RESOURCE) != null) {
       throw new IllegalStateException(MISSING_RESOURCE + " is on the class path");
     }

@@ -128,6 +128,7 @@ public final class RunnerMain {
       return List.of();
     }
     ClassPathJars.open();
+    var _ = ClassPathJars.entries();
     ClassPathJars.loadProbeClass();
     StrategyLoader.defineSampleClass();
     return preparedJail().enter();

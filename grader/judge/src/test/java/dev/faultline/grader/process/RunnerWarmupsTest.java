@@ -165,7 +165,7 @@ class RunnerWarmupsTest {
     RecordingJail jail = new RecordingJail();
     ProcessJail.Policy policy =
         new ProcessJail.Policy(
-            "runner", List.of(new JailPathGrant(Path.of("/"), JailPathGrant.Access.EXECUTE)), true);
+            "runner", List.of(new JailPathGrant(Path.of("/"), JailPathGrant.Access.EXECUTE)), 5);
     try (ChildProcess _ =
         ChildProcess.start(
             () -> jail.start(new ProcessBuilder("cat"), policy), ProcessFixtures.CLOCK)) {
