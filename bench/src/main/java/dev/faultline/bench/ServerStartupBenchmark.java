@@ -131,12 +131,14 @@ final class ServerStartupBenchmark {
     GeneratedCourse.write(course, LESSON_FACTOR * catalogue.lessons().size(), 0);
     Path outline = course.resolve("outline.yaml");
     Files.writeString(outline, Files.readString(outline).replace("standalone: true\n", ""));
-    add(
-        new Row("10 times the lessons, in --content", unit, NONE),
-        start(checkout.command("serve", "--content", course.toString()), _ -> {})
-            / median(LATER_LESSON));
+    for (String which : List.of("first", "later")) {
+      add(
+          new Row("10 times the lessons, in --content, " + which, unit, NONE),
+          start(checkout.command("serve", "--content", course.toString()), _ -> {})
+              / median(LATER_LESSON));
+    }
     checkout.multiplyLessons(catalogue, LESSON_FACTOR);
-    start(checkout.command("serve"), LaunchedServer::awaitIdle);
+    start(checkout.command("serve"), _ -> {}); // Stores the new lessons.
     for (int round = 0; round < ROUNDS; round++) {
       add(
           new Row("10 times the lessons, built in", unit, atMost(2)),
