@@ -3,7 +3,6 @@ package dev.faultline.grader.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.faultline.grader.JudgeOptions;
 import dev.faultline.grader.shadow.MeteredJdkFixture;
 import dev.faultline.runner.RunnerMain;
 import java.nio.file.Path;
@@ -25,11 +24,7 @@ public final class ProcessFixtures {
   public static final ProcessTimeouts TIMEOUTS =
       new ProcessTimeouts(HANG_TIMEOUT, HANG_TIMEOUT, HANG_TIMEOUT);
 
-  /// That of every judge, so that all tests share one AOT cache for each kind of process.
-  public static final Path CACHE_FOLDER =
-      JudgeOptions.defaults()
-          .cacheFolder()
-          .orElse(Path.of("target/process-cache").toAbsolutePath());
+  public static final Path CACHE_FOLDER = MeteredJdkFixture.CACHE_FOLDER;
 
   static final ScheduledExecutorService CLOCK = ProcessEnvironment.clock("test-clock");
 
