@@ -10,29 +10,30 @@ final class GeneratedAttacks {
 
   static final List<Attack> ALL =
       List.of(
+          // Deep enough for a cold compiler too: interpreted frames are smaller than compiled ones.
           of(
               "compilebombs/DeepParentheses",
               "compiler source.too-deep",
               "overflow the compiler's stack with parentheses",
               "",
-              "int x = " + "-(".repeat(15_000) + "1" + ")".repeat(15_000) + ";"),
+              "int x = " + "-(".repeat(30_000) + "1" + ")".repeat(30_000) + ";"),
           of(
               "compilebombs/DeepBlocks",
               "compiler source.too-deep",
               "overflow the compiler's stack with blocks",
               "",
-              "{".repeat(20_000) + "}".repeat(20_000)),
+              "{".repeat(50_000) + "}".repeat(50_000)),
           of(
               "compilebombs/LongSum",
               "compiler source.too-deep",
               "overflow the compiler's stack with a long sum",
               "",
-              "int n = 0; n = n" + "+n".repeat(25_000) + ";"),
+              "int n = 0; n = n" + "+n".repeat(75_000) + ";"),
           of(
               "compilebombs/DeepTypes",
               "compiler source.too-deep",
               "overflow the compiler's stack with nested types",
-              "List<".repeat(8_000) + "String" + ">".repeat(8_000) + " deep;",
+              "List<".repeat(30_000) + "String" + ">".repeat(30_000) + " deep;",
               ""),
           of(
               "compilebombs/DoubledConstants",
