@@ -9,6 +9,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -105,12 +106,21 @@ public final class AssignmentTable {
         .query(row -> {
           frozen.put(MemberItem.read(row), instant(row, "frozen_at"));
         });
-    Set<UUID> released =
-        jdbc.sql("select id from assignment where course = ? and results_released")
-            .param(scope.course())
-            .query((row, _) -> row.getObject(1, UUID.class))
-            .set();
-    return new CourseSchedule(of(scope.course()), individual.of(scope), frozen, released);
+    Set<UUID> released = new HashSet<>();
+    Map<UUID, Instant> formerRules = new HashMap<>();
+    jdbc.sql("select id, results_released, former_rules_until from assignment where course = ?")
+        .param(scope.course())
+        .query(row -> {
+          UUID id = row.getObject("id", UUID.class);
+          if (row.getBoolean("results_released")) {
+            released.add(id);
+          }
+          if (row.getObject("former_rules_until") != null) {
+            formerRules.put(id, instant(row, "former_rules_until"));
+          }
+        });
+    return new CourseSchedule(
+        of(scope.course()), individual.of(scope), frozen, released, formerRules);
   }
 
   /// Each learner's budget of free late days in `course`.

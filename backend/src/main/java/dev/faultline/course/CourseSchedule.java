@@ -16,6 +16,7 @@ public final class CourseSchedule {
   private final IndividualRules individual;
   private final Map<MemberItem, Instant> frozen;
   private final Set<UUID> released;
+  private final Map<UUID, Instant> formerRules;
   private final Map<UUID, Instant> ends = new HashMap<>();
 
   /// @param timePercent the accommodation that was in force when the timer started
@@ -42,11 +43,13 @@ public final class CourseSchedule {
       List<Assignment> assignments,
       IndividualRules individual,
       Map<MemberItem, Instant> frozen,
-      Set<UUID> released) {
+      Set<UUID> released,
+      Map<UUID, Instant> formerRules) {
     this.assignments = assignments;
     this.individual = individual;
     this.frozen = frozen;
     this.released = released;
+    this.formerRules = formerRules;
     Map<UUID, Instant> latest = new HashMap<>();
     individual
         .deadlines()
@@ -121,6 +124,12 @@ public final class CourseSchedule {
   /// attempts count, until an extension moves that time.
   public boolean isFrozen(MemberItem cell, Instant closesAt) {
     return frozen.getOrDefault(cell, closesAt).isAfter(closesAt);
+  }
+
+  /// When an upgrade gave an existing assignment the present rules for late answers, for work that
+  /// is not due and for marks that wait for staff. What happened before keeps its grade.
+  public Instant formerRulesUntil(UUID assignment) {
+    return formerRules.getOrDefault(assignment, Instant.MIN);
   }
 
   private AssignmentTimer timer(UUID learner, Assignment assignment) {

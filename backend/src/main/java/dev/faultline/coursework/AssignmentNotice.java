@@ -10,6 +10,8 @@ import java.util.UUID;
 /// @param path of the assignment, after the language
 /// @param maxAttempts 0 if there is no limit
 /// @param counted the attempt that counts, or will count once it is graded
+/// @param lateAnswerPercent the share of its score that an answer to an assessed quiz keeps now;
+///   empty unless it would be late
 public record AssignmentNotice(
     String title,
     String path,
@@ -21,6 +23,7 @@ public record AssignmentNotice(
     Deadline closes,
     int attemptsUsed,
     int maxAttempts,
+    Optional<Integer> lateAnswerPercent,
     Optional<CountedAttempt> counted) {
 
   /// An attempt without its score.

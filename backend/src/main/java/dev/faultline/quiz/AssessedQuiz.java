@@ -72,6 +72,11 @@ public final class AssessedQuiz {
     return decode(recorded).result() == QuizAnswer.Result.CORRECT ? 100 : 0;
   }
 
+  /// Whether the present key needs several options, and a `recorded` answer has one.
+  public boolean needsSeveralOptions(String recorded) {
+    return quiz.kind() == Quiz.Kind.MULTIPLE && decode(recorded).values().size() == 1;
+  }
+
   /// The sanitised HTML of the chosen options, in the chosen order.
   public List<String> chosenHtml(String recorded) {
     List<Integer> marks = marks(recorded);

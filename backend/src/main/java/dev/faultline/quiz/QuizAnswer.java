@@ -49,6 +49,9 @@ record QuizAnswer(Quiz quiz, List<Integer> values) {
     if (values.isEmpty()) {
       return Result.INCOMPLETE;
     }
-    return quiz.solution().containsAll(values) ? Result.PARTIAL : Result.WRONG;
+    if (!quiz.solution().containsAll(values)) {
+      return Result.WRONG;
+    }
+    return quiz.kind() == Quiz.Kind.SINGLE ? Result.CORRECT : Result.PARTIAL;
   }
 }

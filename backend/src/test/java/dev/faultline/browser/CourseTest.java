@@ -69,7 +69,7 @@ class CourseTest {
         .endsWith(
             "ann@example.edu,,Ann,100.00,100.00",
             "bob@example.edu,,Bob,25.00,25.00",
-            "cai@example.edu,,Cai,0.00,0.00");
+            "cai@example.edu,,Cai,,");
     takeAssessedQuiz(teacher, cai);
     submitAssessedExercise(cai);
   }

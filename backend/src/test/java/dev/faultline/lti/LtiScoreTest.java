@@ -64,7 +64,9 @@ class LtiScoreTest {
             0,
             List.of(item(first), item(second)),
             Optional.empty(),
-            DUE);
+            DUE,
+            0,
+            Instant.MIN);
     LtiScore last = new LtiScore(new LtiGrade(ID, lastKind, lastPercent), DUE, 0, "", false);
 
     assertThat(LtiGrade.of(grade, Optional.of(last), DUE.plusSeconds(secondsLate)))
@@ -92,6 +94,7 @@ class LtiScoreTest {
         score,
         isPending,
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 }

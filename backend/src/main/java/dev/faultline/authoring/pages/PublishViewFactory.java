@@ -58,6 +58,12 @@ record PublishViewFactory(
             model.put("grades", preview.changes(course.id(), check.scores()));
             model.put("late", preview.lateSubmissions(course.id(), check));
             model.put("removed", removed(course.id(), draft.catalogue()));
+            model.put(
+                "quizChanges",
+                QuizKeyChange.between(
+                    contents.of(ContentNamespace.published(course.id())).catalogue(),
+                    draft.catalogue(),
+                    assignments.of(course.id())));
           }
         });
     return model;

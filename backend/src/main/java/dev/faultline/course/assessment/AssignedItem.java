@@ -148,17 +148,20 @@ record AssignedItem(
         grade.assignment().isAssessed(),
         grade.assignment().hasTeams(),
         withholds() && key().kind() == ItemKind.EXERCISE,
-        deadline(grade.dueAt().isBefore(grade.closesAt()) ? grade.dueAt() : grade.closesAt()),
+        deadline(grade.onTimeUntil()),
         deadline(grade.closesAt()),
         item.attemptsUsed(),
         maxAttempts(),
+        state() == AssignmentState.LATE && grade.assignment().isAssessed() && key().kind().hasKey()
+            ? Optional.of(grade.keptPercent(now))
+            : Optional.empty(),
         item.counted()
             .filter(it -> !it.receivedAt().isAfter(grade.closesAt()))
             .map(it ->
                 new AssignmentNotice.CountedAttempt(
                     it.submission(),
                     course.format(it.receivedAt()),
-                    item.lastAnswer(),
+                    item.countedAnswer(),
                     it.submission().isPresent() && it.isPending() && it.score() == 0)));
   }
 

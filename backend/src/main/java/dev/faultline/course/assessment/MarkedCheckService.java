@@ -52,7 +52,7 @@ record MarkedCheckService(
                     UUID.randomUUID(), current.now(), pass.createdAt(), questions, ""));
             log(current, "check-started");
           } else if (current.item().assessed().isEmpty()) {
-            record(current, 100, "");
+            record(current, 0, "");
             log(current, "check-excused");
           } else {
             // Otherwise a learner could retry until a seed gives the points away.

@@ -1,7 +1,9 @@
 package dev.faultline.course.grade;
 
 import dev.faultline.course.Assignment;
+import dev.faultline.course.CourseSchedule;
 import dev.faultline.course.GradeNumbers;
+import dev.faultline.course.LatePolicy;
 import dev.faultline.course.LearnerSchedule;
 import dev.faultline.coursework.AssignmentState;
 import java.math.BigDecimal;
@@ -12,13 +14,17 @@ import java.util.Optional;
 /// A learner's grade for one assignment, as it stands at `computedAt`.
 ///
 /// @param freeDays the free late days that it uses
+/// @param freeDaysAvailable those that the assignments before it have left
+/// @param formerRulesUntil see [CourseSchedule#formerRulesUntil]
 public record AssignmentGrade(
     Assignment assignment,
     LearnerSchedule schedule,
     int freeDays,
     List<ItemGrade> items,
     Optional<GradeOverride> override,
-    Instant computedAt) {
+    Instant computedAt,
+    int freeDaysAvailable,
+    Instant formerRulesUntil) {
 
   public AssignmentGrade {
     items = List.copyOf(items);
@@ -29,12 +35,18 @@ public record AssignmentGrade(
     return GradeNumbers.plain(GradeNumbers.percent(percent)).toPlainString();
   }
 
-  /// The grade for a table's cell, with `*` if it is overridden, `†` for an excused check, and `…`
-  /// if it is pending.
+  /// The grade for a table's cell, with `*` if it is overridden, `†` if staff should confirm it,
+  /// and `…` if it is pending. It is `?` while it waits for staff, and `–` if it is not due.
   public String summary() {
+    if (waitsForStaff()) {
+      return "?";
+    }
+    if (isNotDue()) {
+      return "–";
+    }
     return format(percent())
         + (isOverridden() ? "*" : "")
-        + (hasExcusedCheck() ? "†" : "")
+        + (needsReview() ? "†" : "")
         + (isPending() ? "…" : "");
   }
 
@@ -46,6 +58,32 @@ public record AssignmentGrade(
   /// The last moment at which the learner's work counts.
   public Instant closesAt() {
     return schedule.closesAt();
+  }
+
+  /// The learner's deadline, or the end of their timer if that comes first.
+  public Instant onTimeUntil() {
+    return dueAt().isBefore(closesAt()) ? dueAt() : closesAt();
+  }
+
+  /// Whether that time has passed.
+  public boolean isDue() {
+    return computedAt.isAfter(onTimeUntil());
+  }
+
+  /// Whether there is nothing to grade yet, and the learner still has time. An assignment that
+  /// opened under the former rules keeps its 0.
+  public boolean isNotDue() {
+    return !isDue()
+        && !assignment.opensAt().isBefore(formerRulesUntil)
+        && !hasWork()
+        && !isOverridden()
+        && !waitsForStaff();
+  }
+
+  /// The percentage of its score that work keeps if it arrives `now`.
+  public int keptPercent(Instant now) {
+    LatePolicy policy = assignment.latePolicy();
+    return policy.keptPercent(policy.daysLate(now, dueAt()), freeDaysAvailable);
   }
 
   /// Whether new work counts, apart from the limit on each item's attempts.
@@ -77,10 +115,20 @@ public record AssignmentGrade(
     return override.isPresent() || items.stream().anyMatch(it -> it.override().isPresent());
   }
 
-  /// Whether a check earns its points without questions, and no override has replaced them.
-  public boolean hasExcusedCheck() {
-    return override.isEmpty()
-        && items.stream().anyMatch(it -> it.isExcused() && it.override().isEmpty());
+  /// Whether staff have yet to enter or confirm the mark of an item.
+  public boolean needsReview() {
+    return override.isEmpty() && items.stream().anyMatch(it -> it.review().isPresent());
+  }
+
+  /// Whether an item has no mark, so that only an override gives the assignment a grade.
+  public boolean needsOverride() {
+    return items.stream().anyMatch(ItemGrade::waitsForStaff);
+  }
+
+  /// Whether it has no grade yet. Then [#percent] covers only the other items, and must not be
+  /// shown.
+  public boolean waitsForStaff() {
+    return override.isEmpty() && needsOverride();
   }
 
   /// From 0 to 100, without the override.
@@ -114,6 +162,23 @@ public record AssignmentGrade(
   /// Whether a verdict or an extended check that is still to come can change it.
   public boolean isPending() {
     return override.isEmpty() && items.stream().anyMatch(ItemGrade::isPending);
+  }
+
+  /// @param all the learner's grades
+  AssignmentGrade withFlags(List<AssignmentGrade> all) {
+    if (!assignment.isAssessed()) {
+      return this;
+    }
+    ReviewFlagFinder flags = new ReviewFlagFinder(this, all);
+    return new AssignmentGrade(
+        assignment,
+        schedule,
+        freeDays,
+        items.stream().map(it -> it.withFlag(flags.of(it))).toList(),
+        override,
+        computedAt,
+        freeDaysAvailable,
+        formerRulesUntil);
   }
 
   double exactPercent() {

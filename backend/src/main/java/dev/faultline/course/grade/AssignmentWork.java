@@ -2,19 +2,34 @@ package dev.faultline.course.grade;
 
 import dev.faultline.course.Assignment;
 import dev.faultline.course.AssignmentItem;
+import dev.faultline.course.LatePolicy;
 import dev.faultline.course.LearnerSchedule;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// One learner's attempts that may count for an assignment, before any late penalty.
 record AssignmentWork(Assignment assignment, LearnerSchedule times, List<ItemWork> items) {
+  /// @param attempts for an assessed quiz or a check, the last answer in time and the last of each
+  ///   late day, oldest first
   /// @param assessed all recorded attempts, if the assignment is assessed
   record ItemWork(
       AssignmentItem item, List<ItemAttempt> attempts, List<RecordedAttempt> assessed) {}
 
-  ItemGrade grade(ItemWork work, int freeDays) {
+  /// @param freeDays those used
+  /// @param available the free days that decide which answer is final. If those used decided it, a
+  ///   wrong late answer would use none, and so bring back the right one that it has replaced.
+  ItemGrade grade(ItemWork work, int freeDays, int available) {
     return ItemGrade.of(
-        work.item(), work.attempts(), times.dueAt(), assignment.latePolicy(), freeDays);
+        work.item(),
+        hasSeveralAnswers(work) ? finalAnswers(work.attempts(), available) : work.attempts(),
+        times.dueAt(),
+        assignment.latePolicy(),
+        freeDays);
+  }
+
+  boolean hasSeveralAnswers(ItemWork work) {
+    return assignment.isAssessed() && work.item().kind().hasKey() && work.attempts().size() > 1;
   }
 
   /// How late the last accepted attempt is.
@@ -31,15 +46,38 @@ record AssignmentWork(Assignment assignment, LearnerSchedule times, List<ItemWor
   }
 
   /// The points if every pending attempt earns a full score.
-  double reachablePoints(int freeDays) {
+  double reachablePoints(int freeDays, int available) {
     return items.stream()
         .map(it ->
             new ItemWork(
                 it.item(),
                 it.attempts().stream().map(AssignmentWork::atBest).toList(),
                 it.assessed()))
-        .mapToDouble(it -> grade(it, freeDays).points())
+        .mapToDouble(it -> grade(it, freeDays, available).points())
         .sum();
+  }
+
+  /// The last answer that can earn anything sets the score, so that trying several gains nothing.
+  /// As much of that score as an earlier day's answer had earned keeps that day's penalty.
+  private List<ItemAttempt> finalAnswers(List<ItemAttempt> answers, int freeDays) {
+    LatePolicy policy = assignment.latePolicy();
+    List<ItemAttempt> earning =
+        answers.stream()
+            .filter(it ->
+                policy.keptPercent(policy.daysLate(it.receivedAt(), times.dueAt()), freeDays) > 0)
+            .toList();
+    ItemAttempt last = (earning.isEmpty() ? answers : earning).getLast();
+    if (earning.isEmpty() || last.isPending() || last.score() == 0) {
+      return List.of(last);
+    }
+    return earning.stream()
+        .map(it ->
+            new ItemAttempt(
+                Optional.empty(),
+                it.receivedAt(),
+                Math.min(it.score(), last.score()),
+                it.isPending()))
+        .toList();
   }
 
   private Stream<ItemAttempt> accepted() {

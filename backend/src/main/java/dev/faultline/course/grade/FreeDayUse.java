@@ -8,9 +8,10 @@ import java.util.UUID;
 
 /// The free late days that one assignment takes from a learner's budget.
 ///
+/// @param available what the earlier assignments have left
 /// @param isPending whether a result that is still to come for an earlier assignment can change it
-record FreeDayUse(int days, boolean isPending) {
-  static final FreeDayUse NONE = new FreeDayUse(0, /* isPending= */ false);
+record FreeDayUse(int days, int available, boolean isPending) {
+  static final FreeDayUse NONE = new FreeDayUse(0, 0, /* isPending= */ false);
 
   /// Divides `budget` among the assignments, by id. They are served in the order of the learner's
   /// last deadlines, so that work on an open one never takes days from one that has closed.
@@ -33,10 +34,12 @@ record FreeDayUse(int days, boolean isPending) {
         int days = fewestDays(work, Math.min(late, left));
         boolean isPending = isLeftPending && surelyLeft < late;
         boolean mayChange = isPending || (left > 0 && work.awaitsResult());
-        uses.put(work.assignment().id(), new FreeDayUse(days, isPending));
+        uses.put(work.assignment().id(), new FreeDayUse(days, left, isPending));
         left -= days;
         surelyLeft -= mayChange ? late : days;
         isLeftPending |= mayChange;
+      } else {
+        uses.put(work.assignment().id(), new FreeDayUse(0, left, /* isPending= */ false));
       }
     }
     return uses;
@@ -44,9 +47,9 @@ record FreeDayUse(int days, boolean isPending) {
 
   /// No day is spent that does not raise the grade.
   private static int fewestDays(AssignmentWork work, int available) {
-    double best = work.reachablePoints(available);
+    double best = work.reachablePoints(available, available);
     int days = available;
-    while (days > 0 && work.reachablePoints(days - 1) >= best) {
+    while (days > 0 && work.reachablePoints(days - 1, available) >= best) {
       days--;
     }
     return days;

@@ -10,6 +10,7 @@ import dev.faultline.course.MemberItem;
 import dev.faultline.coursework.ItemKey;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,11 +33,11 @@ record GradeCalculator(
     List<AssignmentWork> all =
         schedule.assignments().stream().map(it -> workOn(learner, it, work)).toList();
     Map<UUID, FreeDayUse> uses = FreeDayUse.allocate(freeLateDays, all);
-    return new LearnerGrades(
-        learner,
+    List<AssignmentGrade> grades =
         all.stream()
             .map(it -> grade(learner, it, uses.getOrDefault(it.assignment().id(), FreeDayUse.NONE)))
-            .toList());
+            .toList();
+    return new LearnerGrades(learner, grades.stream().map(it -> it.withFlags(grades)).toList());
   }
 
   private AssignmentWork workOn(
@@ -51,7 +52,8 @@ record GradeCalculator(
                 .filter(RecordedAttempt::isAssessed)
                 .toList();
         items.add(
-            new AssignmentWork.ItemWork(item, assessedAttempts(item, assessed, times), assessed));
+            new AssignmentWork.ItemWork(
+                item, assessedAttempts(assignment, item, assessed, times), assessed));
       } else {
         items.add(
             new AssignmentWork.ItemWork(item, practiceAttempts(cell, times, work), List.of()));
@@ -64,9 +66,11 @@ record GradeCalculator(
     UUID assignment = work.assignment().id();
     List<ItemGrade> items = new ArrayList<>();
     for (AssignmentWork.ItemWork it : work.items()) {
-      ItemGrade grade = work.grade(it, free.days());
+      ItemGrade grade = work.grade(it, free.days(), free.available());
       if (free.isPending()
-          && work.grade(it, 0).percent() < work.grade(it, freeLateDays).percent()) {
+          && (work.hasSeveralAnswers(it)
+              || work.grade(it, 0, 0).percent()
+                  < work.grade(it, freeLateDays, freeLateDays).percent())) {
         grade = grade.asPending();
       }
       MemberItem cell = new MemberItem(learner.id(), assignment, it.item().key());
@@ -78,7 +82,9 @@ record GradeCalculator(
         free.days(),
         items,
         Optional.ofNullable(overrides.get(new MemberAssignment(learner.id(), assignment))),
-        now);
+        now,
+        free.available(),
+        schedule.formerRulesUntil(assignment));
   }
 
   private List<ItemAttempt> practiceAttempts(
@@ -91,20 +97,31 @@ record GradeCalculator(
     return copies == null ? live : Stream.concat(live.stream(), results(copies)).toList();
   }
 
-  /// Only the last answer to a quiz or a check counts. Its score would give the key away, so it
-  /// stays pending until the whole class has finished.
+  /// An answer to a quiz or a check replaces those with the same number of late days; under the
+  /// former rules, it replaced all. Its score would give the key away, so it stays pending until
+  /// the whole class has finished.
   private List<ItemAttempt> assessedAttempts(
-      AssignmentItem item, List<RecordedAttempt> all, LearnerSchedule times) {
+      Assignment assignment,
+      AssignmentItem item,
+      List<RecordedAttempt> all,
+      LearnerSchedule times) {
     List<ItemAttempt> inTime =
         results(all).filter(it -> !it.receivedAt().isAfter(times.closesAt())).toList();
     if (!item.kind().hasKey() || inTime.isEmpty()) {
       return inTime;
     }
-    ItemAttempt last = inTime.getLast();
-    return List.of(
-        now.isAfter(times.resultsAt())
-            ? last
-            : new ItemAttempt(Optional.empty(), last.receivedAt(), 0, /* isPending= */ true));
+    Map<Long, ItemAttempt> byDaysLate = new LinkedHashMap<>();
+    for (ItemAttempt it : inTime) {
+      if (it.receivedAt().isBefore(schedule.formerRulesUntil(assignment.id()))) {
+        byDaysLate.clear();
+      }
+      byDaysLate.put(
+          assignment.latePolicy().daysLate(it.receivedAt(), times.dueAt()),
+          now.isAfter(times.resultsAt())
+              ? it
+              : new ItemAttempt(Optional.empty(), it.receivedAt(), 0, /* isPending= */ true));
+    }
+    return List.copyOf(byDaysLate.values());
   }
 
   private static Stream<ItemAttempt> results(List<RecordedAttempt> attempts) {

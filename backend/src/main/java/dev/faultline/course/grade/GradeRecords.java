@@ -55,7 +55,7 @@ final class GradeRecords implements UserRecords {
                       course,
                       it.assignment().title(),
                       it.dueAt(),
-                      it.percent(),
+                      it.waitsForStaff() || it.isNotDue() ? "" : it.percent(),
                       it.override().map(GradeOverride::reason).orElse(""))));
       audit
           .about(member, export.language())

@@ -96,7 +96,8 @@ final class ItemAttemptReader {
                       row.getBoolean("uses_attempt"),
                       row.getObject("superseded_by") == null
                           && submission.filter(id -> isRejected(id, verdictKind, scores)).isEmpty(),
-                      row.getString("answer")));
+                      row.getString("answer"),
+                      row.getBoolean("is_shared")));
         });
     attempts
         .values()

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 /// @param computedPercent its score after the late penalty
 /// @param isPending whether a result that is still to come can change this
 /// @param assessed all attempts at an assessed item, oldest first. Their scores are for staff only.
+/// @param flag it stays when an override has decided the mark
 public record ItemGrade(
     AssignmentItem item,
     Optional<ItemAttempt> counted,
@@ -25,7 +26,8 @@ public record ItemGrade(
     double computedPercent,
     boolean isPending,
     List<RecordedAttempt> assessed,
-    Optional<GradeOverride> override) {
+    Optional<GradeOverride> override,
+    Optional<ReviewFlag> flag) {
 
   static ItemGrade of(
       AssignmentItem item,
@@ -67,6 +69,7 @@ public record ItemGrade(
         bestEarned / 100.0,
         reachable > settled,
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 
@@ -78,15 +81,39 @@ public record ItemGrade(
         computedPercent,
         isPending && replacement.isEmpty(),
         attempts,
-        replacement);
+        replacement,
+        flag);
   }
 
   ItemGrade asPending() {
     return new ItemGrade(
-        item, counted, daysLate, computedPercent, /* isPending= */ true, assessed, override);
+        item, counted, daysLate, computedPercent, /* isPending= */ true, assessed, override, flag);
+  }
+
+  ItemGrade withFlag(Optional<ReviewFlag> found) {
+    return new ItemGrade(
+        item, counted, daysLate, computedPercent, isPending, assessed, override, found);
+  }
+
+  /// Why staff must decide this mark, until they have overridden it.
+  public Optional<ReviewReason> review() {
+    return flag.filter(_ -> override.isEmpty()).map(ReviewFlag::reason);
+  }
+
+  /// Whether it has no mark without an override.
+  public boolean needsOverride() {
+    return flag.isPresent() && !flag.get().keepsMark();
+  }
+
+  /// Whether it has no mark yet. Then [#percent] is 0, which must not be shown.
+  public boolean waitsForStaff() {
+    return needsOverride() && override.isEmpty();
   }
 
   public double percent() {
+    if (waitsForStaff()) {
+      return 0;
+    }
     return override.isPresent() ? override.get().percent() : computedPercent;
   }
 
@@ -104,17 +131,36 @@ public record ItemGrade(
 
   /// The attempt that counts, if it has a full score, or else another assessed one that does.
   public Optional<UUID> passingSubmission() {
+    return passes().flatMap(it -> it.submission().stream()).findFirst();
+  }
+
+  Stream<ItemAttempt> passes() {
     return Stream.concat(
             counted.stream(),
             assessed.stream().filter(RecordedAttempt::mayCount).map(RecordedAttempt::result))
-        .filter(it -> it.score() == 100)
-        .flatMap(it -> it.submission().stream())
-        .findFirst();
+        .filter(it -> it.score() == 100);
   }
 
-  /// Whether it is a check that earned its points because the code gave too few questions.
-  public boolean isExcused() {
+  /// Whether it is a check that was not asked, because the code gave too few questions.
+  public boolean isUnasked() {
     return item.kind() == ItemKind.CHECK && !assessed.isEmpty() && lastAnswer().isEmpty();
+  }
+
+  /// Whether an earlier version gave such a check full marks.
+  public boolean isExcused() {
+    return isUnasked() && assessed.getLast().result().score() > 0;
+  }
+
+  /// The answer that gives an assessed quiz or a check its score; otherwise empty.
+  public String countedAnswer() {
+    return counted
+        .flatMap(attempt ->
+            assessed.stream()
+                .filter(it -> !it.result().receivedAt().isBefore(attempt.receivedAt()))
+                .filter(it -> attempt.isPending() || it.result().score() == attempt.score())
+                .findFirst())
+        .map(RecordedAttempt::answer)
+        .orElseGet(this::lastAnswer);
   }
 
   /// The last recorded answer to an assessed quiz; otherwise empty.

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /// One row of the gradebook.
 ///
@@ -16,14 +17,26 @@ public record LearnerGrades(CourseMember member, List<AssignmentGrade> assignmen
     assignments = List.copyOf(assignments);
   }
 
-  /// The weighted mean of the assignments that have opened by `now`, from 0 to 100.
+  /// The weighted mean of the assignments that have opened by `now`, from 0 to 100. It leaves out
+  /// those that are not due, and must not be shown while it [waits][#totalWaits].
   public double total(Instant now) {
-    List<AssignmentGrade> open =
-        assignments.stream().filter(it -> !it.assignment().opensAt().isAfter(now)).toList();
+    List<AssignmentGrade> open = inTotal(now).toList();
     int weights = open.stream().mapToInt(it -> it.assignment().weight()).sum();
     return GradeNumbers.percent(
         open.stream().mapToDouble(it -> it.exactPercent() * it.assignment().weight()).sum()
             / Math.max(1, weights));
+  }
+
+  /// Whether a part of the total waits for staff.
+  public boolean totalWaits(Instant now) {
+    return inTotal(now).anyMatch(it -> it.assignment().weight() > 0 && it.waitsForStaff());
+  }
+
+  /// Whether the total has a part, and all its parts are known.
+  public boolean isTotalKnown(Instant now) {
+    return hasTotal(now)
+        && !totalWaits(now)
+        && inTotal(now).allMatch(it -> isKnown(it) || it.waitsForStaff());
   }
 
   public int freeDaysUsed() {
@@ -40,15 +53,22 @@ public record LearnerGrades(CourseMember member, List<AssignmentGrade> assignmen
     return !member.isUnclaimed() || grade.isOverridden();
   }
 
-  public boolean hasAnyGrade() {
-    return !member.isUnclaimed() || assignments.stream().anyMatch(this::has);
+  public boolean hasTotal(Instant now) {
+    return inTotal(now).anyMatch(this::has);
   }
 
-  /// Whether the learner has `grade`, and no item of it is 0 only because its verdict is still to
-  /// come.
+  /// Whether the learner has `grade`, and it is not waiting for its deadline, for staff, or for an
+  /// item's first verdict.
   public boolean isKnown(AssignmentGrade grade) {
     return grade.override().isPresent()
         || (has(grade)
+            && !grade.isNotDue()
+            && !grade.waitsForStaff()
             && grade.items().stream().noneMatch(it -> it.isPending() && it.percent() == 0));
+  }
+
+  private Stream<AssignmentGrade> inTotal(Instant now) {
+    return assignments.stream()
+        .filter(it -> !it.assignment().opensAt().isAfter(now) && !it.isNotDue());
   }
 }

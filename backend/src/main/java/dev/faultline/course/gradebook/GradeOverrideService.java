@@ -1,7 +1,6 @@
 package dev.faultline.course.gradebook;
 
 import dev.faultline.account.AccountFields;
-import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.course.CourseAuditLog;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.MemberAssignment;
@@ -10,14 +9,16 @@ import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.GradeOverride;
 import dev.faultline.course.grade.GradeOverrideTable;
 import dev.faultline.course.grade.GradeService;
-import dev.faultline.course.grade.ItemGrade;
+import dev.faultline.course.grade.LearnerGrades;
+import dev.faultline.storage.NamedLocks;
 import dev.faultline.web.RequestRefusedException;
 import java.text.Normalizer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
-import org.springframework.transaction.support.TransactionOperations;
 
 /// Sets and removes overrides, and records each with its reason.
 @Service
@@ -28,89 +29,131 @@ public final class GradeOverrideService {
   private final GradeOverrideTable overrides;
   private final GradeService grades;
   private final CourseAuditLog audit;
-  private final TransactionOperations transactions;
+  private final NamedLocks locks;
+  private final TeammateGradeReader teammates;
+
+  /// An override as staff have typed it.
+  ///
+  /// @param item such as `EXERCISE:paxos/acceptor`; empty for the whole assignment
+  /// @param percent empty to remove the override
+  public record TypedOverride(
+      UUID assignment, String item, String percent, String reason, boolean isForTeam) {}
 
   GradeOverrideService(
       GradeOverrideTable overrides,
       GradeService grades,
       CourseAuditLog audit,
-      TransactionOperations transactions) {
+      NamedLocks locks,
+      TeammateGradeReader teammates) {
     this.overrides = overrides;
     this.grades = grades;
     this.audit = audit;
-    this.transactions = transactions;
+    this.locks = locks;
+    this.teammates = teammates;
   }
 
-  /// Overrides a learner's grade, or removes the override if `typedPercent` is empty.
-  ///
-  /// @param item such as `EXERCISE:paxos/acceptor`; empty for the whole assignment
-  public void set(
-      CourseMember teacher,
-      CourseMember learner,
-      UUID assignment,
-      String item,
-      String typedPercent,
-      String typedReason) {
-    AssignmentGrade before =
-        grades.of(learner).find(assignment).orElseThrow(RequestRefusedException::notFound);
+  /// The grades of the learner's teammates, by assignment.
+  public Map<UUID, List<LearnerGrades>> teammates(CourseMember learner) {
+    return teammates.of(learner);
+  }
+
+  /// Sets or removes an override. One for the team leaves out a teammate who was absent or has an
+  /// override of their own, since staff decide those marks separately.
+  public void set(CourseMember teacher, CourseMember learner, TypedOverride typed) {
+    change(
+        teacher,
+        () -> {
+          OverrideTarget own =
+              OverrideTarget.in(grades.of(learner), typed.assignment(), typed.item());
+          Optional<GradeOverride> override =
+              typed.percent().isBlank()
+                  ? Optional.empty()
+                  : Optional.of(
+                      new GradeOverride(percent(typed.percent()), reason(typed.reason())));
+          if (typed.isForTeam()) {
+            teammates(learner).getOrDefault(typed.assignment(), List.of()).stream()
+                .map(it -> OverrideTarget.in(it, typed.assignment(), typed.item()))
+                .filter(it ->
+                    !it.isAbsent()
+                        && (it.override().isEmpty() || it.override().equals(own.override())))
+                .forEach(it -> store(teacher, it, override));
+          }
+          store(teacher, own, override);
+        });
+  }
+
+  /// Stores all the marks in the form of [WaitingMarkPages], or none.
+  void decide(CourseMember teacher, Map<String, String> form) {
+    change(
+        teacher,
+        () -> {
+          for (LearnerGrades row : grades.gradebook(teacher.course())) {
+            for (AssignmentGrade grade : row.assignments()) {
+              grade
+                  .items()
+                  .forEach(it -> decide(teacher, new FlaggedMark(row.member(), grade, it), form));
+            }
+          }
+        });
+  }
+
+  /// The page may be stale: a colleague may have entered the mark, or the learner earned it.
+  private void decide(CourseMember teacher, FlaggedMark mark, Map<String, String> form) {
+    String own = form.get(mark.field());
+    if (own == null) {
+      return;
+    }
+    boolean isOpen = mark.item().flag().isPresent() && mark.decision().isEmpty();
+    String typed = own.isBlank() && isOpen ? form.getOrDefault(mark.groupField(), "") : own;
+    if (typed.isBlank()) {
+      return;
+    }
     Optional<GradeOverride> override =
-        typedPercent.isBlank()
-            ? Optional.empty()
-            : Optional.of(new GradeOverride(percent(typedPercent), reason(typedReason)));
-    if (!item.isEmpty()) {
-      setItem(teacher, learner, before, item, override);
-      return;
+        Optional.of(new GradeOverride(percent(typed), reason(form.getOrDefault("reason", ""))));
+    OverrideTarget target =
+        new OverrideTarget(mark.learner(), mark.grade(), Optional.of(mark.item()));
+    if (!isOpen && !override.equals(target.override())) {
+      throw RequestRefusedException.of(
+          HttpStatus.CONFLICT,
+          "mark-decided",
+          mark.learner().name(),
+          target.title(),
+          target.percentWith(override));
     }
-    if (override.equals(before.override())) {
-      return;
-    }
-    List<String> details =
-        List.of(
-            before.assignment().title(),
-            AssignmentGrade.format(before.percent()),
-            AssignmentGrade.format(
-                override.map(GradeOverride::percent).orElseGet(before::computedPercent)),
-            override.map(GradeOverride::reason).orElse(""));
-    transactions.executeWithoutResult(_ -> {
-      overrides.set(new MemberAssignment(learner.id(), assignment), override);
-      audit.append(
-          teacher,
-          Optional.of(learner.id()),
-          override.isPresent() ? "override-set" : "override-removed",
-          details);
-    });
+    store(teacher, target, override);
   }
 
-  private void setItem(
-      CourseMember teacher,
-      CourseMember learner,
-      AssignmentGrade grade,
-      String item,
-      Optional<GradeOverride> override) {
-    ItemGrade before =
-        grade.items().stream()
-            .filter(it -> it.item().key().toString().equals(item))
-            .findFirst()
-            .orElseThrow(RequestRefusedException::notFound);
-    if (override.equals(before.override())) {
+  private void change(CourseMember teacher, Runnable change) {
+    var _ =
+        locks.inTransaction(
+            "overrides " + teacher.course(),
+            () -> {
+              change.run();
+              return teacher;
+            });
+  }
+
+  private void store(
+      CourseMember teacher, OverrideTarget target, Optional<GradeOverride> override) {
+    if (override.equals(target.override())) {
       return;
     }
-    List<String> details =
+    UUID learner = target.learner().id();
+    UUID assignment = target.grade().assignment().id();
+    target
+        .item()
+        .ifPresentOrElse(
+            it -> overrides.setItem(new MemberItem(learner, assignment, it.item().key()), override),
+            () -> overrides.set(new MemberAssignment(learner, assignment), override));
+    audit.append(
+        teacher,
+        Optional.of(learner),
+        override.isPresent() ? "override-set" : "override-removed",
         List.of(
-            grade.assignment().title() + " · " + ContentNamespace.local(before.item().id()),
-            AssignmentGrade.format(before.percent()),
-            AssignmentGrade.format(
-                override.map(GradeOverride::percent).orElse(before.computedPercent())),
-            override.map(GradeOverride::reason).orElse(""));
-    transactions.executeWithoutResult(_ -> {
-      overrides.setItem(
-          new MemberItem(learner.id(), grade.assignment().id(), before.item().key()), override);
-      audit.append(
-          teacher,
-          Optional.of(learner.id()),
-          override.isPresent() ? "override-set" : "override-removed",
-          details);
-    });
+            target.title(),
+            target.percentWith(target.override()),
+            target.percentWith(override),
+            override.map(GradeOverride::reason).orElse("")));
   }
 
   private static double percent(String typed) {

@@ -26,25 +26,29 @@ final class GradebookCsv {
   private static final List<String> CANVAS_COLUMNS =
       List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section");
   private static final String TOTAL = "Total";
+  private static final String STATUS = "Status";
 
   private GradebookCsv() {}
 
-  /// Percentages, for the learners whom Moodle can match.
+  /// Percentages, for the learners whom Moodle can match. A last column has each member's status,
+  /// if one has left or was removed.
   static String moodle(List<Assignment> assignments, List<LearnerGrades> rows, Instant now) {
+    boolean hasStatus = rows.stream().anyMatch(it -> hasDeparted(it.member()));
+    List<String> last = hasStatus ? List.of(TOTAL, STATUS) : List.of(TOTAL);
     List<List<?>> table = new ArrayList<>();
     table.add(
         row(
             MOODLE_COLUMNS,
-            Stream.concat(
-                titles(assignments, row(MOODLE_COLUMNS, Stream.of(TOTAL))), Stream.of(TOTAL))));
+            Stream.concat(titles(assignments, row(MOODLE_COLUMNS, last.stream())), last.stream())));
     for (LearnerGrades it : MoodleCsvMatching.of(rows).included()) {
       CourseMember member = it.member();
-      boolean isComplete = grades(it, assignments).allMatch(it::isKnown);
       Stream<Object> grades =
           Stream.concat(
               grades(it, assignments)
                   .map(grade -> cell(it.isKnown(grade), GradeNumbers.plain(grade.percent()))),
-              Stream.of(cell(isComplete, GradeNumbers.plain(it.total(now)))));
+              Stream.of(
+                      cell(it.isTotalKnown(now), GradeNumbers.plain(it.total(now))), status(member))
+                  .limit(last.size()));
       // If the column that it matches by is empty, Moodle can grade the previous row's user.
       String email = member.hasEmail() ? member.email() : "none";
       table.add(row(List.of(email, member.rosterIds().studentId(), member.name()), grades));
@@ -53,7 +57,7 @@ final class GradebookCsv {
   }
 
   /// Points. Canvas matches learners by one of the three ids; the email address stands in for an
-  /// unknown login.
+  /// unknown login. It would take another column for an assignment, so a status follows the name.
   static String canvas(List<Assignment> assignments, List<LearnerGrades> rows) {
     List<List<?>> table = new ArrayList<>();
     table.add(row(CANVAS_COLUMNS, titles(assignments, CANVAS_COLUMNS)));
@@ -64,7 +68,9 @@ final class GradebookCsv {
     for (LearnerGrades it : rows) {
       CourseMember.RosterIds ids = it.member().rosterIds();
       // Canvas would take such a row for the maximum points.
-      String name = it.member().name().replace("Points Possible", "Points_Possible");
+      String name =
+          it.member().name().replace("Points Possible", "Points_Possible")
+              + (hasDeparted(it.member()) ? " (" + status(it.member()) + ")" : "");
       String login =
           ids.lmsLogin().isEmpty() && it.member().hasEmail() ? it.member().email() : ids.lmsLogin();
       table.add(
@@ -73,6 +79,15 @@ final class GradebookCsv {
               grades(it, assignments).map(grade -> cell(it.isKnown(grade), grade.points()))));
     }
     return UserDataExportZip.csv(table);
+  }
+
+  private static boolean hasDeparted(CourseMember member) {
+    return member.status() == CourseMember.MemberStatus.REMOVED
+        || member.status() == CourseMember.MemberStatus.LEFT;
+  }
+
+  private static String status(CourseMember member) {
+    return member.status().name().toLowerCase(Locale.ROOT);
   }
 
   /// Both platforms identify a column by its title, so a repeated one gets a number that no other

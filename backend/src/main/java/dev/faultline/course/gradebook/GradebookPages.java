@@ -65,11 +65,10 @@ final class GradebookPages {
                 MoodleCsvMatching.of(rows),
                 "pending",
                 pending,
-                "excused",
-                rows.stream()
-                    .flatMap(it -> it.assignments().stream())
-                    .filter(AssignmentGrade::hasExcusedCheck)
-                    .count(),
+                "toReview",
+                FlaggedMark.undecided(rows).size(),
+                "unfinished",
+                unfinished(rows),
                 "now",
                 clock.instant())));
   }
@@ -120,5 +119,20 @@ final class GradebookPages {
     List<CourseAuditLog.AuditEntry> entries = audit.page(course, before, AUDIT_PAGE, language);
     long older = entries.size() == AUDIT_PAGE ? entries.getLast().id() : 0;
     return Page.form("course/audit", viewer.model(Map.of("entries", entries, "older", older)));
+  }
+
+  /// The titles of the assignments for which an export has 0 for an item that a learner still has
+  /// time to do.
+  private static List<String> unfinished(List<LearnerGrades> rows) {
+    return rows.stream()
+        .flatMap(row -> row.assignments().stream().filter(it -> !it.isDue() && row.isKnown(it)))
+        .filter(
+            it -> it.override().isEmpty() && !it.assignment().opensAt().isAfter(it.computedAt()))
+        .filter(it ->
+            it.items().stream()
+                .anyMatch(item -> item.counted().isEmpty() && item.override().isEmpty()))
+        .map(it -> it.assignment().title())
+        .distinct()
+        .toList();
   }
 }

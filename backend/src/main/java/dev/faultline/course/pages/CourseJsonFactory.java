@@ -65,16 +65,18 @@ final class CourseJsonFactory {
       String studentId,
       String status,
       boolean joined,
-      double total,
+      @Nullable Double total,
       List<AssignmentGradeJson> assignments) {}
 
   record AssignmentGradeJson(
       UUID id,
       Instant dueAt,
-      double percent,
+      @Nullable Double percent,
       boolean pending,
       boolean overridden,
-      int freeLateDaysUsed) {}
+      int freeLateDaysUsed,
+      boolean waitsForStaff,
+      boolean notDue) {}
 
   CourseJsonFactory(
       AssignmentTable assignments, GradeService grades, PublicUrl publicUrl, Clock clock) {
@@ -137,17 +139,19 @@ final class CourseJsonFactory {
                 row.member().rosterIds().studentId(),
                 row.member().status().name().toLowerCase(Locale.ROOT),
                 !row.member().isUnclaimed(),
-                row.total(clock.instant()),
+                row.totalWaits(clock.instant()) ? null : row.total(clock.instant()),
                 row.assignments().stream()
                     .filter(it -> isVisible(it.assignment(), reader))
                     .map(it ->
                         new AssignmentGradeJson(
                             it.assignment().id(),
                             it.dueAt(),
-                            it.percent(),
+                            it.waitsForStaff() ? null : it.percent(),
                             it.isPending(),
                             it.isOverridden(),
-                            it.freeDays()))
+                            it.freeDays(),
+                            it.waitsForStaff(),
+                            it.isNotDue()))
                     .toList()))
         .toList();
   }

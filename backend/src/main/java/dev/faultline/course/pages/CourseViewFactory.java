@@ -8,6 +8,7 @@ import dev.faultline.course.CourseAccess;
 import dev.faultline.course.ItemCatalogue;
 import dev.faultline.course.grade.GradeService;
 import dev.faultline.course.grade.LearnerGrades;
+import dev.faultline.course.gradebook.FlaggedMark;
 import dev.faultline.web.PublicUrl;
 import java.time.Clock;
 import java.util.List;
@@ -42,6 +43,8 @@ record CourseViewFactory(
             all.stream()
                 .collect(
                     Collectors.toMap(Assignment::id, it -> AssignmentStatistics.of(it, gradebook))),
+            "toReview",
+            FlaggedMark.undecided(gradebook).size(),
             "incomplete",
             incomplete,
             "specFailures",

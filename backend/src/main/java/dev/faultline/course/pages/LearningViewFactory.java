@@ -74,6 +74,8 @@ final class LearningViewFactory {
             opened,
             "total",
             own.total(now),
+            "totalWaits",
+            own.totalWaits(now),
             "freeDaysLeft",
             learner.course().freeLateDays() - own.freeDaysUsed(),
             "roughTotal",
@@ -98,9 +100,9 @@ final class LearningViewFactory {
                     .flatMap(submissions::find)
                     .map(StoredSubmission::visitor)
                     .equals(learner.account()),
-                it.lastAnswer().isEmpty()
+                it.countedAnswer().isEmpty()
                     ? ""
-                    : items.answerText(it.item(), it.lastAnswer(), language)))
+                    : items.answerText(it.item(), it.countedAnswer(), language)))
         .toList();
   }
 

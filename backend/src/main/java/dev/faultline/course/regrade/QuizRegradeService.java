@@ -13,12 +13,14 @@ import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.GradeService;
 import dev.faultline.course.grade.ItemGrade;
 import dev.faultline.course.grade.LearnerGrades;
+import dev.faultline.course.grade.RecordedAttempt;
 import dev.faultline.coursework.ItemKind;
 import dev.faultline.quiz.AssessedQuiz;
 import dev.faultline.storage.NamedLocks;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,14 +56,50 @@ final class QuizRegradeService {
       CourseMember learner,
       String assignment,
       String question,
+      String answer,
       MemberItem cell,
       Instant receivedAt,
       int score) {}
 
-  List<AnswerChange> changes(UUID course, Language language) {
+  /// @param becameMultiple the names of the quizzes that need several options now, although the
+  ///   recorded answers look like those to a single choice
+  record QuizRegrade(List<AnswerChange> changes, List<String> becameMultiple) {}
+
+  QuizRegrade preview(UUID course, Language language) {
+    List<LearnerGrades> gradebook = grades.gradebook(course);
+    Map<String, List<RecordedAttempt>> answers = new LinkedHashMap<>();
+    gradebook.stream()
+        .flatMap(it -> it.assignments().stream())
+        .flatMap(it -> it.items().stream())
+        .filter(it -> it.item().kind() == ItemKind.QUIZ && !it.assessed().isEmpty())
+        .forEach(it ->
+            answers.computeIfAbsent(it.item().id(), _ -> new ArrayList<>()).addAll(it.assessed()));
+    return new QuizRegrade(
+        changes(gradebook, language),
+        answers.entrySet().stream()
+            .filter(it -> ContentNamespace.of(it.getKey()).isPresent())
+            .filter(it ->
+                items
+                    .quiz(it.getKey(), language)
+                    .filter(quiz -> wasSingleChoice(quiz, it.getValue()))
+                    .isPresent())
+            .map(it -> ContentNamespace.local(it.getKey()))
+            .toList());
+  }
+
+  /// The former key is not stored. One option that was scored as right shows that it was a single
+  /// choice, and a whole class that selected one option suggests it.
+  private static boolean wasSingleChoice(AssessedQuiz quiz, List<RecordedAttempt> answers) {
+    List<RecordedAttempt> single =
+        answers.stream().filter(it -> quiz.needsSeveralOptions(it.answer())).toList();
+    return single.size() == answers.size()
+        || single.stream().anyMatch(it -> it.result().score() > 0);
+  }
+
+  private List<AnswerChange> changes(List<LearnerGrades> gradebook, Language language) {
     Map<String, Optional<AssessedQuiz>> quizzes = new HashMap<>();
     List<AnswerChange> changes = new ArrayList<>();
-    for (LearnerGrades row : grades.gradebook(course)) {
+    for (LearnerGrades row : gradebook) {
       for (AssignmentGrade grade : row.assignments()) {
         grade.items().stream()
             .filter(it -> it.item().kind() == ItemKind.QUIZ)
@@ -90,7 +128,7 @@ final class QuizRegradeService {
     return locks.inTransaction(
         "regrade " + teacher.course(),
         () -> {
-          List<AnswerChange> changes = changes(teacher.course(), Language.EN);
+          List<AnswerChange> changes = changes(grades.gradebook(teacher.course()), Language.EN);
           if (!fingerprint(changes).equals(reviewed)) {
             return false;
           }
@@ -123,6 +161,7 @@ final class QuizRegradeService {
                 learner,
                 assignment.title(),
                 items.label(item.item(), language).title(),
+                items.answerText(item.item(), it.answer(), language),
                 cell,
                 it.result().receivedAt(),
                 quiz.score(it.answer())))

@@ -47,7 +47,9 @@ final class RegradePages {
   Page show(Language language, @PathVariable UUID course, Requester requester) {
     Map<String, Object> model =
         new HashMap<>(Map.of("course", access.instructor(course, requester).course()));
-    List<QuizRegradeService.AnswerChange> answers = quizzes.changes(course, language);
+    QuizRegradeService.QuizRegrade preview = quizzes.preview(course, language);
+    List<QuizRegradeService.AnswerChange> answers = preview.changes();
+    model.put("becameMultiple", preview.becameMultiple());
     model.putAll(
         Map.of("answers", answers, "answersSeen", QuizRegradeService.fingerprint(answers)));
     RegradeDryRun run = runner.dryRun(course).orElse(null);

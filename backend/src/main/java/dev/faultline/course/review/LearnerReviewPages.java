@@ -40,7 +40,8 @@ final class LearnerReviewPages {
       UUID assignment,
       @Nullable String item,
       @Nullable String percent,
-      @Nullable String reason) {}
+      @Nullable String reason,
+      @Nullable Boolean team) {}
 
   LearnerReviewPages(
       CourseAccess access,
@@ -74,10 +75,12 @@ final class LearnerReviewPages {
       overrides.set(
           teacher.member(),
           learner,
-          form.assignment(),
-          Objects.requireNonNullElse(form.item(), ""),
-          Objects.requireNonNullElse(form.percent(), ""),
-          Objects.requireNonNullElse(form.reason(), ""));
+          new GradeOverrideService.TypedOverride(
+              form.assignment(),
+              Objects.requireNonNullElse(form.item(), ""),
+              Objects.requireNonNullElse(form.percent(), ""),
+              Objects.requireNonNullElse(form.reason(), ""),
+              Boolean.TRUE.equals(form.team())));
       return Page.redirect(
           "courses/"
               + form.course()
@@ -100,6 +103,8 @@ final class LearnerReviewPages {
             learner,
             "assignments",
             views.assignments(learner, language),
+            "teammates",
+            overrides.teammates(learner),
             "comments",
             comments.of(learner),
             "timeFactor",

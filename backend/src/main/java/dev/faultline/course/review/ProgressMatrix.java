@@ -67,6 +67,11 @@ final class ProgressMatrix {
   }
 
   private static ProgressCell cell(ItemGrade item, String stages) {
+    if (item.needsOverride()) {
+      return item.waitsForStaff()
+          ? new ProgressCell("waiting", "?")
+          : new ProgressCell("open", AssignmentGrade.format(item.percent()) + "%");
+    }
     boolean isAnswered = item.item().kind().hasKey() && !item.assessed().isEmpty();
     Optional<ItemAttempt> result =
         isAnswered ? Optional.of(item.assessed().getLast().result()) : item.counted();

@@ -160,6 +160,37 @@ class AssessedQuizPagesTest {
   }
 
   @Test
+  void secondKeyIsExplainedAndEitherOptionCanBeAccepted() {
+    author.edit(
+        TestAuthor.TEXT,
+        text ->
+            text.replaceFirst(
+                "(?s):::quiz first.*?:::",
+                ":::quiz first fixed\nA quorum of five?\n\n- [ ] Two\n  > No.\n- [x] Three\n  > Yes.\n- [ ] Four\n  > More.\n:::"));
+    author.publish();
+    String exam = term.assign("QUIZ:" + quiz, "assessed", "true");
+    List<TestTerm> all = List.of(term, term.withNewLearner("Ben"), term.withNewLearner("Cleo"));
+    learner.post(url, "answer", "1", "answer", "2");
+    all.get(1).learner().post(url, "answer", "2");
+    all.get(2).learner().post(url, "answer", "3");
+    term.waitMinutes(90);
+
+    author.edit(TestAuthor.TEXT, text -> text.replace("[ ] Four", "[x] Four"));
+    author.check();
+    assertThat(teacher.body(author.base() + "/publish"))
+        .contains("from single choice to multiple choice", "NAME any");
+    author.publish();
+    assertThat(teacher.body(term.page() + "/regrade")).contains("as single choice", "NAME any");
+    author.edit(TestAuthor.TEXT, text -> text.replace("first fixed", "first fixed any"));
+    author.publish();
+    term.applyQuizKeys();
+
+    assertThat(all).map(it -> it.grade(exam)).containsExactly(0.0, 100.0, 100.0);
+    assertThat(learner.body(url + "?answer=3"))
+        .contains("type=\"radio\"", "data-result=\"correct\"");
+  }
+
+  @Test
   void displayedOrderDoesNotDependOnTheKey() {
     term.assign("QUIZ:" + quiz, "assessed", "true");
     List<List<String>> displayed = new ArrayList<>();

@@ -79,7 +79,7 @@ class GradeDisplayTest {
     assertThat(teacher.body(term.page())).contains("0.5 points");
     assertThat(teacher.body(term.page() + "/assignments/" + lab)).contains("value=\"0.5\"");
     assertThat(term.json("").toString()).contains("\"points\":0.5}", "\"points\":100}");
-    assertThat(csv("canvas")).contains(",0.5,100", ",0.50,0.00");
+    assertThat(csv("canvas")).contains(",0.5,100", ",0.50,\r\n");
   }
 
   @ParameterizedTest

@@ -134,8 +134,9 @@ class MarkedCheckTest {
 
     assertThat(term.learner().body(term.page())).contains("too few good questions");
     term.waitMinutes(70);
-    assertThat(term.grade(id)).isEqualTo(100);
-    assertThat(term.teacher().body(term.page() + "/gradebook")).contains("100†", "marked †: 1");
+    assertThat(term.record(id).waitsForStaff()).isTrue();
+    assertThat(term.teacher().body(term.page() + "/gradebook"))
+        .contains("<td>?</td>", "wait for staff: 1");
     assertThat(term.teacher().body(term.learnerPage())).contains("answered no questions");
 
     term.teacher()
@@ -150,7 +151,7 @@ class MarkedCheckTest {
     assertThat(
             term.teacher().body(term.page() + "/gradebook")
                 + term.teacher().body(term.learnerPage()))
-        .doesNotContain("†");
+        .doesNotContain("<td>?</td>", "answered no questions");
   }
 
   @Test

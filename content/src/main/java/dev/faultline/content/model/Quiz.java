@@ -32,6 +32,7 @@ public record Quiz(
 
   /// How the learner answers.
   public enum Kind {
+    /// One option. If the solution has several, each of them is right.
     SINGLE,
     MULTIPLE,
     ORDER

@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /// also parses the prediction of an `:::experiment`, whose wrong options need no explanation.
 final class QuizParser {
   private static final Pattern HEADER =
-      Pattern.compile("([a-z][a-z0-9-]{0,59})(\\s+predict)?(\\s+fixed)?");
+      Pattern.compile("([a-z][a-z0-9-]{0,59})(\\s+predict)?(?:(\\s+fixed)|(\\s+any)){0,2}");
   private static final Pattern OPTION =
       Pattern.compile("(?:[-*]\\s*\\[([ xX]?)]|\\d{1,2}\\.(?=\\s))\\s*(\\S.*)");
   private static final Pattern CODE_FENCE = Pattern.compile("\\s*(```|~~~).*");
@@ -131,7 +131,7 @@ final class QuizParser {
     List<Integer> displayed = ordering ? shuffled(numbers, name) : numbers;
     List<Integer> solution =
         ordering ? displayed : numbers.stream().filter(n -> options.get(n - 1).correct()).toList();
-    Quiz.Kind choice = solution.size() == 1 ? Quiz.Kind.SINGLE : Quiz.Kind.MULTIPLE;
+    Quiz.Kind choice = solution.size() == 1 || acceptsAny() ? Quiz.Kind.SINGLE : Quiz.Kind.MULTIPLE;
     return new Quiz(
         links.lesson().id(),
         name,
@@ -141,6 +141,13 @@ final class QuizParser {
         !ordering && !keepsOrder(),
         solution,
         Optional.empty());
+  }
+
+  /// Whether the directive says `any`: the learner selects one option, and each marked one is
+  /// right.
+  private boolean acceptsAny() {
+    Matcher header = HEADER.matcher(script.arguments());
+    return header.matches() && header.group(4) != null;
   }
 
   private boolean keepsOrder() {

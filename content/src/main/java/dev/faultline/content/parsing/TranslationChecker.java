@@ -124,6 +124,9 @@ record TranslationChecker(SingleLanguageLesson zh, SingleLanguageLesson en, bool
   /// The markers of a quiz as its author wrote them, such as `[ ] [x] [ ]` or `predict 1. 2.`.
   private static String answerKey(Quiz quiz) {
     StringBuilder key = new StringBuilder(quiz.run().isPresent() ? "predict " : "");
+    if (quiz.kind() == Quiz.Kind.SINGLE && quiz.solution().size() > 1) {
+      key.append("any ");
+    }
     for (int number = 1; number <= quiz.options().size(); number++) {
       String box = quiz.solution().contains(number) ? "[x] " : "[ ] ";
       key.append(quiz.kind() == Quiz.Kind.ORDER ? number + ". " : box);

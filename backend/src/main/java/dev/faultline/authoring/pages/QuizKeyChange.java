@@ -1,0 +1,41 @@
+package dev.faultline.authoring.pages;
+
+import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.model.ContentNamespace;
+import dev.faultline.content.model.Language;
+import dev.faultline.content.model.Quiz;
+import dev.faultline.course.Assignment;
+import dev.faultline.coursework.ItemKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/// An assessed quiz whose key or kind differs between the published lessons and the draft.
+record QuizKeyChange(String quiz, Quiz.Kind before, Quiz.Kind after) {
+
+  static List<QuizKeyChange> between(
+      CourseCatalogue published, CourseCatalogue draft, List<Assignment> assignments) {
+    List<QuizKeyChange> changes = new ArrayList<>();
+    for (Quiz old : quizzes(published).toList()) {
+      String name = ContentNamespace.local(old.id());
+      if (assignments.stream().anyMatch(it -> it.isAssessed() && it.has(ItemKey.quiz(old.id())))) {
+        quizzes(draft)
+            .filter(it -> ContentNamespace.local(it.id()).equals(name))
+            .filter(it -> it.kind() != old.kind() || !key(it).equals(key(old)))
+            .forEach(it -> changes.add(new QuizKeyChange(name, old.kind(), it.kind())));
+      }
+    }
+    return changes;
+  }
+
+  private static Stream<Quiz> quizzes(CourseCatalogue catalogue) {
+    return catalogue.lessons().stream().flatMap(it -> it.text(Language.EN).quizzes().stream());
+  }
+
+  /// Without tags, since a link has another address in the draft.
+  private static List<String> key(Quiz quiz) {
+    return quiz.solution().stream()
+        .map(number -> quiz.options().get(number - 1).html().replaceAll("<[^>]*>", ""))
+        .toList();
+  }
+}

@@ -1,0 +1,76 @@
+package dev.faultline.course.grade;
+
+import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.ItemKind;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/// Finds the items of one learner's assessed assignment that staff must mark.
+///
+/// @param all the learner's grades, any of which may have the pass that a check asks about
+record ReviewFlagFinder(AssignmentGrade grade, List<AssignmentGrade> all) {
+
+  Optional<ReviewFlag> of(ItemGrade item) {
+    if (item.item().kind() != ItemKind.CHECK) {
+      return absent(item).or(() -> replaced(item));
+    }
+    if (item.isUnasked()) {
+      return Optional.of(new ReviewFlag(ReviewReason.TOO_FEW_QUESTIONS, item.isExcused()));
+    }
+    return item.assessed().isEmpty()
+        ? noPass(ItemKey.exercise(item.item().id()))
+        : Optional.empty();
+  }
+
+  /// A learner with an attempt of their own took part before the assignment got its room code.
+  private Optional<ReviewFlag> absent(ItemGrade item) {
+    boolean isAbsent =
+        grade.schedule().needsCode()
+            && grade.items().stream()
+                .flatMap(it -> it.assessed().stream())
+                .allMatch(RecordedAttempt::isShared);
+    return item.counted()
+        .filter(_ -> isAbsent)
+        .map(it -> flag(ReviewReason.ABSENT, it.receivedAt()));
+  }
+
+  private Optional<ReviewFlag> replaced(ItemGrade item) {
+    boolean isReplaced = false;
+    for (RecordedAttempt it : item.assessed()) {
+      Instant receivedAt = it.result().receivedAt();
+      if (!receivedAt.isAfter(grade.onTimeUntil())) {
+        isReplaced = it.isSuperseded() || (isReplaced && !it.mayCount());
+      } else if (isReplaced && it.mayCount() && item.computedPercent() < 100) {
+        return Optional.of(flag(ReviewReason.REPLACED, receivedAt));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /// If the exercise was homework, staff are told from *Start*, while the learner is in the room.
+  private Optional<ReviewFlag> noPass(ItemKey exercise) {
+    boolean isHomework = !grade.assignment().has(exercise);
+    Optional<Instant> since =
+        grade.isDue()
+            ? Optional.of(grade.onTimeUntil())
+            : grade.schedule().startedAt().filter(_ -> isHomework);
+    return since
+        .filter(_ -> !hasPass(exercise, isHomework ? all : List.of(grade)))
+        .map(it -> flag(ReviewReason.NO_PASS, it));
+  }
+
+  /// A pass after the check has closed came too late to be asked about.
+  private boolean hasPass(ItemKey exercise, List<AssignmentGrade> sources) {
+    return sources.stream()
+        .filter(it -> !it.assignment().opensAt().isAfter(grade.closesAt()))
+        .flatMap(it -> it.items().stream())
+        .filter(it -> it.item().key().equals(exercise))
+        .flatMap(ItemGrade::passes)
+        .anyMatch(it -> !it.receivedAt().isAfter(grade.closesAt()));
+  }
+
+  private ReviewFlag flag(ReviewReason reason, Instant since) {
+    return new ReviewFlag(reason, since.isBefore(grade.formerRulesUntil()));
+  }
+}

@@ -1,0 +1,13 @@
+package dev.faultline.course.grade;
+
+/// Why the server cannot tell what a learner has earned for an item.
+public enum ReviewReason {
+  /// Their code gave too few questions for an understanding check.
+  TOO_FEW_QUESTIONS,
+  /// They had no full pass that an understanding check could ask about.
+  NO_PASS,
+  /// Their team has worked under supervision, and they have not entered the room code.
+  ABSENT,
+  /// A withheld submission was replaced, ungraded, by one that a changed deadline has made late.
+  REPLACED
+}

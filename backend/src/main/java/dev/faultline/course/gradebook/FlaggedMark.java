@@ -1,0 +1,49 @@
+package dev.faultline.course.gradebook;
+
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.grade.AssignmentGrade;
+import dev.faultline.course.grade.GradeOverride;
+import dev.faultline.course.grade.ItemGrade;
+import dev.faultline.course.grade.LearnerGrades;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/// A learner's item whose mark staff must decide, or have decided.
+public record FlaggedMark(CourseMember learner, AssignmentGrade grade, ItemGrade item) {
+
+  public static List<FlaggedMark> undecided(List<LearnerGrades> gradebook) {
+    return all(gradebook).stream().filter(it -> it.decision().isEmpty()).toList();
+  }
+
+  /// By due date, and then in the order of the gradebook.
+  static List<FlaggedMark> all(List<LearnerGrades> gradebook) {
+    List<FlaggedMark> marks = new ArrayList<>();
+    for (LearnerGrades row : gradebook) {
+      for (AssignmentGrade grade : row.assignments()) {
+        for (ItemGrade item : grade.items()) {
+          if (item.flag().isPresent() && row.has(grade)) {
+            marks.add(new FlaggedMark(row.member(), grade, item));
+          }
+        }
+      }
+    }
+    marks.sort(Comparator.comparing(it -> it.grade.assignment().dueAt()));
+    return marks;
+  }
+
+  public Optional<GradeOverride> decision() {
+    return grade.override().or(item::override);
+  }
+
+  /// The name of the form field for this mark.
+  public String field() {
+    return groupField() + ":" + learner.id();
+  }
+
+  /// The name of the form field for all learners who are listed under this item.
+  public String groupField() {
+    return "mark:" + grade.assignment().id() + ":" + item.item().key();
+  }
+}

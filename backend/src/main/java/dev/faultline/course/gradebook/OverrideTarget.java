@@ -1,0 +1,54 @@
+package dev.faultline.course.gradebook;
+
+import dev.faultline.content.model.ContentNamespace;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.grade.AssignmentGrade;
+import dev.faultline.course.grade.GradeOverride;
+import dev.faultline.course.grade.ItemGrade;
+import dev.faultline.course.grade.LearnerGrades;
+import dev.faultline.course.grade.ReviewReason;
+import dev.faultline.web.RequestRefusedException;
+import java.util.Optional;
+import java.util.UUID;
+
+/// What an override replaces: a learner's grade for an assignment, or the mark of one `item`.
+record OverrideTarget(CourseMember learner, AssignmentGrade grade, Optional<ItemGrade> item) {
+
+  /// @param item such as `EXERCISE:paxos/acceptor`; empty for the whole assignment
+  static OverrideTarget in(LearnerGrades row, UUID assignment, String item) {
+    AssignmentGrade grade = row.find(assignment).orElseThrow(RequestRefusedException::notFound);
+    Optional<ItemGrade> found =
+        grade.items().stream().filter(it -> it.item().key().toString().equals(item)).findFirst();
+    if (found.isEmpty() && !item.isEmpty()) {
+      throw RequestRefusedException.notFound();
+    }
+    return new OverrideTarget(row.member(), grade, found);
+  }
+
+  Optional<GradeOverride> override() {
+    return item.map(ItemGrade::override).orElseGet(grade::override);
+  }
+
+  /// Whether the learner has missed their team's supervised work.
+  boolean isAbsent() {
+    return grade.items().stream()
+        .flatMap(it -> it.flag().stream())
+        .anyMatch(it -> it.reason() == ReviewReason.ABSENT);
+  }
+
+  String title() {
+    return grade.assignment().title()
+        + item.map(it -> " · " + ContentNamespace.local(it.item().id())).orElse("");
+  }
+
+  /// The percentage that it has with `override`; `?` if it would wait for staff.
+  String percentWith(Optional<GradeOverride> override) {
+    if (override.isPresent()) {
+      return AssignmentGrade.format(override.get().percent());
+    }
+    return item.map(ItemGrade::needsOverride).orElseGet(grade::needsOverride)
+        ? "?"
+        : AssignmentGrade.format(
+            item.map(ItemGrade::computedPercent).orElseGet(grade::computedPercent));
+  }
+}

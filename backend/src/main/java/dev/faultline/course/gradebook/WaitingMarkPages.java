@@ -1,0 +1,84 @@
+package dev.faultline.course.gradebook;
+
+import dev.faultline.content.model.Language;
+import dev.faultline.course.Assignment;
+import dev.faultline.course.CourseAccess;
+import dev.faultline.course.ItemCatalogue;
+import dev.faultline.course.grade.GradeService;
+import dev.faultline.course.grade.LearnerGrades;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.Page;
+import dev.faultline.web.RequestRefusedException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Lists the marks that wait for staff, and stores those that they enter.
+@RestController
+record WaitingMarkPages(
+    CourseAccess access, GradeService grades, GradeOverrideService overrides, ItemCatalogue items) {
+  private static final String PATH = "/{language:zh|en}/courses/{course}/waiting";
+
+  /// Keeps the form within the server's limits on a request.
+  private static final int MAX_LISTED = 400;
+
+  record MarkGroup(Assignment assignment, ItemCatalogue.ItemLabel label, List<FlaggedMark> marks) {}
+
+  @GetMapping(PATH)
+  Page show(Language language, @PathVariable UUID course, Requester requester) {
+    return page(access.staff(course, requester), Map.of(), language);
+  }
+
+  @PostMapping(PATH)
+  Page save(Language language, @PathVariable UUID course, Requester requester) {
+    CourseAccess.Membership teacher = access.staff(course, requester);
+    Map<String, String> form =
+        requester.exchange().getFormData().blockOptional().orElseThrow().toSingleValueMap();
+    try {
+      overrides.decide(teacher.member(), form);
+      return Page.redirect("courses/" + course + "/waiting");
+    } catch (RequestRefusedException e) {
+      return page(teacher, form, language).refused(e);
+    }
+  }
+
+  private Page page(CourseAccess.Membership viewer, Map<String, String> typed, Language language) {
+    List<LearnerGrades> gradebook = grades.gradebook(viewer.course().id());
+    List<FlaggedMark> undecided = FlaggedMark.undecided(gradebook);
+    List<MarkGroup> groups =
+        undecided.stream()
+            .limit(MAX_LISTED)
+            .collect(
+                Collectors.groupingBy(
+                    FlaggedMark::groupField, LinkedHashMap::new, Collectors.toList()))
+            .values()
+            .stream()
+            .map(it ->
+                new MarkGroup(
+                    it.getFirst().grade().assignment(),
+                    items.label(it.getFirst().item().item(), language),
+                    it))
+            .toList();
+    return Page.form(
+        "course/waiting",
+        viewer.model(
+            Map.of(
+                "groups",
+                groups,
+                "unlisted",
+                undecided.size() - MAX_LISTED,
+                "decided",
+                FlaggedMark.all(gradebook).stream()
+                    .filter(it -> it.decision().isPresent())
+                    .toList(),
+                "typed",
+                new HashMap<>(typed))));
+  }
+}
