@@ -43,6 +43,7 @@ class StoredLessonTest {
       Lesson decoded = RecordCodec.decode(bytes, Lesson.class);
       assertThat(decoded.equals(lesson)).as(lesson.id()).isTrue();
       assertThat(decoded.steps()).hasSize(decoded.stepCount());
+      assertThat(lesson.attachments()).as("a package could not ship " + lesson.id()).isEmpty();
     }
   }
 
@@ -70,11 +71,25 @@ class StoredLessonTest {
 
   @Test
   void builtInLessonsStayCachedWhenTheirFolderMoves() throws Exception {
+    builtIn.replace("outline.yaml", "parts:", "standalone: true\nparts:"); // As the shipped one.
     restart();
     Path moved = Files.move(builtIn.root, directory.resolve("unpacked"));
     DiskCache readOnly = new DiskCache(Optional.empty(), Optional.of(cache));
     assertThat(loadedBodies(ContentLoader.open(ContentFolders.only(moved), readOnly).catalogue()))
         .isEmpty();
+  }
+
+  @Test
+  void attachmentsFollowTheirMovedFolder() throws Exception {
+    instructor.text("[]", "[a](../shared.txt)\n");
+    instructor.write("lessons/1-week-one/shared.txt", "a");
+    restart();
+    Path moved = Files.move(instructor.root, directory.resolve("moved"));
+    DiskCache readOnly = new DiskCache(Optional.empty(), Optional.of(cache));
+    CourseCatalogue catalogue =
+        ContentLoader.open(ContentFolders.of(builtIn.root, moved), readOnly).catalogue();
+    assertThat(catalogue.lesson("my-lesson").orElseThrow().attachments().getFirst().open().file())
+        .startsWith(moved);
   }
 
   @Test

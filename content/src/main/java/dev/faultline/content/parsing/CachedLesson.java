@@ -46,22 +46,20 @@ public record CachedLesson(
         List.copyOf(findings.problems()));
   }
 
-  /// A built-in lesson has no attachments, so it is the same wherever Faultline is installed.
+  /// It omits the content folder, so that an entry holds wherever Faultline is installed.
   static String describe(LinkTargets.LessonFolder it) {
     return List.of(
-            it.id(),
-            it.partId(),
-            it.strict() ? "" : it.root(),
-            it.path(),
-            it.written(),
-            it.exercises(),
-            it.title(),
-            it.strict())
+            it.id(), it.partId(), it.path(), it.written(), it.exercises(), it.title(), it.strict())
         .toString();
   }
 
-  boolean isCurrent(Path root, LinkTargets site, Function<Path, String> hashOf) {
-    return files.entrySet().stream()
+  boolean isCurrent(
+      LinkTargets.LessonFolder folder, LinkTargets site, Function<Path, String> hashOf) {
+    Path root = folder.root();
+    // Only attachments refer to the location of the content folder.
+    return lesson.lesson().attachments().stream()
+            .allMatch(it -> root.resolve(folder.path()).startsWith(it.lessons()))
+        && files.entrySet().stream()
             .allMatch(it -> it.getValue().equals(hashOf.apply(root.resolve(it.getKey()))))
         && linked.entrySet().stream()
             .allMatch(it ->

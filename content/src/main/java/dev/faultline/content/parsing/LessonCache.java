@@ -47,7 +47,7 @@ public final class LessonCache {
     Slot slot = new Slot(folder, disk);
     String key = key(folder);
     Predicate<Entry> isCurrent =
-        it -> it.key().equals(key) && it.lesson().isCurrent(folder.root(), site, this::hash);
+        it -> it.key().equals(key) && it.lesson().isCurrent(folder, site, this::hash);
     Optional<Entry> cached =
         Optional.ofNullable(MEMORY.getIfPresent(slot))
             .filter(isCurrent)
