@@ -146,6 +146,14 @@ public final class AssignmentTable {
         .update();
   }
 
+  /// Lets `copy`, in another course, share teams with the copies of the original's partners.
+  public void copyTeamSet(UUID original, UUID copy) {
+    jdbc.sql(
+            "update assignment set team_set = (select team_set from assignment where id = ?) where id = ?")
+        .params(original, copy)
+        .update();
+  }
+
   /// Deletes the assignment with its extensions, overrides and recorded attempts.
   public void delete(UUID id) {
     jdbc.sql("delete from assignment where id = ?").param(id).update();

@@ -7,7 +7,8 @@ import java.util.UUID;
 ///
 /// @param joinCode the secret with which another learner joins
 /// @param members their ids, including those who have left the course
-public record Team(String name, String joinCode, List<UUID> members) {
+/// @param seats how many of them count towards the team size: all but those whom staff removed
+public record Team(String name, String joinCode, List<UUID> members, int seats) {
   public Team {
     members = List.copyOf(members);
   }

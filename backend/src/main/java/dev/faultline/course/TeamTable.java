@@ -1,11 +1,13 @@
 package dev.faultline.course;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -29,23 +31,70 @@ public final class TeamTable {
         .update();
   }
 
+  /// Locks the teams of all assignments of `course`, in the order that submissions use.
+  public void lockAll(UUID course) {
+    jdbc.sql("select id from assignment where course = ? and team_size > 1 order by id")
+        .param(course)
+        .query((row, _) -> row.getObject(1, UUID.class))
+        .list()
+        .forEach(this::lock);
+  }
+
   /// By name.
   public List<Team> of(UUID assignment) {
-    Map<String, List<UUID>> members = new LinkedHashMap<>();
-    Map<String, String> codes = new HashMap<>();
+    Map<String, Team> teams = new LinkedHashMap<>();
     jdbc.sql(
-            "select name, join_code, member from team_member where assignment = ? order by lower(name), member")
+            """
+            select t.name, t.join_code, t.member, m.status = 'REMOVED' from team_member t join course_member m on m.id = t.member
+            where t.assignment = ? order by lower(t.name), t.member
+            """)
         .param(assignment)
         .query(row -> {
-          codes.put(row.getString(1), row.getString(2));
-          members
-              .computeIfAbsent(row.getString(1), _ -> new ArrayList<>())
-              .add(row.getObject(3, UUID.class));
+          Team team =
+              teams.getOrDefault(
+                  row.getString(1), new Team(row.getString(1), row.getString(2), List.of(), 0));
+          List<UUID> members = new ArrayList<>(team.members());
+          members.add(row.getObject(3, UUID.class));
+          teams.put(
+              team.name(),
+              new Team(
+                  team.name(),
+                  team.joinCode(),
+                  members,
+                  team.seats() + (row.getBoolean(4) ? 0 : 1)));
         });
-    return members.entrySet().stream()
-        .map(it ->
-            new Team(it.getKey(), Objects.requireNonNull(codes.get(it.getKey())), it.getValue()))
-        .toList();
+    return List.copyOf(teams.values());
+  }
+
+  public Optional<Team> find(MemberAssignment cell) {
+    return of(cell.assignment()).stream()
+        .filter(it -> it.members().contains(cell.member()))
+        .findFirst();
+  }
+
+  /// The assignments in which `member` has a team.
+  public Set<UUID> assignmentsOf(UUID member) {
+    return jdbc.sql("select assignment from team_member where member = ?")
+        .param(member)
+        .query((row, _) -> row.getObject(1, UUID.class))
+        .set();
+  }
+
+  /// The other assignments that share the teams of this one.
+  public Set<UUID> sharing(UUID assignment) {
+    return jdbc.sql(
+            "select b.id from assignment a join assignment b on b.course = a.course and b.team_set = a.team_set where a.id = ? and b.id <> a.id and b.team_size > 1")
+        .param(assignment)
+        .query((row, _) -> row.getObject(1, UUID.class))
+        .set();
+  }
+
+  /// Lets these assignments share teams with each other, and with no others. It moves no learner.
+  public void link(Collection<UUID> assignments) {
+    jdbc.sql("update assignment set team_set = :set where id in (:ids)")
+        .param("set", UUID.randomUUID())
+        .param("ids", assignments)
+        .update();
   }
 
   /// The member and their teammates, if any.
@@ -63,11 +112,15 @@ public final class TeamTable {
     return team.isEmpty() ? List.of(cell.member()) : team;
   }
 
-  /// Adds a member who has no team. They bring their records, and get those of the team.
-  public void join(MemberAssignment cell, String name, String joinCode) {
+  /// Adds a member who has no team. Call [#share] once the team is complete.
+  public void add(MemberAssignment cell, String name, String joinCode) {
     jdbc.sql("insert into team_member (member, assignment, name, join_code) values (?, ?, ?, ?)")
         .params(cell.member(), cell.assignment(), name, joinCode)
         .update();
+  }
+
+  /// Gives each member of the team the records of all.
+  public void share(MemberAssignment cell) {
     shareAttempts(cell);
     shareSchedule(cell);
   }
@@ -95,7 +148,8 @@ public final class TeamTable {
     }
   }
 
-  /// Gives each member of the team the attempts of all, except for understanding checks.
+  /// Gives each member of the team the attempts of all, except for understanding checks. A removed
+  /// learner gets none.
   public void shareAttempts(MemberAssignment cell) {
     updateTeam(
         cell,
@@ -104,7 +158,7 @@ public final class TeamTable {
           submission, is_waived, is_shared)
         select distinct m.id, r.assignment, r.kind, r.item, r.received_at, true, r.score, r.answer, r.submission, r.is_waived, true
         from course_member m join recorded_attempt r on r.member in (:team)
-        where m.id in (:team) and r.assignment = :assignment and r.is_assessed and r.kind <> 'CHECK'
+        where m.id in (:team) and r.assignment = :assignment and r.is_assessed and r.kind <> 'CHECK' and m.status <> 'REMOVED'
           and not exists (select 1 from recorded_attempt own where own.member = m.id and own.assignment = r.assignment
             and own.kind = r.kind and own.item = r.item and own.received_at = r.received_at)
         on conflict do nothing

@@ -8,6 +8,7 @@ import java.util.UUID;
 /// The assignment notice shown beside an item. Times are formatted in the course's zone.
 ///
 /// @param path of the assignment, after the language
+/// @param isAlone whether it has teams, and the learner is in none
 /// @param maxAttempts 0 if there is no limit
 /// @param counted the attempt that counts, or will count once it is graded
 /// @param lateAnswerPercent the share of its score that an answer to an assessed quiz keeps now;
@@ -18,6 +19,7 @@ public record AssignmentNotice(
     AssignmentState state,
     boolean isAssessed,
     boolean hasTeams,
+    boolean isAlone,
     boolean withholds,
     Deadline due,
     Deadline closes,

@@ -20,10 +20,12 @@ import org.springframework.jdbc.datasource.AbstractDataSource;
 public final class EmbeddedDatabase extends AbstractDataSource implements AutoCloseable {
 
   /// Without `WRITE_DELAY=0` a kill loses the commits of the last half second. H2's shutdown hook
-  /// is off because requests are still served during shutdown; we close the database last.
+  /// is off because requests are still served during shutdown; we close the database last. A
+  /// submission may wait for the import of a large team list, which can outlast the default lock
+  /// timeout.
   private static final String OPTIONS =
       ";MODE=PostgreSQL;CASE_INSENSITIVE_IDENTIFIERS=TRUE;DEFAULT_NULL_ORDERING=HIGH;WRITE_DELAY=0"
-          + ";DB_CLOSE_ON_EXIT=FALSE";
+          + ";DB_CLOSE_ON_EXIT=FALSE;LOCK_TIMEOUT=15000";
 
   /// With H2's other file systems, an interrupt during a statement closes the file and the
   /// database.

@@ -6,6 +6,8 @@ import dev.faultline.progress.ExerciseProgress;
 import dev.faultline.progress.ProgressTable;
 import dev.faultline.submission.job.GradingJobKind;
 import dev.faultline.submission.job.GradingQueue;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +68,25 @@ public record SubmissionTables(
           queueExtendedCheck(found, verdict);
           progress.replace(found.visitor(), found.exercise(), recomputeProgress(found));
         });
+  }
+
+  /// Decides again which withheld submissions these replace, now that they count for other
+  /// learners. Call it in a transaction.
+  public void supersedeAgain(Collection<UUID> ids) {
+    List<StoredSubmission> compiled =
+        ids.stream()
+            .filter(id ->
+                withheld
+                    .previewOf(id)
+                    .flatMap(verdicts::latest)
+                    .map(Verdict::verdict)
+                    .filter(it -> it != Verdict.Kind.REJECTED && it != Verdict.Kind.INCONCLUSIVE)
+                    .isPresent())
+            .flatMap(id -> submissions.find(id).stream())
+            .sorted(Comparator.comparing(StoredSubmission::createdAt))
+            .toList();
+    compiled.forEach(withheld::reviveOlder);
+    compiled.forEach(withheld::supersedeOlder);
   }
 
   /// Code that does not compile gets that verdict now, and replaces nothing. If we failed to run

@@ -55,6 +55,21 @@ public final class WithheldSubmissionTable {
     }
   }
 
+  /// Withholds again the submissions that `newer` has replaced.
+  void reviveOlder(StoredSubmission newer) {
+    String replaced =
+        " where exercise = :exercise and superseded_by = :id and id in (select submission from submission_preview)";
+    for (String start :
+        List.of(
+            "insert into withheld_submission (submission) select id from submission",
+            "update submission set superseded_by = null")) {
+      jdbc.sql(start + replaced)
+          .param("exercise", newer.exercise())
+          .param("id", newer.id())
+          .update();
+    }
+  }
+
   /// Withholds `submission`. Call it in a transaction.
   ///
   /// @param replacesOlder whether it replaces older withheld ones if its preview compiles

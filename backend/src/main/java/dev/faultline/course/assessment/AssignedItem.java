@@ -21,8 +21,15 @@ import java.util.Optional;
 import org.springframework.http.HttpStatus;
 
 /// One item of one assignment, as it stands for a learner at `now`.
+///
+/// @param isAlone whether the assignment has teams, and the learner is in none
 record AssignedItem(
-    Course course, CourseMember learner, AssignmentGrade grade, ItemGrade item, Instant now) {
+    Course course,
+    CourseMember learner,
+    AssignmentGrade grade,
+    ItemGrade item,
+    Instant now,
+    boolean isAlone) {
 
   /// Each attempt at a check stores its questions, so there is always a limit.
   private static final int MAX_CHECKS = 20;
@@ -147,6 +154,7 @@ record AssignedItem(
         state(),
         grade.assignment().isAssessed(),
         grade.assignment().hasTeams(),
+        isAlone,
         withholds() && key().kind() == ItemKind.EXERCISE,
         deadline(grade.onTimeUntil()),
         deadline(grade.closesAt()),

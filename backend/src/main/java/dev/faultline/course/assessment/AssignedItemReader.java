@@ -5,6 +5,7 @@ import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
 import dev.faultline.course.CourseTable;
 import dev.faultline.course.MemberItem;
+import dev.faultline.course.TeamTable;
 import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.GradeService;
 import dev.faultline.course.grade.RecordedAttempt;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,23 +33,27 @@ final class AssignedItemReader {
   private final CourseMemberTable members;
   private final GradeService grades;
   private final SubmissionTable submissions;
+  private final TeamTable teams;
 
   AssignedItemReader(
       CourseTable courses,
       CourseMemberTable members,
       GradeService grades,
-      SubmissionTable submissions) {
+      SubmissionTable submissions,
+      TeamTable teams) {
     this.courses = courses;
     this.members = members;
     this.grades = grades;
     this.submissions = submissions;
+    this.teams = teams;
   }
 
   Map<ItemKey, List<AssignedItem>> of(UUID account, Instant now) {
     return members.ofAccount(account).stream()
         .filter(it -> !it.isStaff())
         .flatMap(learner ->
-            courses.find(learner.course()).stream().flatMap(course -> items(course, learner, now)))
+            courses.find(learner.course()).stream()
+                .flatMap(course -> items(course, learner, grades.of(learner).assignments(), now)))
         .collect(Collectors.groupingBy(AssignedItem::key));
   }
 
@@ -59,9 +65,7 @@ final class AssignedItemReader {
             .filter(it -> !it.isStaff())
             .orElseThrow(RequestRefusedException::notFound);
     return grades.of(learner).find(cell.assignment()).stream()
-        .flatMap(grade ->
-            grade.items().stream()
-                .map(item -> new AssignedItem(course, learner, grade, item, grade.computedAt())))
+        .flatMap(grade -> items(course, learner, List.of(grade), grade.computedAt()))
         .filter(it -> it.cell().equals(cell))
         .findFirst()
         .orElseThrow(RequestRefusedException::notFound);
@@ -97,10 +101,23 @@ final class AssignedItemReader {
         .isPresent();
   }
 
-  private Stream<AssignedItem> items(Course course, CourseMember learner, Instant now) {
-    return grades.of(learner).assignments().stream()
+  private Stream<AssignedItem> items(
+      Course course, CourseMember learner, List<AssignmentGrade> all, Instant now) {
+    Set<UUID> withTeam =
+        all.stream().anyMatch(it -> it.assignment().hasTeams())
+            ? teams.assignmentsOf(learner.id())
+            : Set.of();
+    return all.stream()
         .flatMap(grade ->
             grade.items().stream()
-                .map(item -> new AssignedItem(course, learner, grade, item, now)));
+                .map(item ->
+                    new AssignedItem(
+                        course,
+                        learner,
+                        grade,
+                        item,
+                        now,
+                        grade.assignment().hasTeams()
+                            && !withTeam.contains(grade.assignment().id()))));
   }
 }

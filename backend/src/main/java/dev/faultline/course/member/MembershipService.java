@@ -3,6 +3,8 @@ package dev.faultline.course.member;
 import dev.faultline.course.CourseAuditLog;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
+import dev.faultline.course.MemberAssignment;
+import dev.faultline.course.TeamTable;
 import dev.faultline.storage.NamedLocks;
 import dev.faultline.web.RequestRefusedException;
 import java.util.List;
@@ -20,11 +22,14 @@ public final class MembershipService {
   private final CourseMemberTable members;
   private final CourseAuditLog audit;
   private final NamedLocks locks;
+  private final TeamTable teams;
 
-  MembershipService(CourseMemberTable members, CourseAuditLog audit, NamedLocks locks) {
+  MembershipService(
+      CourseMemberTable members, CourseAuditLog audit, NamedLocks locks, TeamTable teams) {
     this.members = members;
     this.audit = audit;
     this.locks = locks;
+    this.teams = teams;
   }
 
   /// Sets a member's role. An owner who names a new owner becomes an instructor.
@@ -69,14 +74,19 @@ public final class MembershipService {
         });
   }
 
-  /// Undoes a removal. A member without an account may then use the join link.
+  /// Undoes a removal. A member without an account may then use the join link. They return to their
+  /// teams, even full ones, and get the work submitted since.
   void restore(CourseMember teacher, UUID id) {
     change(
         teacher,
         id,
         member -> {
           if (member.status() == CourseMember.MemberStatus.REMOVED) {
+            teams.lockAll(member.course());
             members.end(id, CourseMember.MemberStatus.LEFT);
+            teams
+                .assignmentsOf(id)
+                .forEach(it -> teams.shareAttempts(new MemberAssignment(id, it)));
             member.account().ifPresent(account -> members.rejoin(id, account));
             audit.append(teacher, Optional.of(id), "restored", List.of());
           }

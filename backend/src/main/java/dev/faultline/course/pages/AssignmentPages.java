@@ -4,13 +4,16 @@ import dev.faultline.content.model.Language;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
+import dev.faultline.course.team.CourseTeams;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -29,11 +32,17 @@ final class AssignmentPages {
   private final CourseAccess access;
   private final AssignmentService assignments;
   private final AssignmentViewFactory views;
+  private final CourseTeams teams;
 
-  AssignmentPages(CourseAccess access, AssignmentService assignments, AssignmentViewFactory views) {
+  AssignmentPages(
+      CourseAccess access,
+      AssignmentService assignments,
+      AssignmentViewFactory views,
+      CourseTeams teams) {
     this.access = access;
     this.assignments = assignments;
     this.views = views;
+    this.teams = teams;
   }
 
   @GetMapping({ALL + "/new", ONE})
@@ -77,13 +86,25 @@ final class AssignmentPages {
       ServerWebExchange exchange) {
     CourseAccess.Membership teacher = access.instructor(course, requester);
     Optional<Assignment> existing = assignment.map(id -> assignments.find(teacher.course(), id));
-    AssignmentForm form = AssignmentForm.of(fields(exchange));
+    MultiValueMap<String, String> fields = new LinkedMultiValueMap<>(fields(exchange));
+    Optional<Assignment> source =
+        teams.source(course, fields.getFirst("teamsFrom")).filter(_ -> existing.isEmpty());
+    if (source.isPresent() && Objects.toString(fields.getFirst("teamSize"), "").isBlank()) {
+      fields.set("teamSize", String.valueOf(source.get().limits().teamSize()));
+    }
+    AssignmentForm form = AssignmentForm.of(fields);
     try {
-      var _ = assignments.save(teacher, existing, form);
+      if (source.isPresent()) {
+        teams.createSharing(
+            teacher.member(), source.get(), () -> assignments.save(teacher, existing, form));
+      } else {
+        var _ = assignments.save(teacher, existing, form);
+      }
       return Page.redirect("courses/" + course);
     } catch (RequestRefusedException e) {
-      return Page.form(TEMPLATE, views.model(teacher.course(), existing, form, language))
-          .refused(e);
+      Map<String, Object> model = views.model(teacher.course(), existing, form, language);
+      source.ifPresent(it -> model.put("teamsFrom", it.id()));
+      return Page.form(TEMPLATE, model).refused(e);
     }
   }
 

@@ -124,9 +124,10 @@ final class AssignmentParser {
       throw RequestRefusedException.field("assessed", "practice-teams", size);
     }
     for (Team team : existing.map(it -> teams.of(it.id())).orElse(List.of())) {
-      if (team.members().size() > size) {
-        throw RequestRefusedException.field(
-            "teamSize", "team-size", team.name(), team.members().size(), size);
+      // A restored learner can overfill a team, which must not block other edits.
+      int count = size == 1 ? team.members().size() : team.seats();
+      if (count > size && size < existing.orElseThrow().limits().teamSize()) {
+        throw RequestRefusedException.field("teamSize", "team-size", team.name(), count, size);
       }
     }
     return size;

@@ -4,6 +4,7 @@ import dev.faultline.content.model.Language;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.assessment.AssignmentTimerService;
+import dev.faultline.course.team.CourseTeams;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -21,7 +22,8 @@ record AssignmentStartPages(
     CourseAccess access,
     AssignmentService assignments,
     AssignmentTimerService timers,
-    LearningViewFactory learning) {
+    LearningViewFactory learning,
+    CourseTeams teams) {
 
   record StartForm(@Nullable String roomCode) {}
 
@@ -38,7 +40,9 @@ record AssignmentStartPages(
       timers.start(learner.member(), started, Objects.toString(form.roomCode(), ""), requester);
       return Page.redirect("courses/" + course + "#assignment-" + assignment);
     } catch (RequestRefusedException e) {
-      return Page.form("course/learning", learning.model(learner, language))
+      return Page.form(
+              "course/learning",
+              teams.withTeams(learner.member(), learning.model(learner, language)))
           .at("courses/" + course)
           .refused(e);
     }

@@ -104,6 +104,9 @@ final class AssignmentViewFactory {
                 usedIn));
     model.put("disclosures", catalogue.disclosures(course.id(), language));
     existing.ifPresent(assignment -> model.putAll(extensions(assignment, schedule)));
+    model.put(
+        "teamSources",
+        schedule.assignments().stream().filter(it -> it.hasTeams() && existing.isEmpty()).toList());
     return model;
   }
 

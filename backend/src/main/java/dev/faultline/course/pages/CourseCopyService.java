@@ -70,7 +70,11 @@ final class CourseCopyService {
                   account,
                   new CourseForm(
                       form.title(), zone.getId(), String.valueOf(original.freeLateDays())));
-          all.forEach(it -> assignments.save(shifted(it, owner.course(), days)));
+          for (Assignment it : all) {
+            Assignment copy = shifted(it, owner.course(), days);
+            assignments.save(copy);
+            assignments.copyTeamSet(it.id(), copy.id());
+          }
           assignments.keepSolutionsClosed(original.id());
           audit.append(
               teacher.member(), Optional.empty(), "copy-made", List.of(owner.course().title()));

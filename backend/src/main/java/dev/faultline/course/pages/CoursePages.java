@@ -2,6 +2,7 @@ package dev.faultline.course.pages;
 
 import dev.faultline.content.model.Language;
 import dev.faultline.course.CourseAccess;
+import dev.faultline.course.team.CourseTeams;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -25,16 +26,19 @@ final class CoursePages {
   private final CourseService courses;
   private final CourseViewFactory views;
   private final LearningViewFactory learning;
+  private final CourseTeams teams;
 
   CoursePages(
       CourseAccess access,
       CourseService courses,
       CourseViewFactory views,
-      LearningViewFactory learning) {
+      LearningViewFactory learning,
+      CourseTeams teams) {
     this.access = access;
     this.courses = courses;
     this.views = views;
     this.learning = learning;
+    this.teams = teams;
   }
 
   @GetMapping("/{language:zh|en}/courses/{course}")
@@ -45,8 +49,12 @@ final class CoursePages {
       ServerWebExchange exchange) {
     CourseAccess.Membership membership = access.member(course, requester);
     return membership.member().isStaff()
-        ? Page.form(TEACHING, views.teaching(membership, language, exchange))
-        : Page.form("course/learning", learning.model(membership, language));
+        ? Page.form(
+            TEACHING,
+            teams.withTeams(membership.member(), views.teaching(membership, language, exchange)))
+        : Page.form(
+            "course/learning",
+            teams.withTeams(membership.member(), learning.model(membership, language)));
   }
 
   @PostMapping("/{language:zh|en}/courses/{course}/settings")

@@ -1,14 +1,23 @@
 package dev.faultline.course.roster;
 
+import dev.faultline.course.Assignment;
+import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.CourseMember;
-import dev.faultline.course.team.TeamService;
+import dev.faultline.course.CourseSchedule;
+import dev.faultline.course.MemberAssignment;
+import dev.faultline.course.MemberScope;
+import dev.faultline.course.Team;
+import dev.faultline.course.TeamTable;
 import dev.faultline.web.RequestRefusedException;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -20,18 +29,22 @@ import org.springframework.stereotype.Repository;
 final class MemberMerger {
 
   private final JdbcTemplate jdbc;
-  private final TeamService teams;
+  private final TeamTable teams;
+  private final AssignmentTable assignments;
+  private final Clock clock;
 
-  MemberMerger(JdbcTemplate jdbc, TeamService teams) {
+  MemberMerger(JdbcTemplate jdbc, TeamTable teams, AssignmentTable assignments, Clock clock) {
     this.teams = teams;
     this.jdbc = jdbc;
+    this.assignments = assignments;
+    this.clock = clock;
   }
 
   /// Call it in a transaction.
   ///
   /// @throws RequestRefusedException if the entry is taken, or if a record would be lost
   void merge(CourseMember entry, CourseMember member) {
-    teams.replaceEntry(entry, member);
+    mergeTeams(entry, member);
     if (jdbc.queryForList(
             "select id from course_member where id = ? and visitor is null and status = 'ACTIVE' for update",
             entry.id())
@@ -53,6 +66,34 @@ final class MemberMerger {
           HttpStatus.CONFLICT, "match-records", member.name(), entry.name());
     }
     jdbc.update("delete from course_member where id = ?", entry.id());
+  }
+
+  /// Gives `member` the entry's teams, unless they have their own or it is too late.
+  private void mergeTeams(CourseMember entry, CourseMember member) {
+    teams.lockAll(entry.course());
+    CourseSchedule schedule = assignments.schedule(MemberScope.allOf(entry.course()));
+    for (Assignment assignment : schedule.assignments()) {
+      MemberAssignment own = new MemberAssignment(member.id(), assignment.id());
+      MemberAssignment listed = new MemberAssignment(entry.id(), assignment.id());
+      Optional<Team> team = teams.find(listed);
+      boolean isOpen =
+          Stream.of(entry, member)
+              .noneMatch(it -> clock.instant().isAfter(schedule.of(it, assignment).closesAt()));
+      boolean takesPlace =
+          team.isPresent() && teams.find(own).isEmpty() && (isOpen || !teams.hasAttempts(own));
+      if (takesPlace && isOpen) {
+        teams.add(own, team.orElseThrow().name(), team.orElseThrow().joinCode());
+        teams.share(own);
+      }
+      if (team.isPresent() && (isOpen || !takesPlace)) {
+        teams.discard(listed);
+      }
+      // Only the moves that led to the member's team can still be undone.
+      jdbc.update(
+          "delete from team_move where assignment = ? and member = ?",
+          assignment.id(),
+          takesPlace ? member.id() : entry.id());
+    }
   }
 
   /// One row holds both the start of a timer and its extension. An entry can have only the latter.

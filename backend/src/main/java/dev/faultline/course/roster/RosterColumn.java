@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /// What a column of a class list can mean, and the titles that suggest it. Titles are compared in
 /// lower case, without accents, spaces or punctuation. Earlier patterns are stronger evidence.
-enum RosterColumn {
+public enum RosterColumn {
   STUDENT_ID(
       "(student)?sis(user)?id",
       "(student|stu|learner|matric|matriculation|registration|reg|roll|enroll?ment|university|campus|banner)(id|id(no|number)|no|nr|num|number|code)|idnumber|orgdefinedid|matrikel(nummer|nr)|(学生)?学号|學號|学工号|学籍号|学生(编号|证号|id)",
@@ -48,10 +48,12 @@ enum RosterColumn {
     this.titles = Stream.of(titles).map(Pattern::compile).toList();
   }
 
+  /// What a title suggests.
+  ///
   /// @param rank from 0, the strongest
-  record TitleMeaning(RosterColumn column, int rank) {}
+  public record TitleMeaning(RosterColumn column, int rank) {}
 
-  static Optional<TitleMeaning> ofTitle(String title) {
+  public static Optional<TitleMeaning> ofTitle(String title) {
     if (title.isEmpty() || title.contains("@") || isAboutAnotherPerson(title)) {
       return Optional.empty();
     }
@@ -64,11 +66,11 @@ enum RosterColumn {
         .findFirst();
   }
 
-  static boolean isAboutAnotherPerson(String title) {
+  public static boolean isAboutAnotherPerson(String title) {
     return OTHER_PERSON.matcher(normalised(title)).find();
   }
 
-  static String normalised(String title) {
+  public static String normalised(String title) {
     String plain = Normalizer.normalize(title, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT);
     return NOT_LETTERS.matcher(plain.replaceAll("(?<=.)#", "no")).replaceAll("");
   }

@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
-import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.codec.multipart.Part;
 import org.springframework.util.MultiValueMap;
@@ -20,7 +18,6 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ServerWebExchange;
-import reactor.core.publisher.Mono;
 
 /// The upload of a class list, and its preview.
 @RestController
@@ -52,7 +49,7 @@ final class RosterImportPages {
   Page upload(@PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
     CourseAccess.Membership teacher = access.instructor(course, requester);
     MultiValueMap<String, Part> parts = exchange.getMultipartData().blockOptional().orElseThrow();
-    byte[] file = bytes(parts.getFirst("file"));
+    byte[] file = RosterUploadTable.bytes(parts.getFirst("file"));
     if (parts.containsKey("preview")) {
       return Page.redirect(
           "courses/" + course + "/class-lists/" + uploads.save(teacher.member(), file));
@@ -170,19 +167,5 @@ final class RosterImportPages {
             "letters",
                 IntStream.range(0, layout.sheet().width()).mapToObj(Worksheet::letter).toList(),
             "sample", layout.sheet().rows().stream().limit(heading + SAMPLE_ROWS).toList()));
-  }
-
-  private static byte[] bytes(@Nullable Part part) {
-    return Mono.justOrEmpty(part)
-        .map(Part::content)
-        .flatMap(DataBufferUtils::join)
-        .map(buffer -> {
-          byte[] bytes = new byte[buffer.readableByteCount()];
-          buffer.read(bytes);
-          DataBufferUtils.release(buffer);
-          return bytes;
-        })
-        .blockOptional()
-        .orElse(new byte[0]);
   }
 }

@@ -7,14 +7,18 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpStatus;
+import org.springframework.http.codec.multipart.Part;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
+import reactor.core.publisher.Mono;
 
-/// Keeps each instructor's latest class list for an hour, so that any node can preview and apply
-/// it.
+/// Keeps each instructor's latest class list or team list for an hour, so that any node can preview
+/// and apply it.
 @Repository
-final class RosterUploadTable implements MaintenanceTask {
+public final class RosterUploadTable implements MaintenanceTask {
 
   private static final Duration TTL = Duration.ofHours(1);
 
@@ -26,7 +30,22 @@ final class RosterUploadTable implements MaintenanceTask {
     this.clock = clock;
   }
 
-  UUID save(CourseMember teacher, byte[] file) {
+  /// The contents of an uploaded part; empty if it is missing.
+  public static byte[] bytes(@Nullable Part part) {
+    return Mono.justOrEmpty(part)
+        .map(Part::content)
+        .flatMap(DataBufferUtils::join)
+        .map(buffer -> {
+          byte[] bytes = new byte[buffer.readableByteCount()];
+          buffer.read(bytes);
+          DataBufferUtils.release(buffer);
+          return bytes;
+        })
+        .blockOptional()
+        .orElse(new byte[0]);
+  }
+
+  public UUID save(CourseMember teacher, byte[] file) {
     UUID id = UUID.randomUUID();
     jdbc.sql("delete from roster_upload where member = ?").param(teacher.id()).update();
     jdbc.sql("insert into roster_upload (id, member, content, expires_at) values (?, ?, ?, ?)")
@@ -35,8 +54,10 @@ final class RosterUploadTable implements MaintenanceTask {
     return id;
   }
 
+  /// The contents of an upload.
+  ///
   /// @throws RequestRefusedException if `teacher` has no such upload
-  byte[] file(CourseMember teacher, UUID id) {
+  public byte[] file(CourseMember teacher, UUID id) {
     return jdbc.sql(
             "select content from roster_upload where id = ? and member = ? and expires_at > ?")
         .params(id, teacher.id(), OffsetDateTime.now(clock))

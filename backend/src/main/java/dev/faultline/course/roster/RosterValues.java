@@ -5,10 +5,11 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Recognises and compares the addresses, student numbers and names in a class list.
-final class RosterValues {
+public final class RosterValues {
 
   private static final Pattern BRACKETED =
       Pattern.compile("[<(\\[]([^<>()\\[\\]@]++@[^<>()\\[\\]@]++)[>)\\]]");
@@ -23,7 +24,7 @@ final class RosterValues {
   private RosterValues() {}
 
   /// The normalised addresses in `cell`, without `mailto:` or a display name.
-  static List<String> addresses(String cell) {
+  public static List<String> addresses(String cell) {
     if (!cell.contains("@") && !cell.contains("＠")) {
       return List.of();
     }
@@ -51,7 +52,7 @@ final class RosterValues {
     return hasAddress(cell) ? "" : cell;
   }
 
-  static boolean looksLikeNumber(String cell) {
+  public static boolean looksLikeNumber(String cell) {
     return NUMBER.matcher(cell).matches() || isCorrupted(cell);
   }
 
@@ -66,10 +67,15 @@ final class RosterValues {
     return CORRUPTED.matcher(cell).matches();
   }
 
+  /// Whether `cell` is a placeholder, such as `-` or `n/a`.
+  public static boolean isAbsent(String cell) {
+    return ABSENT.matcher(cell).matches();
+  }
+
   /// A student number or login name as it is stored; empty if the cell has none.
-  static String identifier(String cell) {
+  public static String identifier(String cell) {
     String id = Normalizer.normalize(cell, Normalizer.Form.NFKC);
-    if (isCorrupted(id) || ABSENT.matcher(id).matches()) {
+    if (isCorrupted(id) || isAbsent(id)) {
       return "";
     }
     String whole = id.replaceFirst("^(\\d+|[\\d,]+)\\.00?$|^(\\d+),00?$|^[#'](?=\\w)", "$1$2");
@@ -77,7 +83,7 @@ final class RosterValues {
   }
 
   /// The form in which identifiers are compared. Spreadsheets often drop leading zeros.
-  static String key(String identifier) {
+  public static String key(String identifier) {
     return AccountFields.normalisedEmail(identifier).replaceAll("^0+(?=.)| ", "");
   }
 
@@ -86,6 +92,14 @@ final class RosterValues {
     return words(one).containsAll(words(other))
         || words(other).containsAll(words(one))
         || RosterColumn.normalised(one).equals(RosterColumn.normalised(other));
+  }
+
+  /// The form in which names are looked up: their words in any order, without accents.
+  public static String nameKey(String name) {
+    return words(name.replaceAll("(?<=\\p{IsHan}) (?=\\p{IsHan})", "")).stream()
+            .sorted()
+            .collect(Collectors.joining(" "))
+        + name.replaceAll("\\D", "");
   }
 
   private static List<String> words(String name) {

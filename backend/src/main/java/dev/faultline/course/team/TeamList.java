@@ -2,61 +2,87 @@ package dev.faultline.course.team;
 
 import dev.faultline.account.AccountFields;
 import dev.faultline.course.CourseMember;
+import dev.faultline.course.roster.RosterValues;
 import dev.faultline.course.roster.sheet.SheetRow;
 import dev.faultline.course.roster.sheet.SpreadsheetReader;
+import dev.faultline.course.roster.sheet.Worksheet;
+import dev.faultline.visitor.CsvCellFormatter;
 import dev.faultline.web.RequestRefusedException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// Parses the list of learners and teams that an instructor pastes.
+/// The teams that a sheet gives learners, and the cells that could not be used.
 final class TeamList {
   private static final int MAX_NAME = 100;
-  private static final Pattern HEADER = Pattern.compile("(?i)(team|group)([ _]?name)?|小组|组名|分组|团队");
+  private static final Pattern NO_TEAM =
+      Pattern.compile(
+          "(?i)[\\[(]?(no (team|group)s?|not in a group|unassigned|n/a|未分组|没有小组|[-–—])[\\])]?");
 
-  private TeamList() {}
+  /// Each learner's team, or "" for none.
+  final Map<CourseMember, String> teams = new LinkedHashMap<>();
 
-  /// Each learner's team. A row has an address, a student number or a login, and then the team's
-  /// name.
+  final List<ListProblem> problems = new ArrayList<>();
+  final TeamListLayout layout;
+  final int column;
+  final boolean continues;
+  private final LearnerLookup lookup;
+
+  /// @param key the message key after `refusal.`
+  record ListProblem(String key, List<String> arguments) {}
+
+  /// @param chosenColumn of the teams' names; null to detect it
+  /// @param chosenContinues whether an empty cell there repeats the one above; null to detect it
+  TeamList(
+      Worksheet sheet,
+      List<CourseMember> learners,
+      @Nullable Integer chosenColumn,
+      @Nullable Boolean chosenContinues) {
+    if (sheet.rows().size() > SpreadsheetReader.MAX_ROWS) {
+      throw RequestRefusedException.field("list", "roster-size", SpreadsheetReader.MAX_ROWS);
+    }
+    lookup = new LearnerLookup(learners);
+    layout = new TeamListLayout(sheet, lookup);
+    column = chosenColumn == null ? layout.teamColumn() : chosenColumn;
+    continues = chosenContinues == null ? layout.seemsContinued(column) : chosenContinues;
+    if (column == TeamListLayout.HEADINGS) {
+      layout.memberColumns(column).forEach(this::readColumn);
+    } else if (column != TeamListLayout.UNNAMED || layout.hasSeveralInARow()) {
+      readRows();
+    }
+    if (teams.isEmpty() && problems.isEmpty()) {
+      problem("team-row", sheet.rows().getLast(), sheet.rows().getLast().excerpt());
+    }
+  }
+
+  /// Reads a pasted list that is applied without a preview, so any problem refuses it.
   static Map<CourseMember, String> parse(String text, List<CourseMember> learners) {
     if (text.isBlank()) {
       throw RequestRefusedException.field("list", "team-row", 1, "");
     }
-    List<SheetRow> rows =
-        SpreadsheetReader.read(text.getBytes(StandardCharsets.UTF_8), "")
-            .sheets()
-            .getFirst()
-            .rows();
-    Map<CourseMember, String> teams = new LinkedHashMap<>();
-    for (SheetRow row : rows) {
-      if (row.cells().isEmpty()) {
-        continue;
-      }
-      if (row.cells().size() != 2 || row.cell(0).isEmpty()) {
-        throw RequestRefusedException.field("list", "team-row", row.number(), row.excerpt());
-      }
-      List<CourseMember> found =
-          learners.stream().filter(it -> isNamedBy(it, row.cell(0))).toList();
-      if (found.isEmpty() && teams.isEmpty() && HEADER.matcher(row.cell(1)).matches()) {
-        continue;
-      }
-      if (found.size() != 1) {
-        throw RequestRefusedException.field(
-            "list",
-            "team-learner",
-            row.number(),
-            RequestRefusedException.abbreviate(row.cell(0)),
-            found.size());
-      }
-      if (teams.put(found.getFirst(), name(row.cell(1))) != null) {
-        throw RequestRefusedException.field(
-            "list", "team-twice", row.number(), found.getFirst().name());
-      }
+    TeamList list =
+        new TeamList(
+            SpreadsheetReader.read(text.getBytes(StandardCharsets.UTF_8), "").sheets().getFirst(),
+            learners,
+            null,
+            null);
+    if (!list.problems.isEmpty()) {
+      ListProblem first = list.problems.getFirst();
+      throw RequestRefusedException.field("list", first.key(), first.arguments().toArray());
     }
-    return teams;
+    if (list.continues) {
+      throw RequestRefusedException.field("list", "team-blanks");
+    }
+    return list.teams;
   }
 
   static String name(String typed) {
@@ -67,9 +93,116 @@ final class TeamList {
     return name;
   }
 
-  private static boolean isNamedBy(CourseMember learner, String cell) {
-    return Stream.of(
-            learner.email(), learner.rosterIds().studentId(), learner.rosterIds().lmsLogin())
-        .anyMatch(cell::equalsIgnoreCase);
+  private void readRows() {
+    List<Integer> columns = layout.memberColumns(column);
+    boolean isRowPerLearner = layout.isRowPerLearner();
+    int usualWidth =
+        layout.body.stream()
+            .filter(layout::hasPerson)
+            .findFirst()
+            .map(it -> it.cells().size())
+            .orElse(Integer.MAX_VALUE);
+    String team = "";
+    for (SheetRow row : layout.body) {
+      if (column == TeamListLayout.UNNAMED) {
+        team = String.valueOf(row.number() - layout.titles.number());
+      } else if (!continues || !row.cell(column).isEmpty()) {
+        team = row.cell(column);
+      }
+      List<List<String>> cells = columns.stream().map(it -> lookup.values(row.cell(it))).toList();
+      List<String> values = cells.stream().flatMap(List::stream).toList();
+      if (isRowPerLearner && cells.stream().allMatch(it -> it.size() <= 1)) {
+        readLearner(row, values, team);
+      } else if (!layout.hasPerson(row) && row.cells().size() > usualWidth) {
+        problem("team-row", row, row.excerpt());
+      } else {
+        readMembers(row, values, team);
+      }
+    }
+  }
+
+  /// A cell that names no learner is a heading, unless it may be a misspelt member.
+  private void readColumn(int index) {
+    boolean hasIds =
+        layout.body.stream().anyMatch(it -> !lookup.identified(it.cell(index)).isEmpty());
+    String team = "";
+    int lastMemberRow = -1;
+    for (SheetRow row : layout.body) {
+      String cell = row.cell(index);
+      if (cell.isEmpty()) {
+        continue;
+      }
+      boolean mayBeHeading = (hasIds && !cell.contains(".")) || row.number() > lastMemberRow + 1;
+      if (mayBeHeading
+          && !layout.hasPerson(row)
+          && !cell.contains("@")
+          && !RosterValues.looksLikeNumber(cell)) {
+        team = cell;
+      } else if (team.isEmpty()) {
+        problem("team-row", row, row.excerpt());
+      } else {
+        readMembers(row, lookup.values(cell), team);
+        lastMemberRow = row.number();
+      }
+    }
+  }
+
+  /// All `values` describe one learner. The name decides only if the row has no identifier.
+  private void readLearner(SheetRow row, List<String> values, String team) {
+    Set<CourseMember> found =
+        values.stream().flatMap(it -> lookup.identified(it).stream()).collect(Collectors.toSet());
+    String shown =
+        values.stream()
+            .filter(it -> it.contains("@") || RosterValues.looksLikeNumber(it))
+            .findFirst()
+            .orElseGet(() ->
+                layout.fullName(row).isEmpty() && !values.isEmpty()
+                    ? values.getFirst()
+                    : layout.fullName(row));
+    if (!shown.isEmpty()) {
+      place(row, shown, found.isEmpty() ? lookup.find(shown) : found, team);
+    }
+  }
+
+  /// Each of `values` is a member, but several may describe the same one.
+  private void readMembers(SheetRow row, List<String> values, String team) {
+    Set<CourseMember> identified =
+        values.stream().flatMap(it -> lookup.identified(it).stream()).collect(Collectors.toSet());
+    Set<Set<CourseMember>> seen = new HashSet<>();
+    for (String value : values) {
+      Set<CourseMember> found = lookup.find(value);
+      boolean isTheirName =
+          lookup.identified(value).isEmpty() && !Collections.disjoint(found, identified);
+      if (!isTheirName && !RosterValues.isAbsent(value) && (found.isEmpty() || seen.add(found))) {
+        place(row, value, found, team);
+      }
+    }
+  }
+
+  private void place(SheetRow row, String value, Set<CourseMember> found, String cell) {
+    if (found.size() != 1) {
+      problem("team-learner", row, RequestRefusedException.abbreviate(value), found.size());
+      return;
+    }
+    CourseMember learner = found.iterator().next();
+    // An export puts an apostrophe before a name that would start a formula.
+    String team =
+        cell.startsWith("'") && CsvCellFormatter.escape(cell.substring(1)).equals(cell)
+            ? cell.substring(1)
+            : cell;
+    if (teams.putIfAbsent(
+            learner, cell.isEmpty() || NO_TEAM.matcher(cell).matches() ? "" : name(team))
+        != null) {
+      problem("team-twice", row, learner.name());
+    }
+  }
+
+  private void problem(String key, SheetRow row, Object... details) {
+    problems.add(
+        new ListProblem(
+            key,
+            Stream.concat(Stream.of(row.number()), Stream.of(details))
+                .map(String::valueOf)
+                .toList()));
   }
 }

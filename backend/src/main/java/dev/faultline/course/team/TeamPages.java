@@ -29,8 +29,7 @@ record TeamPages(
     TeamViewFactory views,
     SubmissionReviewService reviews,
     Clock clock) {
-  private static final String PATH =
-      "/{language:zh|en}/courses/{course}/assignments/{assignment}/teams";
+  static final String PATH = "/{language:zh|en}/courses/{course}/assignments/{assignment}/teams";
 
   /// An instructor sends `list`, or `member` and `name`. A learner sends `code`, `leave` or `name`.
   record TeamForm(
@@ -101,14 +100,7 @@ record TeamPages(
     if (form.member() == null) {
       return TeamList.parse(Objects.toString(form.list(), ""), views.learners(course));
     }
-    String name = Objects.toString(form.name(), "");
-    return Map.of(
-        views
-            .members()
-            .find(course, form.member())
-            .filter(it -> !it.isStaff() || name.isBlank())
-            .orElseThrow(RequestRefusedException::notFound),
-        name.isBlank() ? "" : TeamList.name(name));
+    return views.oneMove(course, form.member(), Objects.toString(form.name(), ""));
   }
 
   private Assignment find(CourseAccess.Membership viewer, UUID id) {

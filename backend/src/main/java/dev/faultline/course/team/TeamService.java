@@ -2,7 +2,6 @@ package dev.faultline.course.team;
 
 import dev.faultline.course.Assignment;
 import dev.faultline.course.AssignmentTable;
-import dev.faultline.course.CourseAuditLog;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseSchedule;
 import dev.faultline.course.Extension;
@@ -12,73 +11,46 @@ import dev.faultline.course.Team;
 import dev.faultline.course.TeamTable;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Clock;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.support.TransactionOperations;
 
-/// Changes teams, and logs each change. It refuses a change that concerns a closed grade.
+/// Changes teams without a preview, in an assignment and those that share its teams. It never
+/// changes a closed grade.
 @Service
-public final class TeamService {
-  private static final int CODE_LENGTH = 12;
-
-  private final TeamTable teams;
-  private final AssignmentTable assignments;
-  private final CourseAuditLog audit;
-  private final TransactionOperations transactions;
-  private final Clock clock;
-
-  TeamService(
-      TeamTable teams,
-      AssignmentTable assignments,
-      CourseAuditLog audit,
-      TransactionOperations transactions,
-      Clock clock) {
-    this.teams = teams;
-    this.assignments = assignments;
-    this.audit = audit;
-    this.transactions = transactions;
-    this.clock = clock;
-  }
-
-  /// Gives `member` the teams of the roster entry that is about to be merged into them, unless they
-  /// have their own or it is too late. Call it in that transaction.
-  public void replaceEntry(CourseMember entry, CourseMember member) {
-    List<Assignment> all =
-        assignments.of(entry.course()).stream()
-            .filter(Assignment::hasTeams)
-            .sorted(Comparator.comparing(it -> it.id().toString()))
-            .toList();
-    all.forEach(it -> teams.lock(it.id()));
-    CourseSchedule schedule = assignments.schedule(MemberScope.allOf(entry.course()));
-    for (Assignment assignment : all) {
-      teamOf(entry, assignment)
-          .ifPresent(team -> {
-            if (teamOf(member, assignment).isEmpty()
-                && isOpen(schedule, entry.id(), assignment)
-                && isOpen(schedule, member.id(), assignment)) {
-              teams.join(cell(member, assignment), team.name(), team.joinCode());
-            }
-            if (teamOf(member, assignment).isPresent()
-                || teams.hasAttempts(cell(member, assignment))) {
-              teams.discard(cell(entry, assignment));
-            }
-          });
-    }
-  }
+record TeamService(
+    TeamTable teams,
+    AssignmentTable assignments,
+    TeamMover mover,
+    TransactionOperations transactions,
+    Clock clock) {
 
   Optional<Team> teamOf(CourseMember learner, Assignment assignment) {
-    return teams.of(assignment.id()).stream()
-        .filter(it -> it.members().contains(learner.id()))
-        .findFirst();
+    return teams.find(cell(learner, assignment));
+  }
+
+  /// The other assignments that share these teams, by due date.
+  List<Assignment> sharing(Assignment assignment) {
+    Set<UUID> ids = teams.sharing(assignment.id());
+    return assignments.of(assignment.course()).stream()
+        .filter(it -> ids.contains(it.id()))
+        .toList();
+  }
+
+  /// Those of [#sharing] that follow a change unasked: they are not yet due, and open for all whom
+  /// it concerns.
+  List<Assignment> followers(Assignment assignment, Map<CourseMember, String> wanted) {
+    return sharing(assignment).stream()
+        .filter(it -> !clock.instant().isAfter(it.dueAt()) && closedFor(it, wanted).isEmpty())
+        .toList();
   }
 
   /// Whether the learner has nothing that a team shares. Otherwise, changing teams would pass their
@@ -98,7 +70,7 @@ public final class TeamService {
           if (teamOf(learner, assignment).isPresent()) {
             requireSwitch(learner, assignment);
           }
-          if (teams.of(assignment.id()).stream().anyMatch(it -> it.name().equalsIgnoreCase(name))) {
+          if (named(assignment, name).isPresent()) {
             throw RequestRefusedException.field("name", "team-name-taken", name);
           }
           return name;
@@ -136,47 +108,52 @@ public final class TeamService {
   /// @param wanted the name of each one's team, or "" for none
   void move(CourseMember actor, Assignment assignment, Map<CourseMember, String> wanted) {
     transactions.executeWithoutResult(_ -> {
-      teams.lock(assignment.id());
-      CourseSchedule schedule = assignments.schedule(MemberScope.allOf(assignment.course()));
-      Map<String, Team> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-      Map<UUID, String> before = new HashMap<>();
-      for (Team team : teams.of(assignment.id())) {
-        byName.put(team.name(), team);
-        team.members().forEach(it -> before.put(it, team.name()));
-      }
-      Map<CourseMember, String> moves = new LinkedHashMap<>(wanted);
-      moves
-          .entrySet()
-          .removeIf(
-              it -> it.getValue().equalsIgnoreCase(before.getOrDefault(it.getKey().id(), "")));
-      // All leave first, so that a swap does not mix the work of two teams.
-      for (CourseMember learner : moves.keySet()) {
-        requireOpen(schedule, learner.id(), assignment, learner.name());
-        String old = before.get(learner.id());
-        if (old != null) {
-          teams.leave(cell(learner, assignment));
-          audit.append(
-              actor, Optional.of(learner.id()), "team-left", List.of(assignment.title(), old));
-        }
-      }
-      moves.values().removeIf(String::isEmpty);
-      moves.forEach((learner, name) -> {
-        Team team = byName.computeIfAbsent(name, TeamService::newTeam);
-        team.members().forEach(it -> requireOpen(schedule, it, assignment, team.name()));
-        add(actor, assignment, learner, team);
-      });
+      teams.lockAll(assignment.course());
+      moveIfOpen(actor, assignment, wanted, _ -> true);
     });
   }
 
-  private void add(CourseMember actor, Assignment assignment, CourseMember learner, Team team) {
-    teams.join(cell(learner, assignment), team.name(), team.joinCode());
-    int limit = assignment.limits().teamSize();
-    if (teams.members(cell(learner, assignment)).size() > limit) {
-      throw RequestRefusedException.of(
-          HttpStatus.CONFLICT, "team-full", team.name(), learner.name(), limit);
-    }
-    audit.append(
-        actor, Optional.of(learner.id()), "team-joined", List.of(assignment.title(), team.name()));
+  /// Stops sharing the teams of `assignment`, which keeps them.
+  void unlink(CourseMember actor, Assignment assignment) {
+    transactions.executeWithoutResult(_ -> {
+      teams.link(List.of(assignment.id()));
+      mover.audit().append(actor, Optional.empty(), "teams-unshared", List.of(assignment.title()));
+    });
+  }
+
+  /// Records that staff have seen the late join in `change`.
+  void accept(CourseMember actor, long change) {
+    transactions.executeWithoutResult(_ -> {
+      for (TeamMove it : mover.history().of(actor.course())) {
+        if (it.change() == change && mover.history().accept(it)) {
+          mover
+              .audit()
+              .append(
+                  actor,
+                  Optional.of(it.cell().member()),
+                  "team-join-accepted",
+                  List.of(it.newTeam()));
+        }
+      }
+    });
+  }
+
+  private void moveIfOpen(
+      CourseMember actor,
+      Assignment assignment,
+      Map<CourseMember, String> wanted,
+      Predicate<Assignment> mayFollow) {
+    closedFor(assignment, wanted)
+        .ifPresent(name -> {
+          throw RequestRefusedException.of(
+              HttpStatus.CONFLICT, "team-closed", assignment.title(), name);
+        });
+    mover.move(
+        actor,
+        Stream.concat(
+                Stream.of(assignment), followers(assignment, wanted).stream().filter(mayFollow))
+            .toList(),
+        wanted);
   }
 
   private void changeOwn(CourseMember learner, Assignment assignment, Supplier<String> name) {
@@ -184,9 +161,34 @@ public final class TeamService {
       throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "team-by-staff", assignment.title());
     }
     transactions.executeWithoutResult(_ -> {
-      teams.lock(assignment.id());
-      move(learner, assignment, Map.of(learner, name.get()));
+      teams.lockAll(assignment.course());
+      String team = name.get();
+      moveIfOpen(
+          learner,
+          assignment,
+          Map.of(learner, team),
+          it -> mayRepeat(learner, team, assignment, it));
     });
+  }
+
+  /// Whether a learner's move also applies to `other`. It must not reach a team whose code they do
+  /// not have, or reverse a decision of staff.
+  private boolean mayRepeat(
+      CourseMember learner, String name, Assignment assignment, Assignment other) {
+    Optional<Team> target = named(other, name);
+    return (other.limits().learnersFormTeams() || !other.dueAt().isBefore(assignment.dueAt()))
+        && maySwitch(learner, other)
+        && teamOf(learner, other)
+            .map(Team::name)
+            .equals(teamOf(learner, assignment).map(Team::name))
+        && target.map(Team::members).equals(named(assignment, name).map(Team::members))
+        && target.map(Team::seats).orElse(0) < other.limits().teamSize();
+  }
+
+  private Optional<Team> named(Assignment assignment, String name) {
+    return teams.of(assignment.id()).stream()
+        .filter(it -> it.name().equalsIgnoreCase(name))
+        .findFirst();
   }
 
   private void requireSwitch(CourseMember learner, Assignment assignment) {
@@ -195,21 +197,19 @@ public final class TeamService {
     }
   }
 
-  private void requireOpen(
-      CourseSchedule schedule, UUID member, Assignment assignment, String name) {
-    if (!isOpen(schedule, member, assignment)) {
-      throw RequestRefusedException.of(
-          HttpStatus.CONFLICT, "team-closed", assignment.title(), name);
-    }
-  }
-
-  private boolean isOpen(CourseSchedule schedule, UUID member, Assignment assignment) {
-    return !clock.instant().isAfter(schedule.of(member, assignment).closesAt());
-  }
-
-  private static Team newTeam(String name) {
-    String random = UUID.randomUUID().toString();
-    return new Team(name, random.substring(random.length() - CODE_LENGTH), List.of());
+  /// The name of a learner or team that the change concerns, and whose work has closed.
+  private Optional<String> closedFor(Assignment assignment, Map<CourseMember, String> wanted) {
+    CourseSchedule schedule = assignments.schedule(MemberScope.allOf(assignment.course()));
+    return mover.plan(0, assignment, wanted).stream()
+        .filter(
+            it -> clock.instant().isAfter(schedule.of(it.cell().member(), assignment).closesAt()))
+        .findFirst()
+        .map(move ->
+            wanted.keySet().stream()
+                .filter(it -> it.id().equals(move.cell().member()))
+                .map(CourseMember::name)
+                .findFirst()
+                .orElse(move.newTeam()));
   }
 
   private static MemberAssignment cell(CourseMember learner, Assignment assignment) {

@@ -13,13 +13,18 @@ import dev.faultline.course.grade.GradeService;
 import dev.faultline.course.grade.ItemGrade;
 import dev.faultline.course.grade.RecordedAttempt;
 import dev.faultline.web.RequestRefusedException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Component;
 
@@ -31,7 +36,23 @@ record TeamViewFactory(
     CourseMemberTable members,
     GradeService grades,
     ItemCatalogue items) {
-  record TeamView(String name, String joinCode, List<CourseMember> members) {}
+  private static final int MAX_CHANGES = 500;
+
+  record TeamView(String name, String joinCode, List<CourseMember> members, int seats) {}
+
+  /// A learner's move, in one or more assignments.
+  record MoveView(String learner, String oldTeam, String newTeam, List<String> assignments) {}
+
+  record ChangeView(long id, Instant at, List<MoveView> moves, boolean isLateJoin) {
+    /// Whether `next` moves back all whom this change moved.
+    boolean isReversedBy(List<MoveView> next) {
+      return next.stream()
+          .map(it -> List.of(it.learner(), it.newTeam(), it.oldTeam()))
+          .collect(Collectors.toSet())
+          .containsAll(
+              moves.stream().map(it -> List.of(it.learner(), it.oldTeam(), it.newTeam())).toList());
+    }
+  }
 
   /// @param author empty if they were erased
   record TeamSubmission(
@@ -39,6 +60,65 @@ record TeamViewFactory(
 
   List<CourseMember> learners(UUID course) {
     return members.of(course).stream().filter(it -> !it.isStaff()).toList();
+  }
+
+  /// The move of one member, or out of their team if `name` is blank.
+  Map<CourseMember, String> oneMove(UUID course, UUID member, String name) {
+    return Map.of(
+        members
+            .find(course, member)
+            .filter(it -> !it.isStaff() || name.isBlank())
+            .orElseThrow(RequestRefusedException::notFound),
+        name.isBlank() ? "" : TeamList.name(name));
+  }
+
+  /// Returns a function that describes moves in `course`.
+  Function<List<TeamMove>, List<MoveView>> moveViews(UUID course) {
+    Map<UUID, String> names = new HashMap<>();
+    members.of(course).forEach(it -> names.put(it.id(), it.nameWithId()));
+    service.assignments().of(course).forEach(it -> names.put(it.id(), it.title()));
+    return moves -> {
+      Map<List<?>, MoveView> views = new LinkedHashMap<>();
+      for (TeamMove it : moves) {
+        views
+            .computeIfAbsent(
+                List.of(it.change(), it.cell().member(), it.oldTeam()),
+                _ ->
+                    new MoveView(
+                        names.getOrDefault(it.cell().member(), ""),
+                        it.oldTeam(),
+                        it.newTeam(),
+                        new ArrayList<>()))
+            .assignments()
+            .add(names.getOrDefault(it.cell().assignment(), ""));
+      }
+      return List.copyOf(views.values());
+    };
+  }
+
+  /// The changes to the assignment's teams: late joins first, then the newest.
+  List<ChangeView> history(Assignment assignment) {
+    Function<List<TeamMove>, List<MoveView>> describe = moveViews(assignment.course());
+    return service.mover().history().of(assignment.course()).stream()
+        .filter(TeamMove::hasMoved)
+        .collect(Collectors.groupingBy(TeamMove::change))
+        .entrySet()
+        .stream()
+        .filter(it ->
+            it.getValue().stream()
+                .anyMatch(move -> move.cell().assignment().equals(assignment.id())))
+        .map(it ->
+            new ChangeView(
+                it.getKey(),
+                Instant.EPOCH.plus(it.getKey(), ChronoUnit.MICROS),
+                describe.apply(it.getValue()),
+                it.getValue().stream().anyMatch(TeamMove::isLateJoin)))
+        .sorted(
+            Comparator.comparing(ChangeView::isLateJoin)
+                .thenComparingLong(ChangeView::id)
+                .reversed())
+        .limit(MAX_CHANGES)
+        .toList();
   }
 
   Map<String, Object> all(Assignment assignment) {
@@ -57,6 +137,14 @@ record TeamViewFactory(
         all.stream().map(it -> view(it, everyone)).toList(),
         "learners",
         learners,
+        "history",
+        history(assignment),
+        "sharing",
+        service.sharing(assignment),
+        "sources",
+        service.assignments().of(assignment.course()).stream()
+            .filter(it -> it.hasTeams() && !it.id().equals(assignment.id()))
+            .toList(),
         "alone",
         learners.stream().filter(it -> !placed.contains(it.id())).toList());
   }
@@ -110,6 +198,7 @@ record TeamViewFactory(
     return new TeamView(
         team.name(),
         team.joinCode(),
-        everyone.stream().filter(it -> team.members().contains(it.id())).toList());
+        everyone.stream().filter(it -> team.members().contains(it.id())).toList(),
+        team.seats());
   }
 }

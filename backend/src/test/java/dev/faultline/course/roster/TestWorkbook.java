@@ -12,7 +12,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /// Builds small XLSX files.
-final class TestWorkbook {
+public final class TestWorkbook {
 
   private static final String RELATIONSHIPS =
       "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
@@ -29,7 +29,7 @@ final class TestWorkbook {
   }
 
   /// Adds a sheet. `/` separates rows, and a name or row that starts with `~` is hidden.
-  TestWorkbook sheet(String name, String rows, String... merged) {
+  public TestWorkbook sheet(String name, String rows, String... merged) {
     StringBuilder xml = new StringBuilder("<worksheet><sheetData>");
     int number = 0;
     for (String row : rows.split("/", -1)) {
@@ -57,7 +57,7 @@ final class TestWorkbook {
     return this;
   }
 
-  byte[] bytes() throws IOException {
+  public byte[] bytes() throws IOException {
     parts.put(
         "[Content_Types].xml",
         "<Types>" + type("workbook", "sheet.main") + type("styles", "styles") + "</Types>");

@@ -1,0 +1,245 @@
+package dev.faultline.course.team;
+
+import dev.faultline.course.roster.RosterColumn;
+import dev.faultline.course.roster.RosterValues;
+import dev.faultline.course.roster.sheet.SheetRow;
+import dev.faultline.course.roster.sheet.Worksheet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Detects where a sheet has its learners and teams, from its titles and from the cells that name
+/// learners of the course.
+final class TeamListLayout {
+
+  /// In place of a column: each team's name stands above its members.
+  static final int HEADINGS = -1;
+
+  /// In place of a column: each row is a team without a name.
+  static final int UNNAMED = -2;
+
+  private static final int SAMPLE_ROWS = 200;
+  private static final String TEAM =
+      "(project|lab|your)?(teams?|groups?|gruppen?|groupes?|equipe|grupo|equipo)";
+
+  /// Normalised titles of the team's column, the strongest first.
+  private static final List<String> TEAM_TITLES =
+      List.of(
+          TEAM + "name|.*([组队]名|[组队伍]名称).*",
+          "(project|assigned)?teams?",
+          TEAM + "|(所在|所属)?(小组|小組|分组|团队|队伍)(team|group)?|组别?|組別",
+          TEAM + "(no|nr|num|number|id|code)|.*[组組队]编?[号號].*");
+
+  private static final String MEMBER_TITLE =
+      ".*(member|partner|teammate|leader|captain|[成组队]员|[组队]长).*|(students?|learners?|person)[a-f]?";
+  private static final String IGNORED_TITLE =
+      "(canvas|grouping).*|.*(size|count|description)|no|nr|序号|人数|status|roles?|notes?|comments?|备注|timestamp";
+
+  final SheetRow titles;
+  final List<SheetRow> body;
+  private final LearnerLookup lookup;
+  private final int width;
+  private final List<Integer> personColumns;
+
+  TeamListLayout(Worksheet sheet, LearnerLookup lookup) {
+    this.lookup = lookup;
+    List<SheetRow> rows = sheet.rows().stream().map(TeamListLayout::divided).toList();
+    width = rows.stream().mapToInt(it -> it.cells().size()).max().orElse(0);
+    titles =
+        rows.stream()
+            .limit(SAMPLE_ROWS)
+            .takeWhile(it -> !hasPerson(it))
+            .filter(it -> titleCount(it) > 0)
+            .reduce((one, next) -> titleCount(next) >= titleCount(one) ? next : one)
+            .orElseGet(() -> sheet.row(0));
+    body =
+        rows.stream()
+            .filter(it -> it.number() > titles.number() && !it.cells().equals(titles.cells()))
+            .toList();
+    List<Integer> matching =
+        columns().filter(it -> !isIgnored(it) && cells(it).anyMatch(lookup::hasPerson)).toList();
+    // A team or a row may have a number that is also a student number without its zeros.
+    List<Integer> certain =
+        matching.stream()
+            .filter(it ->
+                meaning(it).isPresent()
+                    || !cells(it)
+                        .filter(lookup::hasPerson)
+                        .allMatch(cell -> cell.matches("[1-9]\\d?")))
+            .toList();
+    personColumns = certain.isEmpty() ? matching.stream().limit(1).toList() : certain;
+  }
+
+  Stream<Integer> columns() {
+    return IntStream.range(0, width).boxed();
+  }
+
+  /// The likeliest column of the teams' names, [#HEADINGS] or [#UNNAMED].
+  int teamColumn() {
+    for (String pattern : TEAM_TITLES) {
+      Optional<Integer> titled = columns().filter(it -> title(it).matches(pattern)).findFirst();
+      if (titled.isPresent()) {
+        return titled.get();
+      }
+    }
+    List<Integer> candidates =
+        columns()
+            .filter(it ->
+                !personColumns.contains(it)
+                    && !isIgnored(it)
+                    && meaning(it).isEmpty()
+                    && !title(it).matches(MEMBER_TITLE)
+                    && cells(it).findAny().isPresent())
+            .toList();
+    boolean hasHeadings =
+        titles.cells().isEmpty()
+            && body.stream()
+                .takeWhile(it -> !hasPerson(it))
+                .anyMatch(row -> personColumns.stream().noneMatch(it -> row.cell(it).isEmpty()));
+    if (hasHeadings
+        && (candidates.stream().allMatch(it -> filled(it) == 0) || hasSeveralInARow())) {
+      return HEADINGS;
+    }
+    if (!candidates.isEmpty()) {
+      return hasSeveralInARow()
+              || cells(candidates.getLast()).allMatch(RosterValues::looksLikeNumber)
+          ? candidates.getFirst()
+          : Collections.max(candidates.reversed(), Comparator.comparingLong(this::filled));
+    }
+    // Teams can be named after a member.
+    return width == 2 && titles.cells().isEmpty() && cells(1).noneMatch(it -> it.contains("@"))
+        ? 1
+        : UNNAMED;
+  }
+
+  /// The columns that name learners, if `team` names the teams.
+  List<Integer> memberColumns(int team) {
+    boolean takesRest = titles.cells().isEmpty() && team == 0 && hasSeveralInARow();
+    return columns()
+        .filter(it -> it != team && !isIgnored(it))
+        .filter(it ->
+            takesRest
+                || width <= 2
+                || (titles.cells().isEmpty() && cells(it).allMatch(RosterValues::looksLikeNumber))
+                || personColumns.contains(it)
+                || title(it).matches("(team|group)?members?|[成组队]员")
+                || meaning(it).filter(kind -> kind == RosterColumn.STUDENT_ID).isPresent())
+        .toList();
+  }
+
+  /// Whether the titles say that all columns of a row describe the same learner.
+  boolean isRowPerLearner() {
+    List<RosterColumn> meanings = columns().flatMap(it -> meaning(it).stream()).toList();
+    return !meanings.isEmpty()
+        && personColumns.stream()
+            .noneMatch(it -> title(it).matches(MEMBER_TITLE) && meaning(it).isEmpty())
+        && (Set.copyOf(meanings).size() == meanings.size() || !hasSeveralInARow());
+  }
+
+  /// Whether each team is named only on its first row, as merged cells are saved in CSV.
+  boolean seemsContinued(int team) {
+    List<String> names = cells(team).toList();
+    List<Integer> namedRows =
+        IntStream.range(0, body.size())
+            .filter(it -> !body.get(it).cell(team).isEmpty())
+            .boxed()
+            .toList();
+    return names.size() > 1
+        && Set.copyOf(names).size() == names.size()
+        && namedRows.getLast() >= namedRows.size()
+        && personColumns.stream().allMatch(it -> it > team)
+        && !hasSeveralInARow();
+  }
+
+  /// The name in the columns of first and last names.
+  String fullName(SheetRow row) {
+    return Stream.of(RosterColumn.LAST_NAME, RosterColumn.FIRST_NAME)
+        .flatMap(kind -> columns().filter(it -> meaning(it).equals(Optional.of(kind))))
+        .map(row::cell)
+        .collect(Collectors.joining(" "))
+        .strip();
+  }
+
+  boolean hasPerson(SheetRow row) {
+    return row.cells().stream().anyMatch(lookup::hasPerson);
+  }
+
+  boolean hasSeveralInARow() {
+    return body.stream()
+        .limit(SAMPLE_ROWS)
+        .anyMatch(row ->
+            personColumns.stream()
+                    .flatMap(it -> lookup.values(row.cell(it)).stream())
+                    .map(lookup::find)
+                    .filter(it -> it.size() == 1)
+                    .distinct()
+                    .count()
+                > 1);
+  }
+
+  private long filled(int column) {
+    return body.stream()
+        .limit(SAMPLE_ROWS)
+        .filter(it -> !it.cell(column).isEmpty() && hasPerson(it))
+        .count();
+  }
+
+  private Stream<String> cells(int column) {
+    return body.stream().map(it -> it.cell(column)).filter(it -> !it.isEmpty()).limit(SAMPLE_ROWS);
+  }
+
+  private boolean isIgnored(int column) {
+    String title = title(column);
+    return title.matches(IGNORED_TITLE)
+        || isTeamTitle(title)
+        || meaning(column).equals(Optional.of(RosterColumn.SECTION))
+        // Canvas's own id stands beside the school's.
+        || (title.equals("id") && columns().anyMatch(it -> title(it).startsWith("sis")))
+        || (RosterColumn.isAboutAnotherPerson(title) && !title.matches(MEMBER_TITLE));
+  }
+
+  private String title(int column) {
+    return RosterColumn.normalised(titles.cell(column));
+  }
+
+  private Optional<RosterColumn> meaning(int column) {
+    return RosterColumn.ofTitle(titles.cell(column)).map(RosterColumn.TitleMeaning::column);
+  }
+
+  /// `Team 1` and `Red team` are names, not titles.
+  private static long titleCount(SheetRow row) {
+    return row.cells().stream()
+        .filter(cell -> {
+          String title = RosterColumn.normalised(cell);
+          return isTeamTitle(title)
+              ? row.cells().size() > 1 && !cell.matches(".*\\d.*")
+              : title.matches(MEMBER_TITLE) || RosterColumn.ofTitle(cell).isPresent();
+        })
+        .count();
+  }
+
+  private static boolean isTeamTitle(String title) {
+    return TEAM_TITLES.stream().anyMatch(title::matches);
+  }
+
+  /// Divides the first cell of a typed line, such as `Red: a@x.org` or `a@x.org Red`.
+  private static SheetRow divided(SheetRow row) {
+    String first = row.cell(0);
+    String gap =
+        first.matches("[^ @]+@\\S+ [^@]+") && row.cells().size() == 1
+            ? " (- )?"
+            : "(: |： ?)(?=.*(@|\\d{3}|、))|[:：]$";
+    return new SheetRow(
+        row.number(),
+        row.isHidden(),
+        Stream.concat(
+                Stream.of(first.split(gap, 2)).filter(it -> !it.isEmpty() || first.isEmpty()),
+                row.cells().stream().skip(1))
+            .toList());
+  }
+}

@@ -1,0 +1,47 @@
+package dev.faultline.course.team;
+
+import dev.faultline.course.MemberAssignment;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// One member's part in a change of teams. Those who stayed in a team that changed have one too.
+///
+/// @param change its id, which is its time in microseconds
+/// @param oldTeam empty for none, like `newTeam`
+/// @param isLateJoin whether the learner joined by themselves, and so gained attempts
+record TeamMove(
+    long change, MemberAssignment cell, String oldTeam, String newTeam, boolean isLateJoin) {
+
+  /// What undoing the move needs. It is stored as JSON.
+  ///
+  /// @param joinCode of the old team
+  /// @param attempts those that the member had before
+  record UndoRecord(String joinCode, Set<AttemptKey> attempts, TeamTimes before, TeamTimes after) {}
+
+  /// Identifies an attempt and its copies within an assignment.
+  record AttemptKey(String kind, String item, Instant receivedAt, @Nullable UUID submission) {}
+
+  /// A member's copy of the team's timer and extension.
+  record TeamTimes(
+      Optional<Instant> startedAt,
+      Optional<Instant> dueAt,
+      int extraMinutes,
+      int extraAttempts,
+      int timePercent) {}
+
+  boolean hasMoved() {
+    return !oldTeam.equals(newTeam);
+  }
+
+  /// The member and teams that it concerns. Moves with one in common must be undone in order.
+  Stream<String> subjects() {
+    return Stream.of(cell.member().toString(), oldTeam, newTeam)
+        .filter(it -> !it.isEmpty())
+        .map(it -> cell.assignment() + it.toLowerCase(Locale.ROOT));
+  }
+}

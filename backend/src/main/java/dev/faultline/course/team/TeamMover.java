@@ -1,0 +1,170 @@
+package dev.faultline.course.team;
+
+import dev.faultline.course.Assignment;
+import dev.faultline.course.CourseAuditLog;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.MemberAssignment;
+import dev.faultline.course.Team;
+import dev.faultline.course.TeamTable;
+import dev.faultline.course.team.TeamMove.AttemptKey;
+import dev.faultline.course.team.TeamMove.TeamTimes;
+import dev.faultline.course.team.TeamMove.UndoRecord;
+import dev.faultline.web.RequestRefusedException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.springframework.http.HttpStatus;
+import org.springframework.stereotype.Component;
+
+/// Moves learners between teams, logs it, and records how to undo it. It ignores deadlines. Call it
+/// in a transaction, with the course's teams locked.
+@Component
+record TeamMover(
+    TeamTable teams, TeamRecordTable records, TeamMoveTable history, CourseAuditLog audit) {
+  private static final int CODE_LENGTH = 12;
+
+  /// Makes one change to all `assignments`.
+  ///
+  /// @param wanted the name of each learner's team, or "" for none
+  List<TeamMove> move(
+      CourseMember actor, List<Assignment> assignments, Map<CourseMember, String> wanted) {
+    long change = history.nextId(actor.course());
+    // A new team gets the same join code in all of the assignments.
+    Map<String, String> codes = new HashMap<>();
+    List<TeamMove> moves = new ArrayList<>();
+    for (Assignment assignment : assignments) {
+      List<TeamMove> planned = plan(change, assignment, wanted);
+      requireRoom(assignment, planned, wanted.keySet());
+      apply(actor, assignment, planned, codes);
+      moves.addAll(planned);
+    }
+    return moves;
+  }
+
+  /// The moves that `wanted` needs, with the members who stay in the teams concerned.
+  List<TeamMove> plan(long change, Assignment assignment, Map<CourseMember, String> wanted) {
+    Map<String, String> spellings = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    Map<UUID, String> before = new LinkedHashMap<>();
+    for (Team team : teams.of(assignment.id())) {
+      spellings.put(team.name(), team.name());
+      team.members().forEach(it -> before.put(it, team.name()));
+    }
+    Map<UUID, String> after = new LinkedHashMap<>();
+    Set<String> changed = new HashSet<>();
+    wanted.forEach((learner, typed) -> {
+      String name = spellings.computeIfAbsent(typed, it -> it);
+      String old = before.getOrDefault(learner.id(), "");
+      if (!name.equals(old)) {
+        after.put(learner.id(), name);
+        changed.addAll(List.of(old, name));
+      }
+    });
+    before.values().retainAll(changed);
+    before.forEach(after::putIfAbsent);
+    return after.entrySet().stream()
+        .map(it ->
+            new TeamMove(
+                change,
+                new MemberAssignment(it.getKey(), assignment.id()),
+                before.getOrDefault(it.getKey(), ""),
+                it.getValue(),
+                /* isLateJoin= */ false))
+        .toList();
+  }
+
+  private void apply(
+      CourseMember actor,
+      Assignment assignment,
+      List<TeamMove> moves,
+      Map<String, String> newCodes) {
+    Map<String, String> codes =
+        teams.of(assignment.id()).stream().collect(Collectors.toMap(Team::name, Team::joinCode));
+    List<Set<AttemptKey>> attempts =
+        moves.stream().map(it -> records.attempts(it.cell()).keySet()).toList();
+    List<TeamTimes> times = moves.stream().map(it -> records.times(it.cell())).toList();
+    // All leave first, so that a swap does not mix the work of two teams.
+    for (TeamMove it : moves) {
+      if (it.hasMoved() && !it.oldTeam().isEmpty()) {
+        teams.leave(it.cell());
+        audit.append(
+            actor,
+            Optional.of(it.cell().member()),
+            "team-left",
+            List.of(assignment.title(), it.oldTeam()));
+      }
+    }
+    Map<String, MemberAssignment> joined = new HashMap<>();
+    for (TeamMove it : moves) {
+      String name = it.newTeam();
+      if (it.hasMoved() && !name.isEmpty()) {
+        teams.add(
+            it.cell(),
+            name,
+            codes.getOrDefault(name, newCodes.computeIfAbsent(name, _ -> newCode())));
+        joined.put(name, it.cell());
+        audit.append(
+            actor,
+            Optional.of(it.cell().member()),
+            "team-joined",
+            List.of(assignment.title(), name));
+      }
+    }
+    joined.values().forEach(teams::share);
+    for (int i = 0; i < moves.size(); i++) {
+      TeamMove it = moves.get(i);
+      boolean isLateJoin =
+          !actor.isStaff()
+              && it.hasMoved()
+              && !attempts.get(i).containsAll(records.attempts(it.cell()).keySet());
+      history.insert(
+          new TeamMove(it.change(), it.cell(), it.oldTeam(), it.newTeam(), isLateJoin),
+          new UndoRecord(
+              codes.getOrDefault(it.oldTeam(), ""),
+              attempts.get(i),
+              times.get(i),
+              records.times(it.cell())));
+    }
+  }
+
+  private void requireRoom(
+      Assignment assignment, List<TeamMove> moves, Set<CourseMember> learners) {
+    int limit = assignment.limits().teamSize();
+    Map<String, Integer> seats =
+        teams.of(assignment.id()).stream().collect(Collectors.toMap(Team::name, Team::seats));
+    Set<UUID> removed =
+        learners.stream()
+            .filter(it -> it.status() == CourseMember.MemberStatus.REMOVED)
+            .map(CourseMember::id)
+            .collect(Collectors.toSet());
+    List<TeamMove> seated =
+        moves.stream()
+            .filter(it -> it.hasMoved() && !removed.contains(it.cell().member()))
+            .toList();
+    seated.forEach(it -> seats.merge(it.oldTeam(), -1, Integer::sum));
+    for (TeamMove move : seated) {
+      if (!move.newTeam().isEmpty() && seats.merge(move.newTeam(), 1, Integer::sum) > limit) {
+        String name =
+            learners.stream()
+                .filter(it -> it.id().equals(move.cell().member()))
+                .findFirst()
+                .orElseThrow()
+                .name();
+        throw RequestRefusedException.of(
+            HttpStatus.CONFLICT, "team-full", move.newTeam(), name, limit, assignment.title());
+      }
+    }
+  }
+
+  private static String newCode() {
+    String random = UUID.randomUUID().toString();
+    return random.substring(random.length() - CODE_LENGTH);
+  }
+}

@@ -1,0 +1,159 @@
+package dev.faultline.course.team;
+
+import dev.faultline.course.Assignment;
+import dev.faultline.course.CourseAuditLog;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.MemberAssignment;
+import dev.faultline.course.TeamTable;
+import dev.faultline.course.team.TeamMove.AttemptKey;
+import dev.faultline.course.team.TeamMove.TeamTimes;
+import dev.faultline.course.team.TeamMove.UndoRecord;
+import dev.faultline.submission.SubmissionTables;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Service;
+
+/// Undoes a change of teams as if it had never been made. Work submitted since then counts for its
+/// author's restored team.
+@Service
+record TeamUndoService(
+    TeamTable teams,
+    TeamRecordTable records,
+    TeamMoveTable history,
+    SubmissionTables submissions,
+    CourseAuditLog audit) {
+
+  /// Undoes `change` and the later changes that depend on it, and returns the moves that this
+  /// makes. Call it in a transaction, with the course's teams locked.
+  List<TeamMove> undo(CourseMember actor, List<Assignment> assignments, long change) {
+    List<TeamMove> made = new ArrayList<>();
+    for (List<TeamMove> all : withDependents(actor.course(), change).reversed()) {
+      for (Assignment assignment : assignments) {
+        List<TeamMove> moves =
+            all.stream().filter(it -> it.cell().assignment().equals(assignment.id())).toList();
+        restore(moves);
+        for (TeamMove it : moves) {
+          made.add(
+              new TeamMove(
+                  it.change(), it.cell(), it.newTeam(), it.oldTeam(), /* isLateJoin= */ false));
+          if (it.hasMoved()) {
+            audit.append(
+                actor,
+                Optional.of(it.cell().member()),
+                it.oldTeam().isEmpty() ? "team-join-undone" : "team-move-undone",
+                List.of(assignment.title(), it.oldTeam(), it.newTeam()));
+          }
+        }
+      }
+    }
+    return made;
+  }
+
+  private List<List<TeamMove>> withDependents(UUID course, long change) {
+    List<List<TeamMove>> found = new ArrayList<>();
+    Set<String> subjects = new HashSet<>();
+    history.of(course).stream()
+        .collect(Collectors.groupingBy(TeamMove::change, TreeMap::new, Collectors.toList()))
+        .forEach((id, moves) -> {
+          if (id == change
+              || moves.stream().flatMap(TeamMove::subjects).anyMatch(subjects::contains)) {
+            found.add(moves);
+            moves.stream().flatMap(TeamMove::subjects).forEach(subjects::add);
+          }
+        });
+    return found;
+  }
+
+  /// @param moves those of one change in one assignment
+  private void restore(List<TeamMove> moves) {
+    Map<TeamMove, UndoRecord> saved =
+        moves.stream().collect(Collectors.toMap(it -> it, history::remove));
+    Set<String> remaining =
+        moves.stream()
+            .filter(it -> !it.hasMoved())
+            .map(TeamMove::oldTeam)
+            .collect(Collectors.toSet());
+    Map<String, MemberAssignment> restored = new HashMap<>();
+    saved.forEach((move, undo) -> {
+      records.deleteMembership(move.cell());
+      if (!move.oldTeam().isEmpty()) {
+        teams.add(move.cell(), move.oldTeam(), undo.joinCode());
+        restored.put(move.oldTeam(), move.cell());
+      }
+      restoreTimes(move.cell(), undo, move.hasMoved() && remaining.contains(move.oldTeam()));
+    });
+    List<UUID> submittedSince = restoreAttempts(saved);
+    restored.values().forEach(teams::share);
+    submissions.supersedeAgain(submittedSince);
+  }
+
+  /// An extension granted since stays. So does a timer started since, unless the member returns to
+  /// teammates, whose timer then applies.
+  private void restoreTimes(MemberAssignment cell, UndoRecord undo, boolean returnsToTeam) {
+    TeamTimes now = records.times(cell);
+    records.setTimes(
+        cell,
+        new TeamTimes(
+            returnsToTeam ? undo.before().startedAt() : reverted(TeamTimes::startedAt, undo, now),
+            reverted(TeamTimes::dueAt, undo, now),
+            reverted(TeamTimes::extraMinutes, undo, now),
+            reverted(TeamTimes::extraAttempts, undo, now),
+            returnsToTeam
+                ? undo.before().timePercent()
+                : reverted(TeamTimes::timePercent, undo, now)));
+  }
+
+  private static <T> T reverted(Function<TeamTimes, T> field, UndoRecord undo, TeamTimes now) {
+    return field.apply(field.apply(now).equals(field.apply(undo.after())) ? undo.before() : now);
+  }
+
+  /// Returns the submissions that were made after the change.
+  private List<UUID> restoreAttempts(Map<TeamMove, UndoRecord> saved) {
+    Map<AttemptKey, List<TeamMove>> holders = new HashMap<>();
+    Map<AttemptKey, TeamMove> authors = new HashMap<>();
+    Map<AttemptKey, List<TeamMove>> formerHolders = new HashMap<>();
+    saved.forEach((move, undo) -> {
+      undo.attempts()
+          .forEach(it -> formerHolders.computeIfAbsent(it, _ -> new ArrayList<>()).add(move));
+      records
+          .attempts(move.cell())
+          .forEach((attempt, isOwn) -> {
+            holders.computeIfAbsent(attempt, _ -> new ArrayList<>()).add(move);
+            if (isOwn) {
+              authors.put(attempt, move);
+            }
+          });
+    });
+    List<UUID> submittedSince = new ArrayList<>();
+    holders.forEach((attempt, present) -> {
+      List<TeamMove> former = formerHolders.getOrDefault(attempt, List.of());
+      former.stream()
+          .filter(it -> !present.contains(it))
+          .forEach(it -> records.copy(attempt, present.getFirst().cell(), it.cell().member()));
+      TeamMove author = authors.get(attempt);
+      for (TeamMove it : present) {
+        // New work of an erased author stays with the team in which it was submitted.
+        boolean keepsNewWork =
+            author == null
+                ? !it.hasMoved()
+                : !it.oldTeam().isEmpty() && it.oldTeam().equals(author.oldTeam());
+        if (former.isEmpty() ? !keepsNewWork : !former.contains(it)) {
+          records.deleteCopy(attempt, it.cell());
+        }
+      }
+      if (former.isEmpty() && attempt.submission() != null) {
+        submittedSince.add(attempt.submission());
+      }
+    });
+    return submittedSince;
+  }
+}
