@@ -138,6 +138,16 @@ public final class CourseMemberTable {
         .update();
   }
 
+  /// A test user works as a learner does, but is in no list, count or export of the class. Staff
+  /// cannot be one. Returns whether that is a change.
+  public boolean setTestUser(UUID id, boolean isTestUser) {
+    return jdbc.sql(
+                "update course_member set is_test_user = ? where id = ? and is_test_user <> ? and (is_test_user or course_role = 'LEARNER')")
+            .params(isTestUser, id, isTestUser)
+            .update()
+        == 1;
+  }
+
   /// Deletes a roster entry that has neither an account nor an audit entry, and returns whether it
   /// did.
   public boolean deleteIfUnused(UUID id) {
@@ -161,9 +171,20 @@ public final class CourseMemberTable {
     return select("course = ? and visitor = ? and status = 'ACTIVE'", course, account);
   }
 
-  /// All present and former members of `course`, by name.
+  /// All present and former members of `course`, by name, except test users.
   public List<CourseMember> of(UUID course) {
-    return jdbc.sql("select * from course_member where course = ? order by lower(name), email")
+    return list(course, " and not (is_test_user and course_role = 'LEARNER')");
+  }
+
+  public List<CourseMember> withTestUsers(UUID course) {
+    return list(course, "");
+  }
+
+  private List<CourseMember> list(UUID course, String filter) {
+    return jdbc.sql(
+            "select * from course_member where course = ?"
+                + filter
+                + " order by lower(name), email")
         .param(course)
         .query(CourseMemberTable::read)
         .list();

@@ -63,6 +63,47 @@ final class LtiContextTable {
         .update();
   }
 
+  LtiGradePolicy policy(UUID course) {
+    return jdbc.sql("select is_canvas, sends_zeros from lti_context where course = ?")
+        .param(course)
+        .query((row, _) ->
+            new LtiGradePolicy(
+                row.getBoolean(1), Optional.ofNullable(row.getObject(2, Boolean.class))))
+        .optional()
+        .orElseGet(() -> new LtiGradePolicy(/* isCanvas= */ false, Optional.empty()));
+  }
+
+  void markCanvas(UUID course) {
+    jdbc.sql("update lti_context set is_canvas = true where course = ? and not is_canvas")
+        .param(course)
+        .update();
+  }
+
+  /// Returns whether that is a change.
+  boolean setSendsZeros(UUID course, boolean sendsZeros) {
+    return jdbc.sql(
+                "update lti_context set sends_zeros = ? where course = ? and sends_zeros is distinct from ?")
+            .params(sendsZeros, course, sendsZeros)
+            .update()
+        == 1;
+  }
+
+  /// The administrator or designer who created the course, if no teacher has launched yet.
+  Optional<UUID> actingOwner(UUID course) {
+    return jdbc.sql(
+            "select acting_owner from lti_context where course = ? and acting_owner is not null")
+        .param(course)
+        .query(UUID.class)
+        .optional();
+  }
+
+  void setActingOwner(UUID course, Optional<UUID> member) {
+    jdbc.sql("update lti_context set acting_owner = ? where course = ?")
+        .param(member.orElse(null))
+        .param(course)
+        .update();
+  }
+
   List<LtiMember> members(UUID course) {
     return jdbc.sql("select * from lti_member where course = ?")
         .param(course)

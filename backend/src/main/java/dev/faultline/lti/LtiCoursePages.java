@@ -19,9 +19,8 @@ import org.springframework.web.server.ServerWebExchange;
 /// An instructor's page about the platform: grades sent, failures and the roster.
 @RestController
 final class LtiCoursePages {
-  private static final String PAGE = "/{language:zh|en}/courses/{course}/lti";
+  static final String PAGE = "/{language:zh|en}/courses/{course}/lti";
   private static final String TEMPLATE = "lti/course";
-  private static final List<String> DECISIONS = List.of("remove", "keep");
 
   private final CourseAccess access;
   private final LtiCourseViewFactory views;
@@ -65,11 +64,8 @@ final class LtiCoursePages {
   Page decide(@PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
     CourseMember teacher = access.instructor(course, requester).member();
     MultiValueMap<String, String> form = exchange.getFormData().blockOptional().orElseThrow();
-    String decision = Objects.requireNonNullElse(form.getFirst("decision"), "");
-    if (!DECISIONS.contains(decision)) {
-      throw RequestRefusedException.choice("decision", decision, DECISIONS);
-    }
-    unlisted.decide(teacher, form.getOrDefault("member", List.of()), decision.equals("remove"));
+    unlisted.decide(
+        teacher, form.getOrDefault("member", List.of()), decision(form, "remove", "keep"));
     return Page.redirect("courses/" + course + "/lti");
   }
 
@@ -86,6 +82,15 @@ final class LtiCoursePages {
     checkAccess(course, lineItem, requester);
     scores.retryLineItem(lineItem);
     return Page.redirect("courses/" + course + "/lti");
+  }
+
+  /// Whether the form's `decision` is `yes`. Any value other than these two is refused.
+  static boolean decision(MultiValueMap<String, String> form, String yes, String no) {
+    String decision = Objects.requireNonNullElse(form.getFirst("decision"), "");
+    if (!decision.equals(yes) && !decision.equals(no)) {
+      throw RequestRefusedException.choice("decision", decision, List.of(yes, no));
+    }
+    return decision.equals(yes);
   }
 
   private void checkAccess(UUID course, UUID lineItem, Requester requester) {

@@ -19,6 +19,7 @@ import org.springframework.stereotype.Component;
 @Component
 final class LtiCourseViewFactory {
   private static final int MAX_FAILURES_SHOWN = 20;
+  private static final int MAX_OUTDATED_SHOWN = 200;
 
   private final LtiContextTable contexts;
   private final LtiScoreTable scores;
@@ -50,6 +51,10 @@ final class LtiCourseViewFactory {
     Map<String, Object> model =
         new HashMap<>(Map.of("course", course, "unlisted", unlisted.of(course.id())));
     contexts.find(course.id()).ifPresent(context -> model.put("issuer", context.issuer()));
+    model.put("policy", contexts.policy(course.id()));
+    List<LtiScoreTable.OutdatedScore> outdated = scores.undecided(course.id());
+    model.put("outdatedCount", outdated.size());
+    model.put("outdated", outdated.stream().limit(MAX_OUTDATED_SHOWN).toList());
     model.put("ungraded", scores.ungradedTitles(course.id()));
     List<CourseMember> learners =
         members.of(course.id()).stream().filter(it -> !it.isStaff()).toList();
@@ -86,7 +91,7 @@ final class LtiCourseViewFactory {
     List<ScoreFailureView> failures = new ArrayList<>();
     for (CourseMember learner : learners) {
       LtiScore score = sent.get(learner.id());
-      if (score != null && !score.problem().isEmpty()) {
+      if (score != null && !score.isOutdated() && !score.problem().isEmpty()) {
         failures.add(
             new ScoreFailureView(
                 learner.name(), score.problem(), score.retryAt(), score.isRejected()));
@@ -97,9 +102,7 @@ final class LtiCourseViewFactory {
         sent.values().stream()
             .filter(it -> it.failures() == 0)
             .map(LtiScore::grade)
-            .filter(it ->
-                it.assignment().equals(lineItem.assignment())
-                    && it.kind() != LtiGrade.LtiGradeKind.BLANK)
+            .filter(it -> it.assignment().equals(lineItem.assignment()) && !it.isBlank())
             .count(),
         failures.size(),
         failures.stream().limit(MAX_FAILURES_SHOWN).toList());

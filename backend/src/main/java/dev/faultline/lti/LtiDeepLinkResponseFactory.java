@@ -45,7 +45,7 @@ final class LtiDeepLinkResponseFactory {
                             "label",
                             it.title(),
                             "scoreMaximum",
-                            launch.product().equals("canvas")
+                            launch.isCanvas()
                                 ? it.points()
                                 : BigDecimal.valueOf(LtiServiceClient.MAX_SCORE),
                             "resourceId",

@@ -4,6 +4,7 @@ import dev.faultline.course.CourseAuditLog;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMember.CourseRole;
 import dev.faultline.course.CourseMemberTable;
+import dev.faultline.lti.LtiUser.LtiUserKind;
 import dev.faultline.storage.NamedLocks;
 import dev.faultline.visitor.Account;
 import dev.faultline.web.RequestRefusedException;
@@ -22,6 +23,7 @@ import org.springframework.stereotype.Service;
 final class LtiEnrolmentService {
 
   private static final String LOCK = "lti-enrolment";
+  private static final Set<String> TEST_STUDENT_NAMES = Set.of("Test Student", "测试学生");
 
   private final LtiContextTable contexts;
   private final CourseMemberTable members;
@@ -58,8 +60,20 @@ final class LtiEnrolmentService {
 
     UUID course = known.orElseGet(() -> contexts.createCourse(launch));
     launch.rosterUrl().ifPresent(url -> contexts.setRoster(course, launch.platform().id(), url));
+    if (launch.isCanvas()) {
+      contexts.markCanvas(course);
+    }
     Account account = accounts.of(launch.platform(), user);
     LtiMemberDirectory directory = new LtiMemberDirectory(course, members, contexts);
+    // A student who works for the institution is only an administrator once their enrolment ends.
+    if (user.kind() == LtiUserKind.ADMINISTRATOR
+        && directory
+            .linkedTo(user)
+            .or(() -> directory.withEmailOf(user))
+            .filter(it -> !it.isStaff())
+            .isPresent()) {
+      throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "lti-former-learner");
+    }
     if (members.withAccount(course, account.id()).isEmpty()) {
       join(directory, account, known.isEmpty() ? user.withRole(CourseRole.OWNER) : user);
     }
@@ -68,7 +82,23 @@ final class LtiEnrolmentService {
     // Users may edit their name on a platform, so it does not replace the one from a roster.
     directory.update(member, user, user.isFallbackName(member.name()));
     setRole(member, member, user.role());
+    setTestUser(member, member, user.isTestUser());
+    if (user.role() == CourseRole.INSTRUCTOR && user.kind() == LtiUserKind.ORDINARY) {
+      contexts.actingOwner(course).ifPresent(it -> takeOver(it, member));
+    } else if (known.isEmpty()) {
+      contexts.setActingOwner(course, Optional.of(member.id()));
+    }
     return new Enrolment(account, members.find(course, member.id()).orElseThrow());
+  }
+
+  /// Gives the course to its first teacher, unless its creator has already named another owner.
+  private void takeOver(UUID creator, CourseMember teacher) {
+    contexts.setActingOwner(teacher.course(), Optional.empty());
+    if (!teacher.isOwner()
+        && members.find(teacher.course(), creator).filter(CourseMember::isOwner).isPresent()) {
+      members.setRole(creator, CourseRole.INSTRUCTOR);
+      setRole(teacher, teacher, CourseRole.OWNER);
+    }
   }
 
   /// Returns to this platform user's earlier membership, or else claims their roster entry or a new
@@ -105,9 +135,7 @@ final class LtiEnrolmentService {
     LtiMemberDirectory directory = new LtiMemberDirectory(teacher.course(), members, contexts);
     int before = directory.size();
     List<LtiUser> unknown =
-        users.stream()
-            .filter(it -> it.role() != CourseRole.INSTRUCTOR && directory.linkedTo(it).isEmpty())
-            .toList();
+        users.stream().filter(it -> it.isImported() && directory.linkedTo(it).isEmpty()).toList();
     if (before + unknown.size() > LtiServiceClient.MAX_MEMBERS) {
       throw RequestRefusedException.of(
           HttpStatus.CONFLICT, "lti-roster-size", LtiServiceClient.MAX_MEMBERS);
@@ -120,12 +148,16 @@ final class LtiEnrolmentService {
           /* hasLaunched= */ false);
     }
     for (LtiUser user : users) {
+      if (user.isTestUser()) {
+        directory.linkedTo(user).ifPresent(it -> setTestUser(teacher, it, /* isTestUser= */ true));
+      }
       directory
           .linkedTo(user)
           .filter(CourseMember::isActive)
           .ifPresent(member -> synchronise(directory, teacher, member, user));
     }
     markUnlisted(teacher.course(), users);
+    markFormerTestStudents(teacher);
     int added = directory.size() - before;
     audit.append(teacher, Optional.empty(), "lti-roster", List.of(String.valueOf(added)));
     return added;
@@ -139,6 +171,23 @@ final class LtiEnrolmentService {
       if (isUnlisted != marked.contains(link.member())) {
         contexts.setUnlisted(link.member(), isUnlisted);
       }
+    }
+  }
+
+  /// Resetting Canvas's Test Student replaces the user, so no launch or roster names the old one.
+  private void markFormerTestStudents(CourseMember teacher) {
+    if (contexts.policy(teacher.course()).isCanvas()) {
+      Set<UUID> unlisted = contexts.unlisted(teacher.course());
+      members.of(teacher.course()).stream()
+          .filter(it -> unlisted.contains(it.id()) && TEST_STUDENT_NAMES.contains(it.name()))
+          .filter(it -> !it.hasEmail() && it.rosterIds().studentId().isEmpty())
+          .forEach(it -> setTestUser(teacher, it, /* isTestUser= */ true));
+    }
+  }
+
+  private void setTestUser(CourseMember actor, CourseMember member, boolean isTestUser) {
+    if (members.setTestUser(member.id(), isTestUser) && isTestUser) {
+      audit.append(actor, Optional.of(member.id()), "lti-test-user", List.of());
     }
   }
 

@@ -19,11 +19,20 @@ record LtiGrade(UUID assignment, LtiGradeKind kind, double percent) {
   }
 
   /// @param last the latest score in the same column, which may be for another assignment
-  static LtiGrade of(AssignmentGrade grade, Optional<LtiScore> last, Instant now) {
+  static LtiGrade of(
+      AssignmentGrade grade, Optional<LtiScore> last, LtiGradePolicy policy, Instant now) {
     UUID id = grade.assignment().id();
     LtiGrade blank = new LtiGrade(id, LtiGradeKind.BLANK, 0);
-    LtiGrade current =
-        last.map(LtiScore::grade).filter(it -> it.assignment.equals(id)).orElse(blank);
+    if (grade.waitsForStaff()) {
+      return blank;
+    }
+    Optional<LtiScore> own =
+        last.filter(it -> it.grade().assignment.equals(id))
+            .filter(it ->
+                policy.sendsZeros()
+                    || it.failures() == 0
+                    || it.grade().kind != LtiGradeKind.MISSED);
+    LtiGrade current = own.filter(it -> !it.isOutdated()).map(LtiScore::grade).orElse(blank);
     if (grade.assignment().opensAt().isAfter(now)) {
       return current;
     }
@@ -31,15 +40,29 @@ record LtiGrade(UUID assignment, LtiGradeKind kind, double percent) {
       LtiGrade settled = graded(id, settledPercent(grade));
       return settled.percent > current.percent ? settled : current;
     }
-    if (grade.isOverridden() || grade.items().stream().anyMatch(it -> it.counted().isPresent())) {
+    if (grade.isOverridden() || grade.hasWork()) {
       return graded(id, grade.percent());
     }
     if (!now.isAfter(grade.dueAt())) {
       return blank;
     }
-    return last.filter(LtiScore::mayHaveLeftGrade).isPresent()
-        ? graded(id, 0)
-        : new LtiGrade(id, LtiGradeKind.MISSED, 0);
+    Optional<LtiGrade> sentZero =
+        own.filter(it -> it.failures() == 0)
+            .map(LtiScore::grade)
+            .filter(it -> !it.isBlank() && it.percent == 0);
+    if (sentZero.isPresent() && policy.zeroChoice().orElse(true)) {
+      return sentZero.get();
+    }
+    boolean replacesGrade = last.filter(LtiScore::mayHaveLeftGrade).isPresent();
+    // In Canvas the earlier grade is cleared first, since a teacher may have changed it.
+    if (!policy.sendsZeros() || (replacesGrade && policy.isCanvas())) {
+      return blank;
+    }
+    return replacesGrade ? graded(id, 0) : new LtiGrade(id, LtiGradeKind.MISSED, 0);
+  }
+
+  boolean isBlank() {
+    return kind == LtiGradeKind.BLANK;
   }
 
   /// The part of the grade that no outstanding verdict or extended check can take away.

@@ -63,6 +63,10 @@ record LtiLaunch(LtiPlatform platform, JsonNode claims) {
     return core("tool_platform").path("product_family_code").asString("");
   }
 
+  boolean isCanvas() {
+    return product().equals("canvas");
+  }
+
   String deployment() {
     return core("deployment_id").asString("");
   }

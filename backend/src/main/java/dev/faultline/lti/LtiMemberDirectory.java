@@ -21,7 +21,7 @@ final class LtiMemberDirectory {
     this.course = course;
     this.members = members;
     this.contexts = contexts;
-    members.of(course).forEach(this::index);
+    members.withTestUsers(course).forEach(this::index);
     contexts.members(course).forEach(this::index);
   }
 

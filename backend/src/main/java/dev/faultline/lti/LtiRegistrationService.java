@@ -109,6 +109,7 @@ final class LtiRegistrationService {
             .put("label", NAME)
             .put("target_link_uri", urls.of(LtiToolUrls.DEEP_LINK));
     if (isCanvas(configuration)) {
+      client.put("scope", client.path("scope").asString() + " " + LtiServiceClient.RESULT_SCOPE);
       tool.put("https://canvas.instructure.com/lti/privacy_level", "public");
       selection.putArray("placements").add("assignment_selection");
     }

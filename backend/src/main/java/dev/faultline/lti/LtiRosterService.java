@@ -1,7 +1,6 @@
 package dev.faultline.lti;
 
 import dev.faultline.course.CourseMember;
-import dev.faultline.course.CourseMember.CourseRole;
 import dev.faultline.web.RequestRefusedException;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +38,7 @@ final class LtiRosterService {
     try {
       List<LtiUser> users = client.roster(platform, context.orElseThrow().rosterUrl());
       return new LtiRosterImport(
-          users.stream().filter(it -> it.role() != CourseRole.INSTRUCTOR).count(),
+          users.stream().filter(LtiUser::isImported).count(),
           enrolments.importRoster(teacher, users));
     } catch (LtiServiceException e) {
       throw RequestRefusedException.of(HttpStatus.BAD_GATEWAY, "lti-roster", e.problem());

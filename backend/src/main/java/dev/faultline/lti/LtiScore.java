@@ -12,28 +12,51 @@ import java.util.Set;
 /// @param failures the attempts in a row that the platform has not confirmed
 /// @param problem why the last one failed; empty while its outcome is unknown
 /// @param isRejected whether the retries have ended
-record LtiScore(LtiGrade grade, Instant sentAt, int failures, String problem, boolean isRejected) {
+record LtiScore(
+    LtiGrade grade,
+    Instant sentAt,
+    int failures,
+    String problem,
+    boolean isRejected,
+    Clearing clearing) {
   private static final Duration FIRST_DELAY = Duration.ofMinutes(1);
   private static final int MAX_DOUBLINGS = 8;
   private static final int MAX_REFUSED_ATTEMPTS = 10;
 
+  /// Whether an instructor allows an outdated score to be cleared, which may erase a manual grade.
+  enum Clearing {
+    NONE,
+    ASKED,
+    APPROVED
+  }
+
+  LtiScore(LtiGrade grade, Instant sentAt, int failures, String problem, boolean isRejected) {
+    this(grade, sentAt, failures, problem, isRejected, Clearing.NONE);
+  }
+
   /// The attempt that is due at `now` for this grade, if any. It counts as a failure until it is
   /// confirmed.
   static Optional<LtiScore> next(Optional<LtiScore> last, LtiGrade grade, Instant now) {
-    Instant second = now.truncatedTo(ChronoUnit.SECONDS);
+    if (grade.isBlank() && last.filter(LtiScore::mayHaveLeftNumber).isEmpty()) {
+      return Optional.empty();
+    }
     if (last.isEmpty()) {
-      return grade.kind() == LtiGrade.LtiGradeKind.BLANK
-          ? Optional.empty()
-          : Optional.of(new LtiScore(grade, second, 1, "", /* isRejected= */ false));
+      return Optional.of(
+          new LtiScore(grade, now.truncatedTo(ChronoUnit.SECONDS), 1, "", /* isRejected= */ false));
     }
     LtiScore old = last.get();
     if (old.grade.equals(grade)
         && (old.failures == 0 || old.isRejected || now.isBefore(old.retryAt()))) {
       return Optional.empty();
     }
+    return Optional.of(old.followedBy(grade, now));
+  }
+
+  LtiScore followedBy(LtiGrade next, Instant now) {
     // Moodle compares whole seconds, and rejects a score that is not later than the one it has.
-    Instant sentAt = second.isAfter(old.sentAt) ? second : old.sentAt.plusSeconds(1);
-    return Optional.of(new LtiScore(grade, sentAt, old.failures + 1, "", /* isRejected= */ false));
+    Instant second = now.truncatedTo(ChronoUnit.SECONDS);
+    Instant timestamp = second.isAfter(sentAt) ? second : sentAt.plusSeconds(1);
+    return new LtiScore(next, timestamp, failures + 1, "", /* isRejected= */ false);
   }
 
   Instant retryAt() {
@@ -47,6 +70,19 @@ record LtiScore(LtiGrade grade, Instant sentAt, int failures, String problem, bo
       case MISSED -> false;
       case BLANK -> failures > 0;
     };
+  }
+
+  /// The same, or a zero for missed work.
+  boolean mayHaveLeftNumber() {
+    return !grade.isBlank() || failures > 0;
+  }
+
+  boolean isOutdated() {
+    return clearing != Clearing.NONE;
+  }
+
+  LtiScore with(Clearing other) {
+    return new LtiScore(grade, sentAt, failures, problem, isRejected, other);
   }
 
   LtiScore confirmed() {

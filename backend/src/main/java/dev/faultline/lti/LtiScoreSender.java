@@ -1,8 +1,10 @@
 package dev.faultline.lti;
 
+import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.GradeService;
 import dev.faultline.course.grade.ItemAttempt;
 import dev.faultline.course.grade.LearnerGrades;
+import dev.faultline.lti.LtiScore.Clearing;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -41,6 +43,7 @@ public final class LtiScoreSender {
   ///
   /// @param isStopping ends the work after the current request
   public synchronized void send(UUID course, InstantSource time, BooleanSupplier isStopping) {
+    LtiGradePolicy policy = contexts.policy(course);
     List<LearnerGrades> gradebook = grades.gradebook(course);
     Map<UUID, LtiContextTable.LtiMember> links = new HashMap<>();
     contexts.members(course).forEach(it -> links.put(it.member(), it));
@@ -58,38 +61,58 @@ public final class LtiScoreSender {
         // An account that claimed a roster entry through the join link may not be that platform
         // user.
         if (link != null && (link.hasLaunched() || learner.member().isUnclaimed())) {
-          due(learner, item.assignment(), Optional.ofNullable(sent.get(member)), time.instant())
-              .ifPresent(score -> {
-                // Stored first: if the response is lost, the next timestamp must still be later.
-                scores.save(item.id(), member, score);
-                scores.save(
-                    item.id(),
-                    member,
-                    connection.send(
-                        item.url(),
-                        link.subject(),
-                        score,
-                        submittedAt(learner, item.assignment(), score)));
-              });
+          ScoreTarget target = new ScoreTarget(connection, item, link, policy);
+          learner
+              .find(item.assignment())
+              .ifPresent(
+                  it -> update(target, it, Optional.ofNullable(sent.get(member)), time.instant()));
         }
       }
     }
   }
 
-  private static Optional<LtiScore> due(
-      LearnerGrades learner, UUID assignment, Optional<LtiScore> last, Instant now) {
-    return learner.assignments().stream()
-        .filter(it -> it.assignment().id().equals(assignment))
-        .findFirst()
-        .flatMap(it -> LtiScore.next(last, LtiGrade.of(it, last, now), now));
+  private void update(
+      ScoreTarget target, AssignmentGrade grade, Optional<LtiScore> last, Instant now) {
+    LtiGrade wanted = LtiGrade.of(grade, last, target.policy(), now);
+    if (wanted.isBlank() && target.policy().isCanvas()) {
+      last.filter(it -> it.mayHaveLeftNumber() && it.clearing() != Clearing.ASKED)
+          .ifPresent(it -> clearOrAsk(target, it, wanted, now));
+      return;
+    }
+    last.filter(LtiScore::isOutdated).ifPresent(it -> save(target, it.with(Clearing.NONE)));
+    LtiScore.next(last, wanted, now)
+        .ifPresent(score -> {
+          // Stored first: if the response is lost, the next timestamp must still be later.
+          save(target, score);
+          save(target, target.connection().send(target, score, submittedAt(grade, score)));
+        });
+  }
+
+  /// Clears a grade in Canvas only if it is still this tool's, or an instructor has approved. A
+  /// failed attempt is not retried, since a teacher may enter a grade in the meantime.
+  private void clearOrAsk(ScoreTarget target, LtiScore last, LtiGrade blank, Instant now) {
+    if (last.clearing() != Clearing.APPROVED && !target.connection().shows(target, last.grade())) {
+      save(target, last.with(Clearing.ASKED));
+      return;
+    }
+    LtiScore unconfirmed = last.followedBy(last.grade(), now);
+    save(target, unconfirmed.with(Clearing.ASKED));
+    LtiScore result = target.connection().send(target, last.followedBy(blank, now), now);
+    save(
+        target,
+        result.failures() == 0
+            ? result
+            : unconfirmed.failed(result.problem()).with(Clearing.ASKED));
+  }
+
+  private void save(ScoreTarget target, LtiScore score) {
+    scores.save(target.item().id(), target.link().member(), score);
   }
 
   /// When the last work that counts was received. Without it, a platform may take a grade that is
   /// sent after the deadline for late work.
-  private static Instant submittedAt(LearnerGrades learner, UUID assignment, LtiScore score) {
-    return learner.assignments().stream()
-        .filter(it -> it.assignment().id().equals(assignment))
-        .flatMap(it -> it.items().stream())
+  private static Instant submittedAt(AssignmentGrade grade, LtiScore score) {
+    return grade.items().stream()
         .flatMap(it -> it.counted().stream())
         .map(ItemAttempt::receivedAt)
         .max(Comparator.naturalOrder())
@@ -97,17 +120,44 @@ public final class LtiScoreSender {
         .orElse(score.sentAt());
   }
 
-  /// Holds one access token, and stops calling a platform that is down.
+  /// One learner's cell in a platform's gradebook.
+  private record ScoreTarget(
+      PlatformConnection connection,
+      LtiScoreTable.LtiLineItem item,
+      LtiContextTable.LtiMember link,
+      LtiGradePolicy policy) {}
+
+  /// Holds the access tokens, and stops calling a platform that is down.
   private final class PlatformConnection {
     private final LtiPlatform platform;
     private String token = "";
     private String outage = "";
+    private String resultToken = "";
+    private boolean canRead = true;
 
     PlatformConnection(LtiPlatform platform) {
       this.platform = platform;
     }
 
-    LtiScore send(String lineItem, String subject, LtiScore score, Instant submittedAt) {
+    /// Whether Canvas is known to show `grade`. Its result for missed work is 0 even if it kept a
+    /// manual grade instead. A registration may lack the permission to read results.
+    boolean shows(ScoreTarget target, LtiGrade grade) {
+      if (grade.kind() != LtiGrade.LtiGradeKind.GRADED || !canRead) {
+        return false;
+      }
+      try {
+        if (resultToken.isEmpty()) {
+          resultToken = client.token(platform, LtiServiceClient.RESULT_SCOPE);
+        }
+        return client.hasResult(
+            platform, resultToken, target.item().url(), target.link().subject(), grade.percent());
+      } catch (LtiServiceException e) {
+        canRead = !e.isOutage() && !resultToken.isEmpty();
+        return false;
+      }
+    }
+
+    LtiScore send(ScoreTarget target, LtiScore score, Instant submittedAt) {
       if (!outage.isEmpty()) {
         return score.failed(outage);
       }
@@ -118,8 +168,8 @@ public final class LtiScoreSender {
         client.sendScore(
             platform,
             token,
-            lineItem,
-            new LtiServiceClient.LtiScoreMessage(subject, score, submittedAt));
+            target.item().url(),
+            new LtiServiceClient.LtiScoreMessage(target.link().subject(), score, submittedAt));
         return score.confirmed();
       } catch (LtiServiceException e) {
         if (e.isOutage() || token.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.faultline.lti;
 
+import dev.faultline.course.grade.AssignmentGrade;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -19,6 +20,19 @@ final class LtiScoreTable {
   private final JdbcClient jdbc;
 
   record LtiLineItem(UUID id, UUID platform, String url, UUID assignment) {}
+
+  record OutdatedScore(
+      UUID lineItem,
+      UUID member,
+      String assignment,
+      String learner,
+      String percent,
+      String problem) {
+    /// Identifies it in a form.
+    public String key() {
+      return lineItem + "/" + member;
+    }
+  }
 
   LtiScoreTable(JdbcClient jdbc) {
     this.jdbc = jdbc;
@@ -84,6 +98,44 @@ final class LtiScoreTable {
     jdbc.sql(RETRY + "member = ?").param(member).update();
   }
 
+  /// Allows an outdated score to be cleared, or else forgets it. Returns whether it was undecided.
+  boolean decide(UUID lineItem, UUID member, boolean clear) {
+    String change =
+        clear
+            ? "clearing = 'APPROVED'"
+            : "clearing = 'NONE', kind = 'BLANK', percent = 0, failures = 0, problem = '', is_rejected = false";
+    return jdbc.sql(
+                "update lti_score set "
+                    + change
+                    + " where line_item = ? and member = ? and clearing = 'ASKED'")
+            .params(lineItem, member)
+            .update()
+        == 1;
+  }
+
+  /// The outdated scores of the course's learners that an instructor has yet to decide on.
+  List<OutdatedScore> undecided(UUID course) {
+    return jdbc.sql(
+            """
+            select s.*, a.title, m.name from lti_line_item l join assignment a on a.id = l.assignment
+              join lti_score s on s.line_item = l.id join course_member m on m.id = s.member
+            where l.course = ? and s.clearing = 'ASKED' and m.course_role = 'LEARNER' and not m.is_test_user
+            order by a.due_at, l.url, lower(m.name)
+            """)
+        .param(course)
+        .query((row, _) ->
+            new OutdatedScore(
+                row.getObject("line_item", UUID.class),
+                row.getObject("member", UUID.class),
+                row.getString("title"),
+                row.getString("name"),
+                row.getString("kind").equals("BLANK")
+                    ? "?"
+                    : AssignmentGrade.format(row.getDouble("percent")),
+                row.getString("problem")))
+        .list();
+  }
+
   /// The courses that have line items.
   List<UUID> courses() {
     return jdbc.sql("select distinct course from lti_line_item where assignment is not null")
@@ -120,7 +172,8 @@ final class LtiScoreTable {
                   row.getObject("sent_at", OffsetDateTime.class).toInstant(),
                   row.getInt("failures"),
                   row.getString("problem"),
-                  row.getBoolean("is_rejected")));
+                  row.getBoolean("is_rejected"),
+                  LtiScore.Clearing.valueOf(row.getString("clearing"))));
         });
     return scores;
   }
@@ -135,13 +188,14 @@ final class LtiScoreTable {
             score.sentAt().atOffset(ZoneOffset.UTC),
             score.failures(),
             score.problem(),
+            score.clearing().name(),
             lineItem,
             member);
     String update =
-        "update lti_score set assignment = ?, kind = ?, percent = ?, is_rejected = ?, sent_at = ?, failures = ?, problem = ? where line_item = ? and member = ?";
+        "update lti_score set assignment = ?, kind = ?, percent = ?, is_rejected = ?, sent_at = ?, failures = ?, problem = ?, clearing = ? where line_item = ? and member = ?";
     if (jdbc.sql(update).params(values).update() == 0) {
       jdbc.sql(
-              "insert into lti_score (assignment, kind, percent, is_rejected, sent_at, failures, problem, line_item, member) values (?, ?, ?, ?, ?, ?, ?, ?, ?)")
+              "insert into lti_score (assignment, kind, percent, is_rejected, sent_at, failures, problem, clearing, line_item, member) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)")
           .params(values)
           .update();
     }

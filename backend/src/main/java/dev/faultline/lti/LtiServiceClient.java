@@ -23,10 +23,13 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 final class LtiServiceClient {
   static final String SCORE_SCOPE = "https://purl.imsglobal.org/spec/lti-ags/scope/score";
+  static final String RESULT_SCOPE =
+      "https://purl.imsglobal.org/spec/lti-ags/scope/result.readonly";
   static final int MAX_SCORE = 100;
   static final int MAX_MEMBERS = 5_000;
   static final String ROSTER_SCOPE =
       "https://purl.imsglobal.org/spec/lti-nrps/scope/contextmembership.readonly";
+  private static final double PERCENT_TOLERANCE = 0.001;
   private static final int MAX_PAGES = 200;
   private static final Duration ASSERTION_TTL = Duration.ofMinutes(5);
   private static final Pattern NEXT_PAGE =
@@ -85,7 +88,7 @@ final class LtiServiceClient {
   void sendScore(LtiPlatform platform, String token, String lineItem, LtiScoreMessage message)
       throws LtiServiceException {
     LtiGrade grade = message.score().grade();
-    boolean isBlank = grade.kind() == LtiGrade.LtiGradeKind.BLANK;
+    boolean isBlank = grade.isBlank();
     ObjectNode body =
         json.createObjectNode()
             .put("userId", message.subject())
@@ -100,21 +103,45 @@ final class LtiServiceClient {
       body.putObject("submission").put("submittedAt", TIMESTAMP.format(message.submittedAt()));
     }
     // A new submission would use up an attempt. Despite its name, the second flag keeps any
-    // existing grade, even this tool's own.
+    // existing grade, even this tool's own, but not an excusal.
     body.putObject("https://canvas.instructure.com/lti/submission")
         .put("new_submission", false)
         .put("prioritize_non_tool_grade", grade.kind() == LtiGrade.LtiGradeKind.MISSED);
-    // Moodle's line items have a query.
-    String url = lineItem.replaceFirst("/?(\\?|$)", "/scores$1");
     LtiHttpClient.send(
         platform.origins(),
-        url,
+        below(lineItem, "scores"),
         Map.of(
             HttpHeaders.CONTENT_TYPE,
             "application/vnd.ims.lis.v1.score+json",
             HttpHeaders.AUTHORIZATION,
             "Bearer " + token),
         body.toString());
+  }
+
+  /// Whether the platform's result for the user `subject` is `percent`.
+  boolean hasResult(
+      LtiPlatform platform, String token, String lineItem, String subject, double percent)
+      throws LtiServiceException {
+    String url =
+        below(lineItem, "results")
+            + (lineItem.contains("?") ? "&" : "?")
+            + LtiToolUrls.encode(Map.of("user_id", subject));
+    Map<String, String> headers =
+        Map.of(
+            HttpHeaders.ACCEPT,
+            "application/vnd.ims.lis.v2.resultcontainer+json",
+            HttpHeaders.AUTHORIZATION,
+            "Bearer " + token);
+    return LtiHttpClient.send(platform.origins(), url, headers, "")
+        .json()
+        .valueStream()
+        .filter(it ->
+            it.path("userId").asString("").equals(subject) && it.path("resultScore").isNumber())
+        .mapToDouble(it ->
+            100
+                * it.path("resultScore").asDouble(Double.NaN)
+                / it.path("resultMaximum").asDouble(1))
+        .anyMatch(it -> Math.abs(it - percent) < PERCENT_TOLERANCE);
   }
 
   /// The active users on all pages of the roster at `url`.
@@ -144,6 +171,7 @@ final class LtiServiceClient {
                 member.path("roles"),
                 member.path("lis_person_sourcedid"))
             .filter(_ -> member.path("status").asString("Active").equals("Active"))
+            .filter(it -> it.kind() != LtiUser.LtiUserKind.ADMINISTRATOR)
             .ifPresent(it -> users.put(it.subject(), it));
       }
       Matcher next = NEXT_PAGE.matcher(response.links());
@@ -154,5 +182,10 @@ final class LtiServiceClient {
     }
     throw new LtiServiceException(
         "more than " + MAX_PAGES + " pages or " + MAX_MEMBERS + " users", /* isOutage= */ false);
+  }
+
+  /// Moodle's line items have a query.
+  private static String below(String lineItem, String service) {
+    return lineItem.replaceFirst("/?(\\?|$)", "/" + service + "$1");
   }
 }

@@ -21,6 +21,7 @@ class LtiMigrationTest {
       insert into course_member values (:pending, :id, null, 'LEARNER', 'b@b', 'Bob', '', '', '', '')
       insert into assignment values (:id, :id, 'Week 1', now(), now(), 0, 0, 1, false)
       insert into lti_platform values (:id, '', '', '', '', '', '', '')
+      insert into lti_context values (:id, '', '', '', :id, 'https://a.example/api/lti/courses/1/names_and_roles')
       insert into lti_line_item values (:id, :id, 'url', :id)
       insert into lti_score values (:id, :id, 80, false, now(), 0, ''), (:id, :pending, 50, true, now(), 0, '')
       """;
@@ -34,6 +35,11 @@ class LtiMigrationTest {
 
     TestDatabase.migrate(source);
 
+    assertThat(
+            jdbc.sql("select is_canvas and sends_zeros is null from lti_context")
+                .query(Boolean.class)
+                .single())
+        .isTrue();
     LtiScoreTable scores = new LtiScoreTable(jdbc);
     assertThat(scores.lineItems(ID))
         .containsExactly(new LtiScoreTable.LtiLineItem(ID, ID, "url", ID));

@@ -69,7 +69,12 @@ class LtiScoreTest {
             Instant.MIN);
     LtiScore last = new LtiScore(new LtiGrade(ID, lastKind, lastPercent), DUE, 0, "", false);
 
-    assertThat(LtiGrade.of(grade, Optional.of(last), DUE.plusSeconds(secondsLate)))
+    assertThat(
+            LtiGrade.of(
+                grade,
+                Optional.of(last),
+                new LtiGradePolicy(false, Optional.empty()),
+                DUE.plusSeconds(secondsLate)))
         .isEqualTo(new LtiGrade(ID, kind, percent));
   }
 

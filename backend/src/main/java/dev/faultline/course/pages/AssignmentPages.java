@@ -4,6 +4,7 @@ import dev.faultline.content.model.Language;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
+import dev.faultline.course.GradeReturnStatus;
 import dev.faultline.course.team.CourseTeams;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
@@ -33,16 +34,19 @@ final class AssignmentPages {
   private final AssignmentService assignments;
   private final AssignmentViewFactory views;
   private final CourseTeams teams;
+  private final GradeReturnStatus gradeReturn;
 
   AssignmentPages(
       CourseAccess access,
       AssignmentService assignments,
       AssignmentViewFactory views,
-      CourseTeams teams) {
+      CourseTeams teams,
+      GradeReturnStatus gradeReturn) {
     this.access = access;
     this.assignments = assignments;
     this.views = views;
     this.teams = teams;
+    this.gradeReturn = gradeReturn;
   }
 
   @GetMapping({ALL + "/new", ONE})
@@ -74,7 +78,9 @@ final class AssignmentPages {
                     false,
                     "",
                     List.of()));
-    return Page.form(TEMPLATE, views.model(taught, existing, form, language));
+    Map<String, Object> model = views.model(taught, existing, form, language);
+    model.put("platformNeedsDecision", gradeReturn.needsDecision(course));
+    return Page.form(TEMPLATE, model);
   }
 
   @PostMapping({ALL, ONE})

@@ -2,15 +2,8 @@ package dev.faultline.server.lti;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.account.AccountTable;
-import dev.faultline.course.AssignmentTable;
-import dev.faultline.course.CourseTable;
-import dev.faultline.server.fixture.Browser;
-import dev.faultline.server.fixture.TestAccounts;
-import dev.faultline.server.fixture.TestCourse;
 import dev.faultline.server.fixture.TestTerm;
 import dev.faultline.server.fixture.WithLtiPlatform;
-import dev.faultline.visitor.Account;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -105,23 +98,5 @@ class LtiRosterTest extends WithLtiPlatform {
 
   private String id(String name) {
     return member(name).id().toString();
-  }
-
-  private TestTerm launched(String name) {
-    Browser browser = server.browser();
-    launch(browser, platform.launch(name, "Learner"));
-    return new TestTerm(
-        server,
-        new TestCourse(
-            bean(CourseTable.class).find(course).orElseThrow(),
-            user("ida"),
-            user(name),
-            member(name),
-            bean(AssignmentTable.class).of(course).getFirst()));
-  }
-
-  private TestAccounts.TestUser user(String name) {
-    Account account = member(name).account().flatMap(bean(AccountTable.class)::find).orElseThrow();
-    return new TestAccounts.TestUser(account, TestAccounts.browser(server, account));
   }
 }

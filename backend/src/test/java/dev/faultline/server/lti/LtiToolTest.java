@@ -13,7 +13,6 @@ import dev.faultline.server.fixture.Browser;
 import dev.faultline.server.fixture.TestAccounts;
 import dev.faultline.server.fixture.TestCourse;
 import dev.faultline.server.fixture.TestLtiPlatform;
-import dev.faultline.server.fixture.TestLtiRegistrar;
 import dev.faultline.server.fixture.WithLtiPlatform;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.AccountRole;
@@ -25,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 import tools.jackson.databind.JsonNode;
 
@@ -354,14 +352,5 @@ class LtiToolTest extends WithLtiPlatform {
       assertThat(other.requests).isEmpty();
       assertThat(admin.body("/en/admin/lti")).contains("No platform is registered");
     }
-  }
-
-  /// Removes the registration, and returns what the platform opens for an invitation of `origin`.
-  private String registrationUrl(String origin) {
-    bean(JdbcClient.class).sql("delete from lti_platform").update();
-    String page =
-        Objects.requireNonNull(
-            admin.post("/en/admin/lti/invitations", "origins", origin).getResponseBody());
-    return TestLtiRegistrar.initiation(platform.issuer(), find(page, "(/lti/register[^<]*)"));
   }
 }

@@ -1,0 +1,52 @@
+package dev.faultline.lti;
+
+import dev.faultline.course.CourseAuditLog;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.GradeReturnStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// An instructor's decisions about scores that could replace what a teacher entered on the
+/// platform.
+@Service
+record LtiGradeDecisions(
+    LtiContextTable contexts,
+    LtiScoreTable scores,
+    CourseAuditLog audit,
+    TransactionOperations transactions)
+    implements GradeReturnStatus {
+
+  @Override
+  public boolean needsDecision(UUID course) {
+    LtiGradePolicy policy = contexts.policy(course);
+    return policy.needsChoice() || (policy.isCanvas() && !scores.undecided(course).isEmpty());
+  }
+
+  void setSendsZeros(CourseMember teacher, boolean sendsZeros) {
+    transactions.executeWithoutResult(_ -> {
+      if (contexts.setSendsZeros(teacher.course(), sendsZeros)) {
+        audit.append(
+            teacher, Optional.empty(), sendsZeros ? "lti-zeros" : "lti-no-zeros", List.of());
+      }
+    });
+  }
+
+  /// Clears or keeps those of the scores `keys` that are still outdated.
+  void decide(CourseMember teacher, Set<String> keys, boolean clear) {
+    transactions.executeWithoutResult(_ -> {
+      for (LtiScoreTable.OutdatedScore it : scores.undecided(teacher.course())) {
+        if (keys.contains(it.key()) && scores.decide(it.lineItem(), it.member(), clear)) {
+          audit.append(
+              teacher,
+              Optional.of(it.member()),
+              clear ? "lti-grade-cleared" : "lti-grade-kept",
+              List.of(it.assignment()));
+        }
+      }
+    });
+  }
+}

@@ -1,0 +1,327 @@
+package dev.faultline.server.lti;
+
+import static dev.faultline.server.fixture.TestLtiPlatform.CORE;
+import static dev.faultline.server.fixture.TestLtiPlatform.ROLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.CourseMemberTable;
+import dev.faultline.course.CourseTable;
+import dev.faultline.course.MemberAssignment;
+import dev.faultline.course.grade.GradeOverrideTable;
+import dev.faultline.server.fixture.Browser;
+import dev.faultline.server.fixture.TestLtiPlatform;
+import dev.faultline.server.fixture.TestTerm;
+import dev.faultline.server.fixture.WithLtiPlatform;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Canvas's excusals, manual grades and roles, and where Moodle differs.
+@Tag("integration")
+class LtiCanvasTest extends WithLtiPlatform {
+  private static final String ADMINISTRATOR =
+      "http://purl.imsglobal.org/vocab/lis/v2/institution/person#Administrator";
+  private static final List<String> TEST_STUDENT =
+      List.of(ROLE + "Learner", "http://purl.imsglobal.org/vocab/lti/system/person#TestUser");
+  private static final String NOTICE = "needs your decision";
+
+  @Test
+  void zerosWaitForTheInstructorsChoice() {
+    enrol("canvas", "ann", "bob");
+    platform.gradebook.excuse("ann");
+    sendAfterDeadline();
+    assertThat(teacher.body(coursePage())).contains(NOTICE);
+    assertThat(teacher.body(coursePage() + "/assignments/" + assignment)).contains(NOTICE);
+    assertThat(teacher.body(platformTab())).contains("until you choose", "replaces “Excused”");
+
+    chooseZeros("omit");
+    sendAfterDeadline();
+    assertThat(platform.gradebook.scores).isEmpty();
+    assertThat(teacher.body(coursePage())).doesNotContain(NOTICE);
+
+    chooseZeros("send");
+    chooseZeros("send");
+    sendAfterDeadline();
+    assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 0.0, "bob", 0.0));
+    assertThat(platform.gradebook.excused).isEmpty();
+    assertThat(teacher.body(coursePage() + "/audit")).containsOnlyOnce("Chose to send 0");
+  }
+
+  @Test
+  void practiceAfterClosingKeepsAnExcusal() {
+    TestTerm ann = launched("ann");
+    link("canvas", ann.assign("EXERCISE:" + TestTerm.COFFEE));
+    platform.gradebook.excuse("ann");
+    ann.waitMinutes(120);
+
+    ann.submit(ann.learner(), TestTerm.COFFEE, TestTerm.RIGHT);
+    send(server.clock().instant());
+
+    assertThat(platform.gradebook.excused).containsExactly("ann");
+  }
+
+  @Test
+  void zerosSentBeforeTheChoiceExistedStay() {
+    enrol("", "ann");
+    sendAfterDeadline();
+
+    enrol("canvas", "bob");
+    sendAfterDeadline();
+
+    assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 0.0));
+    assertThat(teacher.body(platformTab())).doesNotContain("Grades to check");
+  }
+
+  @Test
+  void extensionClearsOnlyWhatTheInstructorSelects() {
+    registerWithResults();
+    enrol("canvas", "ann", "bob", "cai");
+    chooseZeros("send");
+    platform.gradebook.gradeManually("ann", 90);
+    sendAfterDeadline();
+    platform.gradebook.gradeManually("bob", 70);
+
+    Stream.of("ann", "bob", "cai").forEach(this::extend);
+    sendAfterDeadline();
+    assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 90.0, "bob", 70.0, "cai", 0.0));
+    assertThat(teacher.body(coursePage())).contains(NOTICE);
+
+    decide("clear", "score", key("cai"), "shown", key("ann"));
+    decide("keep", "all", "on", "shown", key("ann"), "shown", key("bob"));
+    sendAfterDeadline();
+    assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 90.0, "bob", 70.0));
+    assertThat(teacher.body(coursePage())).doesNotContain(NOTICE);
+
+    assignment = newAssignment();
+    enrol("canvas", "ann");
+    send(Instant.now());
+    assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 90.0, "bob", 70.0));
+  }
+
+  @Test
+  void moodleGetsZerosAndLosesThemWithoutAQuestion() {
+    enrol("moodle", "ann", "bob");
+    sendAfterDeadline();
+    extend("ann");
+    sendAfterDeadline();
+    assertThat(platform.gradebook.grades).isEqualTo(Map.of("bob", 0.0));
+    assertThat(teacher.body(coursePage())).doesNotContain(NOTICE);
+
+    chooseZeros("omit");
+    sendAfterDeadline();
+    assertThat(platform.gradebook.grades).isEmpty();
+  }
+
+  @Test
+  void withdrawnGradeIsReplacedOnlyIfItIsStillOurs() {
+    registerWithResults();
+    enrol("canvas", "ann", "bob", "cai");
+    chooseZeros("send");
+    Stream.of("ann", "bob", "cai").forEach(it -> override(it, 62.5));
+    sendAfterDeadline();
+    platform.gradebook.gradeManually("bob", 70);
+    platform.gradebook.excuse("cai");
+
+    Stream.of("ann", "bob", "cai").forEach(this::removeOverride);
+    sendAfterDeadline();
+    sendAfterDeadline();
+
+    assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 0.0, "bob", 70.0));
+    assertThat(platform.requests).filteredOn("/lineitem/results"::equals).hasSize(3);
+    assertThat(teacher.body(platformTab()))
+        .contains("Canvas (2)", "bob, Week 1: last sent as 62.5%");
+
+    override("bob", 62.5);
+    sendAfterDeadline();
+    assertThat(platform.gradebook.grades).containsEntry("bob", 70.0);
+    assertThat(teacher.body(platformTab())).contains("Canvas (1)");
+  }
+
+  @Test
+  void withoutResultsEachAttemptToClearNeedsApproval() {
+    enrol("canvas", "ann");
+    override("ann", 40);
+    send(Instant.now());
+    removeOverride("ann");
+    send(Instant.now());
+    platform.faults.put(
+        "/lineitem/scores", new TestLtiPlatform.PlatformResponse(503, Map.of(), ""));
+    decide("clear", "score", key("ann"));
+    send(Instant.now());
+
+    platform.faults.clear();
+    platform.gradebook.gradeManually("ann", 70);
+    sendAfterDeadline();
+
+    assertThat(platform.gradebook.grades).containsEntry("ann", 70.0);
+    assertThat(teacher.body(platformTab()))
+        .contains("Canvas (1)", "HTTP 503")
+        .doesNotContain("Next attempt");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"canvas", "moodle"})
+  void gradeThatWaitsForStaffHasNoNumber(String product) {
+    registerWithResults();
+    TestTerm ann = launched("ann");
+    link(
+        product,
+        ann.assign(
+            "EXERCISE:" + TestTerm.COFFEE, "item", "CHECK:" + TestTerm.COFFEE, "assessed", "true"));
+    chooseZeros("send");
+    override("ann", 40);
+    send(server.clock().instant());
+    removeOverride("ann");
+
+    ann.waitMinutes(120);
+    assertThat(ann.record(assignment.toString()).waitsForStaff()).isTrue();
+    send(server.clock().instant());
+    send(server.clock().instant());
+    assertThat(platform.gradebook.grades).isEmpty();
+
+    override("ann", 55);
+    send(server.clock().instant());
+    assertThat(platform.gradebook.grades).containsEntry("ann", 55.0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {ADMINISTRATOR, ROLE + "ContentDeveloper"})
+  void administratorOrDesignerSetsUpTheCourseForItsTeacher(String role) {
+    bean(CourseTable.class).delete(course);
+    Browser ada = server.browser();
+    assertThat(launchInFrame(ada, as(List.of(role), platform.selection("ada", ""))))
+        .contains("Create an assignment");
+    course =
+        UUID.fromString(
+            location(launch(ada, as(List.of(role), platform.launch("ada", ""))))
+                .replace("/en/courses/", ""));
+    platform.roster.add(Map.of("user_id", "ann", "roles", List.of(ROLE + "Learner")));
+    assertThat(ada.post(platformTab()).getResponseBody()).contains("Added here: 1.");
+
+    launch(teacher, platform.launch("ida", "Instructor"));
+    launch(server.browser(), platform.launch("joe", "Instructor"));
+
+    assertThat(Stream.of("ada", "ida", "joe").map(it -> member(it).role().name()))
+        .containsExactly("INSTRUCTOR", "OWNER", "INSTRUCTOR");
+    assertThat(teacher.body(coursePage() + "/audit")).containsOnlyOnce("Became the owner");
+  }
+
+  @Test
+  void learnerWhoIsAlsoAnAdministratorNeverBecomesStaff() {
+    enrol("canvas", "ann");
+    platform.roster.add(Map.of("user_id", "ann", "roles", List.of(ADMINISTRATOR)));
+
+    teacher.post(platformTab());
+    assertThat(
+            launch(server.browser(), as(List.of(ADMINISTRATOR), graded("ann"))).getResponseBody())
+        .contains("only as an administrator");
+
+    assertThat(member("ann").isStaff()).isFalse();
+  }
+
+  @Test
+  void testStudentPreviewsTheCourseWithoutJoiningTheClass() {
+    Browser preview = server.browser();
+    launch(preview, as(TEST_STUDENT, graded("Test Student")));
+    launch(preview, as(TEST_STUDENT, graded("Test Student")));
+    chooseZeros("send");
+
+    preview.post("/en/quizzes/" + TestTerm.QUIZ, "answer", "2");
+    sendAfterDeadline();
+
+    assertThat(preview.body(coursePage())).contains("Week 1", "Solved");
+    assertThat(platform.gradebook.scores).isEmpty();
+    assertThat(teacher.body(coursePage())).contains("Submitted: 0 of 0");
+    for (String page :
+        List.of("/members", "/progress", "/gradebook", "/gradebook.csv?format=canvas", "/lti")) {
+      assertThat(teacher.body(coursePage() + page)).doesNotContain("Test Student");
+    }
+  }
+
+  @Test
+  void testStudentsWhoWereEnrolledLeaveTheClass() {
+    enrol("canvas", "ann", "launches", "listed", "Test Student");
+    platform.roster.add(Map.of("user_id", "listed", "roles", TEST_STUDENT));
+    platform.roster.add(Map.of("user_id", "new", "roles", TEST_STUDENT));
+
+    launch(server.browser(), as(TEST_STUDENT, graded("launches")));
+    assertThat(teacher.post(platformTab()).getResponseBody())
+        .contains("platform: 0. Added here: 0.");
+
+    assertThat(bean(CourseMemberTable.class).of(course))
+        .map(CourseMember::name)
+        .containsExactly("ann", "ida");
+    assertThat(teacher.body(coursePage() + "/audit")).contains("test user");
+  }
+
+  private void registerWithResults() {
+    platform.registrar.product = "canvas";
+    assertThat(server.browser().body(registrationUrl(platform.issuer()))).contains("is registered");
+  }
+
+  private void enrol(String product, String... learners) {
+    Stream.of(learners).forEach(it -> launch(server.browser(), from(product, graded(it))));
+  }
+
+  private void link(String product, String id) {
+    assignment = UUID.fromString(id);
+    launch(teacher, from(product, platform.launch("ida", "Instructor", id)));
+    platform.time = server.clock();
+  }
+
+  private static Map<String, Object> as(List<String> roles, Map<String, Object> claims) {
+    claims.put(CORE + "roles", roles);
+    return from("canvas", claims);
+  }
+
+  private String coursePage() {
+    return "/en/courses/" + course;
+  }
+
+  private void chooseZeros(String decision) {
+    assertThat(location(teacher.post(platformTab() + "/zeros", "decision", decision)))
+        .isEqualTo(platformTab());
+  }
+
+  private void decide(String decision, String... fields) {
+    teacher.post(
+        platformTab() + "/outdated",
+        Stream.concat(Stream.of("decision", decision), Stream.of(fields)).toArray(String[]::new));
+  }
+
+  private String key(String learner) {
+    return find(teacher.body(platformTab()), "value=\"([^\"]*/" + member(learner).id() + ")");
+  }
+
+  private void extend(String learner) {
+    String due =
+        bean(CourseTable.class)
+            .find(course)
+            .orElseThrow()
+            .format(Instant.now().plus(Duration.ofDays(14)));
+    teacher.post(
+        coursePage() + "/assignments/" + assignment + "/extensions",
+        "member",
+        member(learner).id().toString(),
+        "due",
+        due);
+  }
+
+  private void removeOverride(String learner) {
+    bean(GradeOverrideTable.class)
+        .set(new MemberAssignment(member(learner).id(), assignment), Optional.empty());
+  }
+
+  private void sendAfterDeadline() {
+    send(Instant.now().plus(Duration.ofDays(8)));
+  }
+}
