@@ -5,6 +5,7 @@ import dev.faultline.course.Assignment;
 import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
+import dev.faultline.course.GradeReturnStatus;
 import dev.faultline.course.ItemCatalogue;
 import dev.faultline.course.grade.GradeService;
 import dev.faultline.course.grade.LearnerGrades;
@@ -23,6 +24,7 @@ record CourseViewFactory(
     AssignmentTable assignments,
     GradeService grades,
     ItemCatalogue items,
+    GradeReturnStatus gradeReturn,
     PublicUrl publicUrl,
     Clock clock,
     SpecFailureReader specFailures) {
@@ -37,30 +39,36 @@ record CourseViewFactory(
                 it.items().stream().anyMatch(item -> items.label(item, language).url().isEmpty()))
             .toList();
     List<LearnerGrades> gradebook = grades.gradebook(course.id());
-    return teacher.model(
-        Map.of(
-            "statistics",
-            all.stream()
-                .collect(
-                    Collectors.toMap(Assignment::id, it -> AssignmentStatistics.of(it, gradebook))),
-            "toReview",
-            FlaggedMark.undecided(gradebook).size(),
-            "incomplete",
-            incomplete,
-            "specFailures",
-            specFailures.of(course.id(), language),
-            "ownLessons",
-            items.ownLessonLinks(course.id(), language),
-            "assignments",
-            all,
-            "now",
-            clock.instant(),
-            "joinLink",
-            publicUrl.link(exchange, "/" + language.code() + "/join/" + course.joinCode()),
-            "form",
-            new CourseForm(
-                course.title(), course.zone().getId(), String.valueOf(course.freeLateDays())),
-            "zones",
-            CourseListPages.zones()));
+    Map<String, Object> model =
+        teacher.model(
+            Map.of(
+                "statistics",
+                all.stream()
+                    .collect(
+                        Collectors.toMap(
+                            Assignment::id, it -> AssignmentStatistics.of(it, gradebook))),
+                "toReview",
+                FlaggedMark.undecided(gradebook).size(),
+                "incomplete",
+                incomplete,
+                "specFailures",
+                specFailures.of(course.id(), language),
+                "ownLessons",
+                items.ownLessonLinks(course.id(), language),
+                "assignments",
+                all,
+                "now",
+                clock.instant(),
+                "joinLink",
+                publicUrl.link(exchange, "/" + language.code() + "/join/" + course.joinCode()),
+                "form",
+                new CourseForm(
+                    course.title(), course.zone().getId(), String.valueOf(course.freeLateDays())),
+                "zones",
+                CourseListPages.zones()));
+    model.put(
+        "platformNeedsDecision",
+        teacher.member().isInstructor() && gradeReturn.needsDecision(course.id()));
+    return model;
   }
 }
