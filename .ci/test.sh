@@ -12,7 +12,7 @@ install_packages() {
     say "note: cannot install $*: that needs root and apt-get."
     return 1
   fi
-  say "Installing $* for the browser tests …"
+  say "Installing $* for the tests …"
   DEBIAN_FRONTEND=noninteractive
   export DEBIAN_FRONTEND
   { apt-get install -y -q "$@" || { apt-get update -q && apt-get install -y -q "$@"; }; } >"$state/apt.log" 2>&1 </dev/null ||
@@ -48,6 +48,11 @@ prepare_promtool() {
 }
 
 download_promtool() { apt-get download -q promtool || apt-get download -q prometheus; }
+
+# Debian's package serves only the system's Python, which may not be the first on the path.
+prepare_redis_py() {
+  python3 -c 'from redis import Redis' 2>/dev/null || /usr/bin/python3 -c 'from redis import Redis' 2>/dev/null || install_packages python3-redis || :
+}
 
 # Installs the frontend's locked npm packages if they are missing or stale. Without them the frontend's
 # tests skip themselves, or fail in CI.
@@ -265,6 +270,7 @@ run_tests() {
   case ,${modules:-backend} in *backend* | *bench*) [ "$mode" = --quick ] || prepare_browser ;; esac
   lock_build
   case $mode,$classes in --integration,* | --full,* | *AlertRulesTest*) prepare_promtool ;; esac
+  case $mode,$classes in --integration,* | --full,* | *RedisPyTest*) prepare_redis_py ;; esac
   case ,${modules:-frontend} in *frontend* | *backend* | *bench*) prepare_frontend ;; esac
   make_scratch
   chmod 755 "$scratch" # Some tests look at what they leave there as other users.

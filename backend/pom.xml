@@ -376,6 +376,12 @@
           <version>${embedded-redis.version}</version>
           <scope>test</scope>
         </dependency>
+        <!-- A client that learners use with the project's database. -->
+        <dependency>
+          <groupId>org.springframework.data</groupId>
+          <artifactId>spring-data-redis</artifactId>
+          <scope>test</scope>
+        </dependency>
         <!-- A real reverse proxy with TLS, to stand before the site. -->
         <dependency>
           <groupId>io.undertow</groupId>

@@ -27,8 +27,8 @@ jobs:
           java-version: "25"
           cache: maven
       # .ci/run installs system packages only as root.
-      - name: Install Chinese fonts
-        run: sudo apt-get update -q && sudo apt-get install -y -q fonts-noto-cjk
+      - name: Install Chinese fonts and redis-py
+        run: sudo apt-get update -q && sudo apt-get install -y -q fonts-noto-cjk python3-redis
       - run: .ci/run
       - name: Show the end of the build log
         if: failure()

@@ -48,8 +48,8 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
-      - name: Install Chinese fonts
-        run: sudo apt-get update -q && sudo apt-get install -y -q fonts-noto-cjk
+      - name: Install Chinese fonts and redis-py
+        run: sudo apt-get update -q && sudo apt-get install -y -q fonts-noto-cjk python3-redis
       - run: ./faultline test --full --shard "$SHARD"
         env:
           SHARD: ${{ matrix.shard }}

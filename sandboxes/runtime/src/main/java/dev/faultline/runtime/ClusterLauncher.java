@@ -22,6 +22,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,6 +36,9 @@ public final class ClusterLauncher {
   private static final int POOLED_CLIENTS = 50;
   private static final int FAILED = 1;
   private static final int USAGE = 64;
+
+  /// The console never resends a command, so it can wait longer than a Redis client.
+  private static final Duration CONSOLE_TIMEOUT = Duration.ofSeconds(10);
 
   private interface Turn {
     void run() throws IOException;
@@ -119,7 +123,7 @@ public final class ClusterLauncher {
     repeat(() -> clients.turn(() -> System.nanoTime() / 1_000));
     repeat(() -> listener.accept(commands));
     IO.println(ConsoleText.of("ready", up, nodes.size(), listener.port()));
-    new ClusterConsole(cluster, clients, new RedisSession(commands)).run();
+    new ClusterConsole(cluster, clients, new RedisSession(commands, CONSOLE_TIMEOUT)).run();
   }
 
   /// On few cores, C2 takes processor time from the nodes for minutes. A source file that is

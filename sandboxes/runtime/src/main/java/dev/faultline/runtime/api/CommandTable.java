@@ -9,10 +9,10 @@ public interface CommandTable {
   /// Adds a command, whose name is not case-sensitive.
   ///
   /// @param parser gets the arguments after the name, with one `char` for each byte. The message of
-  ///   an `IllegalArgumentException` becomes an error reply
+  ///   an `IllegalArgumentException` becomes an error reply, and aborts an open transaction
   void add(String name, int minArguments, int maxArguments, Function<List<String>, Command> parser);
 
-  /// Enables `MULTI`, `EXEC` and `DISCARD`.
+  /// Allows more than one operation between `MULTI` and `EXEC`.
   ///
   /// @param combine makes one atomic operation of two or more
   /// @param split turns its result into a result for each of them

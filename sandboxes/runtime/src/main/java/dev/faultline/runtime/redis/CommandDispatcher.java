@@ -6,6 +6,7 @@ import dev.faultline.runtime.api.Command;
 import dev.faultline.runtime.api.CommandTable;
 import dev.faultline.runtime.api.Reply;
 import dev.faultline.runtime.node.ClusterLayout;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The commands of a cluster: the author's, and those that Redis clients send on connecting.
 public final class CommandDispatcher implements CommandTable {
-  private static final int TIMEOUT_SECONDS = 10;
   private static final int MAX_QUOTED_CHARACTERS = 128;
 
   private final List<DeclaredKind> clients;
@@ -66,6 +66,10 @@ public final class CommandDispatcher implements CommandTable {
                 it,
                 "GET",
                 new Reply.Aggregate(List.of(Reply.text(it.get(1)), Reply.text("")), true)));
+    // These replies apply where a session's state does not permit the command.
+    local("multi", 0, 0, _ -> Reply.error("ERR MULTI calls can not be nested"));
+    local("exec", 0, 0, _ -> Reply.error("ERR EXEC without MULTI"));
+    local("discard", 0, 0, _ -> Reply.error("ERR DISCARD without MULTI"));
   }
 
   @Override
@@ -79,10 +83,6 @@ public final class CommandDispatcher implements CommandTable {
   public void transactions(
       Function<List<Payload>, Payload> combine, Function<Payload, List<? extends Payload>> split) {
     transactions = new Transactions(combine, split);
-    // These replies apply where a session's state does not permit the command.
-    local("multi", 0, 0, _ -> Reply.error("ERR MULTI calls can not be nested"));
-    local("exec", 0, 0, _ -> Reply.error("ERR EXEC without MULTI"));
-    local("discard", 0, 0, _ -> Reply.error("ERR DISCARD without MULTI"));
   }
 
   @Override
@@ -113,45 +113,42 @@ public final class CommandDispatcher implements CommandTable {
         : Optional.empty();
   }
 
-  /// The command for `words`, which have no [#refusal].
+  /// The command for `words`, which have no [#refusal]. Throws what the author's parser throws.
   Command parse(String name, List<String> words) {
-    try {
-      return Objects.requireNonNull(definitions.get(name))
-          .parser()
-          .apply(words.subList(1, words.size()));
-    } catch (RuntimeException e) {
-      return Command.replying(error(e));
-    }
+    return Objects.requireNonNull(definitions.get(name))
+        .parser()
+        .apply(words.subList(1, words.size()));
   }
 
-  Reply execute(Command command) throws InterruptedException {
+  boolean hasTransactions() {
+    return transactions != null;
+  }
+
+  /// Executes `command`, whose operations share the `timeout`.
+  Reply execute(Command command, Duration timeout) throws InterruptedException, TimeoutException {
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
     try {
       List<Payload> results = new ArrayList<>();
       if (transactions != null && command.operations().size() > 1) {
-        results.addAll(
-            transactions.split().apply(call(transactions.combine().apply(command.operations()))));
+        Payload combined = transactions.combine().apply(command.operations());
+        results.addAll(transactions.split().apply(call(combined, deadlineNanos)));
       } else {
         for (Payload operation : command.operations()) {
-          results.add(call(operation));
+          results.add(call(operation, deadlineNanos));
         }
       }
       return command.reply().apply(results);
-    } catch (TimeoutException _) {
-      return Reply.error(
-          "TIMEOUT no server replied within "
-              + TIMEOUT_SECONDS
-              + " s; the command may still take effect. Type 'status' in the console");
     } catch (ExecutionException | RuntimeException e) {
       return error(e);
     }
   }
 
-  private Payload call(Payload operation)
+  private Payload call(Payload operation, long deadlineNanos)
       throws InterruptedException, ExecutionException, TimeoutException {
     Future<Payload> result =
         cluster.apply(senderOf(operation.getClass()).orElse(clients.getFirst()).name(), operation);
     try {
-      return result.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+      return result.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
     } finally {
       result.cancel(false);
     }
@@ -171,7 +168,7 @@ public final class CommandDispatcher implements CommandTable {
         : Reply.error("ERR unknown subcommand " + quote(arguments.getFirst()) + "; use " + known);
   }
 
-  private static Reply error(Exception e) {
+  static Reply error(Exception e) {
     return Reply.error("ERR " + (e instanceof IllegalArgumentException ? e.getMessage() : e));
   }
 

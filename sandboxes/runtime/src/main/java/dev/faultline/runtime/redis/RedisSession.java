@@ -5,86 +5,76 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.faultline.api.Payload;
 import dev.faultline.runtime.api.Command;
 import dev.faultline.runtime.api.Reply;
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.EOFException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ProtocolException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The state of one Redis connection: its protocol version and its open transaction.
 public final class RedisSession {
+  /// After 5 s without a reply, redis-py and go-redis resend a command. That is a new call, which
+  /// no server can recognize as a duplicate. They do not resend after our error reply.
+  private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(4);
+
   private final CommandDispatcher commands;
+  private final Duration timeout;
   private final List<Command> queued = new ArrayList<>();
   private boolean isInTransaction;
   private boolean isAborted;
   private long queuedBytes;
   private int protocol = 2;
 
+  /// Whether a command of the current pipeline has timed out. The rest is not executed: it could
+  /// take effect before that command, and each further wait would bring the client's resend closer.
+  private boolean hasTimedOut;
+
+  /// A session for a Redis client.
   public RedisSession(CommandDispatcher commands) {
-    this.commands = commands;
+    this(commands, CLIENT_TIMEOUT);
   }
 
-  /// Executes or queues a command of at least one word.
+  /// A session whose commands wait for the servers for at most `timeout`.
+  public RedisSession(CommandDispatcher commands, Duration timeout) {
+    this.commands = commands;
+    this.timeout = timeout;
+  }
+
+  /// Executes or queues a command of at least one word, outside a pipeline.
   public Reply execute(List<String> words) throws InterruptedException {
-    String name = words.getFirst().toLowerCase(Locale.ROOT);
-    if (name.equals("hello") && !isInTransaction) {
-      return hello(words.size() > 1 ? words.get(1) : Integer.toString(protocol));
-    }
-    Optional<Reply> refusal = commands.refusal(name, words);
-    if (refusal.isPresent()) {
-      isAborted = true;
-      return refusal.get();
-    }
-    if (!isInTransaction) {
-      return name.equals("multi") ? begin() : commands.execute(commands.parse(name, words));
-    }
-    isInTransaction = !name.equals("exec") && !name.equals("discard");
-    return switch (name) {
-      case "multi" -> commands.execute(commands.parse(name, words));
-      case "discard" -> Reply.OK;
-      case "exec" ->
-          isAborted
-              ? Reply.error("EXECABORT Transaction discarded because of previous errors.")
-              : commands.execute(
-                  new Command(
-                      queued.stream().flatMap(it -> it.operations().stream()).toList(),
-                      this::replies));
-      default -> enqueue(name, words);
-    };
+    hasTimedOut = false;
+    return dispatch(words);
   }
 
   /// Serves commands until `QUIT`, a bad frame or the end of the input.
   public void serve(InputStream input, OutputStream output)
       throws IOException, InterruptedException {
     OutputStream out = new BufferedOutputStream(output);
-    RespReader reader =
-        new RespReader(
-            new BufferedInputStream(
-                new FilterInputStream(input) {
-                  @Override
-                  public int read(byte[] bytes, int offset, int length) throws IOException {
-                    // The replies to a pipeline are sent together, before waiting for more input.
-                    out.flush();
-                    return super.read(bytes, offset, length);
-                  }
-                }));
+    ReadAheadInput in = new ReadAheadInput(input, out);
+    RespReader reader = new RespReader(in);
     try {
       for (List<String> words = reader.next(); !is("quit", words); words = reader.next()) {
         // A web page can make a browser post commands to this port.
         if (is("post", words) || is("host:", words)) {
           throw new ProtocolException("this port does not speak HTTP; use redis-cli");
         }
-        if (!words.isEmpty()) {
-          out.write(encode(execute(words)).getBytes(ISO_8859_1));
+        String reply = words.isEmpty() ? "" : encode(dispatch(words));
+        // Input that arrives before this reply is sent belongs to the same pipeline.
+        boolean isPipelined = in.readAhead();
+        hasTimedOut = hasTimedOut && isPipelined;
+        out.write(reply.getBytes(ISO_8859_1));
+        // A client that receives nothing while a long pipeline runs would resend it.
+        if (!isInTransaction) {
+          out.flush();
         }
       }
       out.write(encode(Reply.OK).getBytes(ISO_8859_1));
@@ -98,6 +88,35 @@ public final class RedisSession {
 
   private static boolean is(String name, List<String> words) {
     return !words.isEmpty() && words.getFirst().equalsIgnoreCase(name);
+  }
+
+  private Reply dispatch(List<String> words) throws InterruptedException {
+    String name = words.getFirst().toLowerCase(Locale.ROOT);
+    if (name.equals("hello") && !isInTransaction) {
+      return hello(words.size() > 1 ? words.get(1) : Integer.toString(protocol));
+    }
+    Optional<Reply> refusal = commands.refusal(name, words);
+    if (refusal.isPresent()) {
+      isAborted = true;
+      return refusal.get();
+    }
+    Command command;
+    try {
+      command = commands.parse(name, words);
+    } catch (RuntimeException e) {
+      isAborted = true;
+      return CommandDispatcher.error(e);
+    }
+    if (!isInTransaction) {
+      return name.equals("multi") ? begin() : run(command);
+    }
+    isInTransaction = !name.equals("exec") && !name.equals("discard");
+    return switch (name) {
+      case "multi" -> run(command);
+      case "discard" -> Reply.OK;
+      case "exec" -> commit();
+      default -> enqueue(command, words);
+    };
   }
 
   private Reply hello(String version) {
@@ -118,6 +137,24 @@ public final class RedisSession {
     return new Reply.Aggregate(fields, true);
   }
 
+  private Reply run(Command command) throws InterruptedException {
+    if (hasTimedOut && !command.operations().isEmpty()) {
+      return Reply.error(
+          "TIMEOUT not executed, because an earlier command in the pipeline timed out");
+    }
+    try {
+      return commands.execute(command, timeout);
+    } catch (TimeoutException _) {
+      hasTimedOut = true;
+      return Reply.error(
+          "TIMEOUT no server replied within "
+              + timeout.toSeconds()
+              + " s; the command may still take effect. Type 'status' in the console");
+    }
+  }
+
+  /// Succeeds even without transactions, because clients send all commands up to `EXEC` before they
+  /// read this reply.
   private Reply begin() {
     isInTransaction = true;
     isAborted = false;
@@ -126,7 +163,7 @@ public final class RedisSession {
     return Reply.OK;
   }
 
-  private Reply enqueue(String name, List<String> words) {
+  private Reply enqueue(Command command, List<String> words) {
     queuedBytes += words.stream().mapToInt(it -> it.length() + RespReader.WORD_BYTES).sum();
     if (queuedBytes > RespReader.MAX_BYTES) {
       isAborted = true;
@@ -136,8 +173,23 @@ public final class RedisSession {
               + " bytes; send at most "
               + RespReader.MAX_BYTES);
     }
-    queued.add(commands.parse(name, words));
+    queued.add(command);
     return new Reply.Status("QUEUED");
+  }
+
+  private Reply commit() throws InterruptedException {
+    if (isAborted) {
+      return Reply.error("EXECABORT Transaction discarded because of previous errors.");
+    }
+    List<Payload> operations = queued.stream().flatMap(it -> it.operations().stream()).toList();
+    if (operations.size() > 1 && !commands.hasTransactions()) {
+      return Reply.error(
+          "EXECABORT Transaction discarded: this milestone cannot execute "
+              + operations.size()
+              + " operations atomically. Send them without MULTI;"
+              + " in redis-py, use pipeline(transaction=False)");
+    }
+    return run(new Command(operations, this::replies));
   }
 
   private Reply replies(List<Payload> results) {

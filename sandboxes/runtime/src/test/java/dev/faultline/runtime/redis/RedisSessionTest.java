@@ -81,6 +81,15 @@ class RedisSessionTest {
   }
 
   @Test
+  void commandThatItsParserRefusesAbortsATransaction() throws Exception {
+    commands.add(
+        "NUMBER", 1, 1, it -> Command.replying(Reply.integer(Long.parseLong(it.getFirst()))));
+
+    assertThat(serve("multi~say a~number x~exec~")).contains("+QUEUED~-ERR ", "-EXECABORT");
+    assertThat(senders).isEmpty();
+  }
+
+  @Test
   void helloSelectsResp3() throws Exception {
     assertThat(serve("hello 3~nil~")).startsWith("%7~").endsWith("~_~");
   }
