@@ -7,7 +7,7 @@ const ANONYMOUS = "anonymous";
 
 /** A page that shows the bar or an assessment asks this often, to follow an extension or a new sign-in. */
 const POLL_MILLIS = 10_000;
-const WATCHED = ".session, #assignments, .assignment-notice[data-assessed]";
+const WATCHED = ".session, #assignments, [data-check], .assignment-notice[data-assessed]";
 
 const lang = document.documentElement.lang.slice(0, 2);
 

@@ -178,6 +178,15 @@ public final class ContentAccess {
     return new MilestoneChain(catalogue());
   }
 
+  /// Refuses if an assignment has closed the practice checks of `exercise` or of its project.
+  public void requirePracticeChecks(Requester requester, Exercise exercise) {
+    List<String> project = milestones().project(exercise).map(Exercise::id).toList();
+    if (requester.account().filter(it -> rules.closesPractice(it.id(), project)).isPresent()) {
+      throw RequestRefusedException.of(
+          HttpStatus.FORBIDDEN, "check-practice-closed", ContentNamespace.local(exercise.id()));
+    }
+  }
+
   /// A check closes the whole engine and project, because their other exercises may run the same
   /// code.
   private void requireNoCheck(Requester requester, String engine) {

@@ -8,6 +8,7 @@ import java.util.UUID;
 /// @param minutes from each learner's start
 /// @param keepsSolutionsClosed whether the course's own solutions and keys stay closed after the
 ///   end, for reuse
+/// @param closesPractice whether its understanding checks cannot be practised until it has ended
 /// @param teamSize the most members of a team; 1 for individual work
 /// @param learnersFormTeams false if only instructors change teams
 /// @param roomCode the secret that *Start* needs; empty unless it is supervised
@@ -15,13 +16,20 @@ public record AssessmentLimits(
     int attempts,
     int minutes,
     boolean keepsSolutionsClosed,
+    boolean closesPractice,
     int teamSize,
     boolean learnersFormTeams,
     String roomCode) {
 
   public static final AssessmentLimits NONE =
       new AssessmentLimits(
-          0, 0, /* keepsSolutionsClosed= */ false, 1, /* learnersFormTeams= */ false, "");
+          0,
+          0,
+          /* keepsSolutionsClosed= */ false,
+          /* closesPractice= */ false,
+          1,
+          /* learnersFormTeams= */ false,
+          "");
 
   public boolean isSupervised() {
     return !roomCode.isEmpty();
@@ -33,6 +41,7 @@ public record AssessmentLimits(
         attempts,
         minutes,
         keepsSolutionsClosed,
+        closesPractice,
         teamSize,
         learnersFormTeams,
         isSupervised() ? UUID.randomUUID().toString().substring(0, 8) : "");

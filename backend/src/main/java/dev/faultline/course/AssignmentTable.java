@@ -42,7 +42,7 @@ public final class AssignmentTable {
           update assignment set title = :title, opens_at = :opens, due_at = :due, late_days = :days,
               late_percent = :percent, weight = :weight, withholds = :withholds, late_zone = :zone, uses_free_days = :free,
             is_assessed = :assessed, max_attempts = :attempts, limit_minutes = :minutes,
-            keeps_solutions_closed = :closed,
+            keeps_solutions_closed = :closed, closes_practice = :practice,
               team_size = :size, learners_form_teams = :formed, room_code = :room, results_released = (results_released and due_at = :due)
           where id = :id and course = :course
           """;
@@ -51,9 +51,9 @@ public final class AssignmentTable {
           insert into assignment
               (id, course, title, opens_at, due_at, late_days, late_percent, weight, withholds,
              late_zone, is_assessed, max_attempts, limit_minutes, keeps_solutions_closed, uses_free_days,
-              team_size, learners_form_teams, room_code)
+              team_size, learners_form_teams, room_code, closes_practice)
           values (:id, :course, :title, :opens, :due, :days, :percent, :weight, :withholds,
-            :zone, :assessed, :attempts, :minutes, :closed, :free, :size, :formed, :room)
+            :zone, :assessed, :attempts, :minutes, :closed, :free, :size, :formed, :room, :practice)
           """;
       if (bind(update, assignment).update() == 0) {
         bind(insert, assignment).update();
@@ -178,6 +178,7 @@ public final class AssignmentTable {
         .param("size", assignment.limits().teamSize())
         .param("formed", assignment.limits().learnersFormTeams())
         .param("room", assignment.limits().roomCode())
+        .param("practice", assignment.limits().closesPractice())
         .param("closed", assignment.limits().keepsSolutionsClosed());
   }
 
@@ -204,6 +205,7 @@ public final class AssignmentTable {
                     row.getInt("max_attempts"),
                     row.getInt("limit_minutes"),
                     row.getBoolean("keeps_solutions_closed"),
+                    row.getBoolean("closes_practice"),
                     row.getInt("team_size"),
                     row.getBoolean("learners_form_teams"),
                     row.getString("room_code")))

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.support.TransactionOperations;
@@ -101,6 +102,36 @@ public final class IndividualRulesTable {
         .param("assignment", cell.assignment())
         .param("team", teams.members(cell))
         .update();
+  }
+
+  /// Moves the start of the timer and the deadline of a learner and their team forward to these
+  /// times, where they are earlier.
+  public void postpone(
+      MemberAssignment cell, Optional<Instant> startedAt, Optional<Instant> dueAt) {
+    transactions.executeWithoutResult(_ -> {
+      teams.lock(cell.assignment());
+      for (UUID member : teams.members(cell)) {
+        BiConsumer<Instant, String> update =
+            (time, sql) ->
+                jdbc.sql(sql)
+                    .param("time", time.atOffset(ZoneOffset.UTC))
+                    .param("assignment", cell.assignment())
+                    .param("member", member)
+                    .update();
+        startedAt.ifPresent(it ->
+            update.accept(
+                it,
+                "update assignment_timer set started_at = :time where assignment = :assignment and member = :member and started_at < :time"));
+        dueAt.ifPresent(it -> {
+          update.accept(
+              it,
+              "insert into assignment_extension (assignment, member, due_at) values (:assignment, :member, :time) on conflict do nothing");
+          update.accept(
+              it,
+              "update assignment_extension set due_at = :time where assignment = :assignment and member = :member and due_at < :time");
+        });
+      }
+    });
   }
 
   /// The deadlines are those of the whole course, since the latest one delays everybody's results.

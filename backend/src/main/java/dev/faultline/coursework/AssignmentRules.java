@@ -19,6 +19,9 @@ public interface AssignmentRules {
   /// The exercises about which the visitor is taking an understanding check for marks.
   List<String> runningChecks(UUID visitor);
 
+  /// Whether an assignment has closed the visitor's practice checks for one of `exercises`.
+  boolean closesPractice(UUID visitor, List<String> exercises);
+
   /// The rules for one item.
   ItemRules of(UUID visitor, ItemKey item);
 

@@ -45,6 +45,7 @@ final class PracticeCheckPages {
   private final UnderstandingCheckService checks;
   private final PanelRunLimiter limiter;
   private final ContentAccess access;
+  private final PractisedQuestionTable practised;
   private final Cache<List<Object>, UnderstandingCheck> cache =
       Caffeine.newBuilder().maximumSize(MAX_CACHED).expireAfterAccess(TTL).build();
 
@@ -69,7 +70,9 @@ final class PracticeCheckPages {
       SubmissionTables tables,
       UnderstandingCheckService checks,
       PanelRunLimiter limiter,
-      ContentAccess access) {
+      ContentAccess access,
+      PractisedQuestionTable practised) {
+    this.practised = practised;
     this.tables = tables;
     this.checks = checks;
     this.limiter = limiter;
@@ -102,7 +105,7 @@ final class PracticeCheckPages {
                 "view",
                 isAnswered
                     ? UnderstandingCheckView.review(check, answers, language, debugUrl)
-                    : UnderstandingCheckView.asking(check, language),
+                    : UnderstandingCheckView.asking(check, List.of(), language),
                 "score",
                 check.score(answers),
                 "complete",
@@ -147,6 +150,7 @@ final class PracticeCheckPages {
             .filter(_ -> 1 <= round && round <= MAX_ROUND)
             .orElseThrow(RequestRefusedException::notFound);
     Exercise exercise = access.exercise(requester, submission.exercise(), ContentAction.INSPECT);
+    access.requirePracticeChecks(requester, exercise);
     if (submission.mode() != Submission.Mode.SUBMIT
         || tables
             .verdicts()
@@ -163,7 +167,9 @@ final class PracticeCheckPages {
           limiter.run(
               requester.exchange(),
               () ->
-                  checks.generate(exercise.spec(), submission.files(), seed, submission.visitor()));
+                  checks.generate(
+                      exercise.spec(), submission.files(), seed, List.of(), submission.visitor()));
+      practised.add(submission.visitor(), exercise.id(), check);
       cache.put(key, check);
     }
     return new Practice(exercise, submission, round, check);

@@ -38,14 +38,15 @@ public final class UnderstandingCheckService {
 
   /// Generates a check in a runner of `learner`. The same code and seed give the same check.
   ///
+  /// @param avoided the fingerprints of questions to ask only if there are too few others
   /// @throws RequestRefusedException if the grader or a custom spec failed
   public UnderstandingCheck generate(
-      ExerciseSpec exercise, List<SourceFile> files, long seed, UUID learner) {
+      ExerciseSpec exercise, List<SourceFile> files, long seed, List<Long> avoided, UUID learner) {
     Submission submission = new Submission(exercise, files, Submission.Mode.RUN);
     DebugResult.Questions none = new DebugResult.Questions(List.of());
     DebugResult result =
         exercise.supportsQuestions()
-            ? grader.debug(submission, DebugRequest.questions(seed), learner)
+            ? grader.debug(submission, DebugRequest.questions(seed, avoided), learner)
             : none;
     return check(
         submission,

@@ -44,9 +44,10 @@ public record UnderstandingCheckView(String mode, List<Listing> files, List<Item
   public record Option(
       char letter, List<String> lines, @Nullable Place place, boolean chosen, boolean right) {}
 
-  /// The questions without their key.
-  public static UnderstandingCheckView asking(UnderstandingCheck check, Language language) {
-    return of("asking", check, List.of(), language, null);
+  /// The questions and the choices so far, without the key.
+  public static UnderstandingCheckView asking(
+      UnderstandingCheck check, List<Integer> chosen, Language language) {
+    return of("asking", check, chosen, language, null);
   }
 
   /// The questions with the learner's answers and the key.

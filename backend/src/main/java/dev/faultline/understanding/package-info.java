@@ -1,5 +1,5 @@
 /// Understanding checks: questions about a learner's own passing code, and the pages for practice.
-/// It stores nothing.
+/// It stores only which questions were practised.
 @NullMarked
 package dev.faultline.understanding;
 

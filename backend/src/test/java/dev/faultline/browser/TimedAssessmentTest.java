@@ -11,6 +11,7 @@ import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestAccounts;
 import dev.faultline.server.fixture.TestCourse;
 import dev.faultline.server.fixture.TestServer;
+import dev.faultline.server.fixture.TestTerm;
 import dev.faultline.visitor.Account;
 import java.util.List;
 import java.util.UUID;
@@ -188,9 +189,46 @@ class TimedAssessmentTest {
     course.learner().browser().post(assignment + "/start");
 
     skipToNextPoll(learner);
+    assertThat(quiz).containsText("Submit before the end");
     quiz.locator("input[name=answer]").first().check();
     quiz.locator("button").click();
     assertThat(quiz).containsText("Attempts used: 1 of 3");
+  }
+
+  @Test
+  void choicesInACheckSurviveAReloadAndTheEndOfTime(Visitor learner) {
+    Page page = learner.page();
+    page.clock().install();
+    TestTerm term = new TestTerm(server, course);
+    String id = term.assign("CHECK:paxos/acceptor", "assessed", "true", "limitMinutes", "3");
+    term.learner().post(assignment + "/start");
+    term.learner().submitForId("paxos/acceptor", AcceptorPanel.source("Reference"));
+    page.waitForCondition(() -> term.learner().body(coursePage).contains("score 100"));
+    term.start(id);
+    signIn(learner, course.learner().account())
+        .open(coursePage + "/assignments/" + id + "/checks/paxos/acceptor");
+    press(learner, "Begin the check");
+    page.locator("[name=q0][value='1']").check();
+    assertThat(page.locator("#saved-q0")).hasText("Saved.");
+
+    page.context().setOffline(true);
+    page.locator("[name=q4][value='2']").check();
+    assertThat(page.locator("#saved-q4")).containsText("Not saved yet");
+    page.context().setOffline(false);
+    skipToNextPoll(learner);
+    assertThat(page.locator("#saved-q4")).hasText("Saved.");
+    page.reload();
+    assertThat(page.locator("input:checked")).hasCount(2);
+    assertThat(page.locator(".session")).containsText("Time left");
+    sql(
+        "update assignment_timer t set started_at = (select max(received_at) from recorded_attempt where member = t.member) - interval '3' minute where assignment = ?",
+        UUID.fromString(id));
+    skipToNextPoll(learner);
+
+    assertThat(page.locator("main header")).containsText("New work does not count");
+    assertThat(page.locator("main header")).containsText("Your recorded answers: B - - - C");
+    assertThat(page.locator("[name=q1]").first()).isDisabled();
+    Assertions.assertThat(learner.takeErrors()).allMatch(it -> it.contains("DISCONNECTED"));
   }
 
   @Test

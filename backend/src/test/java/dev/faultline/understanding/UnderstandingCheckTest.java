@@ -42,7 +42,9 @@ class UnderstandingCheckTest {
   @Test
   void questionsThatDifferOnlyInTheirKeyAreAskedAlike() {
     assertThat(
-            UnderstandingCheckView.asking(check, Language.EN).questions().stream()
+            UnderstandingCheckView.asking(check, List.of(1, 1, 1, 1, 1), Language.EN)
+                .questions()
+                .stream()
                 .limit(4)
                 .distinct())
         .hasSize(1);

@@ -8,6 +8,8 @@ import dev.faultline.course.MemberItem;
 import dev.faultline.course.TeamTable;
 import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.GradeService;
+import dev.faultline.course.grade.ItemAttempt;
+import dev.faultline.course.grade.ItemGrade;
 import dev.faultline.course.grade.RecordedAttempt;
 import dev.faultline.coursework.AssignmentState;
 import dev.faultline.coursework.ItemKey;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -74,6 +77,17 @@ final class AssignedItemReader {
   /// The pass that `check` asks about. It is from the same assignment if that has the exercise, and
   /// otherwise from the last one that has a pass.
   Optional<StoredSubmission> checkedSubmission(AssignedItem check) {
+    return submission(check, ItemGrade::passingSubmission);
+  }
+
+  /// The code for an oral check: that pass, or else the submission that counts.
+  Optional<StoredSubmission> oralSubmission(AssignedItem check) {
+    return checkedSubmission(check)
+        .or(() -> submission(check, it -> it.counted().flatMap(ItemAttempt::submission)));
+  }
+
+  private Optional<StoredSubmission> submission(
+      AssignedItem check, Function<ItemGrade, Optional<UUID>> choice) {
     ItemKey exercise = ItemKey.exercise(check.key().id());
     List<AssignmentGrade> sources =
         check.grade().assignment().has(exercise)
@@ -83,7 +97,7 @@ final class AssignedItemReader {
         .filter(it -> it.state(check.now()) != AssignmentState.NOT_OPEN)
         .flatMap(it -> it.items().stream())
         .filter(it -> it.item().key().equals(exercise))
-        .flatMap(it -> it.passingSubmission().stream())
+        .flatMap(it -> choice.apply(it).stream())
         .findFirst()
         .flatMap(submissions::find);
   }

@@ -2,6 +2,7 @@ package dev.faultline.course.assessment;
 
 import dev.faultline.understanding.UnderstandingCheck;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -11,8 +12,16 @@ import java.util.stream.Stream;
 ///
 /// @param submittedAt when the code was submitted
 /// @param answers such as `A C - B D`; empty until the learner submits them
+/// @param saved the choices so far, in the same form; empty before the first
+/// @param practised how many of the questions the learner had seen in practice
 record CheckAttempt(
-    UUID id, Instant startedAt, Instant submittedAt, UnderstandingCheck check, String answers) {
+    UUID id,
+    Instant startedAt,
+    Instant submittedAt,
+    UnderstandingCheck check,
+    String answers,
+    String saved,
+    int practised) {
   private static final String SKIPPED = "-";
 
   static String letters(List<Integer> chosen) {
@@ -21,8 +30,16 @@ record CheckAttempt(
         .collect(Collectors.joining(" "));
   }
 
+  /// The answers that count; empty if there are none.
+  String counted() {
+    return answers.isEmpty() ? saved : answers;
+  }
+
   List<Integer> chosen() {
-    return Stream.of(answers.split(" "))
+    if (counted().isEmpty()) {
+      return Collections.nCopies(check.questions().size(), UnderstandingCheck.UNANSWERED);
+    }
+    return Stream.of(counted().split(" "))
         .map(it -> it.equals(SKIPPED) ? UnderstandingCheck.UNANSWERED : it.charAt(0) - 'A')
         .toList();
   }

@@ -4,6 +4,7 @@ import dev.faultline.course.MemberItem;
 import dev.faultline.storage.CompressedText;
 import dev.faultline.understanding.UnderstandingCheck;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Optional;
@@ -22,12 +23,13 @@ final class CheckAttemptTable {
 
   void insert(MemberItem cell, CheckAttempt attempt) {
     jdbc.sql(
-            "insert into check_attempt (id, member, assignment, exercise, started_at, submitted_at, packed, answers) values (?, ?, ?, ?, ?, ?, ?, '')")
+            "insert into check_attempt (id, member, assignment, exercise, started_at, submitted_at, packed, practised, answers) values (?, ?, ?, ?, ?, ?, ?, ?, '')")
         .params(attempt.id(), cell.member(), cell.assignment(), cell.item().id())
         .params(
             attempt.startedAt().atOffset(ZoneOffset.UTC),
             attempt.submittedAt().atOffset(ZoneOffset.UTC))
         .param(CompressedText.compress(attempt.check().toJson()))
+        .param(attempt.practised())
         .update();
   }
 
@@ -35,7 +37,30 @@ final class CheckAttemptTable {
     jdbc.sql("update check_attempt set answers = ? where id = ?").params(answers, id).update();
   }
 
-  /// A learner has at most one.
+  void setSaved(UUID id, String saved) {
+    jdbc.sql("update check_attempt set saved = ? where id = ?").params(saved, id).update();
+  }
+
+  /// Removes a recorded attempt that is being replaced.
+  void deleteRecorded(MemberItem cell, Instant receivedAt) {
+    updateRecorded("delete from recorded_attempt", cell, receivedAt);
+  }
+
+  /// Exempts a recorded attempt from the limit on attempts.
+  void waiveRecorded(MemberItem cell, Instant receivedAt) {
+    updateRecorded("update recorded_attempt set is_waived = true", cell, receivedAt);
+  }
+
+  private void updateRecorded(String statement, MemberItem cell, Instant receivedAt) {
+    jdbc.sql(
+            statement
+                + " where member = ? and assignment = ? and kind = ? and item = ? and received_at = ?")
+        .params(cell.columns())
+        .param(receivedAt.atOffset(ZoneOffset.UTC))
+        .update();
+  }
+
+  /// The attempt that is not submitted yet. A learner has at most one.
   Optional<CheckAttempt> unanswered(MemberItem cell) {
     return latest(cell, "answers = ''");
   }
@@ -58,7 +83,9 @@ final class CheckAttemptTable {
                 UnderstandingCheck.fromJson(
                     new String(
                         CompressedText.decompress(row.getBytes("packed")), StandardCharsets.UTF_8)),
-                row.getString("answers")))
+                row.getString("answers"),
+                row.getString("saved"),
+                row.getInt("practised")))
         .optional();
   }
 }

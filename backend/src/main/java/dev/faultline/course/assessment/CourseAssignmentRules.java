@@ -4,6 +4,7 @@ import dev.faultline.course.MemberItem;
 import dev.faultline.course.WorkRecorder;
 import dev.faultline.coursework.AssignmentRules;
 import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.ItemKind;
 import dev.faultline.coursework.ItemRules;
 import dev.faultline.coursework.NewAttempt;
 import dev.faultline.web.RequestRefusedException;
@@ -104,6 +105,17 @@ final class CourseAssignmentRules implements AssignmentRules {
                 it -> unanswered.contains(it.cell()) && !it.now().isAfter(it.grade().closesAt()))
             .map(it -> it.key().id())
             .toList();
+  }
+
+  @Override
+  public boolean closesPractice(UUID visitor, List<String> exercises) {
+    return exercises.stream()
+        .map(it -> new ItemKey(ItemKind.CHECK, it))
+        .filter(it -> count(ASSIGNED + " and a.closes_practice", visitor, it) > 0)
+        .flatMap(it -> items.of(visitor, clock.instant()).getOrDefault(it, List.of()).stream())
+        .anyMatch(it ->
+            it.grade().assignment().limits().closesPractice()
+                && it.grade().isUnderAssessment(it.now()));
   }
 
   @Override

@@ -11,28 +11,25 @@ import dev.faultline.coursework.ItemKind;
 import dev.faultline.debugger.DebuggerForm;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.panel.simulation.PanelRunLimiter;
-import dev.faultline.submission.StoredSubmission;
-import dev.faultline.understanding.UnderstandingCheck;
 import dev.faultline.understanding.UnderstandingCheckService;
 import dev.faultline.understanding.UnderstandingCheckView;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
-import java.security.SecureRandom;
-import java.time.Instant;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/// A learner's understanding check for marks, and its printable key for staff.
+/// A learner's understanding check for marks.
 @RestController
 record MarkedCheckPages(
     CourseAccess courses,
@@ -41,11 +38,15 @@ record MarkedCheckPages(
     UnderstandingCheckService generator,
     PanelRunLimiter limiter,
     AssignedItemReader items,
-    CheckAttemptTable attempts,
+    MarkedCheckQueue queue,
     ItemCatalogue labels) {
-  private static final String PATH =
+  static final String PATH =
       "/{language:zh|en}/courses/{course}/assignments/{assignment}/checks/{lesson}/{exercise}";
-  private static final SecureRandom SEEDS = new SecureRandom();
+
+  /// How long a request waits for questions: briefly if the page's script repeats it.
+  private static final Duration POLL_WAIT = Duration.ofSeconds(10);
+
+  private static final Duration MAX_WAIT = Duration.ofMinutes(30);
 
   /// Bound from the path.
   record CheckPath(UUID course, UUID assignment, String lesson, String exercise) {
@@ -62,34 +63,27 @@ record MarkedCheckPages(
     }
   }
 
-  /// @param kind `answered`, `unanswered` or `oral`
-  record KeySheet(String kind, Instant submittedAt, UnderstandingCheckView view) {}
-
   @GetMapping(PATH)
   Page show(Language language, @ModelAttribute CheckPath path, Requester requester) {
     AssignedItem check = own(path, requester);
     String url = "/" + language.code() + "/" + path.page();
-    Map<String, Object> model = model(check, language);
-    model.putAll(
-        Map.of(
-            "checkUrl",
-            url,
-            "state",
-            check.state(),
-            "hasPass",
-            items.checkedSubmission(check).isPresent()));
-    if (check.grade().state(check.now()).acceptsWork()) {
-      attempts
-          .unanswered(check.cell())
-          .ifPresent(it ->
-              model.putAll(
-                  Map.of(
-                      "attempt",
-                      it.id(),
-                      "asking",
-                      UnderstandingCheckView.asking(it.check(), language))));
-    }
-    released(check)
+    Map<String, Object> model = model(check, labels, language);
+    Optional<CheckAttempt> open = checks.open(check);
+    boolean isQueued = queue.contains(check.cell());
+    model.put("checkUrl", url);
+    // The open attempt may be the last one.
+    model.put("state", open.isPresent() ? check.grade().state(check.now()) : check.state());
+    model.put("hasPass", items.checkedSubmission(check).isPresent());
+    model.put("isQueued", isQueued);
+    model.put(
+        "canBegin",
+        open.isEmpty() && (isQueued || check.state().acceptsWork()) && !check.item().isExcused());
+    open.ifPresent(it -> {
+      model.put("attempt", it.id());
+      model.put("asking", UnderstandingCheckView.asking(it.check(), it.chosen(), language));
+    });
+    checks
+        .release(check)
         .ifPresent(it -> {
           boolean mayDebug = inspected(path, requester).reveal() == ExerciseSpec.Reveal.TRACE;
           model.put(
@@ -100,24 +94,34 @@ record MarkedCheckPages(
     return Page.form("course/check", model);
   }
 
+  /// Responds with 202 while the learner is queued.
   @PostMapping(PATH)
-  Page begin(Language language, @ModelAttribute CheckPath path, Requester requester) {
+  Page begin(
+      Language language,
+      @ModelAttribute CheckPath path,
+      @RequestParam(defaultValue = "false") boolean poll,
+      Requester requester) {
     AssignedItem check = own(path, requester);
     try {
-      checks.begin(check, pass -> generate(pass, SEEDS.nextLong(), requester));
-      return Page.redirect(path.page());
+      return queue.begin(check, requester, poll ? POLL_WAIT : MAX_WAIT)
+          ? Page.redirect(path.page())
+          : show(language, path, requester).status(HttpStatus.ACCEPTED);
     } catch (RequestRefusedException e) {
       return show(language, path, requester).refused(e);
     }
+  }
+
+  @PostMapping(PATH + "/choices")
+  Page save(@ModelAttribute CheckPath path, Requester requester) {
+    checks.save(own(path, requester), form(requester));
+    return Page.noContent();
   }
 
   @PostMapping(PATH + "/answers")
   Page answer(Language language, @ModelAttribute CheckPath path, Requester requester) {
     AssignedItem check = own(path, requester);
     try {
-      checks.answer(
-          check,
-          requester.exchange().getFormData().blockOptional().orElseThrow().toSingleValueMap());
+      checks.answer(check, form(requester));
       return Page.redirect(path.page());
     } catch (RequestRefusedException e) {
       return show(language, path, requester).at(path.page()).refused(e);
@@ -132,54 +136,13 @@ record MarkedCheckPages(
       @ModelAttribute DebuggerForm form,
       Requester requester) {
     CheckAttempt attempt =
-        released(own(path, requester)).orElseThrow(RequestRefusedException::notFound);
+        checks.release(own(path, requester)).orElseThrow(RequestRefusedException::notFound);
     ExerciseSpec exercise = inspected(path, requester);
     return limiter.run(
         requester.exchange(),
         () ->
             generator.debug(
                 exercise, attempt.check(), question, form, requester.signedIn().id(), language));
-  }
-
-  /// A learner who has not begun gets questions for an oral check, which are not stored.
-  @GetMapping(PATH + "/key/{member}")
-  Page key(
-      Language language,
-      @ModelAttribute CheckPath path,
-      @PathVariable UUID member,
-      Requester requester) {
-    AssignedItem check =
-        items.find(courses.staff(path.course(), requester).course(), path.cell(member));
-    Map<String, Object> model = model(check, language);
-    List<KeySheet> sheets = new ArrayList<>();
-    attempts
-        .lastAnswered(check.cell())
-        .ifPresent(it ->
-            sheets.add(
-                new KeySheet(
-                    "answered",
-                    it.submittedAt(),
-                    UnderstandingCheckView.key(it.check(), language))));
-    attempts
-        .unanswered(check.cell())
-        .ifPresent(it ->
-            sheets.add(
-                new KeySheet(
-                    "unanswered",
-                    it.submittedAt(),
-                    UnderstandingCheckView.key(it.check(), language))));
-    if (sheets.isEmpty()) {
-      items
-          .checkedSubmission(check)
-          .ifPresent(pass -> {
-            UnderstandingCheck oral = generate(pass, member.getLeastSignificantBits(), requester);
-            model.put("isIncomplete", !oral.isComplete());
-            sheets.add(
-                new KeySheet("oral", pass.createdAt(), UnderstandingCheckView.key(oral, language)));
-          });
-    }
-    model.put("sheets", sheets);
-    return Page.form("course/check-key", model);
   }
 
   private AssignedItem own(CheckPath path, Requester requester) {
@@ -191,25 +154,15 @@ record MarkedCheckPages(
     return check;
   }
 
-  /// Unanswered questions never show their key, since an extension would reopen them.
-  private Optional<CheckAttempt> released(AssignedItem check) {
-    return check.now().isAfter(check.grade().schedule().resultsAt())
-        ? attempts.lastAnswered(check.cell())
-        : Optional.empty();
+  private static Map<String, String> form(Requester requester) {
+    return requester.exchange().getFormData().blockOptional().orElseThrow().toSingleValueMap();
   }
 
   private ExerciseSpec inspected(CheckPath path, Requester requester) {
     return content.exercise(requester, path.id(), ContentAction.INSPECT).spec();
   }
 
-  private UnderstandingCheck generate(StoredSubmission pass, long seed, Requester requester) {
-    ExerciseSpec exercise = content.exercise(requester, pass.exercise(), ContentAction.RUN).spec();
-    return limiter.run(
-        requester.exchange(),
-        () -> generator.generate(exercise, pass.files(), seed, requester.signedIn().id()));
-  }
-
-  private Map<String, Object> model(AssignedItem check, Language language) {
+  static Map<String, Object> model(AssignedItem check, ItemCatalogue labels, Language language) {
     return new HashMap<>(
         Map.of(
             "course",

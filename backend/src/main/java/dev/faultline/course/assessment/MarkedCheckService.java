@@ -2,18 +2,19 @@ package dev.faultline.course.assessment;
 
 import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.course.CourseAuditLog;
+import dev.faultline.course.LatePolicy;
 import dev.faultline.course.WorkRecorder;
 import dev.faultline.coursework.NewAttempt;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.understanding.UnderstandingCheck;
 import dev.faultline.web.RequestRefusedException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.support.TransactionOperations;
@@ -26,79 +27,156 @@ record MarkedCheckService(
     WorkRecorder recorder,
     CourseAuditLog audit,
     TransactionOperations transactions) {
-  /// Stores new questions, unless the learner has unanswered ones. If the code gives too few, the
-  /// check earns its points without them.
-  void begin(AssignedItem check, Function<StoredSubmission, UnderstandingCheck> generator) {
-    if (!needsQuestions(check)) {
-      return;
+  /// The pass to ask about; empty if the learner needs no new questions.
+  ///
+  /// @throws RequestRefusedException if they cannot begin an attempt
+  Optional<StoredSubmission> passToAsk(AssignedItem check) {
+    if (open(check).isPresent()) {
+      return Optional.empty();
     }
-    String exercise = ContentNamespace.local(check.key().id());
-    StoredSubmission pass =
-        items
-            .checkedSubmission(check)
-            .orElseThrow(() ->
-                RequestRefusedException.of(HttpStatus.CONFLICT, "check-needs-pass", exercise));
-    UnderstandingCheck questions = generator.apply(pass);
+    if (!check.state().acceptsWork()) {
+      throw refusal(check);
+    }
+    return check.item().isExcused()
+        ? Optional.empty()
+        : Optional.of(
+            items.checkedSubmission(check).orElseThrow(() -> conflict("check-needs-pass", check)));
+  }
+
+  /// The attempt that the learner can answer now.
+  Optional<CheckAttempt> open(AssignedItem check) {
+    return attempts
+        .unanswered(check.cell())
+        .filter(_ -> check.grade().state(check.now()).acceptsWork());
+  }
+
+  /// Stores the questions that were requested at `check.now()`, unless another request was faster.
+  void begin(AssignedItem check, CheckAttempt attempt) {
     change(
         check,
         current -> {
-          if (!needsQuestions(current)) {
+          if (attempts.unanswered(check.cell()).isPresent()
+              || current.item().attemptsUsed() > check.item().attemptsUsed()) {
             return;
           }
-          if (questions.isComplete()) {
-            attempts.insert(
-                current.cell(),
-                new CheckAttempt(
-                    UUID.randomUUID(), current.now(), pass.createdAt(), questions, ""));
-            log(current, "check-started");
-          } else if (current.item().assessed().isEmpty()) {
-            record(current, 0, "");
-            log(current, "check-excused");
-          } else {
-            // Otherwise a learner could retry until a seed gives the points away.
-            throw RequestRefusedException.of(HttpStatus.CONFLICT, "check-no-more", exercise);
+          // With questions, the item no longer waits for staff.
+          current.item().assessed().stream()
+              .filter(it -> it.answer().isEmpty())
+              .forEach(it -> attempts.deleteRecorded(check.cell(), it.result().receivedAt()));
+          attempts.insert(check.cell(), attempt);
+          log(check, "check-started");
+          if (attempt.practised() > 0) {
+            log(check, "check-practised", String.valueOf(attempt.practised()));
           }
         });
   }
 
-  /// Records the answers in `form` for the attempt that it names. Sending them twice changes
-  /// nothing.
+  /// Makes the item wait for staff, unless the learner has had questions. Otherwise they could
+  /// escape a low mark by retrying.
+  void referToStaff(AssignedItem check) {
+    change(
+        check,
+        current -> {
+          if (current.item().assessed().isEmpty() && attempts.unanswered(check.cell()).isEmpty()) {
+            record(check, 0, "");
+            log(check, "check-referred");
+          }
+        });
+  }
+
+  /// Adds the choices in `form` to those of the attempt that it names. They count from now on, so
+  /// nothing has to happen when the time ends.
+  void save(AssignedItem check, Map<String, String> form) {
+    change(
+        check,
+        current -> {
+          CheckAttempt attempt = named(current, form);
+          List<Integer> chosen = merge(attempt, form);
+          if (!chosen.equals(attempt.chosen())) {
+            count(current, attempt, chosen);
+          }
+        });
+  }
+
+  /// Saves the choices in `form`, and ends their attempt. Sending them twice changes nothing.
   void answer(AssignedItem check, Map<String, String> form) {
-    Predicate<CheckAttempt> isNamed = it -> it.id().toString().equals(form.get("attempt"));
     change(
         check,
         current -> {
           if (attempts
               .lastAnswered(current.cell())
-              .filter(isNamed)
-              .filter(it -> it.chosen().equals(it.check().answers(form)))
+              .filter(it -> isNamed(it, form) && it.chosen().equals(merge(it, form)))
               .isPresent()) {
             return;
           }
-          CheckAttempt attempt =
-              attempts
-                  .unanswered(current.cell())
-                  .filter(isNamed)
-                  .orElseThrow(
-                      () -> RequestRefusedException.of(HttpStatus.CONFLICT, "check-answered"));
-          if (!current.grade().state(current.now()).acceptsWork()) {
-            throw refusal(current);
+          CheckAttempt attempt = named(current, form);
+          List<Integer> chosen = merge(attempt, form);
+          String letters = CheckAttempt.letters(chosen);
+          if (!letters.equals(attempt.saved())) {
+            count(current, attempt, chosen);
           }
-          List<Integer> chosen = attempt.check().answers(form);
-          attempts.setAnswers(attempt.id(), CheckAttempt.letters(chosen));
-          record(
-              current,
-              100 * attempt.check().score(chosen) / chosen.size(),
-              CheckAttempt.letters(chosen));
+          attempts.setAnswers(attempt.id(), letters);
           log(current, "check-answered");
         });
   }
 
-  private boolean needsQuestions(AssignedItem check) {
-    if (!check.state().acceptsWork()) {
+  /// The attempt whose key the learner may see. This ends an attempt with saved choices, which an
+  /// extension would otherwise reopen.
+  Optional<CheckAttempt> release(AssignedItem check) {
+    if (!check.now().isAfter(check.grade().schedule().resultsAt())) {
+      return Optional.empty();
+    }
+    attempts
+        .unanswered(check.cell())
+        .filter(it -> !it.saved().isEmpty())
+        .ifPresent(it -> attempts.setAnswers(it.id(), it.saved()));
+    return attempts.lastAnswered(check.cell());
+  }
+
+  private CheckAttempt named(AssignedItem check, Map<String, String> form) {
+    return attempts
+        .unanswered(check.cell())
+        .filter(it -> isNamed(it, form))
+        .orElseThrow(() -> conflict("check-answered", check));
+  }
+
+  private static boolean isNamed(CheckAttempt attempt, Map<String, String> form) {
+    return attempt.id().toString().equals(form.get("attempt"));
+  }
+
+  /// A question that `form` leaves out keeps its saved choice, which may be from another tab.
+  private static List<Integer> merge(CheckAttempt attempt, Map<String, String> form) {
+    List<Integer> sent = attempt.check().answers(form);
+    List<Integer> saved = attempt.chosen();
+    return IntStream.range(0, sent.size())
+        .mapToObj(i -> (sent.get(i) == UnderstandingCheck.UNANSWERED ? saved : sent).get(i))
+        .toList();
+  }
+
+  /// Records `chosen` in place of the attempt's earlier choices. Those that were less late stay on
+  /// record.
+  private void count(AssignedItem check, CheckAttempt attempt, List<Integer> chosen) {
+    if (!check.grade().state(check.now()).acceptsWork()) {
       throw refusal(check);
     }
-    return !check.item().isExcused() && attempts.unanswered(check.cell()).isEmpty();
+    if (!attempt.saved().isEmpty() && !check.item().assessed().isEmpty()) {
+      Instant savedAt = check.item().assessed().getLast().result().receivedAt();
+      LatePolicy policy = check.grade().assignment().latePolicy();
+      Instant dueAt = check.grade().dueAt();
+      if (policy.daysLate(savedAt, dueAt) < policy.daysLate(check.now(), dueAt)) {
+        attempts.waiveRecorded(check.cell(), savedAt);
+      } else {
+        attempts.deleteRecorded(check.cell(), savedAt);
+      }
+    }
+    String letters = CheckAttempt.letters(chosen);
+    attempts.setSaved(attempt.id(), letters);
+    record(check, 100 * attempt.check().score(chosen) / chosen.size(), letters);
+  }
+
+  static RequestRefusedException conflict(String key, AssignedItem check) {
+    return RequestRefusedException.of(
+        HttpStatus.CONFLICT, key, ContentNamespace.local(check.key().id()));
   }
 
   private static RequestRefusedException refusal(AssignedItem check) {
@@ -119,11 +197,15 @@ record MarkedCheckService(
         check.cell(), check.withUniqueTime(attempt), /* isWaived= */ answers.isEmpty());
   }
 
-  private void log(AssignedItem check, String action) {
+  void log(AssignedItem check, String action, String... details) {
     audit.append(
         check.learner(),
         Optional.of(check.learner().id()),
         action,
-        List.of(check.grade().assignment().title(), ContentNamespace.local(check.key().id())));
+        Stream.concat(
+                Stream.of(
+                    check.grade().assignment().title(), ContentNamespace.local(check.key().id())),
+                Stream.of(details))
+            .toList());
   }
 }

@@ -74,6 +74,7 @@ final class AssignmentPages {
                     "",
                     "",
                     false,
+                    false,
                     "",
                     false,
                     "",

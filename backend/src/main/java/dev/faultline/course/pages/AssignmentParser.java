@@ -103,6 +103,7 @@ final class AssignmentParser {
             CourseFields.number("maxAttempts", form.maxAttempts(), 0, MAX_ATTEMPTS),
             CourseFields.number("limitMinutes", form.limitMinutes(), 0, MAX_MINUTES),
             isAssessed && Boolean.TRUE.equals(form.keepsSolutionsClosed()),
+            isAssessed && Boolean.TRUE.equals(form.closesPractice()),
             teamSize,
             teamSize > 1 && Boolean.TRUE.equals(form.learnersFormTeams()),
             roomCode(form));

@@ -6,11 +6,16 @@ import static dev.faultline.server.fixture.TestTerm.WRONG;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.DebugResult;
+import dev.faultline.runner.question.Question;
 import dev.faultline.server.fixture.ScriptedGrader;
 import dev.faultline.server.fixture.SharedServers;
+import dev.faultline.server.fixture.TestServer;
 import dev.faultline.server.fixture.TestTerm;
 import dev.faultline.understanding.SampleQuestions;
+import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -180,6 +185,144 @@ class MarkedCheckTest {
         .contains("needs a verdict");
     term.submit(term.learner(), COFFEE, RIGHT);
     assertThat(term.teacher().body(keyPage(id))).contains("oral check", KEY);
+  }
+
+  @Test
+  void savedChoicesCountWhenTimeEndsAndRevealNothingBefore() {
+    String id = assignAndPass("maxAttempts", "1", "limitMinutes", "3");
+    term.start(id);
+    begin(term, id);
+    String attempt = term.checkAnswers(id, 0)[1];
+
+    assertThat(choose(id, term.checkAnswers(id, 4))).isEqualTo(204);
+    assertThat(choose(id, "attempt", attempt, "q0", "3")).isEqualTo(204);
+    assertThat(choose(id, "attempt", attempt, "q1", "7")).isEqualTo(400);
+    assertThat(begin(term, id)).isEqualTo(303);
+    assertThat(term.learner().body(term.checkPage(id)))
+        .contains("name=\"q0\" value=\"3\" checked")
+        .doesNotContain(KEY, "check-right", "check-wrong", "no attempts left");
+    assertThat(term.record(id).percent()).isZero();
+    term.waitMinutes(4);
+    assertThat(choose(id, "attempt", attempt, "q4", "0")).isEqualTo(409);
+    term.waitMinutes(60);
+
+    assertThat(term.grade(id)).isEqualTo(60);
+    assertThat(term.record(id).items().getFirst().attemptsUsed()).isOne();
+    assertThat(term.teacher().body(keyPage(id))).contains("D B C D -");
+    assertThat(term.learner().body(term.checkPage(id))).contains(KEY);
+    term.extend(id, "due", term.in(60), "extraMinutes", "120");
+    assertThat(choose(id, "attempt", attempt, "q4", "0")).isEqualTo(409);
+  }
+
+  @Test
+  void submittingSavedChoicesLateCostsNothing() {
+    String id = assignAndPass("lateDays", "1", "latePercent", "50");
+    begin(term, id);
+    String[] answers = term.checkAnswers(id, 5);
+    choose(id, answers);
+    term.waitMinutes(70);
+    assertThat(term.learner().body(term.checkPage(id))).contains("50%");
+
+    assertThat(answer(id, answers)).isEqualTo(303);
+
+    term.waitMinutes(24 * 60);
+    assertThat(term.grade(id)).isEqualTo(100);
+  }
+
+  @Test
+  void failedGenerationWaitsForStaffWithAnOralSheetUntilARetrySucceeds() {
+    String id = assignAndPass("maxAttempts", "1");
+    assertThat(
+            term.teacher()
+                .body(
+                    term.checkPage(id)
+                        + "/key/"
+                        + term.withNewLearner("Max").course().member().id()))
+        .contains("Follow one request");
+    grader.setQuestions(new DebugResult.Failed());
+
+    begin(term, id);
+
+    assertThat(term.record(id).waitsForStaff()).isTrue();
+    assertThat(term.teacher().body(keyPage(id))).contains("Follow one request", "check-listing");
+    grader.setQuestions(new DebugResult.Questions(SampleQuestions.of(5)));
+    begin(term, id);
+    assertThat(term.record(id).waitsForStaff()).isFalse();
+  }
+
+  @Test
+  void practiceIsRememberedAndCanBeClosed() {
+    String practice = term.submit(term.learner(), COFFEE, RIGHT) + "/check/1";
+    term.learner().body(practice);
+    String id =
+        term.assign(
+            "CHECK:" + COFFEE, "assessed", "true", "closesPractice", "on", "opens", term.in(10));
+    List<Long> avoided = new CopyOnWriteArrayList<>();
+    grader.generateQuestionsWith(request -> {
+      avoided.addAll(request.practised());
+      return new DebugResult.Questions(SampleQuestions.of(5));
+    });
+
+    assertThat(term.learner().get(practice).getResponseBody()).contains("has closed the practice");
+    term.waitMinutes(20);
+    take(id, 5);
+
+    assertThat(avoided)
+        .hasSameElementsAs(SampleQuestions.of(5).stream().map(Question::fingerprint).toList());
+    assertThat(term.teacher().body(keyPage(id))).contains("had seen 5 of these");
+    term.waitMinutes(60);
+    assertThat(status(term.learner().get(practice))).isEqualTo(200);
+  }
+
+  @Test
+  void waitThatPassesTheDeadlineMovesIt() {
+    String id = assignAndPass("due", term.in(5));
+    grader.generateQuestionsWith(_ -> {
+      term.server().clock().advanceMinutes(10);
+      return new DebugResult.Questions(SampleQuestions.of(5));
+    });
+
+    take(id, 5);
+
+    term.waitMinutes(7);
+    assertThat(term.grade(id)).isEqualTo(100);
+  }
+
+  @Test
+  @Tag("integration")
+  void classThatBeginsTogetherIsQueuedAndLosesNoTime() {
+    String id = term.assign("CHECK:" + COFFEE, "assessed", "true", "limitMinutes", "3");
+    int size = Boolean.getBoolean("faultline.full") ? 100 : 16;
+    List<TestTerm> learners =
+        IntStream.range(0, size).mapToObj(i -> term.withNewLearner("L" + i)).toList();
+    learners.forEach(it -> it.submit(it.learner(), COFFEE, RIGHT));
+    learners.forEach(it -> it.start(id));
+    CompletableFuture<DebugResult> questions = new CompletableFuture<>();
+    grader.generateQuestionsWith(_ -> questions.join());
+
+    List<CompletableFuture<Integer>> responses =
+        learners.stream()
+            .map(it ->
+                CompletableFuture.supplyAsync(() -> begin(it, id), Thread::startVirtualThread))
+            .toList();
+    try {
+      learners.forEach(it ->
+          TestServer.await(
+              () -> it.learner().body(it.checkPage(id)).contains("data-queued=\"true\"")));
+      term.server().clock().advanceMinutes(5);
+    } finally {
+      questions.complete(new DebugResult.Questions(SampleQuestions.of(5)));
+    }
+
+    assertThat(responses).map(CompletableFuture::join).containsOnly(303);
+    Instant now = term.server().clock().instant();
+    assertThat(learners)
+        .allSatisfy(
+            it -> assertThat(it.record(id).closesAt()).isBetween(now, now.plusSeconds(180)));
+  }
+
+  private int choose(String id, String... form) {
+    return status(term.learner().post(term.checkPage(id) + "/choices", form));
   }
 
   private String assignAndPass(String... fields) {

@@ -83,7 +83,11 @@ record DebugReplayer(CompileStage compileStage, RunnerPool runners) {
     List<CompiledClassFile> classes = instrument(submission, compiled.classes(), request);
     GradingJob job =
         new GradingJobPlanner(submission, GradingSecret.PUBLIC, spec).visibleScenariosJob(classes);
-    RunnerPool.DebugReply reply = runners.debug(job, request, learner);
+    RunnerPool.DebugReply reply =
+        runners.debug(
+            job,
+            DebugRequest.questions(request.position(), schema.withNumbered(request.practised())),
+            learner);
     return reply.report() instanceof RunnerReport.Done
         ? schema.resolve(reply.questions())
         : result(reply);
@@ -99,10 +103,9 @@ record DebugReplayer(CompileStage compileStage, RunnerPool runners) {
     List<CompiledClassFile> instrumented = new ArrayList<>();
     for (CompiledClassFile file : classes) {
       CompiledClassFile probed = DebugInstrumenter.instrument(file, names);
-      boolean reportsApiCalls =
-          request.anchor() == DebugRequest.Anchor.QUESTIONS
-              || request.anchor() == DebugRequest.Anchor.OVERVIEW;
-      instrumented.add(reportsApiCalls ? QuestionInstrumenter.instrument(probed) : probed);
+      boolean isCheck = request.anchor() == DebugRequest.Anchor.QUESTIONS;
+      boolean reportsApiCalls = isCheck || request.anchor() == DebugRequest.Anchor.OVERVIEW;
+      instrumented.add(reportsApiCalls ? QuestionInstrumenter.instrument(probed, isCheck) : probed);
     }
     return instrumented;
   }

@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A mutant schema: one program that contains all mutants of a submission, each behind a switch, so
 /// that they need only one compilation.
@@ -55,6 +56,17 @@ record MutantSchema(List<SourceFile> files, List<SourceMutation> mutations) {
     StringBuilder text = new StringBuilder(files.get(file).text());
     insertions.descendingMap().forEach(text::insert);
     return new SourceFile(files.get(file).name(), text.toString());
+  }
+
+  /// Adds the fingerprints that practised mutations have in a runner, which knows only their
+  /// numbers.
+  List<Long> withNumbered(List<Long> practised) {
+    Stream<Long> numbered =
+        IntStream.range(0, mutations.size())
+            .filter(i ->
+                practised.contains(Question.mutationFingerprint(mutations.get(i).describe(files))))
+            .mapToObj(i -> Question.mutationFingerprint(List.of(String.valueOf(i))));
+    return Stream.concat(numbered, practised.stream()).toList();
   }
 
   /// Replaces the numbers of mutations in a runner's questions with their descriptions.

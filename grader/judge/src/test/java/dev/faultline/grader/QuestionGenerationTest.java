@@ -13,10 +13,13 @@ import dev.faultline.sim.Engines;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.replay.ReplayableRun;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,6 +91,83 @@ class QuestionGenerationTest {
   }
 
   @Test
+  @Tag("integration")
+  void unusedStateIsNotShown() {
+    String members =
+"""
+static class Link { Link next; Link(int n) { next = n == 0 ? null : new Link(n - 1); } }
+Link junkChain = new Link(60); int[] junk = new int[200]; String junkText = "…".repeat(500);
+"""
+            + IntStream.range(0, 450)
+                .mapToObj(i -> "int junk" + i + ";")
+                .collect(Collectors.joining());
+
+    assertThat(generate(padded(members, ""), 1).questions())
+        .hasSize(Question.PER_CHECK)
+        .allSatisfy(it ->
+            assertThat(it.situation().fields()).singleElement().asString().startsWith("state = "));
+  }
+
+  @Test
+  @Tag("integration")
+  void largeStateIsShortenedToWhatTheCallReads() {
+    String members =
+"""
+long[][] counts = new long[2][200]; StringBuilder text = new StringBuilder("x".repeat(400));
+java.util.Map<Integer, Integer> table = new java.util.HashMap<>();
+{ for (int i = 0; i < 99; i++) table.put(i, -i); }
+""";
+    String use = "counts[1][150] += table.get(77); text.append('y');";
+
+    assertThat(generate(padded(members, use), 1).questions())
+        .hasSize(Question.PER_CHECK)
+        .filteredOn(it -> it.situation().call().startsWith("on"))
+        .isNotEmpty()
+        .allSatisfy(it -> {
+          assertThat(it.situation().fields().toString())
+              .contains("table.get(77) → -77", "counts[1][150] → ");
+          assertThat(it.kind())
+              .as("a key must not miss a hidden change")
+              .isIn(Question.Kind.ACTIONS, Question.Kind.DIAGNOSE);
+        });
+  }
+
+  @Test
+  @Tag("integration")
+  void codeOnOneLineWithManyApiCallsYieldsQuestions() {
+    String source =
+        padded("", "for (int i = 0; i < 30; i++) { var unused = context.disk().get(\"k\" + i); }")
+            .files()
+            .getFirst()
+            .text();
+
+    assertThat(
+            generate(Acceptors.submission(CORRECT.exercise(), source.replace('\n', ' ')), 1)
+                .questions())
+        .hasSize(Question.PER_CHECK);
+  }
+
+  @Test
+  @Tag("integration")
+  void practisedQuestionsAreAvoidedButCannotBeUsedUp() {
+    Submission shifted = padded("\n\n", "");
+    List<Long> practised = new ArrayList<>();
+    List<Long> repeats = new ArrayList<>();
+    for (int round = 0; round < 5; round++) {
+      List<Long> asked =
+          generate(round == 0 ? shifted : CORRECT, 1, practised).questions().stream()
+              .map(Question::fingerprint)
+              .toList();
+      assertThat(asked).hasSize(Question.PER_CHECK);
+      repeats.add(asked.stream().filter(practised::contains).count());
+      practised.addAll(asked);
+    }
+
+    assertThat(repeats).startsWith(0L, 0L);
+    assertThat(repeats.getLast()).isPositive();
+  }
+
+  @Test
   void codeThatDoesNothingYieldsNoQuestions() {
     assertThat(
             generate(Acceptors.submission(CORRECT.exercise(), Acceptors.acceptor("", "")), 1)
@@ -146,7 +226,7 @@ class QuestionGenerationTest {
             .withCompileLimit(ProcessFixtures.HANG_TIMEOUT);
 
     try (Judge judge = Judge.start(options, jail)) {
-      Runnable check = () -> judge.debug(endless, DebugRequest.questions(1), LEARNER);
+      Runnable check = () -> judge.debug(endless, DebugRequest.questions(1, List.of()), LEARNER);
       List<Thread> checks =
           Stream.of(check, check).map(Thread.ofPlatform().daemon()::start).toList();
       ProcessFixtures.await(() ->
@@ -163,8 +243,23 @@ class QuestionGenerationTest {
   }
 
   private static DebugResult.Questions generate(Submission submission, long seed) {
+    return generate(submission, seed, List.of());
+  }
+
+  private static DebugResult.Questions generate(
+      Submission submission, long seed, List<Long> practised) {
     return (DebugResult.Questions)
-        SharedJudge.JUDGE.debug(submission, DebugRequest.questions(seed), LEARNER);
+        SharedJudge.JUDGE.debug(submission, DebugRequest.questions(seed, practised), LEARNER);
+  }
+
+  /// The correct acceptor with more `members`, and `statements` at the start of both message
+  /// handlers.
+  private static Submission padded(String members, String statements) {
+    return Acceptors.submission(
+        CORRECT.exercise(),
+        Acceptors.CORRECT
+            .replace("private State state", members + "private State state")
+            .replace("if (!", statements + "if (!"));
   }
 
   private static DebugResult.Replayed replay(Question question, List<SourceFile> files) {

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -118,7 +119,8 @@ final class DebugJobRunner {
     Predicate<String> isLiteral =
         it -> it.length() > 2 && code.contains("\1\0" + (char) it.length() + it);
     List<Question> generated =
-        QuestionGenerator.generate(runs, families, isLiteral, request.position());
+        QuestionGenerator.generate(
+            runs, families, isLiteral, request.position(), Set.copyOf(request.practised()));
     if (runs.wasAborted()) {
       reuseCheck.taint();
     }

@@ -4,14 +4,21 @@ import dev.faultline.runner.ipc.FrameFieldReader;
 import dev.faultline.runner.ipc.FrameFieldWriter;
 import dev.faultline.runner.ipc.IpcFrame;
 import dev.faultline.runner.ipc.MalformedFrameException;
+import java.util.List;
 import java.util.Optional;
 
 /// A run to replay for the debugger, and the part of it to record.
 ///
 /// @param run empty to repeat the model check `family`, whose counterexample has no plan
 /// @param position an event, a call, microseconds or a seed, depending on `anchor`
+/// @param practised the fingerprints of the questions to avoid
 public record DebugRequest(
-    Optional<SingleRunRequest> run, String family, Anchor anchor, long position) {
+    Optional<SingleRunRequest> run,
+    String family,
+    Anchor anchor,
+    long position,
+    List<Long> practised) {
+  private static final int MAX_PRACTISED = 10_000;
 
   /// Asks for the [RunTally] of the job's visible runs instead of a recording.
   public static final DebugRequest TALLY =
@@ -31,9 +38,19 @@ public record DebugRequest(
     OVERVIEW
   }
 
+  /// Asks for a recording.
+  public DebugRequest(Optional<SingleRunRequest> run, String family, Anchor anchor, long position) {
+    this(run, family, anchor, position, List.of());
+  }
+
   /// Asks for the questions of an understanding check instead of a recording.
-  public static DebugRequest questions(long seed) {
-    return new DebugRequest(Optional.empty(), "", Anchor.QUESTIONS, seed);
+  public static DebugRequest questions(long seed, List<Long> practised) {
+    return new DebugRequest(
+        Optional.empty(),
+        "",
+        Anchor.QUESTIONS,
+        seed,
+        practised.stream().limit(MAX_PRACTISED).toList());
   }
 
   /// The frame that asks a runner to do this with the classes of `job`.
@@ -44,7 +61,8 @@ public record DebugRequest(
             .bool(run.isPresent());
     run.ifPresent(it -> out.bytes(it.toFrame().payload()));
     return new IpcFrame(
-        IpcFrame.Type.DEBUG, out.string(family).constant(anchor).longInteger(position).toBytes());
+        IpcFrame.Type.DEBUG,
+        out.string(family).constant(anchor).longInteger(position).longs(practised).toBytes());
   }
 
   /// Reads what follows the job in such a frame.
@@ -56,6 +74,10 @@ public record DebugRequest(
                     new IpcFrame(IpcFrame.Type.RUN, in.bytes(IpcFrame.MAX_BYTES))))
             : Optional.empty();
     return new DebugRequest(
-        run, in.string(GradingJob.MAX_NAME_BYTES), in.constant(Anchor.class), in.longInteger());
+        run,
+        in.string(GradingJob.MAX_NAME_BYTES),
+        in.constant(Anchor.class),
+        in.longInteger(),
+        in.longs(MAX_PRACTISED));
   }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 
 /// Turns questions into a frame and back. A runner may be hostile, so reading checks every bound.
 public final class QuestionCodec {
-  private static final int MAX_LINES = 200;
+  private static final int MAX_LINES = 1_000;
   private static final int MAX_TEXT_BYTES = 16_000;
 
   private QuestionCodec() {}

@@ -32,14 +32,26 @@ public final class QuestionInstrumenter {
   private static final Pattern API =
       Pattern.compile("(?:.*/)?api/(?:.*[/$])?(\\w+)|.*/(Random)Generator");
 
+  private static final Pattern LOOKUP =
+      Pattern.compile(
+          "(get|contains|peek|poll|first|last|floor|ceiling|put|compute).*|add|remove|size");
+
+  /// A longer method gets no probes for lookups, which could make it too large.
+  private static final int MAX_INSTRUCTIONS = 5_000;
+
   private QuestionInstrumenter() {}
 
   /// Instruments a class that has passed through [DebugInstrumenter].
-  public static CompiledClassFile instrument(CompiledClassFile file)
+  ///
+  /// @param withLookups whether reads of arrays and collections are reported too
+  public static CompiledClassFile instrument(CompiledClassFile file, boolean withLookups)
       throws BytecodeTooLargeException {
     ClassNode node = new ClassNode();
     new ClassReader(file.bytes()).accept(node, 0);
     for (MethodNode method : node.methods) {
+      if (withLookups && method.instructions.size() <= MAX_INSTRUCTIONS) {
+        reportLookups(method);
+      }
       for (AbstractInsnNode instruction : method.instructions.toArray()) {
         if (instruction instanceof LdcInsnNode constant
             && constant.cst instanceof String text
@@ -52,11 +64,27 @@ public final class QuestionInstrumenter {
                   Type.getInternalName(MutationSwitch.class), "test", "(I)Ljava/lang/String;"));
         } else if (instruction instanceof MethodInsnNode call
             && call.getOpcode() == Opcodes.INVOKEINTERFACE) {
-          label(call).ifPresent(it -> report(method, call, it));
+          label(call).ifPresent(it -> report(method, call, it, "apiCall"));
         }
       }
     }
     return new CompiledClassFile(file.name(), MeteringInstrumenter.write(node), file.probes());
+  }
+
+  private static void reportLookups(MethodNode method) {
+    for (AbstractInsnNode instruction : method.instructions.toArray()) {
+      int opcode = instruction.getOpcode();
+      if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
+        method.instructions.insertBefore(instruction, new InsnNode(Opcodes.DUP2));
+        method.instructions.insertBefore(
+            instruction, DebugInstrumenter.probe("element", "(Ljava/lang/Object;I)V"));
+      } else if (instruction instanceof MethodInsnNode call
+          && (opcode == Opcodes.INVOKEINTERFACE || opcode == Opcodes.INVOKEVIRTUAL)
+          && call.owner.contains("java/util/")
+          && LOOKUP.matcher(call.name).matches()) {
+        report(method, call, call.name, "lookup");
+      }
+    }
   }
 
   /// Such as `send` or `disk.sync`. Empty outside the API, and for what only affects the display.
@@ -75,7 +103,7 @@ public final class QuestionInstrumenter {
   }
 
   /// Keeps the operands in new local variables. No stack map lies between their stores and loads.
-  private static void report(MethodNode method, MethodInsnNode call, String label) {
+  private static void report(MethodNode method, MethodInsnNode call, String label, String probe) {
     List<Type> operands = new ArrayList<>(List.of(Type.getArgumentTypes(call.desc)));
     operands.addFirst(Type.getObjectType(call.owner));
     Type result = Type.getReturnType(call.desc);
@@ -107,7 +135,7 @@ public final class QuestionInstrumenter {
     after.add(BytecodeSnippets.push(isRead ? 1 : 0));
     after.add(
         DebugInstrumenter.probe(
-            "apiCall", "(Ljava/lang/Object;Ljava/lang/String;[Ljava/lang/Object;Z)V"));
+            probe, "(Ljava/lang/Object;Ljava/lang/String;[Ljava/lang/Object;Z)V"));
     method.instructions.insertBefore(call, before);
     method.instructions.insert(call, after);
   }

@@ -231,6 +231,9 @@ public final class CallRecorder implements FlowListener {
   }
 
   void access(String name, boolean isWrite) {
+    if (effects != null) {
+      effects.access(name);
+    }
     if (open == null || !window.isOverview()) {
       return;
     }

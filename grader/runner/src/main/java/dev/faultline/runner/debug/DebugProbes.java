@@ -92,6 +92,21 @@ public final class DebugProbes {
     }
   }
 
+  /// An array element is about to be read.
+  public static void element(Object array, int index) {
+    if (recorder != null && recorder.effects != null) {
+      recorder.effects.element(array, index);
+    }
+  }
+
+  /// A query of a collection has returned. The parameters are those of [#apiCall].
+  public static void lookup(
+      @Nullable Object result, String method, Object[] operands, boolean isRead) {
+    if (isRead && recorder != null && recorder.effects != null) {
+      recorder.effects.lookup(result, method, operands);
+    }
+  }
+
   /// The method returns `result`.
   public static void returned(@Nullable Object result) {
     if (recorder != null) {

@@ -5,7 +5,7 @@ import dev.faultline.sim.RunListener;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.TraceEvent;
-import dev.faultline.sim.metering.NodeStatics;
+import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.IdentityHashMap;
@@ -15,19 +15,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Records a range of a run's calls as [ObservedCall]s. A [CallRecorder] drives it.
 public final class EffectRecorder {
-  private static final int MAX_API_CALLS = 24;
+  private static final int MAX_API_CALLS = 150;
 
   private final ValueRenderer renderer;
+  private final NodeStateReader state;
   private final int from;
   private final int until;
   private final int mutation;
   private final List<ObservedCall> calls = new ArrayList<>();
   private final IdentityHashMap<Object, Map<String, String>> knownFields = new IdentityHashMap<>();
   private final Set<Integer> lines = new LinkedHashSet<>();
+  private final Set<String> used = new LinkedHashSet<>();
   private final List<String> reads = new ArrayList<>();
   private final List<String> actions = new ArrayList<>();
   private ObservedCall.@Nullable Input open;
@@ -35,7 +38,11 @@ public final class EffectRecorder {
   private int event;
 
   /// Records the calls in `[from, until)`, and applies `mutation` during them.
-  public EffectRecorder(ValueRenderer renderer, int from, int until, int mutation) {
+  ///
+  /// @param isWanted selects the fields to record, by their paths
+  public EffectRecorder(
+      ValueRenderer renderer, Predicate<String> isWanted, int from, int until, int mutation) {
+    this.state = new NodeStateReader(renderer, isWanted);
     this.renderer = renderer;
     this.from = from;
     this.until = until;
@@ -65,7 +72,7 @@ public final class EffectRecorder {
 
   void begin(int index, int node, String method, @Nullable Object instance) {
     Map<String, String> fields =
-        instance == null ? Map.of() : knownFields.computeIfAbsent(instance, this::fields);
+        instance == null ? Map.of() : knownFields.computeIfAbsent(instance, state::fields);
     open =
         new ObservedCall.Input(
             index,
@@ -76,6 +83,7 @@ public final class EffectRecorder {
             new ArrayList<>(),
             fields);
     lines.clear();
+    used.clear();
     reads.clear();
     actions.clear();
     MutationSwitch.REACHED.clear();
@@ -91,6 +99,24 @@ public final class EffectRecorder {
   void line(int location) {
     if (open != null) {
       lines.add(location);
+    }
+  }
+
+  void access(String field) {
+    if (open != null) {
+      used.add(field);
+    }
+  }
+
+  void element(Object array, int index) {
+    if (open != null && state.watches(array) && 0 <= index && index < Array.getLength(array)) {
+      state.lookup(array, "[" + index + "]", Array.get(array, index));
+    }
+  }
+
+  void lookup(@Nullable Object result, String method, Object[] operands) {
+    if (open != null && state.watches(operands[0])) {
+      state.lookup(operands[0], "." + text(method, operands, renderer), result);
     }
   }
 
@@ -132,7 +158,7 @@ public final class EffectRecorder {
       case THREW -> actions.add("throw " + renderer.value(result));
       case COMPLETED, INTERRUPTED -> {}
     }
-    Map<String, String> after = instance == null ? Map.of() : fields(instance);
+    Map<String, String> after = instance == null ? Map.of() : state.fields(instance);
     knownFields.put(instance, after);
     calls.add(
         new ObservedCall(
@@ -141,15 +167,15 @@ public final class EffectRecorder {
             List.copyOf(reads),
             List.copyOf(actions),
             after,
+            Set.copyOf(used),
+            state.takeLookups(),
             (BitSet) MutationSwitch.REACHED.clone(),
-            ending != RecordedCall.Ending.INTERRUPTED && !isFull()));
+            ending != RecordedCall.Ending.INTERRUPTED
+                && !isFull()
+                && !after.containsKey(ValueRenderer.OMITTED)));
   }
 
   private boolean isFull() {
     return reads.size() + actions.size() >= MAX_API_CALLS;
-  }
-
-  private Map<String, String> fields(Object instance) {
-    return renderer.nestedFields(instance, NodeStatics.current());
   }
 }

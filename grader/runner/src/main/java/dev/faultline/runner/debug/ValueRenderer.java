@@ -100,8 +100,7 @@ public final class ValueRenderer {
             && owners.stream().noneMatch(it -> it.type() == type)) {
           owners.add(new Owner(path + ".", type, value));
         } else {
-          ancestors.add(instance);
-          values.put(path, value(value));
+          values.put(path, fieldValue(instance, value));
         }
       }
     }
@@ -119,42 +118,6 @@ public final class ValueRenderer {
         && !fieldsOf(type).isEmpty();
   }
 
-  /// Like [#fields], but lists the fields of the strategy's helper objects too, as `log.entries`.
-  /// Each object appears once, and the engine's objects are left out.
-  Map<String, String> nestedFields(Object instance, @Nullable Object statics) {
-    Map<String, String> values = new LinkedHashMap<>();
-    IdentityHashMap<Object, String> prefixes = new IdentityHashMap<>();
-    List<Object> owners =
-        new ArrayList<>(statics == null ? List.of(instance) : List.of(instance, statics));
-    owners.forEach(it -> prefixes.put(it, ""));
-    for (int i = 0; i < owners.size(); i++) {
-      Object owner = owners.get(i);
-      for (Field field : fieldsOf(owner.getClass())) {
-        if (values.size() + owners.size() > 2 * MAX_FIELDS) {
-          return Map.of(OMITTED, OMITTED);
-        }
-        String name = shorten(prefixes.get(owner) + field.getName().replace(' ', '.'));
-        Object value = read(field, owner);
-        if (value == null || !isHelper(value)) {
-          ancestors.add(instance);
-          values.put(name, value(value));
-        } else if (prefixes.putIfAbsent(value, name + ".") == null) {
-          owners.add(value);
-        }
-      }
-    }
-    values.values().removeIf(ValueRenderer::isOpaque);
-    return values;
-  }
-
-  private boolean isHelper(Object value) {
-    Class<?> type = value.getClass();
-    return isOwn(value)
-        && !type.isArray()
-        && !type.isHidden()
-        && type.getSuperclass() == Object.class;
-  }
-
   boolean isOwn(Object value) {
     return strategyLoader.equals(value.getClass().getClassLoader());
   }
@@ -162,6 +125,12 @@ public final class ValueRenderer {
   /// Whether a rendered value is only the name of a type.
   static boolean isOpaque(String text) {
     return text.startsWith("‹");
+  }
+
+  /// Renders a field of `instance`, without following references back to it.
+  String fieldValue(Object instance, @Nullable Object value) {
+    ancestors.add(instance);
+    return value(value);
   }
 
   String value(@Nullable Object value) {
@@ -310,7 +279,7 @@ public final class ValueRenderer {
     }
   }
 
-  private List<Field> fieldsOf(Class<?> type) {
+  List<Field> fieldsOf(Class<?> type) {
     return fieldCache.computeIfAbsent(
         type,
         _ -> {
@@ -327,7 +296,7 @@ public final class ValueRenderer {
         });
   }
 
-  private static @Nullable Object read(Field field, Object owner) {
+  static @Nullable Object read(Field field, Object owner) {
     try {
       return field.get(owner);
     } catch (IllegalAccessException e) {
@@ -376,7 +345,7 @@ public final class ValueRenderer {
     return type;
   }
 
-  private static String shorten(CharSequence text) {
+  static String shorten(CharSequence text) {
     return text.length() <= MAX_STRING
         ? text.toString()
         : text.subSequence(0, MAX_STRING) + OMITTED;

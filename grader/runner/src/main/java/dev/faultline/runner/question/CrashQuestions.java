@@ -46,7 +46,7 @@ record CrashQuestions(List<ObservedRun> observed, SeededRandom random) {
     }
   }
 
-  Optional<Question> next() {
+  Optional<Question> next(QuestionFilter filter) {
     // The initial value is always an option, so it must not be right more often than the others.
     boolean asksForLoss = random.oneIn(Question.OPTIONS);
     return QuestionGenerator.shuffled(
@@ -59,6 +59,7 @@ record CrashQuestions(List<ObservedRun> observed, SeededRandom random) {
                 .thenComparing(it -> it.recovered().equals(it.atCrash())))
         .limit(MAX_ATTEMPTS)
         .flatMap(it -> ask(it).stream())
+        .filter(filter::accepts)
         .findFirst();
   }
 
@@ -124,11 +125,19 @@ record CrashQuestions(List<ObservedRun> observed, SeededRandom random) {
           call.isComplete() && (writes.isEmpty() || writes.getLast().equals(DISK + "sync()"));
     }
     boolean showsWrites = isCertain && !writes.isEmpty() && writes.size() <= MAX_WRITES;
+    Map<String, String> fields = new LinkedHashMap<>(restart.earlier().getLast().after());
+    // The new object cannot read these values, so the large ones need not be shown.
+    fields
+        .entrySet()
+        .removeIf(it ->
+            !it.getKey().equals(restart.field())
+                && (!restart.recovery().uses(it.getKey())
+                    || it.getValue().contains(ValueRenderer.OMITTED)));
     return restart
         .run()
         .situation(
             restart.recovery(),
-            restart.earlier().getLast().after(),
+            fields,
             restart.recovery().reads().stream()
                 .filter(it -> !showsWrites || !it.startsWith(DISK))
                 .toList(),

@@ -36,6 +36,7 @@ final class DiagnoseQuestions {
   private final Map<Integer, List<ObservedRun>> reachedBy = new TreeMap<>();
   private final Map<Integer, Failure> failures = new LinkedHashMap<>();
   private final Deque<Failure> unasked;
+  private final List<Question> ready = new ArrayList<>();
   private final Set<List<Object>> asked = new LinkedHashSet<>();
 
   private record Failure(int mutation, ObservedRun run) {}
@@ -53,15 +54,15 @@ final class DiagnoseQuestions {
     unasked = new ArrayDeque<>(QuestionGenerator.shuffled(failures.values(), random));
   }
 
-  Optional<Question> next() {
-    while (!unasked.isEmpty()) {
+  /// Keeps the questions that `filter` rejects for a later round.
+  Optional<Question> next(QuestionFilter filter) {
+    while (!unasked.isEmpty() && ready.stream().noneMatch(filter::accepts)) {
       Failure failure = unasked.remove();
-      Optional<Question> question = firstDifference(failure).flatMap(it -> ask(failure, it));
-      if (question.isPresent()) {
-        return question;
-      }
+      firstDifference(failure).flatMap(it -> ask(failure, it)).ifPresent(ready::add);
     }
-    return Optional.empty();
+    Optional<Question> question = ready.stream().filter(filter::accepts).findFirst();
+    question.ifPresent(ready::remove);
+    return question;
   }
 
   private void findFailures() {
@@ -104,21 +105,17 @@ final class DiagnoseQuestions {
     ObservedRun run = failure.run();
     ObservedCall original = run.calls().get(changed.input().index());
     // With the reads of both, the learner can work out what the unchanged code does.
-    Question.Situation shown =
-        run.situation(
-            original,
-            original.input().fields(),
-            Stream.concat(original.reads().stream(), changed.reads().stream()).distinct().toList(),
-            changed.effects());
+    List<String> reads =
+        Stream.concat(original.reads().stream(), changed.reads().stream()).distinct().toList();
+    List<ObservedCall> mutants = new ArrayList<>(List.of(changed));
     if (!original.isComplete()
         || original.input().isConstructor()
         || !original.input().equals(changed.input())
-        || !ObservedRun.isReadable(shown)
         || looksAlike(original, changed)
         || runs.mutateCall(run, failure.mutation(), original).filter(changed::equals).isEmpty()
         || !(runs.mutate(run, failure.mutation(), /* hasFullBudget= */ true).outcome()
             instanceof RunOutcome.Broken broken)
-        || !asked.add(List.of(original.lines(), changed.lines(), changed.effects().size()))) {
+        || !asked.add(List.of(original.path(), changed.path(), changed.effects().size()))) {
       return Optional.empty();
     }
     List<Integer> options = new ArrayList<>(List.of(failure.mutation()));
@@ -127,6 +124,7 @@ final class DiagnoseQuestions {
             !options.contains(it)
                 && runs.mutateCall(run, it, original)
                     .filter(call -> !looksAlike(call, changed))
+                    .map(mutants::add)
                     .isPresent();
     // The key must not be the only option that this call executes.
     candidates(failure.mutation())
@@ -147,7 +145,7 @@ final class DiagnoseQuestions {
         : Optional.of(
             new Question(
                 Question.Kind.DIAGNOSE,
-                shown,
+                run.situation(original, mutants, reads, changed.effects()),
                 order.stream().map(it -> List.of(it.toString())).toList(),
                 order.indexOf(failure.mutation()),
                 run.replayOf(original, broken.says())));

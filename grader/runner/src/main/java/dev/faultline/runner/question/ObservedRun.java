@@ -5,27 +5,48 @@ import dev.faultline.runner.debug.ValueRenderer;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.replay.ReplayableRun;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A run of the unchanged strategy that violates nothing, and its first calls.
 ///
 /// @param encoded the text of `replay`
+/// @param isRecorded selects the fields that `calls` have
 record ObservedRun(
     ReplayableRun replay,
     String encoded,
     List<String> nodes,
     RunResult result,
+    Predicate<String> isRecorded,
     List<ObservedCall> calls) {
   /// A longer run is cut off here.
   static final int MAX_EVENTS = 2_000;
 
-  /// The most text that a question shows of a run.
+  /// The text that fits on a screen.
   private static final int MAX_CHARACTERS = 2_600;
 
-  Question.Situation situation(ObservedCall call) {
-    return situation(call, call.input().fields(), call.reads(), List.of());
+  /// The most text that a question shows of a run. Five questions must fit in a frame.
+  private static final int MAX_BYTES = 15_000;
+
+  private static final int PREVIEW_CHARACTERS = 100;
+
+  /// Shows the fields that `call` or one of its `alternatives` uses. Its own alone would hint at
+  /// the branch that it takes.
+  Question.Situation situation(
+      ObservedCall call,
+      List<ObservedCall> alternatives,
+      List<String> reads,
+      List<String> effects) {
+    Map<String, String> fields = new LinkedHashMap<>(call.input().fields());
+    fields
+        .keySet()
+        .removeIf(name -> !call.uses(name) && alternatives.stream().noneMatch(it -> it.uses(name)));
+    return situation(call, fields, reads, effects);
   }
 
   Question.Situation situation(
@@ -35,7 +56,10 @@ record ObservedRun(
         nodes,
         call.input().text(),
         call.lines().isEmpty() ? 0 : call.lines().getFirst(),
-        fields.entrySet().stream().map(it -> it.getKey() + " = " + it.getValue()).toList(),
+        Stream.concat(
+                fields.entrySet().stream().map(it -> it.getKey() + " = " + preview(it.getValue())),
+                call.lookups().stream())
+            .toList(),
         reads,
         effects);
   }
@@ -44,11 +68,29 @@ record ObservedRun(
     return new Question.Replay(encoded, MAX_EVENTS, call.input().index(), failure);
   }
 
+  /// Whether a question can show it at all.
+  static boolean isShowable(Question.Situation shown) {
+    return shown.location() > 0 && text(shown).getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;
+  }
+
   /// Whether it fits on a screen, with nothing shortened but long strings, such as keys.
   static boolean isReadable(Question.Situation shown) {
-    String text = shown.call() + shown.fields() + shown.reads() + shown.effects();
-    return shown.location() > 0
-        && text.length() <= MAX_CHARACTERS
-        && !text.replace(ValueRenderer.OMITTED + '"', "").contains(ValueRenderer.OMITTED);
+    String text = text(shown);
+    return shown.location() > 0 && text.length() <= MAX_CHARACTERS && !isShortened(text);
+  }
+
+  private static String text(Question.Situation shown) {
+    return shown.call() + shown.fields() + shown.reads() + shown.effects();
+  }
+
+  private static boolean isShortened(String text) {
+    return text.replace(ValueRenderer.OMITTED + '"', "").contains(ValueRenderer.OMITTED);
+  }
+
+  /// The start of an incomplete value is enough, since the call's lookups in it are shown.
+  private static String preview(String value) {
+    return value.length() > PREVIEW_CHARACTERS && isShortened(value)
+        ? value.substring(0, PREVIEW_CHARACTERS) + ValueRenderer.OMITTED
+        : value;
   }
 }

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /// Asks what a call does. The options are what the same callback did in different states. They are
@@ -30,6 +32,7 @@ final class PredictQuestions {
   private static final int CALLS_PER_PATH = 4;
 
   private final QuestionRuns runs;
+  private final List<ObservedRun> observed;
   private final EffectPatterns patterns;
   private final SeededRandom random;
   private final List<Topic> topics = new ArrayList<>();
@@ -47,7 +50,14 @@ final class PredictQuestions {
     this.runs = runs;
     this.patterns = patterns;
     this.random = random;
-    Map<String, List<Example>> byCallback = examples(observed);
+    this.observed = observed;
+  }
+
+  /// Collects the topics from the calls that `filter` can show.
+  void beginRound(QuestionFilter filter) {
+    topics.clear();
+    attempts = 0;
+    Map<String, List<Example>> byCallback = examples(filter);
     byCallback.put(ANY_CALLBACK, byCallback.values().stream().flatMap(List::stream).toList());
     byCallback.forEach((callback, examples) -> {
       for (Question.Kind kind :
@@ -55,7 +65,8 @@ final class PredictQuestions {
         Map<List<String>, Example> behaviours = new LinkedHashMap<>();
         for (Example example : examples) {
           List<String> option = option(kind, example.run(), example.call());
-          if (fits(option, behaviours.keySet())) {
+          if ((kind == Question.Kind.ACTIONS || !example.call().mayHideChanges())
+              && fits(option, behaviours.keySet())) {
             behaviours.put(option, example);
           }
         }
@@ -66,12 +77,12 @@ final class PredictQuestions {
     });
   }
 
-  Optional<Question> next() {
+  Optional<Question> next(QuestionFilter filter) {
     while (!topics.isEmpty() && attempts++ < MAX_ATTEMPTS) {
       Topic topic =
           Collections.max(
               QuestionGenerator.shuffled(topics, random), Comparator.comparingInt(this::merit));
-      Optional<Question> question = ask(topic);
+      Optional<Question> question = ask(topic, filter);
       if (question.isPresent()) {
         return question;
       }
@@ -92,10 +103,20 @@ final class PredictQuestions {
         - (topic.kind() == Question.Kind.ACTIONS ? 0 : 1);
   }
 
-  private Optional<Question> ask(Topic topic) {
+  private Optional<Question> ask(Topic topic, QuestionFilter filter) {
+    Predicate<Example> isPractised =
+        it ->
+            filter
+                .avoided()
+                .contains(
+                    Question.fingerprint(
+                        it.call().input().text(), option(topic.kind(), it.run(), it.call())));
+    var behaviours = QuestionGenerator.shuffled(topic.behaviours().entrySet(), random);
+    // A learner could rule out the options that they know as keys from practice.
+    behaviours.sort(Comparator.comparing(it -> isPractised.test(it.getValue())));
     List<List<String>> options = new ArrayList<>();
     List<Example> candidates = new ArrayList<>();
-    for (var behaviour : QuestionGenerator.shuffled(topic.behaviours().entrySet(), random)) {
+    for (var behaviour : behaviours) {
       if (options.size() < Question.OPTIONS) {
         options.add(behaviour.getKey());
         candidates.add(behaviour.getValue());
@@ -106,8 +127,13 @@ final class PredictQuestions {
           .filter(it -> fits(it, options))
           .ifPresent(options::add);
     }
-    candidates.removeIf(
-        it -> asked.stream().anyMatch(old -> old.call().lines().equals(it.call().lines())));
+    List<ObservedCall> alternatives = candidates.stream().map(Example::call).toList();
+    Function<Example, Question.Situation> situation =
+        it -> it.run().situation(it.call(), alternatives, it.call().reads(), List.of());
+    candidates.removeIf(it ->
+        isPractised.test(it)
+            || !ObservedRun.isShowable(situation.apply(it))
+            || asked.stream().anyMatch(old -> old.call().path().equals(it.call().path())));
     List<List<String>> order = QuestionGenerator.shuffled(options, random);
     List<List<String>> shown = EffectPatterns.shorten(order);
     if (candidates.isEmpty() || shown.stream().distinct().count() < Question.OPTIONS) {
@@ -119,7 +145,7 @@ final class PredictQuestions {
     return Optional.of(
         new Question(
             topic.kind(),
-            run.situation(example.call()),
+            situation.apply(example),
             shown,
             order.indexOf(option(topic.kind(), run, example.call())),
             run.replayOf(example.call(), null)));
@@ -151,20 +177,19 @@ final class PredictQuestions {
   }
 
   /// The calls that can be asked about, by callback.
-  private Map<String, List<Example>> examples(List<ObservedRun> observed) {
+  private Map<String, List<Example>> examples(QuestionFilter filter) {
     Map<String, List<Example>> examples = new LinkedHashMap<>();
-    Map<List<Integer>, Integer> paths = new LinkedHashMap<>();
+    Map<List<Object>, Integer> paths = new LinkedHashMap<>();
     for (ObservedRun run : observed) {
-      Set<List<Integer>> seen = new LinkedHashSet<>();
+      Set<List<Object>> seen = new LinkedHashSet<>();
       for (ObservedCall call : run.calls()) {
         if (call.isComplete()
             && !call.input().isConstructor()
             && call.input().trigger() != TraceEvent.Kind.START
-            && paths.getOrDefault(call.lines(), 0) < CALLS_PER_PATH
-            && (seen.add(call.lines()) || random.oneIn(CALLS_PER_PATH))
-            && ObservedRun.isReadable(
-                run.situation(call, call.input().fields(), call.reads(), call.effects()))) {
-          paths.merge(call.lines(), 1, Integer::sum);
+            && paths.getOrDefault(call.path(), 0) < CALLS_PER_PATH
+            && (seen.add(call.path()) || random.oneIn(CALLS_PER_PATH))
+            && filter.shows(run.situation(call, List.of(), call.reads(), List.of()))) {
+          paths.merge(call.path(), 1, Integer::sum);
           examples
               .computeIfAbsent(callback(call), _ -> new ArrayList<>())
               .add(new Example(run, call));

@@ -2,6 +2,7 @@ package dev.faultline.runner.question;
 
 import dev.faultline.sim.Sentence;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A multiple-choice question about one call into a learner's code. Courses store it as JSON, so
@@ -16,6 +17,27 @@ public record Question(
 
   /// The number of options of every question.
   public static final int OPTIONS = 4;
+
+  private static final Pattern DATA = Pattern.compile("\\b\\w++=…|[…, ]");
+
+  /// Equal for questions with the same callback and right answer, whatever the run, the wrong
+  /// options and the code's layout. It is stored.
+  public long fingerprint() {
+    return kind == Kind.DIAGNOSE
+        ? mutationFingerprint(options.get(key))
+        : fingerprint(situation.call(), options.get(key));
+  }
+
+  static long fingerprint(String call, List<String> answer) {
+    return (call.substring(0, call.indexOf('(') + 1)
+            + DATA.matcher(answer.toString()).replaceAll(""))
+        .hashCode();
+  }
+
+  /// The fingerprint of a *Diagnose* question whose key is `option`. It ignores the location.
+  public static long mutationFingerprint(List<String> option) {
+    return fingerprint("", option.size() == 1 ? option : option.subList(1, option.size()));
+  }
 
   /// What is asked.
   public enum Kind {

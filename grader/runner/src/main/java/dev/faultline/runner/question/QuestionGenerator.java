@@ -8,6 +8,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -25,11 +27,13 @@ public final class QuestionGenerator {
   ///
   /// @param families for each family, the sources of its public plans
   /// @param isLiteral whether a string is a constant of the strategy
+  /// @param practised the fingerprints of questions that are asked only if there are too few others
   public static List<Question> generate(
       QuestionRuns runs,
       List<List<Supplier<ReplayableRun>>> families,
       Predicate<String> isLiteral,
-      long seed) {
+      long seed,
+      Set<Long> practised) {
     SeededRandom random = SeededRandom.stream(seed, RandomStreamName.of("questions"));
     List<ObservedRun> observed = new ArrayList<>();
     List<List<Supplier<ReplayableRun>>> order = shuffled(families, random);
@@ -43,13 +47,25 @@ public final class QuestionGenerator {
         new PredictQuestions(runs, observed, new EffectPatterns(isLiteral), random);
     DiagnoseQuestions diagnose = new DiagnoseQuestions(runs, observed, random);
     List<Question> questions = new ArrayList<>();
-    new CrashQuestions(observed, random).next().ifPresent(questions::add);
-    for (int turn = 0;
-        turn < 4 * Question.PER_CHECK && questions.size() < Question.PER_CHECK;
-        turn++) {
-      (turn % 2 == 0 ? diagnose.next() : predict.next())
-          .filter(it -> questions.stream().noneMatch(other -> isSameCall(it, other)))
-          .ifPresent(questions::add);
+    Consumer<Question> add =
+        it -> {
+          if (questions.stream().noneMatch(other -> isSameCall(it, other))) {
+            questions.add(it);
+          }
+        };
+    for (QuestionFilter filter : QuestionFilter.rounds(practised)) {
+      if (questions.size() == Question.PER_CHECK) {
+        break;
+      }
+      predict.beginRound(filter);
+      if (questions.stream().noneMatch(it -> it.kind() == Question.Kind.CRASH)) {
+        new CrashQuestions(observed, random).next(filter).ifPresent(add);
+      }
+      for (int turn = 0;
+          turn < 4 * Question.PER_CHECK && questions.size() < Question.PER_CHECK;
+          turn++) {
+        (turn % 2 == 0 ? diagnose.next(filter) : predict.next(filter)).ifPresent(add);
+      }
     }
     questions.sort(Comparator.comparing(Question::kind));
     return questions;

@@ -17,10 +17,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// Executes the runs that questions come from, and counts their cost.
 public final class QuestionRuns {
   private static final int MAX_CALLS = 160;
+
+  /// Of a node with more fields, only those that the run uses are recorded.
+  private static final int MANY_FIELDS = 96;
+
   private static final int MAX_REPLAY_CHARACTERS = 60_000;
 
   /// This many times more calls are recorded if they come in bursts, as when a monitor probes them.
@@ -85,20 +92,32 @@ public final class QuestionRuns {
     if (start == null) {
       return Optional.empty();
     }
+    ValueRenderer renderer = renderer(start.nodes());
     EffectRecorder recorder =
-        new EffectRecorder(renderer(start.nodes()), 0, MAX_CALLS, MutationSwitch.NONE);
+        new EffectRecorder(renderer, _ -> true, 0, MAX_CALLS, MutationSwitch.NONE);
     RunResult result = record(recorder, replay, stepBudget, ObservedRun.MAX_EVENTS);
     List<ObservedCall> calls = recorder.calls();
-    if (calls.size() == MAX_CALLS
-        && calls.stream().map(it -> it.input().event()).distinct().count() < BURST_FACTOR) {
-      recorder =
-          new EffectRecorder(
-              renderer(start.nodes()), 0, BURST_FACTOR * MAX_CALLS, MutationSwitch.NONE);
+    boolean isBurst =
+        calls.size() == MAX_CALLS
+            && calls.stream().map(it -> it.input().event()).distinct().count() < BURST_FACTOR;
+    boolean isLarge = calls.stream().anyMatch(it -> it.after().size() > MANY_FIELDS);
+    Predicate<String> isRecorded = isLarge ? usedFields(calls) : _ -> true;
+    if (isBurst || isLarge) {
+      // Later calls may use other fields.
+      int until = isLarge ? MAX_CALLS : BURST_FACTOR * MAX_CALLS;
+      recorder = new EffectRecorder(renderer, isRecorded, 0, until, MutationSwitch.NONE);
       record(recorder, replay, stepBudget, ObservedRun.MAX_EVENTS);
     }
     return result.outcome() instanceof RunOutcome.Passed
-        ? Optional.of(new ObservedRun(replay, encoded, start.nodes(), result, recorder.calls()))
+        ? Optional.of(
+            new ObservedRun(replay, encoded, start.nodes(), result, isRecorded, recorder.calls()))
         : Optional.empty();
+  }
+
+  private static Predicate<String> usedFields(List<ObservedCall> calls) {
+    Set<String> names = new TreeSet<>();
+    calls.stream().filter(it -> !it.input().isConstructor()).forEach(it -> names.addAll(it.used()));
+    return it -> ObservedCall.isAmong(names, it);
   }
 
   /// Repeats all of `run` with `mutation`. A small budget is faster, but can itself cause a
@@ -113,7 +132,8 @@ public final class QuestionRuns {
   /// The calls in `[from, until)`, if `mutation` applies only during them.
   List<ObservedCall> mutateCalls(ObservedRun run, int mutation, int from, int until) {
     int lastEvent = run.calls().get(until - 1).input().event();
-    EffectRecorder recorder = new EffectRecorder(renderer(run.nodes()), from, until, mutation);
+    EffectRecorder recorder =
+        new EffectRecorder(renderer(run.nodes()), run.isRecorded(), from, until, mutation);
     record(recorder, run.replay(), mutantBudget(run), lastEvent + MAX_CALLS);
     return recorder.calls();
   }

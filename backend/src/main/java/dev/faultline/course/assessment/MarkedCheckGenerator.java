@@ -1,0 +1,45 @@
+package dev.faultline.course.assessment;
+
+import dev.faultline.access.ContentAccess;
+import dev.faultline.access.ContentAction;
+import dev.faultline.content.model.Exercise;
+import dev.faultline.submission.StoredSubmission;
+import dev.faultline.understanding.PractisedQuestionTable;
+import dev.faultline.understanding.UnderstandingCheck;
+import dev.faultline.understanding.UnderstandingCheckService;
+import dev.faultline.visitor.Requester;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
+
+/// Generates the questions of checks for marks and of oral checks, avoiding those that the learner
+/// has practised.
+@Component
+record MarkedCheckGenerator(
+    ContentAccess content, UnderstandingCheckService questions, PractisedQuestionTable practice) {
+  /// Short code may give five questions with one seed, and four with another.
+  private static final int MAX_SEEDS = 3;
+
+  /// Checks access now, and returns the work, which may outlast the request.
+  Supplier<CheckAttempt> prepare(
+      AssignedItem check, StoredSubmission code, long seed, Requester requester) {
+    Exercise exercise = content.exercise(requester, code.exercise(), ContentAction.RUN);
+    List<String> project = content.milestones().project(exercise).map(Exercise::id).toList();
+    UUID runnerOwner = requester.signedIn().id();
+    return () -> {
+      List<Long> practised =
+          check.learner().account().map(it -> practice.of(it, project)).orElse(List.of());
+      UnderstandingCheck generated;
+      int tried = 0;
+      do {
+        generated =
+            questions.generate(exercise.spec(), code.files(), seed + tried, practised, runnerOwner);
+      } while (!generated.isComplete() && ++tried < MAX_SEEDS);
+      long repeated =
+          generated.questions().stream().filter(it -> practised.contains(it.fingerprint())).count();
+      return new CheckAttempt(
+          UUID.randomUUID(), check.now(), code.createdAt(), generated, "", "", (int) repeated);
+    };
+  }
+}

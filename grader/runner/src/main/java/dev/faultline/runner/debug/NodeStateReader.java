@@ -1,0 +1,113 @@
+package dev.faultline.runner.debug;
+
+import dev.faultline.sim.metering.NodeStatics;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Reads a node's fields for questions, and notes what a call looks up in those that are too large
+/// to render.
+final class NodeStateReader {
+  private static final int MAX_FIELDS = 400;
+  private static final int MAX_HELPERS = 48;
+  private static final int MAX_LOOKUPS = 48;
+  private static final int LOOKUPS_PER_VALUE = 6;
+
+  private final ValueRenderer renderer;
+  private final Predicate<String> isWanted;
+  private final IdentityHashMap<Object, String> shortenedNames = new IdentityHashMap<>();
+  private final Map<String, String> lookups = new LinkedHashMap<>();
+  private final Map<String, Integer> lookupCounts = new LinkedHashMap<>();
+
+  /// Most values outlast many calls, which then share one copy of the text.
+  private final Map<String, String> texts = new LinkedHashMap<>();
+
+  NodeStateReader(ValueRenderer renderer, Predicate<String> isWanted) {
+    this.renderer = renderer;
+    this.isWanted = isWanted;
+  }
+
+  /// The wanted fields of `instance` and its helper objects, such as `log.entries`, and the static
+  /// ones. The engine's objects are left out. If there are too many, the last is
+  /// [ValueRenderer#OMITTED].
+  Map<String, String> fields(Object instance) {
+    Map<String, String> values = new LinkedHashMap<>();
+    IdentityHashMap<Object, String> prefixes = new IdentityHashMap<>();
+    Object statics = NodeStatics.current();
+    List<Object> owners =
+        new ArrayList<>(statics == null ? List.of(instance) : List.of(instance, statics));
+    owners.forEach(it -> prefixes.put(it, ""));
+    for (int i = 0; i < owners.size(); i++) {
+      Object owner = owners.get(i);
+      for (Field field : renderer.fieldsOf(owner.getClass())) {
+        if (values.size() == MAX_FIELDS) {
+          values.put(ValueRenderer.OMITTED, ValueRenderer.OMITTED);
+          return values;
+        }
+        String name = prefixes.get(owner) + field.getName().replace(' ', '.');
+        Object value = ValueRenderer.read(field, owner);
+        if (prefixes.containsKey(value) || !isWanted.test(name)) {
+          continue;
+        }
+        if (value != null && isHelper(value) && owners.size() < MAX_HELPERS) {
+          prefixes.put(value, ValueRenderer.shorten(name) + ".");
+          owners.add(value);
+        } else {
+          values.put(shared(name), noted(name, value, renderer.fieldValue(instance, value)));
+        }
+      }
+    }
+    values.values().removeIf(ValueRenderer::isOpaque);
+    return values;
+  }
+
+  /// Whether a lookup in `container` would be recorded.
+  boolean watches(@Nullable Object container) {
+    String name = shortenedNames.get(container);
+    return name != null
+        && lookups.size() < MAX_LOOKUPS
+        && lookupCounts.getOrDefault(name, 0) < LOOKUPS_PER_VALUE;
+  }
+
+  /// @param access such as `[3]` or `.get(7)`
+  void lookup(Object container, String access, @Nullable Object result) {
+    String name = shortenedNames.getOrDefault(container, "");
+    lookupCounts.merge(name, 1, Integer::sum);
+    lookups.computeIfAbsent(name + access, it -> noted(it, result, renderer.value(result)));
+  }
+
+  /// The lookups since the last call of this method, as `table[3] → 7`.
+  List<String> takeLookups() {
+    List<String> taken =
+        lookups.entrySet().stream().map(it -> it.getKey() + " → " + it.getValue()).toList();
+    lookups.clear();
+    lookupCounts.clear();
+    return taken;
+  }
+
+  private String noted(String name, @Nullable Object value, String text) {
+    if (text.contains(ValueRenderer.OMITTED)) {
+      shortenedNames.put(value, ValueRenderer.shorten(name));
+    } else {
+      shortenedNames.remove(value);
+    }
+    return shared(text);
+  }
+
+  private String shared(String text) {
+    return texts.computeIfAbsent(text, _ -> text);
+  }
+
+  private boolean isHelper(Object value) {
+    Class<?> type = value.getClass();
+    return renderer.isOwn(value)
+        && !type.isArray()
+        && !type.isHidden()
+        && type.getSuperclass() == Object.class;
+  }
+}
