@@ -7,7 +7,7 @@ import java.util.UUID;
 ///
 /// @param joinCode the secret with which another learner joins
 /// @param members their ids, including those who have left the course
-/// @param seats how many of them count towards the team size: all but those whom staff removed
+/// @param seats how many count towards the team size: all but removed learners and test users
 public record Team(String name, String joinCode, List<UUID> members, int seats) {
   public Team {
     members = List.copyOf(members);

@@ -45,7 +45,8 @@ public final class TeamTable {
     Map<String, Team> teams = new LinkedHashMap<>();
     jdbc.sql(
             """
-            select t.name, t.join_code, t.member, m.status = 'REMOVED' from team_member t join course_member m on m.id = t.member
+            select t.name, t.join_code, t.member, m.status = 'REMOVED' or m.is_test_user
+            from team_member t join course_member m on m.id = t.member
             where t.assignment = ? order by lower(t.name), t.member
             """)
         .param(assignment)

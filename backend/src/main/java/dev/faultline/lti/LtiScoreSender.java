@@ -44,6 +44,8 @@ public final class LtiScoreSender {
   /// @param isStopping ends the work after the current request
   public synchronized void send(UUID course, InstantSource time, BooleanSupplier isStopping) {
     LtiGradePolicy policy = contexts.policy(course);
+    // A deadline that passes while scores are being sent must not apply to these older grades.
+    Instant readAt = time.instant();
     List<LearnerGrades> gradebook = grades.gradebook(course);
     Map<UUID, LtiContextTable.LtiMember> links = new HashMap<>();
     contexts.members(course).forEach(it -> links.put(it.member(), it));
@@ -64,16 +66,21 @@ public final class LtiScoreSender {
           ScoreTarget target = new ScoreTarget(connection, item, link, policy);
           learner
               .find(item.assignment())
-              .ifPresent(
-                  it -> update(target, it, Optional.ofNullable(sent.get(member)), time.instant()));
+              .ifPresent(it ->
+                  update(
+                      target, it, Optional.ofNullable(sent.get(member)), readAt, time.instant()));
         }
       }
     }
   }
 
   private void update(
-      ScoreTarget target, AssignmentGrade grade, Optional<LtiScore> last, Instant now) {
-    LtiGrade wanted = LtiGrade.of(grade, last, target.policy(), now);
+      ScoreTarget target,
+      AssignmentGrade grade,
+      Optional<LtiScore> last,
+      Instant readAt,
+      Instant now) {
+    LtiGrade wanted = LtiGrade.of(grade, last, target.policy(), readAt);
     if (wanted.isBlank() && target.policy().isCanvas()) {
       last.filter(it -> it.mayHaveLeftNumber() && it.clearing() != Clearing.ASKED)
           .ifPresent(it -> clearOrAsk(target, it, wanted, now));

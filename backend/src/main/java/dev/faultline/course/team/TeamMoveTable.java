@@ -58,7 +58,8 @@ record TeamMoveTable(JdbcClient jdbc, JsonMapper json, Clock clock) {
             """
             select a.id %s and t.is_late_join
             union select a.id from assignment a join team_member t on t.assignment = a.id join course_member m on m.id = t.member
-            where a.course = ? and m.status <> 'REMOVED' group by a.id, a.team_size, t.name having count(*) > a.team_size
+            where a.course = ? and m.status <> 'REMOVED' and not m.is_test_user
+            group by a.id, a.team_size, t.name having count(*) > a.team_size
             """
                 .formatted(OF_COURSE))
         .params(course, course)

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -64,6 +65,9 @@ record TeamPages(
     try {
       if (actor.isInstructor()) {
         teams.move(actor, found, moves(course, form));
+      } else if ((form.code() != null || form.leave() == null)
+          && views.learners(course).stream().noneMatch(it -> it.id().equals(actor.id()))) {
+        throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "team-test-user");
       } else if (form.code() != null) {
         teams.join(actor, found, form.code());
       } else if (form.leave() != null) {

@@ -9,6 +9,7 @@ import dev.faultline.course.CourseMemberTable;
 import dev.faultline.course.CourseTable;
 import dev.faultline.course.MemberAssignment;
 import dev.faultline.course.grade.GradeOverrideTable;
+import dev.faultline.lti.LtiScoreSender;
 import dev.faultline.server.fixture.Browser;
 import dev.faultline.server.fixture.TestLtiPlatform;
 import dev.faultline.server.fixture.TestTerm;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -261,6 +263,31 @@ class LtiCanvasTest extends WithLtiPlatform {
         .map(CourseMember::name)
         .containsExactly("ann", "ida");
     assertThat(teacher.body(coursePage() + "/audit")).contains("test user");
+  }
+
+  @Test
+  void testStudentTakesNoSeatInATeam() {
+    TestTerm preview = launched("Test Student");
+    String id = preview.assign("EXERCISE:" + TestTerm.COFFEE, "assessed", "true", "teamSize", "2");
+    preview.moveTo(id, "Red");
+
+    launch(server.browser(), as(TEST_STUDENT, graded("Test Student")));
+
+    assertThat(Stream.of("ann", "bob").map(it -> launched(it).moveTo(id, "Red"))).containsOnly(303);
+    assertThat(teacher.body(preview.teamsPage(id))).doesNotContain("Test Student");
+    assertThat(preview.learner().post(preview.teamsPage(id), "name", "Blue").getResponseBody())
+        .contains("A test user cannot");
+  }
+
+  @Test
+  void deadlineThatPassesDuringSendingGivesNoZeroYet() {
+    enrol("moodle", "ann", "bob");
+    AtomicReference<Instant> time = new AtomicReference<>(Instant.now());
+
+    bean(LtiScoreSender.class)
+        .send(course, () -> time.getAndUpdate(it -> it.plus(Duration.ofDays(8))), () -> false);
+
+    assertThat(platform.gradebook.scores).isEmpty();
   }
 
   private void registerWithResults() {
