@@ -12,6 +12,7 @@ import dev.faultline.course.grade.LearnerGrades;
 import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestAuthor;
 import dev.faultline.server.fixture.TestServer;
+import dev.faultline.server.fixture.TestTeams;
 import dev.faultline.server.fixture.TestTerm;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,6 +44,7 @@ class UndoGradesPropertyTest {
     ITEM_OVERRIDE,
     TEAM_OVERRIDE,
     EXTENSION,
+    MOVE,
     REMOVAL,
     PROMOTION,
     DEADLINE,
@@ -82,7 +84,7 @@ class UndoGradesPropertyTest {
     String exam =
         assign(
             Map.of(
-                "item", "QUIZ:" + quiz + " CHECK:" + COFFEE, "assessed", "true", "teamSize", "2"));
+                "item", "QUIZ:" + quiz + " CHECK:" + COFFEE, "assessed", "true", "teamSize", "3"));
     learners.subList(0, 2).forEach(it -> it.moveTo(exam, "Red"));
 
     for (int day = 0; day < 3; day++) {
@@ -136,7 +138,8 @@ class UndoGradesPropertyTest {
     StaffAction action = actions.getFirst();
     // Each level has its own learner, so that no action is refused because of an earlier one.
     TestTerm who = learners.get(actions.size() - 1);
-    int assignment = action == StaffAction.ROOM_CODE ? 1 : random.nextInt(2);
+    int assignment =
+        action == StaffAction.ROOM_CODE || action == StaffAction.MOVE ? 1 : random.nextInt(2);
     history.add(action + " " + who.course().member().name() + " " + assignment);
 
     Runnable undo = act(action, who, List.copyOf(forms.keySet()).get(assignment), random);
@@ -164,6 +167,7 @@ class UndoGradesPropertyTest {
       case EXTENSION ->
           change(
               term.in(2 * DAY), "", it -> succeeds(who.extend(id, "complete", "yes", "due", it)));
+      case MOVE -> move(who, new TestTeams(term, id));
       case REMOVAL ->
           change(
               "/removal",
@@ -188,6 +192,12 @@ class UndoGradesPropertyTest {
   private static <T> Runnable change(T value, T former, Consumer<T> setter) {
     setter.accept(value);
     return () -> setter.accept(former);
+  }
+
+  private Runnable move(TestTerm who, TestTeams teams) {
+    String preview = teams.previewMove(who, who.equals(learners.getLast()) ? "Red" : "Blue");
+    assertThat(teams.apply(preview)).as("%s", history).isEqualTo(303);
+    return () -> teams.undo(teams.changes().getFirst());
   }
 
   private Runnable edit(String id, String field, String value) {
