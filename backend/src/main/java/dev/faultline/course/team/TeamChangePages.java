@@ -47,14 +47,14 @@ record TeamChangePages(
   private static final String TEMPLATE = "course/team-preview";
   private static final int SAMPLE_ROWS = 6;
 
-  /// One of: the change to `undo`, the `source` whose teams to share, a `member` and the `name` of
-  /// their team, or an `upload`.
+  /// One of: the change to `undo`, an assignment to take the `teamsFrom`, a `member` and the `name`
+  /// of their team, or an `upload`.
   ///
   /// @param also the assignments to change; null for this one and its followers
   /// @param apply the digest of the preview that the instructor confirms
   record ChangeForm(
       @Nullable Long undo,
-      @Nullable UUID source,
+      @Nullable UUID teamsFrom,
       @Nullable UUID member,
       @Nullable String name,
       @Nullable UUID upload,
@@ -202,7 +202,7 @@ record TeamChangePages(
       ListOptions options,
       Map<String, Object> model) {
     UUID course = actor.course();
-    Optional<Assignment> source = Optional.ofNullable(form.source()).map(it -> find(course, it));
+    Optional<Assignment> source = Optional.ofNullable(form.teamsFrom()).map(it -> find(course, it));
     Map<CourseMember, String> wanted;
     if (source.isPresent()) {
       model.put("source", source.get());

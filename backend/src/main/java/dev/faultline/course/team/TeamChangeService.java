@@ -39,6 +39,10 @@ record TeamChangeService(
 
   /// A learner whose grade, attempts or closing time a change alters.
   record GradeEffect(CourseMember learner, AssignmentGrade before, AssignmentGrade after) {
+    public String mark(AssignmentGrade grade) {
+      return grade.isNotDue() && !grade.waitsForStaff() ? "0" : grade.summary();
+    }
+
     public int attempts(AssignmentGrade grade) {
       return grade.items().stream().mapToInt(ItemGrade::attemptsUsed).sum();
     }

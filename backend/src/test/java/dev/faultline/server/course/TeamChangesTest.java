@@ -75,7 +75,7 @@ class TeamChangesTest {
     lea.submit(lea.learner(), TRANSFER, RIGHT);
     lea.waitMinutes(70);
 
-    String preview = second.preview("source=" + first.id());
+    String preview = second.preview("teamsFrom=" + first.id());
     assertThat(preview).contains("Already closed", "0 → 100");
     second.apply(preview);
 
