@@ -51,6 +51,9 @@ class QuizParserTest {
   @CsvSource({
     "pick, Retry, Abort, true",
     "pick fixed, Retry, Abort, false",
+    "pick any, Retry, Abort, true",
+    "pick any fixed, Retry, Abort, false",
+    "pick fixed any, Retry, Abort, false",
     "pick, Retry, None of the above, false",
     "pick, 重试, 以上都不对, false",
     "pick, A. Retry, B. Abort, false",

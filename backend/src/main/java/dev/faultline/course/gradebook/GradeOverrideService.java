@@ -57,8 +57,8 @@ public final class GradeOverrideService {
     return teammates.of(learner);
   }
 
-  /// Sets or removes an override. One for the team leaves out a teammate who was absent or has an
-  /// override of their own, since staff decide those marks separately.
+  /// Sets or removes an override. One for the team leaves out a teammate who was absent, was
+  /// removed or has an override of their own, since staff decide those marks separately.
   public void set(CourseMember teacher, CourseMember learner, TypedOverride typed) {
     change(
         teacher,
@@ -72,6 +72,8 @@ public final class GradeOverrideService {
                       new GradeOverride(percent(typed.percent()), reason(typed.reason())));
           if (typed.isForTeam()) {
             teammates(learner).getOrDefault(typed.assignment(), List.of()).stream()
+                .filter(it ->
+                    override.isEmpty() || it.member().status() != CourseMember.MemberStatus.REMOVED)
                 .map(it -> OverrideTarget.in(it, typed.assignment(), typed.item()))
                 .filter(it ->
                     !it.isAbsent()

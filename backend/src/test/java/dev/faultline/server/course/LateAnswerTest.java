@@ -6,18 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestTerm;
 import java.net.URL;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A teammate changes the team's answer after the deadline. The second option is right.
+/// Answers that change after the deadline. The quiz's second option is right.
 @Tag("slow")
 class LateAnswerTest {
   private static final String URL = "/en/quizzes/" + QUIZ;
 
-  private final TestTerm ada = TestTerm.create(SharedServers.scripted(TestTerm.grader()));
+  private final TestTerm ada =
+      TestTerm.create(SharedServers.scripted(TestTerm.grader().withoutDelay()));
   private final TestTerm ben = ada.withNewLearner("Ben");
 
   @ParameterizedTest
@@ -47,6 +49,31 @@ class LateAnswerTest {
 
     assertThat(ada.record(id).percent()).isEqualTo(percent);
     assertThat(ada.record(id).freeDays()).isEqualTo(daysUsed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 1, 80", "50, 5, 80", "10, 5, 90", "50, 3, 60"})
+  void penaltyTakesNothingThatACheckHadEarnedInTime(
+      String penalty, int rightWhenLate, double percent) {
+    ada.assign("EXERCISE:" + TestTerm.COFFEE);
+    ada.submit(ada.learner(), TestTerm.COFFEE, TestTerm.RIGHT);
+    String id =
+        ada.assign(
+            "CHECK:" + TestTerm.COFFEE,
+            "assessed",
+            "true",
+            "lateDays",
+            "1",
+            "latePercent",
+            penalty);
+
+    for (int right : List.of(4, rightWhenLate)) {
+      ada.learner().post(ada.checkPage(id));
+      ada.learner().post(ada.checkPage(id) + "/answers", ada.checkAnswers(id, right));
+      ada.waitMinutes(24 * 60);
+    }
+
+    assertThat(ada.record(id).percent()).isEqualTo(percent);
   }
 
   @Test

@@ -172,6 +172,16 @@ class WaitingMarksTest {
   }
 
   @Test
+  void teamOverrideLeavesOutARemovedLearner() {
+    String id = assignToTeam();
+    teacher.post(max.learnerPage() + "/removal");
+
+    term.override(id, "80", "team", "true");
+
+    assertThat(summaries(id)).containsExactly("80*", "–");
+  }
+
+  @Test
   void exportsMarkARemovedLearner() {
     teacher.post(max.learnerPage() + "/removal");
 

@@ -7,6 +7,7 @@ import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
 import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.GradeService;
+import dev.faultline.course.grade.LearnerGrades;
 import dev.faultline.server.fixture.ScriptedGrader;
 import dev.faultline.server.fixture.TestServer;
 import dev.faultline.sim.replay.ShareLinkToken;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -105,6 +107,10 @@ class ReleasedFolderTest {
               "Cleo Okoro[90, 45, 0]",
               "Dev Sly[100, 55, 80]",
               "Eli Gone[80, 0, 0]");
+      assertThat(upgraded.context().getBean(GradeService.class).gradebook(course))
+          .flatMap(LearnerGrades::assignments)
+          .as("existing work keeps the former rules")
+          .allMatch(it -> it.formerRulesUntil().isAfter(Instant.EPOCH));
       assertThat(upgraded.context().getBean(AssignmentTable.class).of(course))
           .hasSize(3)
           .allMatch(it -> !it.isAssessed() && it.latePolicy().zone().getRules().isFixedOffset());
