@@ -164,12 +164,7 @@ public record AssignmentGrade(
     return override.isEmpty() && items.stream().anyMatch(ItemGrade::isPending);
   }
 
-  /// @param all the learner's grades
-  AssignmentGrade withFlags(List<AssignmentGrade> all) {
-    if (!assignment.isAssessed()) {
-      return this;
-    }
-    ReviewFlagFinder flags = new ReviewFlagFinder(this, all);
+  AssignmentGrade withFlags(ReviewFlagFinder flags) {
     return new AssignmentGrade(
         assignment,
         schedule,

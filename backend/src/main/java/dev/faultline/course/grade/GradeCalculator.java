@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /// Computes grades from a course's records, as they stand at `now`.
 record GradeCalculator(
     CourseSchedule schedule,
-    Map<MemberItem, List<RecordedAttempt>> recorded,
+    ItemAttemptReader.RecordedWork recorded,
     Map<MemberAssignment, GradeOverride> overrides,
     Map<MemberItem, GradeOverride> itemOverrides,
     int freeLateDays,
@@ -37,7 +37,17 @@ record GradeCalculator(
         all.stream()
             .map(it -> grade(learner, it, uses.getOrDefault(it.assignment().id(), FreeDayUse.NONE)))
             .toList();
-    return new LearnerGrades(learner, grades.stream().map(it -> it.withFlags(grades)).toList());
+    return new LearnerGrades(
+        learner, grades.stream().map(it -> withFlags(learner, it, grades)).toList());
+  }
+
+  private AssignmentGrade withFlags(
+      CourseMember learner, AssignmentGrade grade, List<AssignmentGrade> all) {
+    if (!grade.assignment().isAssessed()) {
+      return grade;
+    }
+    MemberAssignment cell = new MemberAssignment(learner.id(), grade.assignment().id());
+    return grade.withFlags(new ReviewFlagFinder(grade, all, recorded.authors().contains(cell)));
   }
 
   private AssignmentWork workOn(
@@ -48,7 +58,7 @@ record GradeCalculator(
       MemberItem cell = new MemberItem(learner.id(), assignment.id(), item.key());
       if (assignment.isAssessed()) {
         List<RecordedAttempt> assessed =
-            recorded.getOrDefault(cell, List.of()).stream()
+            recorded.attempts().getOrDefault(cell, List.of()).stream()
                 .filter(RecordedAttempt::isAssessed)
                 .toList();
         items.add(
@@ -93,7 +103,7 @@ record GradeCalculator(
         schedule.isFrozen(cell, times.closesAt())
             ? List.of()
             : work.getOrDefault(cell.item(), List.of());
-    List<RecordedAttempt> copies = recorded.get(cell);
+    List<RecordedAttempt> copies = recorded.attempts().get(cell);
     return copies == null ? live : Stream.concat(live.stream(), results(copies)).toList();
   }
 

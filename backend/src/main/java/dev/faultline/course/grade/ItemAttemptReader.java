@@ -1,6 +1,7 @@
 package dev.faultline.course.grade;
 
 import dev.faultline.course.CourseMember;
+import dev.faultline.course.MemberAssignment;
 import dev.faultline.course.MemberItem;
 import dev.faultline.course.MemberScope;
 import dev.faultline.course.grade.AccountWork.SolvedItem;
@@ -18,9 +19,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +47,10 @@ final class ItemAttemptReader {
   private final AttemptSummaryTable summaries;
   private final Clock clock;
 
+  /// @param authors those who have an attempt that is not a copy of a teammate's
+  record RecordedWork(
+      Map<MemberItem, List<RecordedAttempt>> attempts, Set<MemberAssignment> authors) {}
+
   ItemAttemptReader(JdbcClient jdbc, AttemptSummaryTable summaries, Clock clock) {
     this.jdbc = jdbc;
     this.summaries = summaries;
@@ -66,8 +73,9 @@ final class ItemAttemptReader {
   }
 
   /// The attempts that the course has recorded, oldest first.
-  Map<MemberItem, List<RecordedAttempt>> recorded(MemberScope scope, Map<UUID, Integer> scores) {
+  RecordedWork recorded(MemberScope scope, Map<UUID, Integer> scores) {
     Map<MemberItem, List<RecordedAttempt>> attempts = new HashMap<>();
+    Set<MemberAssignment> authors = new HashSet<>();
     jdbc.sql(
             "select r.*, coalesce(v.score, r.score) as result, s.superseded_by, v.kind as verdict_kind,"
                 + " coalesce(v.kind, '') not in ('rejected', 'inconclusive') and not r.is_waived as uses_attempt, "
@@ -87,8 +95,12 @@ final class ItemAttemptReader {
                   row.getObject("received_at", OffsetDateTime.class).toInstant(),
                   submission.map(scores::get).orElse(row.getInt("result")),
                   submission.isPresent() && row.getBoolean("is_pending"));
+          MemberItem cell = MemberItem.read(row);
+          if (!row.getBoolean("is_shared")) {
+            authors.add(new MemberAssignment(cell.member(), cell.assignment()));
+          }
           attempts
-              .computeIfAbsent(MemberItem.read(row), _ -> new ArrayList<>())
+              .computeIfAbsent(cell, _ -> new ArrayList<>())
               .add(
                   new RecordedAttempt(
                       result,
@@ -96,13 +108,12 @@ final class ItemAttemptReader {
                       row.getBoolean("uses_attempt"),
                       row.getObject("superseded_by") == null
                           && submission.filter(id -> isRejected(id, verdictKind, scores)).isEmpty(),
-                      row.getString("answer"),
-                      row.getBoolean("is_shared")));
+                      row.getString("answer")));
         });
     attempts
         .values()
         .forEach(list -> list.sort(Comparator.comparing(it -> it.result().receivedAt())));
-    return attempts;
+    return new RecordedWork(attempts, authors);
   }
 
   /// The learners, of all courses, whose summary could cover more submissions. A summary that ends

@@ -8,14 +8,8 @@ package dev.faultline.course.grade;
 /// @param mayCount false for code that does not compile, or if a newer submission was graded in its
 ///   place
 /// @param answer to an assessed quiz; otherwise empty
-/// @param isShared whether it is a copy of a teammate's attempt
 public record RecordedAttempt(
-    ItemAttempt result,
-    boolean isAssessed,
-    boolean usesAttempt,
-    boolean mayCount,
-    String answer,
-    boolean isShared) {
+    ItemAttempt result, boolean isAssessed, boolean usesAttempt, boolean mayCount, String answer) {
 
   /// Whether it was never graded, because a newer submission replaced it.
   boolean isSuperseded() {

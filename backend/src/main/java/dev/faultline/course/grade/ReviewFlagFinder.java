@@ -9,7 +9,7 @@ import java.util.Optional;
 /// Finds the items of one learner's assessed assignment that staff must mark.
 ///
 /// @param all the learner's grades, any of which may have the pass that a check asks about
-record ReviewFlagFinder(AssignmentGrade grade, List<AssignmentGrade> all) {
+record ReviewFlagFinder(AssignmentGrade grade, List<AssignmentGrade> all, boolean hasOwnAttempt) {
 
   Optional<ReviewFlag> of(ItemGrade item) {
     if (item.item().kind() != ItemKind.CHECK) {
@@ -25,11 +25,7 @@ record ReviewFlagFinder(AssignmentGrade grade, List<AssignmentGrade> all) {
 
   /// A learner with an attempt of their own took part before the assignment got its room code.
   private Optional<ReviewFlag> absent(ItemGrade item) {
-    boolean isAbsent =
-        grade.schedule().needsCode()
-            && grade.items().stream()
-                .flatMap(it -> it.assessed().stream())
-                .allMatch(RecordedAttempt::isShared);
+    boolean isAbsent = grade.schedule().needsCode() && !hasOwnAttempt;
     return item.counted()
         .filter(_ -> isAbsent)
         .map(it -> flag(ReviewReason.ABSENT, it.receivedAt()));
