@@ -10,6 +10,8 @@ interface Offer {
   readonly origin: string;
   readonly hasDraft: boolean;
   readonly allowsReference: boolean;
+  readonly ownOrigin: string;
+  readonly teamOrigin: string;
 }
 
 /** Opens a milestone without a draft with the code of the previous one, and offers to load that code later. */
@@ -51,8 +53,10 @@ export async function offerPreviousCode(editor: Editor): Promise<void> {
 
 async function fetchOffer(dialog: HTMLElement): Promise<Offer | undefined> {
   const offer: Offer | undefined = await (await request(dialog, {}))?.json();
-  required(dialog, ".carry-origin").textContent = offer?.origin ?? "";
-  required(dialog, "[value=own]").hidden = !offer?.source;
+  required(dialog, ".carry-origin").textContent = (offer?.source ? offer.ownOrigin : offer?.origin) ?? "";
+  required(dialog, "[value=own]").hidden = !offer?.ownOrigin;
+  required(dialog, ".carry-team").hidden = !offer?.teamOrigin;
+  required(dialog, ".carry-team span").textContent = offer?.teamOrigin ?? "";
   required(dialog, ".carry-reference").hidden = !offer?.allowsReference;
   required(dialog, ".carry-closed").hidden = offer?.allowsReference !== false;
   return offer;

@@ -9,6 +9,7 @@ import dev.faultline.content.model.Puzzle;
 import dev.faultline.coursework.AssignmentRules;
 import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.ItemRules;
+import dev.faultline.coursework.TeamCode;
 import dev.faultline.sim.replay.ShareLinkToken;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
@@ -171,6 +172,33 @@ public final class ContentAccess {
         || catalogue().exercise(item.id()).stream()
             .flatMap(it -> milestones().alsoSolvedBy(it).stream())
             .anyMatch(it -> !it.showsReference() || isClosed.test(ItemKey.exercise(it.id())));
+  }
+
+  /// Whether the requester may start the next milestone from the reference of `previous`.
+  public boolean offersReference(Requester requester, Exercise previous) {
+    return milestones()
+        .offersReference(
+            previous,
+            it ->
+                requester
+                    .account()
+                    .filter(account -> rules.hidesStartingCode(account.id(), it.id()))
+                    .isPresent());
+  }
+
+  /// Checks the same. Staff can open starting code while the other solutions are closed.
+  public void requireReference(Requester requester, Exercise previous) {
+    if (signIn.isRequired() && requester.account().isEmpty()) {
+      throw RequestRefusedException.signIn();
+    }
+    if (!offersReference(requester, previous)) {
+      throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "solution-withheld");
+    }
+  }
+
+  /// The latest code that the requester's team has submitted for `exercise`, if they may see it.
+  public Optional<TeamCode> teamCode(Requester requester, Exercise exercise) {
+    return requester.account().flatMap(it -> rules.teamCode(it.id(), exercise.id()));
   }
 
   /// The links between milestones. Following one does not check access.

@@ -3,8 +3,11 @@ package dev.faultline.access;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.model.CustomExercise;
 import dev.faultline.content.model.Exercise;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// The exercises that `follows` links into a project. Loading the content rules out cycles.
@@ -36,6 +39,35 @@ public record MilestoneChain(CourseCatalogue catalogue) {
   public Stream<Exercise> project(Exercise exercise) {
     List<Exercise> earlier = earlier(exercise);
     return from(earlier.isEmpty() ? exercise : earlier.getLast());
+  }
+
+  /// Whether learners may start from the reference of `exercise`: it must solve no milestone whose
+  /// solutions are private or closed.
+  public boolean offersReference(Exercise exercise, Predicate<Exercise> isClosed) {
+    return Stream.concat(Stream.of(exercise), alsoSolvedBy(exercise).stream())
+        .allMatch(it -> it.showsReference() && !isClosed.test(it));
+  }
+
+  /// The exercises whose solutions may pass `exercise`: itself, its project, and those of its
+  /// course or the site with the same interface.
+  public List<Exercise> related(Exercise exercise) {
+    Stream<Exercise> alike =
+        Stream.of(catalogue.containing(exercise.id()), catalogue)
+            .flatMap(it -> it.exercises().stream())
+            .filter(it -> interfaceOf(it).equals(interfaceOf(exercise)));
+    Set<String> seen = new HashSet<>();
+    return Stream.of(Stream.of(exercise), project(exercise), alike)
+        .flatMap(it -> it)
+        .filter(it -> seen.add(it.id()))
+        .toList();
+  }
+
+  /// A copy of a custom exercise has an engine of its own.
+  private static String interfaceOf(Exercise exercise) {
+    return exercise
+        .custom()
+        .map(it -> it.sources().interfaceName())
+        .orElseGet(() -> exercise.spec().engine() + "/" + exercise.spec().role());
   }
 
   private Stream<Exercise> from(Exercise exercise) {

@@ -1,5 +1,6 @@
 package dev.faultline.course;
 
+import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.coursework.ItemKey;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -40,6 +41,11 @@ public record Assignment(
 
   public boolean has(ItemKey item) {
     return items.stream().anyMatch(it -> it.key().equals(item));
+  }
+
+  /// Whether the solutions of `item` stay closed after the end. Only a course's own can.
+  public boolean keepsClosed(ItemKey item) {
+    return limits().keepsSolutionsClosed() && ContentNamespace.of(item.id()).isPresent();
   }
 
   public boolean hasTeams() {

@@ -139,6 +139,25 @@ public final class AssignmentTable {
         .update();
   }
 
+  /// Whether learners who have finished get its references as starting code, despite the extensions
+  /// of others.
+  public boolean opensStartingCode(UUID assignment) {
+    return jdbc.sql("select opens_starting_code from assignment where id = ?")
+        .param(assignment)
+        .query(Boolean.class)
+        .optional()
+        .orElse(false);
+  }
+
+  /// Returns whether the setting changed.
+  public boolean setOpensStartingCode(UUID assignment, boolean isOpen) {
+    return jdbc.sql(
+                "update assignment set opens_starting_code = ? where id = ? and opens_starting_code <> ?")
+            .params(isOpen, assignment, isOpen)
+            .update()
+        > 0;
+  }
+
   /// Closes the solutions of all assessed assignments of `course`, even after their end.
   public void keepSolutionsClosed(UUID course) {
     jdbc.sql("update assignment set keeps_solutions_closed = true where course = ? and is_assessed")

@@ -63,6 +63,11 @@ public final class CourseSchedule {
     return assignments;
   }
 
+  /// The end of the last late day of the whole class, extensions included.
+  public Instant endsAt(Assignment assignment) {
+    return later(assignment.latePolicy().closesAt(assignment.dueAt()), ends.get(assignment.id()));
+  }
+
   public LearnerSchedule of(CourseMember learner, Assignment assignment) {
     return with(learner, assignment, extension(learner, assignment));
   }

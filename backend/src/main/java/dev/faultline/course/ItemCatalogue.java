@@ -1,5 +1,6 @@
 package dev.faultline.course;
 
+import dev.faultline.access.MilestoneChain;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.model.ContentNamespace;
@@ -128,6 +129,35 @@ public final class ItemCatalogue {
       }
     }
     return found;
+  }
+
+  /// The exercises, published or draft, for which any visitor can get a solution.
+  public Set<ItemKey> withPublicSolutions(UUID course) {
+    CourseCatalogue site = content.current().catalogue();
+    MilestoneChain chain = new MilestoneChain(site);
+    Stream<CourseCatalogue> own =
+        Stream.of(ContentNamespace.published(course), ContentNamespace.draft(course))
+            .flatMap(it -> site.course(it).stream());
+    return Stream.concat(Stream.of(site), own)
+        .flatMap(it -> it.exercises().stream())
+        .filter(exercise ->
+            chain.related(exercise).stream()
+                .anyMatch(it ->
+                    ContentNamespace.of(it.id()).isEmpty()
+                        && chain.offersReference(it, _ -> false)))
+        .map(it -> ItemKey.exercise(movedTo(course, it.id())))
+        .collect(Collectors.toSet());
+  }
+
+  /// Whether a later milestone offers a reference of `assignment` as starting code once its
+  /// assessment has ended.
+  public boolean holdsStartingCode(Assignment assignment) {
+    MilestoneChain chain = new MilestoneChain(content.current().catalogue());
+    return assignment.isAssessed()
+        && assignment.items().stream()
+            .filter(it -> it.kind() == ItemKind.EXERCISE && !assignment.keepsClosed(it.key()))
+            .flatMap(it -> chain.catalogue().exercise(it.id()).stream())
+            .anyMatch(it -> chain.next(it).isPresent() && chain.offersReference(it, _ -> false));
   }
 
   /// The id that a course's own item has when `course` publishes it. A public id stays as it is.

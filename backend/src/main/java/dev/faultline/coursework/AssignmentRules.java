@@ -2,6 +2,7 @@ package dev.faultline.coursework;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /// What a visitor's courses require of their work. The package `course.assessment` implements it.
@@ -24,6 +25,13 @@ public interface AssignmentRules {
 
   /// The rules for one item.
   ItemRules of(UUID visitor, ItemKey item);
+
+  /// Whether a later milestone may not start from a reference that solves `exercise`.
+  boolean hidesStartingCode(UUID visitor, String exercise);
+
+  /// The latest submission of the visitor's team that they may see, apart from code that does not
+  /// compile.
+  Optional<TeamCode> teamCode(UUID visitor, String exercise);
 
   /// The rules for every item that is assigned to the visitor.
   Map<ItemKey, ItemRules> all(UUID visitor);

@@ -122,7 +122,10 @@ public final class GradePreview {
         learners.stream()
             .flatMap(learner -> reader.of(learner, published.id()).stream())
             .filter(it -> it.isSubmit() && it.verdict().isPresent())
-            .forEach(it -> affected.add(new AffectedSubmission(it.id(), published)));
+            .map(ClassSubmissionReader.ClassSubmission::id)
+            // The members of a team have the same submissions.
+            .distinct()
+            .forEach(id -> affected.add(new AffectedSubmission(id, published)));
       }
     }
     return affected;

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 
 /// One item of one assignment, as it stands for a learner at `now`.
@@ -76,6 +77,13 @@ record AssignedItem(
     return state.acceptsWork() && !hasAttemptsLeft() ? AssignmentState.NO_ATTEMPTS : state;
   }
 
+  /// The team's submissions, if the learner may see them now.
+  Stream<RecordedAttempt> teamSubmissions() {
+    return learner.isActive() && grade.assignment().hasTeams() && !grade.hidesItems(now)
+        ? item.assessed().stream().filter(it -> it.result().submission().isPresent())
+        : Stream.empty();
+  }
+
   /// Whether `attempt` only repeats the recorded answer, as a double click does.
   boolean isRepeatedBy(NewAttempt attempt) {
     return grade.state(now).acceptsWork()
@@ -117,8 +125,7 @@ record AssignedItem(
   }
 
   private boolean isUnderAssessment() {
-    return grade.isUnderAssessment(now)
-        || (grade.assignment().limits().keepsSolutionsClosed() && isCourseItem());
+    return grade.isUnderAssessment(now) || grade.assignment().keepsClosed(key());
   }
 
   private boolean isCourseItem() {

@@ -14,10 +14,12 @@ import dev.faultline.course.grade.RecordedAttempt;
 import dev.faultline.coursework.AssignmentState;
 import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.NewAttempt;
+import dev.faultline.coursework.TeamCode;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTable;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,6 +115,17 @@ final class AssignedItemReader {
                 .map(it -> it.result().submission().flatMap(submissions::find))
                 .anyMatch(earlier -> earlier.filter(submitted::hasSameCode).isPresent()))
         .isPresent();
+  }
+
+  Optional<TeamCode> latestTeamCode(List<AssignedItem> assigned) {
+    return assigned.stream()
+        .flatMap(AssignedItem::teamSubmissions)
+        .filter(RecordedAttempt::mayCount)
+        .map(RecordedAttempt::result)
+        .max(Comparator.comparing(ItemAttempt::receivedAt))
+        .flatMap(ItemAttempt::submission)
+        .flatMap(submissions::find)
+        .map(it -> new TeamCode(it.files(), it.createdAt()));
   }
 
   private Stream<AssignedItem> items(

@@ -3,10 +3,12 @@ package dev.faultline.course.assessment;
 import dev.faultline.course.MemberItem;
 import dev.faultline.course.WorkRecorder;
 import dev.faultline.coursework.AssignmentRules;
+import dev.faultline.coursework.AssignmentState;
 import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.ItemKind;
 import dev.faultline.coursework.ItemRules;
 import dev.faultline.coursework.NewAttempt;
+import dev.faultline.coursework.TeamCode;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Clock;
 import java.time.OffsetDateTime;
@@ -120,9 +122,23 @@ final class CourseAssignmentRules implements AssignmentRules {
 
   @Override
   public ItemRules of(UUID visitor, ItemKey item) {
-    return count(ASSIGNED, visitor, item) == 0
-        ? ItemRules.NONE
-        : AssignedItem.rules(items.of(visitor, clock.instant()).getOrDefault(item, List.of()));
+    return AssignedItem.rules(assigned(ASSIGNED, visitor, item));
+  }
+
+  @Override
+  public boolean hidesStartingCode(UUID visitor, String exercise) {
+    ItemRules rules =
+        AssignedItem.rules(
+            assigned(ASSIGNED, visitor, ItemKey.exercise(exercise)).stream()
+                .filter(it -> !opensStartingCode(it))
+                .toList());
+    return rules.hidesSolutions() || rules.isLocked();
+  }
+
+  @Override
+  public Optional<TeamCode> teamCode(UUID visitor, String exercise) {
+    return items.latestTeamCode(
+        assigned(ASSIGNED + " and a.team_size > 1", visitor, ItemKey.exercise(exercise)));
   }
 
   @Override
@@ -162,6 +178,24 @@ final class CourseAssignmentRules implements AssignmentRules {
         throw refusal.get();
       }
     });
+  }
+
+  /// Whether the learner has finished `assigned`, and need not wait for the extensions of others.
+  private boolean opensStartingCode(AssignedItem assigned) {
+    return assigned.state() == AssignmentState.CLOSED
+        && !assigned.grade().assignment().keepsClosed(assigned.key())
+        && jdbc.sql("select opens_starting_code from assignment where id = ?")
+            .param(assigned.cell().assignment())
+            .query(Boolean.class)
+            .optional()
+            .orElse(false);
+  }
+
+  /// Empty if the query `sql` counts nothing.
+  private List<AssignedItem> assigned(String sql, UUID visitor, ItemKey item) {
+    return count(sql, visitor, item) == 0
+        ? List.of()
+        : items.of(visitor, clock.instant()).getOrDefault(item, List.of());
   }
 
   private int count(String sql, UUID visitor, ItemKey item) {

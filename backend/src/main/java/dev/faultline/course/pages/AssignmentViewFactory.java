@@ -13,6 +13,7 @@ import dev.faultline.course.ItemCatalogue;
 import dev.faultline.course.LearnerSchedule;
 import dev.faultline.course.MemberScope;
 import dev.faultline.coursework.ItemKey;
+import dev.faultline.coursework.ItemKind;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,10 +36,23 @@ final class AssignmentViewFactory {
   private final Clock clock;
 
   /// @param key the value of its checkbox, and the name of its points field
-  record ItemChoice(ItemCatalogue.ItemLabel label, String key, boolean isChosen, String points) {}
+  record ItemChoice(ItemCatalogue.ItemLabel label, String key, boolean isChosen, String points) {
+    /// Whether it is one of the site's quizzes or puzzles, which a visitor can solve while signed
+    /// out.
+    public boolean hasPublicAnswer() {
+      return (label.kind() == ItemKind.QUIZ || label.kind() == ItemKind.PUZZLE)
+          && ContentNamespace.of(label.id()).isEmpty();
+    }
+  }
 
   /// @param title empty for items that are no longer on the site
   record LessonChoices(String title, long chosen, List<ItemChoice> items) {
+
+    /// Whether `exercise` has an understanding check.
+    public boolean hasCheck(String exercise) {
+      return items.stream()
+          .anyMatch(it -> it.label().key().equals(new ItemKey(ItemKind.CHECK, exercise)));
+    }
 
     /// The course's own lessons start unfolded.
     public boolean isUnfolded() {
@@ -102,6 +116,7 @@ final class AssignmentViewFactory {
                 unpublished,
                 "usedIn",
                 usedIn));
+    model.put("publicSolutions", catalogue.withPublicSolutions(course.id()));
     model.put("disclosures", catalogue.disclosures(course.id(), language));
     existing.ifPresent(assignment -> model.putAll(extensions(assignment, schedule)));
     model.put(
@@ -129,6 +144,8 @@ final class AssignmentViewFactory {
         learners,
         "extensions",
         extensions,
+        "delays",
+        StartingCodeDelay.in(assignment.course(), assignments, catalogue, clock.instant()),
         "now",
         clock.instant());
   }

@@ -69,6 +69,7 @@ record CourseViewFactory(
     model.put(
         "platformNeedsDecision",
         teacher.member().isInstructor() && gradeReturn.needsDecision(course.id()));
+    model.put("delays", StartingCodeDelay.in(course.id(), assignments, items, clock.instant()));
     return model;
   }
 }

@@ -6,6 +6,7 @@ import dev.faultline.course.Course;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseSchedule;
 import dev.faultline.course.Extension;
+import dev.faultline.course.ItemCatalogue;
 import dev.faultline.course.LearnerSchedule;
 import dev.faultline.course.MemberScope;
 import dev.faultline.course.grade.GradeService;
@@ -16,7 +17,8 @@ import org.springframework.stereotype.Component;
 
 /// Builds the model of the form for one learner's extension.
 @Component
-record ExtensionViewFactory(AssignmentTable assignments, GradeService grades, Clock clock) {
+record ExtensionViewFactory(
+    AssignmentTable assignments, GradeService grades, ItemCatalogue items, Clock clock) {
 
   /// The form with the stored extension, and the resulting schedule.
   Map<String, Object> stored(Course course, Assignment assignment, CourseMember learner) {
@@ -32,6 +34,8 @@ record ExtensionViewFactory(AssignmentTable assignments, GradeService grades, Cl
             learner,
             "now",
             clock.instant(),
+            "delaysStartingCode",
+            items.holdsStartingCode(assignment) && !assignments.opensStartingCode(assignment.id()),
             "timeFactor",
             schedule.timePercent(learner) / 100.0,
             "form",

@@ -11,8 +11,8 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import tools.jackson.databind.json.JsonMapper;
@@ -62,19 +62,29 @@ public final class ClassSubmissionReader {
         .list();
   }
 
-  /// Which of `learners` made `submission`, if the course may see it. A teammate stands in for an
-  /// erased author.
+  /// Which of `learners` made `submission`, if the course may see it.
   Optional<CourseMember> authorOf(StoredSubmission submission, List<CourseMember> learners) {
-    List<UUID> recorded =
-        jdbc.sql("select member from recorded_attempt where submission = ? order by is_shared")
-            .param(submission.id())
+    return learners.stream()
+        .filter(it -> it.activeAccount().equals(Optional.of(submission.visitor())))
+        .findFirst()
+        .or(() -> recordedFor(submission, learners, /* isShared= */ false));
+  }
+
+  /// The same, but a teammate stands in for an erased author.
+  Optional<CourseMember> authorOrTeammate(
+      StoredSubmission submission, List<CourseMember> learners) {
+    return authorOf(submission, learners)
+        .or(() -> recordedFor(submission, learners, /* isShared= */ true));
+  }
+
+  private Optional<CourseMember> recordedFor(
+      StoredSubmission submission, List<CourseMember> learners, boolean isShared) {
+    Set<UUID> recorded =
+        jdbc.sql("select member from recorded_attempt where submission = ? and is_shared = ?")
+            .params(submission.id(), isShared)
             .query((row, _) -> row.getObject(1, UUID.class))
-            .list();
-    return Stream.concat(
-            learners.stream()
-                .filter(it -> it.activeAccount().equals(Optional.of(submission.visitor()))),
-            recorded.stream().flatMap(id -> learners.stream().filter(it -> it.id().equals(id))))
-        .findFirst();
+            .set();
+    return learners.stream().filter(it -> recorded.contains(it.id())).findFirst();
   }
 
   private ClassSubmission read(ResultSet row, CourseMember learner) throws SQLException {

@@ -3,6 +3,7 @@ package dev.faultline.course.review;
 import dev.faultline.access.ContentAccess;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
+import dev.faultline.course.CourseMember;
 import dev.faultline.course.grade.GradeService;
 import dev.faultline.course.grade.ItemAttempt;
 import dev.faultline.course.grade.LearnerGrades;
@@ -20,7 +21,8 @@ import java.util.UUID;
 import org.springframework.stereotype.Component;
 
 /// Writes `EXERCISE/submissions/LEARNER/*.java`, with the starter in `EXERCISE/starter` as JPlag's
-/// base code. Each learner or team has one submission: the one that counts, or else their latest.
+/// base code. Each learner or team has one submission: the one that counts, or else their latest. A
+/// team's folder is named after the member who submitted it.
 @Component
 final class JplagExport {
 
@@ -28,12 +30,15 @@ final class JplagExport {
   private final GradeService grades;
   private final SubmissionTable submissions;
   private final ContentAccess access;
+  private final ClassSubmissionReader reader;
 
   JplagExport(
       AssignedExercises assigned,
       GradeService grades,
       SubmissionTable submissions,
-      ContentAccess access) {
+      ContentAccess access,
+      ClassSubmissionReader reader) {
+    this.reader = reader;
     this.access = access;
     this.assigned = assigned;
     this.grades = grades;
@@ -42,6 +47,7 @@ final class JplagExport {
 
   void write(UUID course, OutputStream out) {
     List<LearnerGrades> rows = grades.gradebook(course);
+    List<CourseMember> learners = rows.stream().map(LearnerGrades::member).toList();
     try (UserDataExportZip zip = new UserDataExportZip(out, Language.EN)) {
       for (Exercise exercise : assigned.of(course)) {
         String root = safe(exercise.id());
@@ -50,25 +56,25 @@ final class JplagExport {
         access
             .milestones()
             .previous(exercise)
-            .filter(it ->
-                it.showsReference()
-                    && access.milestones().alsoSolvedBy(it).stream()
-                        .allMatch(Exercise::showsReference))
+            .filter(it -> access.milestones().offersReference(it, _ -> false))
             .stream()
             .flatMap(it -> SourceBundle.split(it.reference()).stream())
             .forEach(it -> zip.add(root + "/starter/previous/" + safe(it.name()), it.text()));
         Set<String> folders = new HashSet<>();
         Set<UUID> written = new HashSet<>();
         for (LearnerGrades row : rows) {
+          StoredSubmission submission = chosen(row, exercise).orElse(null);
+          if (submission == null || !written.add(submission.id())) {
+            continue;
+          }
           String name =
-              safe(row.member().hasEmail() ? row.member().email() : row.member().nameWithId());
+              reader
+                  .authorOf(submission, learners)
+                  .map(JplagExport::folderName)
+                  .orElseGet(() -> "team-of-" + folderName(row.member()));
           String folder =
               root + "/submissions/" + (folders.add(name) ? name : name + "-" + row.member().id());
-          for (SourceFile file :
-              chosen(row, exercise)
-                  .filter(it -> written.add(it.id()))
-                  .map(StoredSubmission::files)
-                  .orElse(List.of())) {
+          for (SourceFile file : submission.files()) {
             zip.add(
                 folder + "/" + safe(file.name().replaceFirst("\\.java$", "")) + ".java",
                 file.text());
@@ -89,6 +95,10 @@ final class JplagExport {
             row.member()
                 .activeAccount()
                 .flatMap(account -> submissions.newest(account, exercise.id())));
+  }
+
+  private static String folderName(CourseMember member) {
+    return safe(member.hasEmail() ? member.email() : member.nameWithId());
   }
 
   /// One part of a path, which cannot leave its folder.

@@ -60,14 +60,20 @@ final class LearnerViewFactory {
   }
 
   List<ReviewedAssignment> assignments(CourseMember learner, Language language) {
+    SolutionUseFinder.Search search = solutions.in(learner.course());
+    List<SolutionUseFinder.StageReveal> reveals = solutions.reveals(learner);
     return grades.of(learner).assignments().stream()
         .map(grade ->
             new ReviewedAssignment(
-                grade, grade.items().stream().map(it -> item(it, learner, language)).toList()))
+                grade,
+                grade.items().stream()
+                    .map(it -> item(it, learner, search.of(grade, it, reveals), language))
+                    .toList()))
         .toList();
   }
 
-  private ReviewedItem item(ItemGrade grade, CourseMember learner, Language language) {
+  private ReviewedItem item(
+      ItemGrade grade, CourseMember learner, SolutionUseFinder.SolutionUse use, Language language) {
     AssignmentItem item = grade.item();
     List<ClassSubmissionReader.ClassSubmission> all =
         item.kind() == ItemKind.EXERCISE ? submissions.of(learner, item.id()) : List.of();
@@ -83,6 +89,6 @@ final class LearnerViewFactory {
             .map(it ->
                 new ReviewedAnswer(it.result(), items.answerText(item, it.answer(), language)))
             .toList(),
-        solutions.of(grade, solutions.reveals(learner)));
+        use);
   }
 }

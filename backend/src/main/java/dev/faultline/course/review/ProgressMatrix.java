@@ -38,18 +38,23 @@ final class ProgressMatrix {
   record ProgressCell(String state, String text) {}
 
   List<ProgressRow> rows(Assignment assignment, List<Exercise> exercises) {
+    SolutionUseFinder.Search search = solutions.in(assignment.course());
     return grades.gradebook(assignment.course()).stream()
         .filter(it -> it.member().isActive())
         .flatMap(it ->
             it
                 .find(assignment.id())
                 .filter(grade -> grade.assignment().equals(assignment))
-                .map(grade -> row(it.member(), grade, exercises))
+                .map(grade -> row(it.member(), grade, exercises, search))
                 .stream())
         .toList();
   }
 
-  private ProgressRow row(CourseMember learner, AssignmentGrade grade, List<Exercise> exercises) {
+  private ProgressRow row(
+      CourseMember learner,
+      AssignmentGrade grade,
+      List<Exercise> exercises,
+      SolutionUseFinder.Search search) {
     // Progress includes earlier and anonymous work, which an assessment does not count.
     Map<ItemKey, String> stages =
         grade.assignment().isAssessed() ? Map.of() : passedStages(learner, exercises);
@@ -57,9 +62,8 @@ final class ProgressMatrix {
     List<ProgressCell> cells = new ArrayList<>();
     for (ItemGrade item : grade.items()) {
       ProgressCell cell = cell(item, stages.getOrDefault(item.item().key(), ""));
-      SolutionUseFinder.SolutionUse use = solutions.of(item, reveals);
       cells.add(
-          use.isMatch() || !use.reveals().isEmpty()
+          search.of(grade, item, reveals).isFlagged()
               ? new ProgressCell(cell.state(), cell.text() + "⚑")
               : cell);
     }

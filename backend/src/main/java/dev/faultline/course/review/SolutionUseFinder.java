@@ -3,26 +3,26 @@ package dev.faultline.course.review;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.faultline.access.MilestoneChain;
-import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.model.Exercise;
+import dev.faultline.course.Assignment;
+import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.CourseMember;
+import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.ItemAttempt;
 import dev.faultline.course.grade.ItemGrade;
+import dev.faultline.course.grade.RecordedAttempt;
 import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.SolutionRevealTable;
-import dev.faultline.grader.SourceBundle;
-import dev.faultline.grader.SourceFile;
-import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTable;
 import dev.faultline.web.content.ContentSnapshotHolder;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.util.Collection;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -32,17 +32,26 @@ import org.springframework.stereotype.Repository;
 final class SolutionUseFinder {
 
   /// The progress matrix asks about the same submissions every few seconds.
-  private final Cache<UUID, Boolean> matches =
-      Caffeine.newBuilder().maximumSize(50_000).expireAfterWrite(Duration.ofHours(1)).build();
+  private final Cache<ComparisonKey, Optional<SourceSimilarity.Match>> matches =
+      Caffeine.newBuilder().maximumSize(200_000).build();
+
+  private final Cache<PublishedSolutions, SourceSimilarity> indexes =
+      Caffeine.newBuilder().maximumSize(100).softValues().build();
 
   private final JdbcClient jdbc;
   private final SubmissionTable submissions;
   private final ContentSnapshotHolder content;
+  private final AssignmentTable assignments;
 
-  SolutionUseFinder(JdbcClient jdbc, SubmissionTable submissions, ContentSnapshotHolder content) {
+  SolutionUseFinder(
+      JdbcClient jdbc,
+      SubmissionTable submissions,
+      ContentSnapshotHolder content,
+      AssignmentTable assignments) {
     this.jdbc = jdbc;
     this.submissions = submissions;
     this.content = content;
+    this.assignments = assignments;
   }
 
   record StageReveal(String exercise, int stage, Instant at) {
@@ -54,8 +63,20 @@ final class SolutionUseFinder {
     }
   }
 
-  /// @param isMatch whether the submission that counts matches a published solution
-  record SolutionUse(List<StageReveal> reveals, boolean isMatch) {}
+  /// @param submission one that counts, or that a check asks about
+  record Copy(UUID submission, SourceSimilarity.Match match) {}
+
+  /// @param isRevealed whether one of `reveals` came while work still counted
+  record SolutionUse(List<StageReveal> reveals, boolean isRevealed, Optional<Copy> copy) {
+    boolean isFlagged() {
+      return isRevealed || copy.isPresent();
+    }
+  }
+
+  private record ComparisonKey(UUID submission, int solutionsHash) {}
+
+  /// @param closing the assignments that closed their solutions when the code was submitted
+  private record Situation(String exercise, List<Assignment> closing) {}
 
   /// The worked solutions that `learner` has revealed, of all exercises and puzzles.
   List<StageReveal> reveals(CourseMember learner) {
@@ -75,45 +96,87 @@ final class SolutionUseFinder {
         .list();
   }
 
-  SolutionUse of(ItemGrade grade, List<StageReveal> reveals) {
-    return new SolutionUse(
-        reveals.stream().filter(it -> it.item().equals(grade.item().key())).toList(),
-        grade.counted().flatMap(ItemAttempt::submission).filter(this::isMatch).isPresent());
+  Search in(UUID course) {
+    return new Search(assignments.of(course));
   }
 
-  boolean isMatch(UUID submission) {
-    return matches.get(submission, id -> submissions.find(id).filter(this::isCopy).isPresent());
-  }
+  /// The comparisons of one request. Not thread-safe.
+  final class Search {
+    private final MilestoneChain chain = new MilestoneChain(content.current().catalogue());
+    private final Map<Situation, Optional<PublishedSolutions>> published = new HashMap<>();
+    private final List<Assignment> all;
+    private int comparisons;
 
-  /// The solutions of the built-in exercises for a role also pass a course's own exercise for it.
-  private boolean isCopy(StoredSubmission submission) {
-    CourseCatalogue catalogue = content.current().catalogue();
-    Exercise own = catalogue.exercise(submission.exercise()).orElse(null);
-    if (own == null) {
-      return false;
+    private Search(List<Assignment> all) {
+      this.all = all;
     }
-    String source = code(submission.files());
-    // A milestone may start from the previous reference, so only what it adds can be a copy.
-    String base =
-        new MilestoneChain(catalogue)
-            .previous(own)
-            .map(it -> code(SourceBundle.split(it.reference())))
-            .orElse(own.starter());
-    return Stream.concat(Stream.of(own), catalogue.exercises().stream())
-        .filter(it ->
-            it.spec().engine().equals(own.spec().engine())
-                && it.spec().role().equals(own.spec().role()))
-        .flatMap(it ->
-            Stream.of(List.of(it.reference()), it.right(), it.solutions().keySet())
-                .flatMap(Collection::stream))
-        .distinct()
-        .anyMatch(it -> SourceSimilarity.isCopy(source, code(SourceBundle.split(it)), base));
+
+    SolutionUse of(AssignmentGrade grade, ItemGrade item, List<StageReveal> reveals) {
+      List<StageReveal> own =
+          reveals.stream().filter(it -> it.item().equals(item.item().key())).toList();
+      Stream<ItemAttempt> checked =
+          item.assessed().stream()
+              .map(RecordedAttempt::result)
+              .filter(it -> it.submission().equals(item.passingSubmission()));
+      return new SolutionUse(
+          own,
+          own.stream().anyMatch(it -> !it.at().isAfter(grade.closesAt())),
+          Stream.concat(item.counted().stream(), checked)
+              .distinct()
+              .flatMap(it ->
+                  it
+                      .submission()
+                      .flatMap(id -> copy(id, item.item().id(), it.receivedAt()))
+                      .stream())
+              .findFirst());
+    }
+
+    Optional<Copy> copy(UUID submission, String exercise, Instant receivedAt) {
+      Situation situation =
+          new Situation(
+              exercise, all.stream().filter(it -> closesSolutions(it, receivedAt)).toList());
+      return published
+          .computeIfAbsent(situation, this::solutions)
+          .flatMap(it ->
+              matches.get(
+                  new ComparisonKey(submission, it.hashCode()),
+                  _ -> {
+                    comparisons++;
+                    return compare(submission, it);
+                  }))
+          .map(it -> new Copy(submission, it));
+    }
+
+    /// How many results were not in the cache.
+    int comparisons() {
+      return comparisons;
+    }
+
+    private Optional<PublishedSolutions> solutions(Situation situation) {
+      Predicate<Exercise> isClosed =
+          exercise ->
+              situation.closing().stream().anyMatch(it -> it.has(ItemKey.exercise(exercise.id())));
+      return chain
+          .catalogue()
+          .exercise(situation.exercise())
+          .map(it -> PublishedSolutions.of(it, chain, isClosed));
+    }
   }
 
-  private static String code(List<SourceFile> files) {
-    return files.stream()
-        .sorted(Comparator.comparing(SourceFile::name))
-        .map(SourceFile::text)
-        .collect(Collectors.joining("\n"));
+  /// Ignores extensions, which may have been granted after the class loaded a reference.
+  private static boolean closesSolutions(Assignment assignment, Instant time) {
+    return !time.isBefore(assignment.opensAt())
+        && (assignment.isAssessed()
+            ? !time.isAfter(assignment.latePolicy().closesAt(assignment.dueAt()))
+            : assignment.withholds() && !time.isAfter(assignment.dueAt()));
+  }
+
+  @SuppressWarnings("ThreadPriorityCheck")
+  private Optional<SourceSimilarity.Match> compare(UUID submission, PublishedSolutions solutions) {
+    // Virtual threads are not preempted, and a class takes seconds.
+    Thread.yield();
+    return submissions
+        .find(submission)
+        .flatMap(it -> indexes.get(solutions, SourceSimilarity::new).find(it.files()));
   }
 }

@@ -1,58 +1,155 @@
 package dev.faultline.course.review;
 
+import dev.faultline.content.model.BilingualText;
+import dev.faultline.course.review.SourceStatements.Statement;
+import dev.faultline.grader.SourceBundle;
+import dev.faultline.grader.SourceFile;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Recognises a copy of a solution. It is a hint for staff, since a short exercise may have only
-/// one natural answer.
+/// Recognises copies of published solutions, by the share of a solution's statements that a
+/// submission contains. Their order and their files do not matter, and neither does added code. It
+/// is a hint for staff, since a short exercise may have only one natural answer.
 final class SourceSimilarity {
+  /// A solution that adds only a few lines is part of many independent answers too.
+  private static final int MIN_TOKENS = 50;
 
-  private static final Pattern IGNORED =
-      Pattern.compile("//.*|/\\*(?s:.*?)(\\*/|\\z)|\\b(import|package)\\s[^;]*;?");
-  private static final Pattern TOKEN = Pattern.compile("[\\p{L}\\p{N}_$]+|\\S");
-  private static final int WINDOW = 6;
-  private static final double MIN_SHARED = 0.9;
+  /// Independent answers share more with a short solution; see `docs/published-solutions.md`.
+  private static final int SHORT_TOKENS = 200;
 
-  /// A solution that adds only a line or two is part of most independent answers too.
-  private static final int MIN_ADDED_WINDOWS = 50;
+  private static final int MIN_PERCENT_OF_SHORT = 95;
+  private static final int MIN_PERCENT = 70;
 
-  private SourceSimilarity() {}
+  /// Shorter statements, such as `return x`, occur in any code.
+  private static final int MIN_STATEMENT_TOKENS = 5;
 
-  /// Whether `source` is `solution` with other names, comments and layout, or contains nearly all
-  /// that `solution` adds to `starter`.
-  static boolean isCopy(String source, String solution, String starter) {
-    List<String> submitted = tokens(source);
-    List<String> published = tokens(solution);
-    Set<List<String>> added = windows(published);
-    added.removeAll(windows(tokens(starter)));
-    long shared = added.stream().filter(windows(submitted)::contains).count();
-    boolean isContained = added.size() >= MIN_ADDED_WINDOWS && shared >= MIN_SHARED * added.size();
-    return !added.isEmpty()
-        && (isContained || withoutNames(submitted).equals(withoutNames(published)));
+  private static final Pattern TYPE_NAME = Pattern.compile("[A-Z].*[a-z].*");
+
+  private final List<Part> parts = new ArrayList<>();
+
+  /// @param file empty for the whole solution
+  /// @param percent of its tokens, apart from the starting code
+  record Match(BilingualText exercise, String file, int percent, int tokens) {}
+
+  /// @param fixed the indexes of the names from the API and the JDK, which a copy cannot change
+  private record Template(Statement statement, List<Integer> fixed) {
+    boolean matches(Statement other) {
+      for (int index : fixed) {
+        if (!statement.tokens().get(index).equals(other.tokens().get(index))) {
+          return false;
+        }
+      }
+      return true;
+    }
   }
 
-  private static List<String> tokens(String source) {
-    return TOKEN
-        .matcher(IGNORED.matcher(source).replaceAll(" "))
-        .results()
-        .map(MatchResult::group)
-        .toList();
+  /// A solution, or one of its files.
+  ///
+  /// @param given the templates that the starting code matches
+  private record Part(
+      PublishedSolutions.Solution solution, String file, List<Template> templates, BitSet given) {
+    int tokens(IntStream indexes) {
+      return indexes
+          .filter(i -> !given.get(i))
+          .map(i -> templates.get(i).statement().tokens().size())
+          .filter(it -> it >= MIN_STATEMENT_TOKENS)
+          .sum();
+    }
   }
 
-  private static Set<List<String>> windows(List<String> tokens) {
-    return IntStream.rangeClosed(WINDOW, tokens.size())
-        .mapToObj(end -> tokens.subList(end - WINDOW, end))
-        .collect(Collectors.toCollection(HashSet::new));
+  SourceSimilarity(PublishedSolutions published) {
+    List<Map<String, List<Statement>>> starts =
+        published.startingCode().stream().map(it -> byShape(SourceBundle.split(it))).toList();
+    Map<SourceFile, SourceStatements> parsed = new HashMap<>();
+    Set<SourceFile> seen = new HashSet<>();
+    for (PublishedSolutions.Solution solution : published.solutions()) {
+      List<SourceFile> files = SourceBundle.split(solution.source());
+      List<SourceStatements> code =
+          files.stream()
+              .map(file -> parsed.computeIfAbsent(file, it -> new SourceStatements(it.text())))
+              .toList();
+      Set<String> declared =
+          code.stream().flatMap(it -> it.declared().stream()).collect(Collectors.toSet());
+      List<Template> whole = new ArrayList<>();
+      for (int i = 0; i < files.size(); i++) {
+        List<Template> templates =
+            code.get(i).all().stream().map(it -> template(it, declared)).toList();
+        whole.addAll(templates);
+        if (files.size() > 1 && !solution.isPatch() && seen.add(files.get(i))) {
+          parts.add(new Part(solution, files.get(i).name(), templates, new BitSet()));
+        }
+      }
+      parts.add(new Part(solution, "", whole, new BitSet()));
+    }
+    parts.forEach(part -> starts.forEach(start -> part.given().or(matched(part, start))));
   }
 
-  private static List<String> withoutNames(List<String> tokens) {
-    return tokens.stream()
-        .map(it -> Character.isJavaIdentifierStart(it.charAt(0)) ? "name" : it)
-        .toList();
+  /// The solution or file that best explains `files`, if they contain one.
+  Optional<Match> find(List<SourceFile> files) {
+    Map<String, List<Statement>> code = byShape(files);
+    int size = code.values().stream().mapToInt(List::size).sum();
+    List<Match> matches = new ArrayList<>();
+    for (Part part : parts) {
+      BitSet found = matched(part, code);
+      int tokens = part.tokens(IntStream.range(0, part.templates().size()));
+      int percent = 100 * part.tokens(found.stream()) / Math.max(1, tokens);
+      boolean isIdentical = percent == 100 && part.file().isEmpty() && found.cardinality() == size;
+      int needed = tokens < SHORT_TOKENS ? MIN_PERCENT_OF_SHORT : MIN_PERCENT;
+      if (isIdentical
+          || (!part.solution().isPatch() && tokens >= MIN_TOKENS && percent >= needed)) {
+        matches.add(new Match(part.solution().exercise(), part.file(), percent, tokens));
+      }
+    }
+    // Tokens that were found, minus those that were not.
+    return matches.stream()
+        .max(Comparator.comparingInt(it -> it.tokens() * (2 * it.percent() - 100)));
+  }
+
+  private static Template template(Statement statement, Set<String> declared) {
+    List<String> tokens = statement.tokens();
+    return new Template(
+        statement,
+        IntStream.range(0, tokens.size())
+            .filter(i -> !declared.contains(tokens.get(i)))
+            .filter(i ->
+                Character.isLowerCase(tokens.get(i).charAt(0))
+                    ? SourceStatements.isMember(tokens, i)
+                    : TYPE_NAME.matcher(tokens.get(i)).matches())
+            .boxed()
+            .toList());
+  }
+
+  private static Map<String, List<Statement>> byShape(List<SourceFile> files) {
+    return files.stream()
+        .flatMap(it -> new SourceStatements(it.text()).all().stream())
+        .collect(Collectors.groupingBy(Statement::shape));
+  }
+
+  /// The indexes of the templates that `code` contains. Each statement matches at most one.
+  private static BitSet matched(Part part, Map<String, List<Statement>> code) {
+    Set<Statement> used = Collections.newSetFromMap(new IdentityHashMap<>());
+    BitSet found = new BitSet();
+    for (int i = 0; i < part.templates().size(); i++) {
+      Template template = part.templates().get(i);
+      for (Statement candidate : code.getOrDefault(template.statement().shape(), List.of())) {
+        if (template.matches(candidate) && used.add(candidate)) {
+          found.set(i);
+          break;
+        }
+      }
+    }
+    return found;
   }
 }

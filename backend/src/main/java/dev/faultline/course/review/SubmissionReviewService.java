@@ -59,12 +59,16 @@ public final class SubmissionReviewService {
                 found.stored(),
                 "exerciseTitle",
                 exercise.title().in(language),
-                "isMatch",
-                solutions.isMatch(submission),
                 "comments",
                 comments.of(found.learner()).stream()
                     .filter(it -> it.submission().equals(submission))
                     .toList()));
+    if (viewer.member().isStaff()) {
+      solutions
+          .in(viewer.course().id())
+          .copy(submission, exercise.id(), found.stored().createdAt())
+          .ifPresent(it -> model.put("copied", it));
+    }
     records
         .verdicts()
         .latest(submission)
@@ -88,7 +92,7 @@ public final class SubmissionReviewService {
     return new ReviewedSubmission(
         stored,
         reader
-            .authorOf(stored, assigned.learners(course))
+            .authorOrTeammate(stored, assigned.learners(course))
             .orElseThrow(RequestRefusedException::notFound),
         assigned.of(course).stream()
             .filter(it -> it.id().equals(stored.exercise()))

@@ -102,11 +102,10 @@ public final class DraftService {
   }
 
   /// The text of the current draft, if it was changed after `time`.
-  public Optional<String> sourceAfter(UUID visitor, String exercise, Instant time) {
+  public Optional<DraftText> changedAfter(UUID visitor, String exercise, Instant time) {
     return current(visitor, exercise)
         .map(CurrentDraft::text)
-        .filter(text -> text.writtenAt().isAfter(time))
-        .map(DraftText::source);
+        .filter(text -> text.writtenAt().isAfter(time));
   }
 
   /// Makes `source` the draft, and archives the one that it replaces. Open tabs follow it.

@@ -40,11 +40,6 @@ public final class DraftTable {
     }
   }
 
-  /// The latest draft of `visitor`.
-  public Optional<String> find(UUID visitor, String exercise) {
-    return current(visitor, exercise).map(draft -> draft.text().source());
-  }
-
   Optional<CurrentDraft> current(UUID visitor, String exercise) {
     return jdbc.sql(
             """

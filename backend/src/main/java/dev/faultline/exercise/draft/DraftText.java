@@ -6,7 +6,7 @@ import java.time.Instant;
 /// The current or an earlier text of a draft.
 ///
 /// @param writtenAt when it was last changed
-record DraftText(String source, DraftVersion version, Instant writtenAt) {
+public record DraftText(String source, DraftVersion version, Instant writtenAt) {
 
   /// A longer pause ends the editing session.
   static final Duration IDLE_TIMEOUT = Duration.ofMinutes(5);

@@ -5,7 +5,9 @@ import dev.faultline.access.ContentAction;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.coursework.ItemKey;
-import dev.faultline.exercise.draft.DraftTable;
+import dev.faultline.coursework.TeamCode;
+import dev.faultline.exercise.draft.DraftFiles;
+import dev.faultline.exercise.draft.DraftService;
 import dev.faultline.failingrun.DownloadableRun;
 import dev.faultline.failingrun.FailingRunTable;
 import dev.faultline.failingrun.StoredFailingRun;
@@ -15,6 +17,7 @@ import dev.faultline.web.CachedResponseBody;
 import dev.faultline.web.RequestLanguageResolver;
 import dev.faultline.web.RequestRefusedException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Optional;
 import org.springframework.http.CacheControl;
 import org.springframework.http.HttpStatus;
@@ -34,13 +37,13 @@ final class ProjectDownloadApi {
       MediaType.parseMediaType("text/x-java-source;charset=UTF-8");
 
   private final ProjectDownloadService projects;
-  private final DraftTable drafts;
+  private final DraftService drafts;
   private final FailingRunTable runs;
   private final ContentAccess access;
 
   ProjectDownloadApi(
       ProjectDownloadService projects,
-      DraftTable drafts,
+      DraftService drafts,
       FailingRunTable runs,
       ContentAccess access) {
     this.projects = projects;
@@ -49,8 +52,8 @@ final class ProjectDownloadApi {
     this.access = access;
   }
 
-  /// The parameter `mine`, with or without a value, asks for the visitor's draft instead of the
-  /// starter.
+  /// The parameter `mine`, with or without a value, asks for the visitor's draft or their team's
+  /// code instead of the starter.
   @GetMapping("/api/exercises/{lesson}/{exercise}/project.zip")
   ResponseEntity<byte[]> project(
       @PathVariable String lesson,
@@ -70,8 +73,7 @@ final class ProjectDownloadApi {
     String source =
         contents
             .startingPoints()
-            .flatMap(
-                it -> requester.id().flatMap(visitor -> drafts.find(visitor, it.id())).stream())
+            .flatMap(it -> code(requester, it, found).stream())
             .findFirst()
             .orElse(found.starter());
     return new CachedResponseBody(projects.build(source, contents, language))
@@ -101,6 +103,21 @@ final class ProjectDownloadApi {
     String source = projects.failingRunTest(run, contents(requester, found), language);
     return new CachedResponseBody(source.getBytes(StandardCharsets.UTF_8))
         .download(JAVA, CacheControl.noCache().cachePrivate(), run.className() + ".java");
+  }
+
+  /// A draft of `wanted` always wins. For an earlier milestone, the team's code does if it is
+  /// newer.
+  private Optional<String> code(Requester requester, Exercise milestone, Exercise wanted) {
+    Optional<TeamCode> team = access.teamCode(requester, milestone);
+    Instant since =
+        team.filter(_ -> !milestone.id().equals(wanted.id()))
+            .map(TeamCode::submittedAt)
+            .orElse(Instant.MIN);
+    return requester
+        .id()
+        .flatMap(visitor -> drafts.changedAfter(visitor, milestone.id(), since))
+        .map(it -> it.source())
+        .or(() -> team.map(it -> DraftFiles.join(milestone.spec(), it.files())));
   }
 
   private ProjectContents contents(Requester requester, Exercise exercise) {

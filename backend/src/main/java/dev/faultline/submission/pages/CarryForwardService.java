@@ -1,7 +1,6 @@
 package dev.faultline.submission.pages;
 
 import dev.faultline.access.ContentAccess;
-import dev.faultline.access.ContentAction;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.coursework.ItemKey;
@@ -13,14 +12,16 @@ import dev.faultline.submission.SubmissionTable;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/// Provides the code with which a milestone starts: the learner's own from an earlier milestone, or
-/// the previous milestone's reference solution.
+/// Provides the code with which a milestone starts: the learner's own from an earlier milestone,
+/// their team's, or the previous milestone's reference solution.
 @Component
 record CarryForwardService(
     ContentAccess access,
@@ -29,33 +30,54 @@ record CarryForwardService(
     WorkedSolutionService solutions,
     MessageSource messages) {
 
-  /// @param source the learner's earlier code, as a draft; empty if there is none
+  /// @param source the latest code of the learner or their team, as a draft; empty if there is none
   /// @param origin a sentence that says which code it is
   /// @param hasDraft whether this milestone has a draft of its own
-  record Offer(String source, String origin, boolean hasDraft, boolean allowsReference) {}
+  /// @param ownOrigin the same for the learner's own code; empty if there is none
+  /// @param teamOrigin the same for their team's
+  record Offer(
+      String source,
+      String origin,
+      boolean hasDraft,
+      boolean allowsReference,
+      String ownOrigin,
+      String teamOrigin) {}
 
-  private record OwnCode(String source, String messageKey, Exercise milestone) {}
+  private record Code(String source, String messageKey, Exercise milestone, Instant time) {}
 
   /// Empty unless `exercise` follows another.
   Optional<Offer> offer(Requester requester, Exercise exercise, Language language) {
-    Optional<OwnCode> own = ownCode(requester, exercise);
-    Object[] title = own.stream().map(it -> it.milestone().title().in(language)).toArray();
     return access
         .milestones()
         .previous(exercise)
-        .map(previous ->
-            new Offer(
-                own.map(OwnCode::source).orElse(""),
-                messages.getMessage(
-                    own.map(OwnCode::messageKey).orElse("carry.none"), title, language.locale()),
-                requester.id().flatMap(it -> drafts.source(it, exercise.id())).isPresent(),
-                previous.showsReference()
-                    && !access.hidesSolutions(requester, ItemKey.exercise(previous.id()))));
+        .map(previous -> {
+          Optional<Code> own = ownCode(requester, exercise);
+          Optional<Code> team = teamCode(requester, exercise);
+          Optional<Code> latest =
+              Stream.concat(own.stream(), team.stream())
+                  .max(
+                      Comparator.comparingInt(
+                              (Code it) -> access.milestones().earlier(it.milestone()).size())
+                          .thenComparing(Code::time));
+          return new Offer(
+              latest.map(Code::source).orElse(""),
+              latest.isEmpty()
+                  ? messages.getMessage("carry.none", null, language.locale())
+                  : origin(latest, language),
+              requester.id().flatMap(it -> drafts.source(it, exercise.id())).isPresent(),
+              access.offersReference(requester, previous),
+              origin(own, language),
+              origin(team, language));
+        });
   }
 
+  /// Loads the team's code if the learner has none.
   void loadOwnCode(Requester requester, Exercise exercise) {
-    OwnCode own = ownCode(requester, exercise).orElseThrow(RequestRefusedException::notFound);
-    drafts.overwrite(requester.idOrNew(), exercise.id(), own.source());
+    load(requester, exercise, ownCode(requester, exercise).or(() -> teamCode(requester, exercise)));
+  }
+
+  void loadTeamCode(Requester requester, Exercise exercise) {
+    load(requester, exercise, teamCode(requester, exercise));
   }
 
   void loadReference(Requester requester, Exercise exercise) {
@@ -65,15 +87,45 @@ record CarryForwardService(
             .previous(exercise)
             .filter(Exercise::showsReference)
             .orElseThrow(RequestRefusedException::notFound);
-    access.require(requester, ItemKey.exercise(previous.id()), ContentAction.REVEAL);
+    access.requireReference(requester, previous);
     UUID visitor = requester.idOrNew();
     solutions.recordReveal(visitor, previous, previous.stages().size());
     List<SourceFile> files = DraftFiles.split(previous.spec(), previous.reference().text());
     drafts.overwrite(visitor, exercise.id(), DraftFiles.join(exercise.spec(), files));
   }
 
+  private void load(Requester requester, Exercise exercise, Optional<Code> code) {
+    String source = code.orElseThrow(RequestRefusedException::notFound).source();
+    drafts.overwrite(requester.idOrNew(), exercise.id(), source);
+  }
+
+  private String origin(Optional<Code> code, Language language) {
+    return code.map(it ->
+            messages.getMessage(
+                it.messageKey(),
+                new Object[] {it.milestone().title().in(language)},
+                language.locale()))
+        .orElse("");
+  }
+
+  /// From this milestone, or else the nearest earlier one that has any.
+  private Optional<Code> teamCode(Requester requester, Exercise exercise) {
+    return Stream.concat(Stream.of(exercise), access.milestones().earlier(exercise).stream())
+        .flatMap(milestone ->
+            access
+                .teamCode(requester, milestone)
+                .map(it ->
+                    new Code(
+                        DraftFiles.join(milestone.spec(), it.files()),
+                        "carry.team.origin",
+                        milestone,
+                        it.submittedAt()))
+                .stream())
+        .findFirst();
+  }
+
   /// From the nearest earlier milestone that has any.
-  private Optional<OwnCode> ownCode(Requester requester, Exercise exercise) {
+  private Optional<Code> ownCode(Requester requester, Exercise exercise) {
     return access.milestones().earlier(exercise).stream()
         .filter(it -> !access.rulesOf(requester, ItemKey.exercise(it.id())).isLocked())
         .flatMap(it -> requester.id().flatMap(visitor -> latestCode(visitor, it)).stream())
@@ -81,15 +133,18 @@ record CarryForwardService(
   }
 
   /// A submission from an IDE does not change the draft, so either may be newer.
-  private Optional<OwnCode> latestCode(UUID visitor, Exercise milestone) {
+  private Optional<Code> latestCode(UUID visitor, Exercise milestone) {
     Optional<StoredSubmission> newest = submissions.newest(visitor, milestone.id());
     return drafts
-        .sourceAfter(
+        .changedAfter(
             visitor, milestone.id(), newest.map(StoredSubmission::createdAt).orElse(Instant.MIN))
-        .map(it -> new OwnCode(it, "carry.draft", milestone))
+        .map(it -> new Code(it.source(), "carry.draft", milestone, it.writtenAt()))
         .or(() ->
             newest.map(it ->
-                new OwnCode(
-                    DraftFiles.join(milestone.spec(), it.files()), "carry.submission", milestone)));
+                new Code(
+                    DraftFiles.join(milestone.spec(), it.files()),
+                    "carry.submission",
+                    milestone,
+                    it.createdAt())));
   }
 }

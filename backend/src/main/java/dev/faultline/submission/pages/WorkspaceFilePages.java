@@ -32,7 +32,7 @@ record WorkspaceFilePages(
 
   private static final String EXERCISE = "/{language:zh|en}/exercises/{lesson}/{exercise}";
 
-  /// @param from `own` or `reference`
+  /// @param from `own`, `team` or `reference`
   record Form(@Nullable String from) {}
 
   @GetMapping(EXERCISE + "/files")
@@ -84,6 +84,7 @@ record WorkspaceFilePages(
     String from = Objects.requireNonNullElse(form.from(), "own");
     switch (from) {
       case "own" -> carryForward.loadOwnCode(requester, found);
+      case "team" -> carryForward.loadTeamCode(requester, found);
       case "reference" -> carryForward.loadReference(requester, found);
       default -> throw RequestRefusedException.field("from", "source-origin", from);
     }

@@ -9,6 +9,7 @@ import dev.faultline.server.fixture.ScriptedGrader;
 import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestAuthor;
 import dev.faultline.server.fixture.TestServer;
+import dev.faultline.server.fixture.TestTerm;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,6 +80,23 @@ class CourseContentPublishTest {
     author.check();
     assertThat(author.browser().body(author.base() + "/publish"))
         .contains("my-retries/call is assigned in “Own”");
+  }
+
+  @Test
+  void submissionOfATeamIsCountedOnce() {
+    TestServer server = SharedServers.scripted();
+    TestAuthor author = TestAuthor.withLesson(server);
+    author.publish();
+    String exercise = author.published() + "/call";
+    TestTerm lea = new TestTerm(server, author.course());
+    String id = lea.assign("EXERCISE:" + exercise, "assessed", "true", "teamSize", "2");
+    lea.moveTo(id, "Red");
+    lea.withNewLearner("Max").moveTo(id, "Red");
+    lea.submit(lea.learner(), exercise, TestTerm.RIGHT);
+
+    author.edit(TASK, text -> text.replace("steps: 50000000", "steps: 40000000"));
+
+    assertThat(author.check().affected()).isEqualTo(1);
   }
 
   @Test

@@ -1,0 +1,30 @@
+package dev.faultline.course.pages;
+
+import dev.faultline.course.Assignment;
+import dev.faultline.course.AssignmentTable;
+import dev.faultline.course.CourseSchedule;
+import dev.faultline.course.ItemCatalogue;
+import dev.faultline.course.MemberScope;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+
+/// Extensions of `assignment` close the starting code of later milestones for the class.
+///
+/// @param until the end of the last extension
+/// @param isLifted whether staff have opened it for the learners who have finished
+record StartingCodeDelay(Assignment assignment, Instant until, boolean isLifted) {
+  /// The present and coming delays in `course`.
+  static List<StartingCodeDelay> in(
+      UUID course, AssignmentTable assignments, ItemCatalogue items, Instant now) {
+    CourseSchedule schedule = assignments.schedule(MemberScope.allOf(course));
+    return schedule.assignments().stream()
+        .filter(it ->
+            schedule.endsAt(it).isAfter(now)
+                && schedule.endsAt(it).isAfter(it.latePolicy().closesAt(it.dueAt())))
+        .filter(items::holdsStartingCode)
+        .map(it ->
+            new StartingCodeDelay(it, schedule.endsAt(it), assignments.opensStartingCode(it.id())))
+        .toList();
+  }
+}

@@ -1,0 +1,52 @@
+package dev.faultline.course.pages;
+
+import dev.faultline.course.Assignment;
+import dev.faultline.course.AssignmentTable;
+import dev.faultline.course.CourseAccess;
+import dev.faultline.course.CourseAuditLog;
+import dev.faultline.course.CourseMember;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.Page;
+import dev.faultline.web.RequestRefusedException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.support.TransactionOperations;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Lifts or restores a [StartingCodeDelay].
+@RestController
+record StartingCodePages(
+    CourseAccess access,
+    AssignmentTable assignments,
+    CourseAuditLog audit,
+    TransactionOperations transactions) {
+  record StartingCodeForm(@Nullable Boolean open) {}
+
+  @PostMapping("/{language:zh|en}/courses/{course}/assignments/{assignment}/starting-code")
+  Page change(
+      @PathVariable UUID course,
+      @PathVariable UUID assignment,
+      @ModelAttribute StartingCodeForm form,
+      Requester requester) {
+    CourseMember teacher = access.instructor(course, requester).member();
+    Assignment found =
+        assignments.find(course, assignment).orElseThrow(RequestRefusedException::notFound);
+    boolean isOpen = Objects.requireNonNullElse(form.open(), false);
+    transactions.executeWithoutResult(_ -> {
+      if (assignments.setOpensStartingCode(assignment, isOpen)) {
+        audit.append(
+            teacher,
+            Optional.empty(),
+            isOpen ? "starting-code-opened" : "starting-code-closed",
+            List.of(found.title()));
+      }
+    });
+    return Page.redirect("courses/" + course);
+  }
+}

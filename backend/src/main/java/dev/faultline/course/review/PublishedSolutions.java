@@ -1,0 +1,45 @@
+package dev.faultline.course.review;
+
+import dev.faultline.access.MilestoneChain;
+import dev.faultline.content.model.BilingualText;
+import dev.faultline.content.model.Exercise;
+import dev.faultline.grader.SourceFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The solutions that a learner could copy for an exercise, and the code that they may start from.
+record PublishedSolutions(List<Solution> solutions, List<SourceFile> startingCode) {
+  /// A patch of a longer reference matches that reference, and needs no comparison of its own.
+  private static final int LONG_CHARACTERS = 4_000;
+
+  /// @param isPatch whether it is an edit of the reference. Only an identical copy matches it,
+  ///   since many variants would match independent code by chance.
+  record Solution(BilingualText exercise, SourceFile source, boolean isPatch) {}
+
+  /// @param isClosed whether an assignment closed an exercise's solutions
+  static PublishedSolutions of(Exercise own, MilestoneChain chain, Predicate<Exercise> isClosed) {
+    List<Solution> solutions = new ArrayList<>();
+    List<SourceFile> startingCode = new ArrayList<>();
+    for (Exercise exercise : chain.related(own)) {
+      startingCode.add(exercise.starterFile());
+      Stream.concat(offered(exercise), exercise.right().stream())
+          .forEach(it -> solutions.add(new Solution(exercise.title(), it, /* isPatch= */ false)));
+      exercise.wrong().stream()
+          .map(it -> new Solution(exercise.title(), it.source(), !it.edit().isEmpty()))
+          .filter(it -> !it.isPatch() || it.source().text().length() < LONG_CHARACTERS)
+          .forEach(solutions::add);
+    }
+    for (Exercise earlier : chain.earlier(own)) {
+      if (chain.offersReference(earlier, isClosed)) {
+        offered(earlier).forEach(startingCode::add);
+      }
+    }
+    return new PublishedSolutions(List.copyOf(solutions), List.copyOf(startingCode));
+  }
+
+  private static Stream<SourceFile> offered(Exercise exercise) {
+    return Stream.concat(Stream.of(exercise.reference()), exercise.solutions().keySet().stream());
+  }
+}

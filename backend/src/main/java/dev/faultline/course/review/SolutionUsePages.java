@@ -1,0 +1,84 @@
+package dev.faultline.course.review;
+
+import dev.faultline.content.model.Language;
+import dev.faultline.course.Assignment;
+import dev.faultline.course.CourseAccess;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.ItemCatalogue;
+import dev.faultline.course.grade.AssignmentGrade;
+import dev.faultline.course.grade.GradeService;
+import dev.faultline.course.grade.ItemGrade;
+import dev.faultline.course.grade.LearnerGrades;
+import dev.faultline.visitor.Requester;
+import dev.faultline.web.Page;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/// Lists the assessed work that may come from a published solution. The course page and the
+/// gradebook load its summary separately, so that they never wait for a comparison.
+@RestController
+record SolutionUsePages(
+    CourseAccess access, GradeService grades, SolutionUseFinder solutions, ItemCatalogue items) {
+  /// After a restart, a large class takes several requests.
+  private static final int MAX_COMPARISONS = 400;
+
+  /// @param isReviewed whether an override has confirmed or changed the grade
+  record FlaggedItem(
+      CourseMember learner,
+      Assignment assignment,
+      String title,
+      SolutionUseFinder.SolutionUse use,
+      boolean isReviewed) {}
+
+  @GetMapping("/{language:zh|en}/courses/{course}/solution-use")
+  Page show(Language language, @PathVariable UUID course, Requester requester) {
+    CourseAccess.Membership viewer = access.staff(course, requester);
+    SolutionUseFinder.Search search = solutions.in(course);
+    List<FlaggedItem> flagged = flagged(course, search, language);
+    boolean isPartial = search.comparisons() >= MAX_COMPARISONS;
+    long open = flagged.stream().filter(it -> !it.isReviewed()).count();
+    return Page.form(
+            "course/solution-use",
+            viewer.model(Map.of("flagged", flagged, "unreviewed", open, "isPartial", isPartial)))
+        .orFragment("fragments/solutions", "summary");
+  }
+
+  private List<FlaggedItem> flagged(
+      UUID course, SolutionUseFinder.Search search, Language language) {
+    List<FlaggedItem> flagged = new ArrayList<>();
+    for (LearnerGrades row : grades.gradebook(course)) {
+      if (search.comparisons() >= MAX_COMPARISONS) {
+        break;
+      }
+      List<AssignmentGrade> assessed =
+          row.assignments().stream()
+              .filter(it ->
+                  (it.assignment().isAssessed() || it.assignment().withholds()) && it.hasWork())
+              .toList();
+      List<SolutionUseFinder.StageReveal> reveals =
+          assessed.isEmpty() ? List.of() : solutions.reveals(row.member());
+      for (AssignmentGrade grade : assessed) {
+        for (ItemGrade item : grade.items()) {
+          SolutionUseFinder.SolutionUse use = search.of(grade, item, reveals);
+          if (use.isFlagged() && item.counted().isPresent()) {
+            flagged.add(
+                new FlaggedItem(
+                    row.member(),
+                    grade.assignment(),
+                    items.label(item.item(), language).title(),
+                    use,
+                    grade.override().isPresent() || item.override().isPresent()));
+          }
+        }
+      }
+    }
+    flagged.sort(Comparator.comparing(FlaggedItem::isReviewed));
+    return flagged;
+  }
+}
