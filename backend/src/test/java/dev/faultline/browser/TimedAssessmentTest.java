@@ -5,6 +5,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Cookie;
 import dev.faultline.server.fixture.SharedServers;
@@ -207,6 +208,10 @@ class TimedAssessmentTest {
     term.start(id);
     signIn(learner, course.learner().account())
         .open(coursePage + "/assignments/" + id + "/checks/paxos/acceptor");
+    page.route(
+        url -> url.endsWith("poll=true"),
+        route -> route.fulfill(new Route.FulfillOptions().setStatus(202)),
+        new Page.RouteOptions().setTimes(1));
     press(learner, "Begin the check");
     page.locator("[name=q0][value='1']").check();
     assertThat(page.locator("#saved-q0")).hasText("Saved.");

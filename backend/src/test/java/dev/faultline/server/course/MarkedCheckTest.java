@@ -321,6 +321,22 @@ class MarkedCheckTest {
             it -> assertThat(it.record(id).closesAt()).isBetween(now, now.plusSeconds(180)));
   }
 
+  @Test
+  @Tag("full")
+  void pollKeepsItsPlaceUntilTheQuestionsAreReady() {
+    String id = assignAndPass();
+    String poll = term.checkPage(id) + "?poll=true";
+    CompletableFuture<DebugResult> questions = new CompletableFuture<>();
+    grader.generateQuestionsWith(_ -> questions.join());
+
+    int whileQueued = status(term.learner().post(poll));
+    grader.setQuestions(new DebugResult.Failed());
+    questions.complete(new DebugResult.Questions(SampleQuestions.of(5)));
+
+    assertThat(whileQueued).isEqualTo(202);
+    assertThat(status(term.learner().post(poll))).isEqualTo(303);
+  }
+
   private int choose(String id, String... form) {
     return status(term.learner().post(term.checkPage(id) + "/choices", form));
   }
