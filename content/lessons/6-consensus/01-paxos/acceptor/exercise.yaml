@@ -37,7 +37,8 @@ stages:
         zh: 故障停止后 10 秒内，每个提案者都必须作出决定。
         en: Every proposer must reach a decision within 10 s after the faults stop.
     hints:
-      - zh: |
+      - when: { property: [promise-kept, report, decides] }
+        zh: |
           保存两个字段：承诺过的最高编号，以及最后接受的提案。两个回调都拒绝更低的编号，对**相等或更高**的编号作出响应。
         en: |
           Keep two fields: the highest ballot that you have promised, and the last proposal that you have accepted. In both callbacks, reject a lower ballot and reply to an **equal or higher** one.
@@ -54,7 +55,8 @@ stages:
         zh: 接受一个编号也算承诺了它，此后不能再承诺或接受更低的编号。
         en: Accepting a ballot also promises it. Afterwards, never promise or accept a lower one.
     hints:
-      - zh: |
+      - when: { property: [promise-kept, report], family: [lossy, duel, late] }
+        zh: |
           `onAccept` 接受编号 n 时，把承诺的编号也提高到 n。这样，最后接受的提案总是编号最高的。（《Paxos Made Simple》没有这条规则，因此必须另外防止迟到的低编号提案覆盖高编号的。）
         en: |
           When `onAccept` accepts ballot n, raise the promised ballot to n. The last accepted proposal is then always the highest. (*Paxos Made Simple* omits this rule, and must instead keep a late, lower proposal from replacing a higher one.)
@@ -76,11 +78,13 @@ stages:
         zh: 重启后，仍要报告发送过 `Accepted` 的编号最高的提案。
         en: After a restart, still report the highest proposal for which you sent `Accepted`.
     hints:
-      - zh: |
+      - when: { property: [promise-survives-crash, acceptance-survives-crash] }
+        zh: |
           先写入状态，再 `sync`，最后才 `send`。把两个字段放进同一个 `record … implements Payload`，用一次 `put` 写入，崩溃时就不会只留下一半。
         en: |
           Write the state, call `sync`, and only then `send`. Put both fields in one `record … implements Payload` and write it with one `put`, so that a crash cannot keep half of it.
-      - zh: |
+      - when: { property: [promise-survives-crash, acceptance-survives-crash] }
+        zh: |
           在 `start` 里从 `context.disk()` 读取这条记录。没有记录就是第一次启动。
         en: |
           In `start`, read the record from `context.disk()`. If there is none, this is the first start.

@@ -40,14 +40,22 @@ stages:
         zh: 没有故障和竞争时，n 个节点最多发送 n² + 4n 条消息。
         en: Without faults or competing proposers, n nodes may send at most n² + 4n messages.
     hints:
-      - zh: |
+      - when: { property: [learns, agreement], family: calm }
+        zh: |
           在 `onPropose` 里把 `Accept` 发给包括自己在内的所有节点。本关的接受者只需接受它收到的第一个提案。收到多数派的 `Accepted` 就调用 `learn`。
         en: |
           In `onPropose`, send `Accept` to every node, including this one. For now, an acceptor accepts only the first proposal that it receives. Call `learn` after a majority of `Accepted`s.
-      - zh: |
+      - when: { property: [learns, agreement, two-round-trips], family: calm }
+        zh: |
           让接受者把 `Accepted` 发给所有节点，每个节点就能自己计数。用 `Map<Ballot, Set<NodeId>>` 按编号分开统计。
         en: |
           If acceptors send `Accepted` to every node, each node can count for itself. Count each ballot separately, in a `Map<Ballot, Set<NodeId>>`.
+      - when: { property: few-messages }
+        zh: "`Promise` 只发给对应的提案者。只有 `Accepted` 需要由每个节点发给所有节点。"
+        en: "Send a `Promise` only to its proposer. Only `Accepted` needs to go from every node to every node."
+      - when: { property: validity }
+        zh: "只能提出客户端的值，或者接受者已接受的值。两者都没有时，不能发送 `Accept`。"
+        en: "Propose only a client’s value, or one that an acceptor has accepted. A node that has neither must not send `Accept`."
     solution: Stage1
     families:
       - { id: calm, visible: 3, hidden: 17, points: 10 }
@@ -62,18 +70,24 @@ stages:
         zh: 10 秒和 10,000 条消息的限制，从多数派恢复通信时算起。
         en: The limits of 10 s and 10,000 messages now start when a majority of the nodes can communicate again.
     hints:
-      - zh: |
+      - when: { property: agreement, family: duel }
+        zh: |
           在 `onPropose` 里选一个新编号，把 `Prepare` 发给包括自己在内的所有节点。收到多数派的 `Promise` 就发送 `Accept`，收到多数派的 `Accepted` 就调用 `learn`。接受者的部分可以沿用上一个练习。
         en: |
           In `onPropose`, pick a new ballot and send `Prepare` to every node, including this one. Send `Accept` after a majority of `Promise`s, and call `learn` after a majority of `Accepted`s. Reuse your acceptor from the previous exercise.
-      - zh: |
+      - when: { property: learns, family: [duel, lossy, pct] }
+        zh: |
           每次尝试都设置定时器。到期时还没有得知结果，就用更高的编号重试。退避时间要随机并逐次增长，以避免活锁。
         en: |
           Set a timer with each attempt. If it expires before you have learnt the value, retry with a higher ballot. Use a random, growing backoff to avoid livelock.
-      - zh: |
-          在承诺的报告中，取编号最高的那个。还没有得知结果的节点应当定期向其他节点查询。
+      - when: { property: agreement, without: [duplicate, crash] }
+        zh: "检查三条规则：编号不能重复；接受者要拒绝低于已承诺或已接受编号的请求；提案者要采用报告中编号最高的值。"
+        en: "Check three rules. Ballots are unique. An acceptor rejects a ballot below any that it has promised or accepted. A proposer adopts the reported value with the highest ballot."
+      - when: { property: learns, faults: loss }
+        zh: |
+          还没有得知结果的节点应当定期向其他节点查询。
         en: |
-          Among the reports in the promises, use the one with the highest ballot. A node that has not learnt the value should periodically query the others.
+          A node that has not learnt the value should periodically query the others.
     families:
       - { id: duel, visible: 3, hidden: 32, points: 10 }
       - { id: lossy, visible: 9, hidden: 42, points: 10 }
@@ -92,10 +106,14 @@ stages:
         zh: 值一旦选定，即使它的提案者再也没有恢复，这些节点也必须得知它。
         en: Once a value is chosen, those nodes must learn it even if its proposer never returns.
     hints:
-      - zh: |
+      - when: { property: [learns, agreement], family: [cut, minority] }
+        zh: |
           多数派的条件是 `size > nodeCount / 2`，四个节点需要三个。不要等待所有节点。接受过某个值却还不知道结果的节点，应当自己接着提出这个值。
         en: |
           A majority is `size > nodeCount / 2`, so three of four. Never wait for all nodes. A node that has accepted a value, but has not learnt the result, should propose that value itself.
+      - when: { property: agreement, family: partial }
+        zh: "各接受者可能持有不同的提案。要采用编号最高的报告；多数派在**同一个编号**下接受某个值之后，才能调用 `learn`。"
+        en: "Acceptors can hold different proposals. Adopt the report with the highest ballot, and learn a value only after a majority has accepted it in the **same ballot**."
     families:
       - { id: cut, visible: 3, hidden: 42, points: 10 }
       - { id: minority, visible: 2, hidden: 18, points: 10 }
@@ -107,10 +125,14 @@ stages:
       en: |
         Replies to old ballots arrive during new ones, and most messages arrive twice. There are no new rules.
     hints:
-      - zh: |
+      - when: { property: agreement, faults: duplicate }
+        zh: |
           用 `Set<NodeId>` 统计**节点**，而不是消息。只统计编号与当前这次尝试相同的 `Promise`。
         en: |
           Count **nodes** in a `Set<NodeId>`, not messages. Count a `Promise` only if it has the ballot of your current attempt.
+      - when: { property: agreement, family: late }
+        zh: "检查旧编号的消息。忽略针对以前尝试的 `Promise`；拒绝低于已承诺或已接受编号的 `Accept`。"
+        en: "Check the messages of old ballots. Ignore a `Promise` for an earlier attempt, and reject an `Accept` below a ballot that you have promised or accepted."
     families:
       - { id: late, visible: 3, hidden: 57, points: 10 }
       - { id: repeated, visible: 2, hidden: 28, points: 5 }
@@ -125,14 +147,22 @@ stages:
         zh: 崩溃前已经得知结果的节点，重启后必须再次调用 `learn`。
         en: A node that learnt the value before a crash must call `learn` again after its restart.
     hints:
-      - zh: |
+      - when: { property: agreement, faults: crash, without: duplicate }
+        zh: "检查重启丢失了什么。承诺、已接受的提案和自己的编号都要先刷盘再发送，并在 `start` 里全部读回。"
+        en: "Check what a restart loses. Sync each promise, accepted proposal and ballot of your own before you send it, and read all of them back in `start`."
+      - when: { property: agreement, faults: crash, without: duplicate }
+        zh: |
           提案者重启后如果又从第 1 轮开始，同一个编号就可能对应两个值。发送 `Prepare` 之前，先把这个编号记为自己的承诺并 `sync`。新编号总比磁盘上的承诺高一轮，不要用时钟生成编号。
         en: |
           A proposer that restarts at round 1 can propose two values in one ballot. Before you send `Prepare`, store that ballot as your own promise and `sync`. Start each new ballot one round above the stored promise, and do not derive it from the clock.
-      - zh: |
+      - when: { property: stable }
+        zh: |
           重启后，从磁盘读回已得知的值，或者向其他节点查询，然后再次调用 `learn`。
         en: |
           After a restart, read the learnt value from the disk, or query the other nodes. Then call `learn` again.
+      - when: { property: learns, faults: clock }
+        zh: "检查编号是否依赖时钟。时钟偏慢的节点也必须能超过它见过的最高编号。"
+        en: "Check whether your ballots depend on the clock. A node with a slow clock must still be able to exceed the highest ballot that it has seen."
     families:
       - { id: crash, visible: 3, hidden: 72, points: 5 }
       - { id: crash-at-io, visible: 2, hidden: 38, points: 5 }

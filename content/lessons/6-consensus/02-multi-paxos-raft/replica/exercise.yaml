@@ -34,14 +34,19 @@ stages:
         zh: 在无故障运行中，领导者不能反复更换。
         en: In a fault-free run, the leader must not keep changing.
     hints:
-      - zh: |
+      - when: { property: [leads, one-leader], family: election }
+        zh: |
           定时器到期时，把任期加一，投票给自己，向其他节点发送 `new RequestVote(term, 0, 0)`。节点只在请求的任期高于自己的任期时才投票，并采用这个任期。得到多数票就调用 `context.lead(term)`。
         en: |
           When the timer fires, increment the term, vote for yourself, and send `new RequestVote(term, 0, 0)` to the other nodes. A node grants its vote only for a term higher than its own, and adopts that term. Call `context.lead(term)` once you have a majority.
-      - zh: |
+      - when: { property: [leads, steady], family: election }
+        zh: |
           选举可能没有结果，所以要再设一个随机的定时器。当选者发送一条空的 `AppendEntries`，其他节点收到后就不再发起选举。
         en: |
           An election can end without a winner, so set a new random timer. The winner sends one empty `AppendEntries`, after which the other nodes start no more elections.
+      - when: { property: frugal, family: election }
+        zh: "检查定时器，它的单位是微秒。选举超时 150 到 300 毫秒、每 50 毫秒一次心跳就够了。"
+        en: "Check your timers, which are in microseconds. An election timeout of 150 to 300 ms and a heartbeat every 50 ms are enough."
     solution: Stage1
     families:
       - { id: election, visible: 1, hidden: 2, points: 5 }
@@ -59,11 +64,13 @@ stages:
         zh: 在无故障运行中，一个节点每秒最多向另一个节点发送 100 条消息；任何节点每收到一次客户端请求，可以再多发 4 条。
         en: In a fault-free run, a node may send each peer at most 100 messages per second, plus 4 for each client request that any node receives.
     hints:
-      - zh: |
+      - when: { property: [leads, steady, frugal], family: leader-gone }
+        zh: |
           领导者每 50 毫秒发送一条空的 `AppendEntries` 作为心跳。定时器不能取消，所以要另记一个截止时间，收到心跳或投出选票时推后。定时器到期时用 `context.nowMicros()` 检查，没到截止时间就按剩余时间再设一个。
         en: |
           The leader sends an empty `AppendEntries` as a heartbeat every 50 ms. Timers cannot be cancelled, so keep a deadline, and extend it when you receive a heartbeat or grant a vote. When the timer fires before the deadline (see `context.nowMicros()`), set it again for the remaining time.
-      - zh: |
+      - when: { property: [leads, one-leader], without: [duplicate, crash] }
+        zh: |
           保存 `term`、本任期投给了谁，以及自己的角色。收到消息先比较任期：更高，就采用它、清除投票并成为跟随者；更低，就拒绝这条消息。
         en: |
           Store `term`, your vote in that term, and your role. Check the term of every message first. If it is higher, adopt it, clear your vote and become a follower. If it is lower, reject the message.
@@ -81,10 +88,17 @@ stages:
         zh: 重复或迟到的选票不能让同一个任期出现第二个领导者。
         en: A duplicated or late vote must not produce a second leader for a term.
     hints:
-      - zh: |
+      - when: { property: one-leader, faults: duplicate }
+        zh: |
           用 `Set<NodeId>` 计票，每次选举前清空，并且只统计当前任期的选票。
         en: |
           Count votes in a `Set<NodeId>`, clear it for each election, and count only votes of the current term.
+      - when: { property: one-leader, without: [duplicate, crash] }
+        zh: "检查每张选票的任期。以前选举的选票不能计入本次选举。"
+        en: "Check the term of each vote. A vote from an earlier election must not count in this one."
+      - when: { property: one-leader, faults: delay }
+        zh: "找一找在所属任期结束之后才到达的选票或投票请求。它不能影响当前的选举。"
+        en: "Look for a vote or a vote request that arrives after its term has ended. It must not affect the current election."
     solution: Stage3
     families:
       - { id: split-vote, visible: 8, hidden: 32, points: 5 }
@@ -117,14 +131,19 @@ stages:
         zh: 在无故障运行中，每条消息最多携带 10 条命令。
         en: In a fault-free run, a message may carry at most 10 commands.
     hints:
-      - zh: |
+      - when: { property: [answers, catches-up, frugal], family: [commands, late-append, stale-mail] }
+        zh: |
           领导者为每个跟随者记录两个索引：下一条要发送的（`nextIndex`）和已确认存储的（`matchIndex`）。被拒绝后不要每次往返只退一条，让响应给出从哪里继续。
         en: |
           For each follower, the leader tracks the next index to send (`nextIndex`) and the highest index known to be stored (`matchIndex`). After a rejection, do not back up one entry per round trip: let the reply say where to continue.
-      - zh: |
+      - when: { property: same-log, faults: delay }
+        zh: |
           `AppendEntries` 可能是很久以前发出的，所以跟随者只在任期冲突的位置截断日志。确认和提交都不能超过**这条消息**验证过的最后一个索引。
         en: |
           An `AppendEntries` may be stale, so a follower truncates its log only where terms conflict. It acknowledges and commits only up to the last index that **this message** verified.
+      - when: { property: one-round-trip }
+        zh: "新条目要立即发送，不要等下一次心跳。多数派存储之后就立即应用。"
+        en: "Send a new entry immediately, not with the next heartbeat. Apply it as soon as a majority has stored it."
     solution: Stage4
     families:
       - { id: commands, visible: 1, hidden: 1, points: 4 }
@@ -141,14 +160,22 @@ stages:
         zh: 任何节点应用过的条目，都不能被之后的领导者替换。
         en: Once any node has applied an entry, no later leader may replace it.
     hints:
-      - zh: |
+      - when: { property: [same-log, answers], family: [longer-or-newer, rivals] }
+        zh: |
           只投票给日志至少和自己一样新的候选者：先比较最后一个条目的任期，相同再比较长度。
         en: |
           Vote only for a candidate whose log is at least as up to date as yours. Compare the terms of the last entries first, and the lengths only if those are equal.
-      - zh: |
+      - when: { property: [same-log, catches-up], family: [figure-8, idle-successor] }
+        zh: |
           只有当前任期的条目才能靠统计副本数来提交。如果没有新的命令，就追加一个空操作，否则旧条目永远无法提交。
         en: |
           Commit by counting replicas only for entries of the current term. If no command arrives, append a no-op, or the older entries are never committed.
+      - when: { property: same-log, family: second-reign }
+        zh: "一个节点可能两次当选。每次当选后都要重置 `matchIndex`，并忽略旧任期的确认。"
+        en: "A node can lead twice. Reset `matchIndex` after each election, and ignore acknowledgements from earlier terms."
+      - when: { property: same-log, family: divergent-tail }
+        zh: "跟随者的日志末尾可能是旧领导者的条目。提交不能超过当前这条 `AppendEntries` 验证过的最后一个索引。"
+        en: "A follower’s log can end with entries of an old leader. Commit only up to the last index that the current `AppendEntries` verified."
     solution: Stage5
     families:
       - { id: longer-or-newer, visible: 4, hidden: 10, points: 4 }
@@ -168,7 +195,8 @@ stages:
         zh: 重启的节点必须重新应用已提交的条目。
         en: A restarted node must apply the committed entries again.
     hints:
-      - zh: |
+      - when: { property: [one-leader, same-log], faults: crash, without: [duplicate, delay] }
+        zh: |
           把任期、投票和日志放进一个 `RaftState`，用一次 `put` 写入，`sync` 之后再发送消息。在 `start` 里读回来。
         en: |
           Put the term, the vote and the log into one `RaftState`. Write it with a single `put`, and `sync` before you send a message. Read it back in `start`.
@@ -197,14 +225,19 @@ stages:
         zh: 在一次无故障运行中，带快照的消息总共不能超过 10 条。
         en: In a fault-free run, at most 10 messages in total may carry a snapshot.
     hints:
-      - zh: |
+      - when: { property: [same-log, in-order], family: [long-log, snapshots] }
+        zh: |
           日志不再从索引 1 开始，所以只通过 `lastIndex()`、`termAt(index)` 这样的小方法访问它。还要保存快照最后一个条目的任期，日志为空时会用到。
         en: |
           The log no longer starts at index 1, so access it only through small methods such as `lastIndex()` and `termAt(index)`. Keep the term of the snapshot’s last entry: you need it when the log is empty.
-      - zh: |
+      - when: { property: [in-order, catches-up, frugal], family: [long-log, snapshots, old-snapshot] }
+        zh: |
           跟随者需要的条目已被删除时，发送 `InstallSnapshot`。它可能延迟到达，所以快照不比已应用的索引新时，不要恢复它。
         en: |
           Send `InstallSnapshot` when a follower needs entries that you have discarded. It can be delayed, so restore it only if it is ahead of the applied index.
+      - when: { property: compact }
+        zh: "在 `onSnapshot` 里删除快照包含的条目，再把快照和剩余的条目一起保存。"
+        en: "In `onSnapshot`, discard the entries that the snapshot covers, and store it together with the remaining entries."
     solution: Stage7
     families:
       - { id: long-log, visible: 1, hidden: 0, points: 5 }
@@ -227,11 +260,13 @@ stages:
         zh: 只能响应客户端发来的读请求。
         en: Answer only reads that a client sent.
     hints:
-      - zh: |
+      - when: { property: [linearizable, answers], family: [deposed, fresh-leader] }
+        zh: |
           最简单的做法：为每个读请求追加一个空操作，在同一任期内应用它时再响应。
         en: |
           The simplest way is to append a no-op for each read, and to answer when you apply it in the same term.
-      - zh: |
+      - when: { property: linearizable }
+        zh: |
           不写盘的做法（ReadIndex）：先等当前任期有条目提交，再等多数派响应一条**读请求到达之后**发出的心跳。用 `round` 区分心跳的新旧。
         en: |
           To avoid the write (ReadIndex), wait until an entry of your term is committed, and until a majority has replied to a heartbeat sent **after the read arrived**. Use `round` to tell heartbeats apart.
@@ -246,10 +281,14 @@ stages:
       en: |
         There are no new rules. A fuzzer combines all the earlier faults.
     hints:
-      - zh: |
+      - when: { property: [one-leader, same-log], faults: [crash, delay] }
+        zh: |
           在失败的运行中找来自旧任期或重启之前的消息，再检查每条消息依赖的状态是否在发送前已经刷盘。
         en: |
           In the failing run, look for messages from an earlier term or from before a restart. Then check that every message is sent only after the state that it depends on is synced.
+      - when: { property: same-log, without: delay }
+        zh: "找到缺少已提交条目的那个领导者。检查投票者是怎样比较日志的，以及这个条目是否在之后的任期里靠统计副本数提交。"
+        en: "Find the leader that lacked the committed entry. Check how its voters compared the logs, and whether the entry was committed by counting replicas in a later term."
     solution: Reference
     families:
       - { id: storm, adversary: 200000, points: 15 }

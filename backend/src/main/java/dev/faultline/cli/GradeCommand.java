@@ -73,6 +73,7 @@ final class GradeCommand {
                 ? VerdictJson.of(verdict, texts, language).toPrettyString()
                 : VerdictText.of(
                         verdict, observe(judge, submission, verdict, language), texts, language)
+                    + VerdictText.hint(exercise, verdict, texts, language)
                     + VerdictText.unexecuted(verdict, submission.files(), texts));
     return ExitCode.of(verdict.verdict());
   }

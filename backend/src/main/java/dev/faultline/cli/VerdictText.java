@@ -1,7 +1,9 @@
 package dev.faultline.cli;
 
+import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.ScaledPoints;
+import dev.faultline.content.model.StageHint;
 import dev.faultline.debugger.observation.Observation;
 import dev.faultline.failingrun.FailingRunRendering;
 import dev.faultline.grader.SourceFile;
@@ -10,6 +12,7 @@ import dev.faultline.grader.Verdict.CompileMessage;
 import dev.faultline.grader.Verdict.FamilyResult;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.trace.RunNarration;
+import dev.faultline.submission.HintSelector;
 import dev.faultline.submission.UnexecutedLines;
 import dev.faultline.submission.VerdictLocalizedText;
 import java.math.BigDecimal;
@@ -89,6 +92,18 @@ final class VerdictText {
       output.text().lines().forEach(line -> text.add("  | " + line));
     }
     return text.toString();
+  }
+
+  /// A paragraph with the hint that fits the failure best; empty if none does.
+  static String hint(
+      Exercise exercise, Verdict verdict, VerdictLocalizedText texts, Language language) {
+    List<StageHint> hints = HintSelector.matching(exercise, verdict);
+    return hints.isEmpty()
+        ? ""
+        : "\n\n"
+            + texts.render(Sentence.of("transcript.hint"))
+            + "\n"
+            + hints.getFirst().markdown().in(language);
   }
 
   /// A paragraph with the lines that no run executed; empty if there are none.

@@ -6,6 +6,7 @@ import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.ScenarioFamilySpec;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Trace;
+import dev.faultline.sim.adversary.FuzzFamily;
 import dev.faultline.sim.replay.ReplayableRun;
 import java.util.Optional;
 
@@ -28,7 +29,8 @@ public record DownloadableRun(
       return Optional.empty();
     }
     return spec.families().stream()
-        .filter(it -> it.id().equals(trace.family()) && (replay.isPresent() || it.isModelChecked()))
+        .filter(it -> FuzzFamily.nameInRuns(it.id()).equals(trace.family()))
+        .filter(it -> replay.isPresent() || it.isModelChecked())
         .findFirst()
         .map(it -> new DownloadableRun(exercise, hash, it, replay));
   }

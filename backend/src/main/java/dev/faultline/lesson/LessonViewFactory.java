@@ -310,7 +310,7 @@ final class LessonViewFactory {
     return new ExerciseView.StageView(
         stage.title().in(language),
         stage.taskHtml(language),
-        stage.hints().stream().map(hint -> hint.in(language)).toList(),
+        stage.hints().stream().map(hint -> hint.html().in(language)).toList(),
         views);
   }
 

@@ -8,11 +8,13 @@ import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.ScenarioFamilySpec;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.sim.Engine;
+import dev.faultline.sim.FaultCategory;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.Role;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Scenario;
+import dev.faultline.sim.adversary.FuzzFamily;
 import dev.faultline.sim.adversary.Fuzzer;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,14 +148,18 @@ record ScaffoldedStrategies(
     for (ScenarioFamilySpec family : families) {
       text.append(
           "      - { id: %s, %s, points: %d }\n"
-              .formatted(family.id(), amount(family), family.points()));
+              .formatted(FuzzFamily.nameInRuns(family.id()), amount(family), family.points()));
     }
     return text.toString();
   }
 
   private static String amount(ScenarioFamilySpec family) {
     if (family.isFuzzed()) {
-      return "adversary: " + family.runs() * Fuzzer.EVENTS;
+      List<String> faults =
+          FuzzFamily.named(family.id()).faults().stream().map(FaultCategory::id).toList();
+      return "adversary: "
+          + family.runs() * Fuzzer.EVENTS
+          + (faults.isEmpty() ? "" : ", faults: " + faults);
     }
     return family.isModelChecked()
         ? "exhaustive: " + family.maxStates()

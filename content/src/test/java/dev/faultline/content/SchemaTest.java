@@ -156,6 +156,8 @@ class SchemaTest {
     "'- title: {', '- zzz: 1\n    title: {', /$defs/stage",
     "'- { id: calm', '- { zzz: 1, id: calm', /$defs/family",
     "'- title: {', '- rules: [{ zzz: 1 }]\n    title: {', /$defs/rule",
+    "'- title: {', '- hints: [{ zzz: 1 }]\n    title: {', /$defs/hint",
+    "'- title: {', '- hints: [{ when: { zzz: 1 } }]\n    title: {', /$defs/hint/properties/when",
     "'- { zh: 想想', '', /$defs/both"
   })
   void readerAndSchemaKnowTheSameKeys(String target, String replacement, String position) {

@@ -2,8 +2,7 @@ package dev.faultline.debugger.observation;
 
 import dev.faultline.debugger.DescribedTrace;
 import dev.faultline.sim.Engines;
-import dev.faultline.sim.Fault;
-import dev.faultline.sim.RecordedRandomDraws;
+import dev.faultline.sim.FaultCategory;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.TraceEvent.Kind;
 import dev.faultline.sim.replay.ReplayableRun;
@@ -22,11 +21,9 @@ final class FaultFindings {
   static Optional<Finding> of(
       RunDependencies run, ReplayableRun replay, boolean isMinimal, ObservationWriter texts) {
     Map<String, Integer> counts = new TreeMap<>();
-    replay.plan().faults().faults().forEach(it -> counts.merge(kind(it), 1, Integer::sum));
-    replay.draws().deliveries().values().stream()
-        .flatMap(List::stream)
-        .forEach(it -> counts.merge(kind(it), 1, Integer::sum));
-    counts.remove("");
+    for (FaultCategory it : FaultCategory.in(replay.plan(), replay.draws())) {
+      counts.merge(it == FaultCategory.FAIL_STOP ? "crash" : it.id(), 1, Integer::sum);
+    }
     List<Integer> faults =
         Stream.of(Kind.CRASH, Kind.DUPLICATE, Kind.LOSE)
             .flatMap(it -> run.eventsOf(it).reversed().stream().limit(1))
@@ -54,27 +51,5 @@ final class FaultFindings {
             List.of(),
             "",
             faults.stream().limit(1).toList()));
-  }
-
-  private static String kind(RecordedRandomDraws.Delivery delivery) {
-    if (delivery.lost()) {
-      return "loss";
-    }
-    return delivery.duplicateDelayMicros() >= 0 ? "duplicate" : delivery.overtakes() ? "delay" : "";
-  }
-
-  private static String kind(Fault fault) {
-    return switch (fault) {
-      case Fault.Crash _, Fault.CrashAtIo _, Fault.Kill _, Fault.FailStop _ -> "crash";
-      case Fault.Pause _ -> "pause";
-      case Fault.Targeted it -> kind(it.fault());
-      // The shrinker's placeholder matches no message.
-      case Fault.Hold it -> it.type().equals("none") ? "" : "delay";
-      case Fault.Gray _ -> "slow";
-      case Fault.Lose _ -> "loss";
-      case Fault.Cut _, Fault.Partition _ -> "partition";
-      case Fault.Skew _, Fault.Jump _ -> "clock";
-      case Fault.LoseWrites _, Fault.TearPut _ -> "disk";
-    };
   }
 }

@@ -7,7 +7,9 @@ import java.util.List;
 /// @param stage number of its stage, from 1
 /// @param scenario title of its family
 /// @param rulesHtml the author's rules for the violated property; empty if there are none
-/// @param hintsHtml those of the stage, then those of the whole exercise
+/// @param hintsHtml those whose conditions fit, then the unconditional ones of the stage and of the
+///   whole exercise
+/// @param bestHintMarkdown the first hint whose condition fits; empty if there is none
 /// @param solutionUrl where the stage's worked solution is revealed; empty if none is offered
 public record FailureHelpView(
     int stage,
@@ -15,6 +17,7 @@ public record FailureHelpView(
     String scenario,
     List<String> rulesHtml,
     List<String> hintsHtml,
+    String bestHintMarkdown,
     String solutionUrl) {
 
   public FailureHelpView {
@@ -24,10 +27,11 @@ public record FailureHelpView(
 
   /// A copy without the hints and the solution, which only the submission's owner sees.
   public FailureHelpView withoutHelp() {
-    return new FailureHelpView(stage, stageTitle, scenario, rulesHtml, List.of(), "");
+    return new FailureHelpView(stage, stageTitle, scenario, rulesHtml, List.of(), "", "");
   }
 
   FailureHelpView withoutSolution() {
-    return new FailureHelpView(stage, stageTitle, scenario, rulesHtml, hintsHtml, "");
+    return new FailureHelpView(
+        stage, stageTitle, scenario, rulesHtml, hintsHtml, bestHintMarkdown, "");
   }
 }

@@ -3,9 +3,11 @@ package dev.faultline.submission.pages;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.ExerciseStageText;
 import dev.faultline.content.model.Language;
+import dev.faultline.content.model.StageHint;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.FamilyResult;
 import dev.faultline.sim.Sentence;
+import dev.faultline.submission.HintSelector;
 import dev.faultline.submission.LowerCaseEnumNames;
 import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.submission.VerdictLocalizedText;
@@ -85,12 +87,15 @@ final class StageResultViewFactory {
 
   /// @param shown the submission's verdict, or that of one of its scenarios
   Optional<FailureHelpView> failure(Verdict shown) {
-    return failedStage(exercise, shown)
-        .map(index -> failure(index, firstFailure(shown).orElseThrow()));
+    return failedStage(exercise, shown).map(index -> failure(index, shown));
   }
 
-  private FailureHelpView failure(int index, FamilyResult failure) {
+  private FailureHelpView failure(int index, Verdict shown) {
+    FamilyResult failure = firstFailure(shown).orElseThrow();
     ExerciseStageText stage = exercise.stages().get(index);
+    List<StageHint> matching = HintSelector.matching(exercise, shown);
+    Stream<StageHint> hints =
+        Stream.concat(matching.stream(), stage.hints().stream().filter(it -> it.when().isEmpty()));
     boolean isCurrent =
         Optional.ofNullable(status.verdict())
             .flatMap(verdict -> failedStage(exercise, verdict))
@@ -100,9 +105,10 @@ final class StageResultViewFactory {
         stage.title().in(language),
         texts.family(failure.id()),
         rules(index, failure).stream().map(rule -> rule.html().in(language)).toList(),
-        Stream.concat(stage.hints().stream(), exercise.hints().stream())
+        Stream.concat(hints.map(StageHint::html), exercise.hints().stream())
             .map(hint -> hint.in(language))
             .toList(),
+        matching.isEmpty() ? "" : matching.getFirst().markdown().in(language),
         isCurrent && stage.solution().isPresent() ? url + "/solution" : "");
   }
 

@@ -90,6 +90,7 @@ final class SubmissionTextRenderer {
                 output(verdict),
                 verdict.kind().equals("rejected") ? List.<String>of() : stages(view, language),
                 summary(view, verdict, language),
+                hint(view, language),
                 counting,
                 links)
             .filter(lines -> !lines.isEmpty())
@@ -99,6 +100,13 @@ final class SubmissionTextRenderer {
     boolean isProvisional =
         verdict.kind().equals("passed") && List.of("due", "broke").contains(view.extendedCheck());
     return new TextVerdict(verdict.kind(), isProvisional, CONTROL.matcher(text).replaceAll(""));
+  }
+
+  private List<String> hint(SubmissionView view, Language language) {
+    FailureHelpView failure = view.failure();
+    return failure == null || failure.bestHintMarkdown().isEmpty()
+        ? List.of()
+        : List.of(text("failure.hint", language), failure.bestHintMarkdown());
   }
 
   private static List<String> output(VerdictView verdict) {

@@ -11,6 +11,7 @@ import dev.faultline.server.fixture.FailingRun;
 import dev.faultline.server.fixture.ScriptedGrader;
 import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestServer;
+import dev.faultline.server.fixture.TokenClient;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.Sentence;
 import dev.faultline.visitor.UserRecords;
@@ -78,6 +79,23 @@ class FailureHelpTest {
     assertThat(second)
         .contains("must complete every call", "within 500 ms", "Set a timer")
         .doesNotContain("Add one line", "at most once");
+  }
+
+  @Test
+  void conditionalHintIsOfferedOnlyForItsProperty() {
+    String hint = "Keep two fields";
+    TokenClient ide = TokenClient.create(server, learner);
+    URI verdict =
+        Objects.requireNonNull(
+            ide.post("paxos/acceptor", "class MyAcceptor {}").getResponseHeaders().getLocation());
+    String url = "/en/submissions/" + verdict.getPath().replaceAll(".*/", "");
+    learner.get(url + "/events");
+
+    assertThat(learner.body(url)).contains(hint);
+    assertThat(ide.get(verdict + "&lang=en").getResponseBody()).contains("Hint:\n" + hint);
+    assertThat(learner.body(graded("paxos/acceptor", "run", "calm")))
+        .contains("Stage 1 of")
+        .doesNotContain(hint);
   }
 
   @Test
@@ -185,6 +203,9 @@ class FailureHelpTest {
 
   private static Verdict verdict(Submission submission) {
     GRADED.add(submission);
+    if (submission.files().getFirst().text().contains("class MyAcceptor")) {
+      return FailingRun.verdictOn(submission);
+    }
     List<String> failing = List.of(submission.files().getFirst().text().split(" "));
     Sentence message = Sentence.of("property.answered");
     List<FamilyResult> results =

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /// @param families ids of the families that make the stage, in order
 /// @param introductionHtml sanitised text above the rules; may be empty
 /// @param rules the requirements that this stage adds to those of earlier stages
-/// @param hints sanitised HTML, in the order in which they are offered
+/// @param hints in the order in which they are offered
 /// @param solution a worked solution that passes this stage and all earlier ones; empty if the
 ///   author offers none
 public record ExerciseStageText(
@@ -19,7 +19,7 @@ public record ExerciseStageText(
     List<String> families,
     BilingualText introductionHtml,
     List<Rule> rules,
-    List<BilingualText> hints,
+    List<StageHint> hints,
     Optional<SourceFile> solution) {
 
   public ExerciseStageText {

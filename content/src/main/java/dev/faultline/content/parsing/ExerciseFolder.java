@@ -92,7 +92,11 @@ public record ExerciseFolder(
     }
     List<BilingualText> hints = new ArrayList<>();
     for (YamlMapping hint : file.objects("hints")) {
-      BilingualYamlText.of(hint, lesson.strict()).map(this::html).ifPresent(hints::add);
+      if (hint.has("when")) {
+        hint.problem("when", "hint.outside-stage");
+      } else {
+        BilingualYamlText.of(hint, lesson.strict()).map(this::html).ifPresent(hints::add);
+      }
     }
     return hints;
   }

@@ -2,6 +2,7 @@ package dev.faultline.content.parsing;
 
 import dev.faultline.content.model.BilingualText;
 import dev.faultline.content.model.ExerciseStageText;
+import dev.faultline.content.model.StageHint;
 import dev.faultline.content.parsing.source.BilingualYamlText;
 import dev.faultline.content.parsing.source.FileProblemCollector;
 import dev.faultline.content.parsing.source.YamlMapping;
@@ -11,6 +12,7 @@ import dev.faultline.grader.SourceFile;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Role;
 import dev.faultline.sim.SentenceRenderer;
+import dev.faultline.sim.adversary.FuzzFamily;
 import dev.faultline.sim.adversary.Fuzzer;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +84,7 @@ final class ExerciseStageReader {
       }
       BilingualText introduction = introduction(stage);
       List<ExerciseStageText.Rule> rules = rules(stage);
-      List<BilingualText> hints = folder.hints(stage);
+      List<StageHint> hints = new StageHintReader(folder, role, ids).read(stage);
       Optional<SourceFile> solution = solution(stage).filter(_ -> offersSolutions);
       if (!rules.isEmpty()) {
         warnIfGivenAway(stage, solution);
@@ -181,7 +183,10 @@ final class ExerciseStageReader {
   }
 
   private Optional<String> family(YamlMapping family) {
-    family.allowOnly("id", "visible", "hidden", "exhaustive", "adversary", "points");
+    family.allowOnly("id", "visible", "hidden", "exhaustive", "adversary", "faults", "points");
+    if (family.has("faults") && !family.has("adversary")) {
+      family.problem("faults", "family.faults");
+    }
     Optional<YamlScalar> id = family.text("id");
     Optional<ScenarioFamilySpec> spec =
         family.has("adversary")
@@ -248,8 +253,13 @@ final class ExerciseStageReader {
     } else if (role.isPresent() && !isFuzzable) {
       problems.at(line, "family.no-arena", role.get().id());
     }
-    checkUnique(id.get());
-    return Optional.of(ScenarioFamilySpec.fuzzed(events.getAsInt(), points.getAsInt()));
+    FuzzFamily fuzzing = new FuzzFamily(StageHintReader.faults(family, "faults"));
+    if (fuzzing.faults().isEmpty()) {
+      checkUnique(id.get());
+    } else if (families.stream().anyMatch(it -> it.id().equals(fuzzing.id()))) {
+      family.problem("faults", "family.same-faults");
+    }
+    return Optional.of(ScenarioFamilySpec.fuzzed(fuzzing, events.getAsInt(), points.getAsInt()));
   }
 
   /// Reports run-count keys that do not apply to a family of this `kind`.

@@ -3,9 +3,11 @@ package dev.faultline.content.parsing;
 import dev.faultline.content.markdown.MarkdownContext;
 import dev.faultline.content.markdown.StandaloneMarkdown;
 import dev.faultline.content.model.BilingualText;
+import dev.faultline.content.model.Glossary;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.parsing.source.BilingualYamlText;
 import dev.faultline.content.parsing.source.YamlMapping;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /// Joins the task of a valid `exercise.yaml` and the rules of its stages into one Markdown text.
@@ -16,19 +18,30 @@ record TaskMarkdownReader(ExerciseFolder folder, Language language, MarkdownCont
     if (folder.site().isEmpty()) {
       return new BilingualText("", "");
     }
-    // Problems were reported when the same texts were rendered.
-    MarkdownContext context =
-        new LinkResolver(
-            folder.site().get(),
-            folder.lesson(),
-            Language.EN,
-            Language.EN,
-            folder.problems().file(),
-            false,
-            folder.findings().discarding());
+    MarkdownContext context = contextOf(folder);
     return new BilingualText(
         new TaskMarkdownReader(folder, Language.ZH, context).fullTask(file),
         new TaskMarkdownReader(folder, Language.EN, context).fullTask(file));
+  }
+
+  /// One text, also if `folder` is read without rendering.
+  static BilingualText read(ExerciseFolder folder, BilingualYamlText text) {
+    MarkdownContext context = contextOf(folder);
+    return new BilingualText(
+        StandaloneMarkdown.of(text.zh().value(), context),
+        StandaloneMarkdown.of(text.en().value(), context));
+  }
+
+  /// It discards problems, which are reported when the same texts are rendered.
+  private static MarkdownContext contextOf(ExerciseFolder folder) {
+    return new LinkResolver(
+        folder.site().orElseGet(() -> new LinkTargets(Map.of(), Glossary.EMPTY, _ -> {})),
+        folder.lesson(),
+        Language.EN,
+        Language.EN,
+        folder.problems().file(),
+        false,
+        folder.findings().discarding());
   }
 
   private String fullTask(YamlMapping file) {

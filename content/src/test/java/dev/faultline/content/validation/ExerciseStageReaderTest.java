@@ -7,7 +7,6 @@ import dev.faultline.content.ContentFolder;
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.ExerciseLoader;
 import dev.faultline.content.ShippedContent;
-import dev.faultline.content.model.BilingualText;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.ExerciseStageText;
 import dev.faultline.content.model.Language;
@@ -94,8 +93,22 @@ class ExerciseStageReaderTest {
             </ul>
             """);
     assertThat(exercise.stages().getFirst().hints())
-        .extracting(BilingualText::zh)
+        .extracting(it -> it.html().zh())
         .containsExactly("<p>用字段。</p>\n");
+  }
+
+  @Test
+  void hintForATerminalOmitsPrivateCommentsAndLinksIntoTheSite() {
+    folder.replace(
+        ContentFolder.EXERCISE,
+        "Use a field.",
+        "'See%%secret%% [this](lesson:first).', when: { faults: loss }");
+
+    Exercise exercise =
+        ExerciseLoader.withoutProse(ContentFolders.only(directory), "first/game").orElseThrow();
+
+    assertThat(exercise.stages().getFirst().hints().getFirst().markdown().en())
+        .isEqualTo("See this.");
   }
 
   @Test
@@ -146,6 +159,14 @@ class ExerciseStageReaderTest {
         "property: keeps,  | property: holds,     | the role 'player' has no property 'holds'",
         "property: keeps,  | ~~                   | the key 'property' is missing",
         "zh: 保存它。      | message: x, zh: 存   | has no message 'x'",
+        "zh: 用字段。 | when: {}, zh: 用 | 'when' has no condition",
+        "zh: 用字段。 | when: { property: holds }, zh: 用 | has no property 'holds'",
+        "zh: 用字段。 | when: { family: rough }, zh: 用 | this stage has no family 'rough'",
+        "zh: 用字段。 | when: { faults: [fire] }, zh: 用 | there is no fault 'fire'",
+        "zh: 用字段。 | when: { faults: [] }, zh: 用 | 'faults' names nothing",
+        "zh: 用字段。 | when: { faults: loss, without: loss }, zh: 用 | fits no failure",
+        "zh: 想想 | when: { faults: loss }, zh: 想 | only the hints of a stage",
+        "id: calm | faults: loss, id: calm | applies only to the fuzzer",
         "solution: Stage1  | solution: Stage2     | there is no file",
         "solution: Stage1  | solution: ../Starter | there is no file",
         "reveal: trace     | difficulty: tough    | 'difficulty' is 'tough'",

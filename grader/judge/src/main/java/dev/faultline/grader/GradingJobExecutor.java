@@ -5,6 +5,7 @@ import dev.faultline.grader.process.LowPriorityRunners;
 import dev.faultline.grader.process.RunnerPool;
 import dev.faultline.runner.GradingJob;
 import dev.faultline.runner.RunnerReport;
+import dev.faultline.sim.adversary.Fuzzer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -123,7 +124,7 @@ final class GradingJobExecutor {
     List<RunnerPool.Work> tasks = new ArrayList<>();
     int sessions =
         job.families().stream()
-            .filter(GradingJob.Family::isFuzzed)
+            .filter(it -> it.id().equals(Fuzzer.FAMILY))
             .mapToInt(GradingJob.Family::runs)
             .sum();
     FuzzProgressMerger merger = new FuzzProgressMerger(progress, sessions);

@@ -3,6 +3,7 @@ package dev.faultline.grader;
 import dev.faultline.runner.GradingJob;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.RunOutcome;
+import dev.faultline.sim.adversary.Fuzzer;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -24,7 +25,7 @@ record PartitionedFuzzJob(int families, GradingJob job) {
   /// @param runners the number of runners that share the job
   static PartitionedFuzzJob of(GradingJob job, int maxPartitions, int runners) {
     List<GradingJob.Family> families = job.families();
-    if (maxPartitions < 2 || families.isEmpty() || !families.getLast().isFuzzed()) {
+    if (maxPartitions < 2 || families.isEmpty() || !families.getLast().id().equals(Fuzzer.FAMILY)) {
       return new PartitionedFuzzJob(families.size(), job);
     }
     GradingJob.Family sessions = families.getLast();

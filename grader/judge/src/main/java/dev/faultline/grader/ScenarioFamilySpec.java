@@ -1,6 +1,8 @@
 package dev.faultline.grader;
 
+import dev.faultline.sim.adversary.FuzzFamily;
 import dev.faultline.sim.adversary.Fuzzer;
+import java.util.List;
 
 /// The number of runs of a scenario family, or the state limit of a model check.
 ///
@@ -30,14 +32,19 @@ public record ScenarioFamilySpec(
   ///
   /// @param events the total event budget, rounded up to whole sessions
   public static ScenarioFamilySpec fuzzed(int events, int points) {
+    return fuzzed(new FuzzFamily(List.of()), events, points);
+  }
+
+  /// The same with the faults of `family`.
+  public static ScenarioFamilySpec fuzzed(FuzzFamily family, int events, int points) {
     int sessions = Math.ceilDiv(events, Fuzzer.EVENTS);
     int visible = Math.ceilDiv(sessions, SESSIONS_PER_VISIBLE);
-    return new ScenarioFamilySpec(Fuzzer.FAMILY, visible, sessions - visible, points);
+    return new ScenarioFamilySpec(family.id(), visible, sessions - visible, points);
   }
 
   /// Whether its runs are fuzzing sessions.
   public boolean isFuzzed() {
-    return id.equals(Fuzzer.FAMILY);
+    return FuzzFamily.isFuzzed(id);
   }
 
   /// Whether it is a model check.
@@ -49,7 +56,7 @@ public record ScenarioFamilySpec(
   public boolean isIn(Submission.Mode mode) {
     return switch (mode) {
       case RUN, SUBMIT -> isModelChecked() || visibleRuns + hiddenRuns(mode) > 0;
-      case EXTENDED_CHECK -> isFuzzed();
+      case EXTENDED_CHECK -> id.equals(Fuzzer.FAMILY);
     };
   }
 
@@ -71,7 +78,7 @@ public record ScenarioFamilySpec(
     return switch (mode) {
       case RUN -> 0;
       case SUBMIT -> hiddenRuns;
-      case EXTENDED_CHECK -> isFuzzed() ? runs() : 0;
+      case EXTENDED_CHECK -> isIn(mode) ? runs() : 0;
     };
   }
 }

@@ -14,6 +14,7 @@ import dev.faultline.sim.Strategy;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceExcerpt;
 import dev.faultline.sim.adversary.FailureThreshold;
+import dev.faultline.sim.adversary.FuzzFamily;
 import dev.faultline.sim.flow.FlowEngine;
 import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.sim.replay.Shrinker;
@@ -200,7 +201,7 @@ record FailingRunRecorder(
             Optional.of(
                     new ReplayableRun(
                         job.role(),
-                        failure.family().id(),
+                        FuzzFamily.nameInRuns(failure.family().id()),
                         failure.plan(),
                         source.recordedDraws().withFirstRandoms(MAX_RANDOMS)))
                 .filter(ReplayableRun::isEncodable)
@@ -212,7 +213,8 @@ record FailingRunRecorder(
   }
 
   private RunSpec specOf(Failure failure, RandomSource source) {
-    return new RunSpec(job.role(), failure.family().id(), failure.plan(), source);
+    return new RunSpec(
+        job.role(), FuzzFamily.nameInRuns(failure.family().id()), failure.plan(), source);
   }
 
   /// Repeats a run for its output, unless the strategy has never printed.

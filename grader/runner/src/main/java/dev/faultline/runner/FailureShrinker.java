@@ -9,6 +9,7 @@ import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Strategy;
+import dev.faultline.sim.adversary.FuzzFamily;
 import dev.faultline.sim.adversary.Fuzzer;
 import dev.faultline.sim.adversary.SimplestFailureSearch;
 import dev.faultline.sim.replay.Shrinker;
@@ -48,12 +49,17 @@ record FailureShrinker(GradingJob job, FuzzJobRunner.Runs runs, FuzzJobRunner fu
             : MAX_SHRINKING_STEPS;
     Optional<Shrinker.ShrinkResult> shrunk =
         new Shrinker(shrinking, isWarmup ? WARMUP_SHRINKING_STEPS : steps)
-            .shrink(job.role(), failure.family().id(), failure.plan(), failure.seed());
+            .shrink(
+                job.role(),
+                FuzzFamily.nameInRuns(failure.family().id()),
+                failure.plan(),
+                failure.seed());
     if (!failure.family().isFuzzed() || isWarmup || isBisected) {
       return shrunk;
     }
     Shrinker further = new Shrinker(shrinking, MAX_SHRINKING_STEPS / 2);
-    LongFunction<Fuzzer.Result> fuzz = other -> fuzzer.fuzz(other, strategy, job.fuzzEvents());
+    LongFunction<Fuzzer.Result> fuzz =
+        other -> fuzzer.fuzz(failure.family(), other, strategy, job.fuzzEvents());
     return shrunk.map(first -> SimplestFailureSearch.of(first, failure.seed(), fuzz, further));
   }
 

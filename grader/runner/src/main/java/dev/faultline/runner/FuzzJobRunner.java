@@ -6,6 +6,7 @@ import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.Strategy;
+import dev.faultline.sim.adversary.FuzzFamily;
 import dev.faultline.sim.adversary.Fuzzer;
 import dev.faultline.sim.adversary.ValueDictionary;
 import dev.faultline.sim.metering.CanarySeeds;
@@ -48,25 +49,27 @@ final class FuzzJobRunner {
   Fuzzer.Result fuzz(GradingJob.Family family, int run, Strategy strategy) {
     long seed = family.seed(run);
     if (CanarySeeds.isCanary(seed)) {
-      return asCanaryFailure(fuzz(seed, strategy, SHORT_SESSION_EVENTS));
+      return asCanaryFailure(fuzz(family, seed, strategy, SHORT_SESSION_EVENTS));
     }
     return family.isHidden(run)
-        ? fuzz(seed, strategy, job.fuzzEvents())
-        : visible.computeIfAbsent(seed, _ -> fuzz(seed, strategy, job.fuzzEvents()));
+        ? fuzz(family, seed, strategy, job.fuzzEvents())
+        : visible.computeIfAbsent(seed, _ -> fuzz(family, seed, strategy, job.fuzzEvents()));
   }
 
   /// Fuzzes for `events` events, or until a run fails.
   ///
   /// @throws IllegalArgumentException if the role does not support fuzzing
-  Fuzzer.Result fuzz(long seed, Strategy strategy, int events) {
+  Fuzzer.Result fuzz(GradingJob.Family family, long seed, Strategy strategy, int events) {
     Strategy reference = engine.plain(job.role());
-    return new Fuzzer(
+    FuzzFamily faults = FuzzFamily.named(family.id());
+    Fuzzer fuzzer =
+        new Fuzzer(
             engine,
             job.role(),
-            (spec, options) -> runs.run(spec, strategy, options),
-            (spec, options) -> runs.run(spec, reference, options),
-            job.stepBudget())
-        .fuzz(seed, events, dictionary);
+            faults.restrict((spec, options) -> runs.run(spec, strategy, options)),
+            faults.restrict((spec, options) -> runs.run(spec, reference, options)),
+            job.stepBudget());
+    return faults.restrict(fuzzer.fuzz(seed, events, dictionary));
   }
 
   /// Whether the reference solution passes `spec`.

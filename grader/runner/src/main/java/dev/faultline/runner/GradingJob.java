@@ -4,6 +4,7 @@ import dev.faultline.runner.ipc.FrameFieldReader;
 import dev.faultline.runner.ipc.FrameFieldWriter;
 import dev.faultline.runner.ipc.IpcFrame;
 import dev.faultline.runner.ipc.MalformedFrameException;
+import dev.faultline.sim.adversary.FuzzFamily;
 import dev.faultline.sim.adversary.Fuzzer;
 import dev.faultline.sim.search.ModelCheckLimits;
 import java.util.ArrayList;
@@ -106,7 +107,7 @@ public record GradingJob(
 
     /// Whether its seeds are those of fuzzing sessions.
     public boolean isFuzzed() {
-      return id.equals(Fuzzer.FAMILY);
+      return FuzzFamily.isFuzzed(id);
     }
 
     /// The number of runs or fuzzing sessions.

@@ -232,7 +232,7 @@ final class GradingJobRunner {
         run++) {
       found =
           isWarmup
-              ? fuzzer.fuzz(spec.seed(run), strategy, FuzzJobRunner.SHORT_SESSION_EVENTS)
+              ? fuzzer.fuzz(spec, spec.seed(run), strategy, FuzzJobRunner.SHORT_SESSION_EVENTS)
               : fuzzer.fuzz(spec, run, strategy);
       digests.add(found.digest());
       maxSteps = Math.max(maxSteps, found.maxSteps());
@@ -266,7 +266,10 @@ final class GradingJobRunner {
     if (!isFuzzSampled && needsFreshClasses() && !CanarySeeds.isCanary(seed)) {
       isFuzzSampled = true;
       ToLongFunction<Strategy> rerun =
-          other -> fuzzer.fuzz(seed, other, FuzzJobRunner.SHORT_SESSION_EVENTS).digest();
+          other ->
+              fuzzer
+                  .fuzz(job.families().get(family), seed, other, FuzzJobRunner.SHORT_SESSION_EVENTS)
+                  .digest();
       sample.add(family, 0, rerun.applyAsLong(strategy), rerun);
     }
   }

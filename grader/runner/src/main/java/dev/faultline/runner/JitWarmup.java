@@ -105,7 +105,8 @@ final class JitWarmup {
         controller.beforeRun();
         new ModelCheckJobRunner(job, engine).warmUp(family, reference);
       } else if (family.isFuzzed()) {
-        new FuzzJobRunner(job, engine, runs).fuzz(family.seed(0) + pass, reference, fuzzEvents);
+        new FuzzJobRunner(job, engine, runs)
+            .fuzz(family, family.seed(0) + pass, reference, fuzzEvents);
       } else {
         long events = 0;
         for (int run = 0; run < family.runs() && events < EVENTS; run++) {

@@ -109,6 +109,9 @@ public final class SentenceRenderer {
 
   /// The pattern of `key`; the key itself where no bundle has it.
   public String text(String key) {
+    if (key.startsWith("family.storm_")) { // The id of such a family lists its faults.
+      return text(key.endsWith(".about") ? "fuzzing.limited.about" : "fuzzing.limited");
+    }
     for (ResourceBundle bundle : bundles) {
       if (bundle.containsKey(key)) {
         return bundle.getString(key);

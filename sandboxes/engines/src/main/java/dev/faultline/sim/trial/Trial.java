@@ -12,6 +12,7 @@ import dev.faultline.sim.Sentence;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.Strategy;
 import dev.faultline.sim.Trace;
+import dev.faultline.sim.adversary.FuzzFamily;
 import dev.faultline.sim.adversary.Fuzzer;
 import dev.faultline.sim.replay.Shrinker;
 import dev.faultline.sim.trace.RunNarration;
@@ -48,7 +49,7 @@ public record Trial(String engine, Scenario scenario, long stepBudget) {
   /// The failure, in the language of `locale`; empty if every property held.
   public Optional<Failure> failure(Strategy strategy, Locale locale) {
     RunResult result =
-        scenario.family().equals(Fuzzer.FAMILY)
+        FuzzFamily.isFuzzed(scenario.family())
             ? fuzz(strategy)
             : Engines.named(engine).run(scenario, strategy, new RunOptions(stepBudget, true));
     return describe(engine, result, locale);
@@ -82,9 +83,10 @@ public record Trial(String engine, Scenario scenario, long stepBudget) {
     Fuzzer.Runner runs = (spec, options) -> target.runIfValid(spec, strategy, options);
     // The reference strategy is a solution, so it is not available here for comparison.
     Fuzzer.Runner reference = (spec, options) -> PASSED;
-    Fuzzer.Result found =
-        new Fuzzer(target, scenario.role(), runs, reference, stepBudget)
-            .fuzz(scenario.seed(), Fuzzer.EVENTS);
+    FuzzFamily family = FuzzFamily.named(scenario.family());
+    Fuzzer fuzzer =
+        new Fuzzer(target, scenario.role(), family.restrict(runs), reference, stepBudget);
+    Fuzzer.Result found = family.restrict(fuzzer.fuzz(scenario.seed(), Fuzzer.EVENTS));
     if (found.outcome() instanceof RunOutcome.Passed) {
       return PASSED;
     }

@@ -1,0 +1,107 @@
+package dev.faultline.submission;
+
+import dev.faultline.content.model.Exercise;
+import dev.faultline.content.model.ExerciseStageText;
+import dev.faultline.content.model.StageHint;
+import dev.faultline.failingrun.TraceJsonReader;
+import dev.faultline.grader.Verdict;
+import dev.faultline.sim.FaultCategory;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Selects the hints whose conditions fit a failure. It reads only the verdict, so it works for
+/// stored verdicts, and reveals nothing about a run that the verdict withholds.
+public final class HintSelector {
+
+  /// If shrinking stopped with more faults than this, they say nothing about what the failure
+  /// needs.
+  private static final int MAX_UNSHRUNK_FAULTS = 20;
+
+  private HintSelector() {}
+
+  /// The hints for the first failure of `verdict`, best first. Those without a condition are left
+  /// out.
+  public static List<StageHint> matching(Exercise exercise, Verdict verdict) {
+    return verdict
+        .firstFailure()
+        .filter(_ ->
+            verdict.verdict() == Verdict.Kind.FAILED
+                && verdict.reason() != Verdict.Reason.NONDETERMINISTIC)
+        .map(it ->
+            matching(
+                exercise.stages(),
+                it.id(),
+                it.property(),
+                () -> faults(verdict.counterexample(), it.id())))
+        .orElse(List.of());
+  }
+
+  /// @param property null if the code threw or exceeded a limit
+  /// @param run reads the faults of the failing run; empty if they are unknown
+  static List<StageHint> matching(
+      List<ExerciseStageText> stages,
+      String family,
+      @Nullable String property,
+      Supplier<Optional<List<FaultCategory>>> run) {
+    int failed = (int) stages.stream().takeWhile(it -> !it.families().contains(family)).count();
+    if (property == null || failed == stages.size()) {
+      return List.of();
+    }
+    List<StageHint> hints = new ArrayList<>();
+    stages.subList(0, failed + 1).reversed().forEach(it -> hints.addAll(it.hints()));
+    // A later stage's hint fits only if the faults that it is about have occurred already.
+    stages.stream()
+        .skip(failed + 1L)
+        .flatMap(it -> it.hints().stream())
+        .filter(it -> it.when().isPresent() && !condition(it).faults().isEmpty())
+        .forEach(hints::add);
+    hints.removeIf(it ->
+        it.when().isEmpty()
+            || !allows(condition(it).properties(), property)
+            || !allows(condition(it).families(), family));
+    Optional<List<FaultCategory>> faults =
+        hints.stream().anyMatch(it -> condition(it).needsRun()) ? run.get() : Optional.empty();
+    return hints.stream()
+        .filter(it -> fits(condition(it), faults))
+        .sorted(Comparator.comparingInt(it -> -specificity(condition(it))))
+        .toList();
+  }
+
+  /// Empty if the run is withheld, purged, barely shrunk, from a model check or from another
+  /// family.
+  static Optional<List<FaultCategory>> faults(Verdict.@Nullable Counterexample run, String family) {
+    if (run == null || !run.family().equals(family)) {
+      return Optional.empty();
+    }
+    return TraceJsonReader.replay(run.traceJson())
+        .map(it -> FaultCategory.in(it.plan(), it.draws()))
+        .filter(it ->
+            it.size() <= MAX_UNSHRUNK_FAULTS
+                || (TraceJsonReader.read(run.traceJson())
+                        instanceof TraceJsonReader.ReadResult.Parsed parsed
+                    && parsed.isMinimal()));
+  }
+
+  private static StageHint.Condition condition(StageHint hint) {
+    return hint.when().orElseThrow();
+  }
+
+  private static boolean allows(List<String> names, String name) {
+    return names.isEmpty() || names.contains(name);
+  }
+
+  private static boolean fits(StageHint.Condition when, Optional<List<FaultCategory>> faults) {
+    return faults
+        .map(it -> it.containsAll(when.faults()) && Collections.disjoint(it, when.without()))
+        .orElse(!when.needsRun());
+  }
+
+  private static int specificity(StageHint.Condition when) {
+    return when.faults().size() + (when.families().isEmpty() ? 0 : 1);
+  }
+}

@@ -1,0 +1,65 @@
+package dev.faultline.sim;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// The kinds of fault that authors name in hints and in a stage's fuzzing.
+public enum FaultCategory {
+  LOSS,
+  DUPLICATE,
+  DELAY,
+  SLOW,
+  PARTITION,
+  PAUSE,
+  FAIL_STOP,
+  CRASH,
+  DISK,
+  CLOCK;
+
+  /// Its name in `exercise.yaml`.
+  public String id() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /// The category with this [#id].
+  public static Optional<FaultCategory> named(String id) {
+    return Stream.of(values()).filter(it -> it.id().equals(id)).findFirst();
+  }
+
+  /// Empty for a placeholder that affects no message.
+  public static Optional<FaultCategory> of(Fault fault) {
+    return switch (fault) {
+      case Fault.Targeted it -> of(it.fault());
+      case Fault.Lose _ -> Optional.of(LOSS);
+      case Fault.Hold it -> it.type().equals("none") ? Optional.empty() : Optional.of(DELAY);
+      case Fault.Gray _ -> Optional.of(SLOW);
+      case Fault.Cut it -> it.lengthMicros() == 0 ? Optional.empty() : Optional.of(PARTITION);
+      case Fault.Partition _ -> Optional.of(PARTITION);
+      case Fault.Pause _ -> Optional.of(PAUSE);
+      case Fault.FailStop _ -> Optional.of(FAIL_STOP);
+      case Fault.Crash _, Fault.CrashAtIo _, Fault.Kill _ -> Optional.of(CRASH);
+      case Fault.LoseWrites _, Fault.TearPut _ -> Optional.of(DISK);
+      case Fault.Skew _, Fault.Jump _ -> Optional.of(CLOCK);
+    };
+  }
+
+  private static Optional<FaultCategory> of(RecordedRandomDraws.Delivery delivery) {
+    if (delivery.lost()) {
+      return Optional.of(LOSS);
+    }
+    return delivery.duplicateDelayMicros() >= 0
+        ? Optional.of(DUPLICATE)
+        : Optional.of(DELAY).filter(_ -> delivery.overtakes());
+  }
+
+  /// The category of each fault in a recorded run.
+  public static List<FaultCategory> in(Plan plan, RecordedRandomDraws draws) {
+    return Stream.concat(
+            plan.faults().faults().stream().map(FaultCategory::of),
+            draws.deliveries().values().stream().flatMap(List::stream).map(FaultCategory::of))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+}

@@ -1,0 +1,105 @@
+package dev.faultline.sim.adversary;
+
+import dev.faultline.sim.Fault;
+import dev.faultline.sim.FaultCategory;
+import dev.faultline.sim.FaultPlan;
+import dev.faultline.sim.NetworkModel;
+import dev.faultline.sim.PctSchedule;
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.RunSpec;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// A fuzzing family, which may be limited to some faults. Its id lists them, as in
+/// `storm_loss_crash`, so they are part of the exercise's version and of its seeds. Engines see
+/// every fuzzed run under the name [Fuzzer#FAMILY].
+///
+/// @param faults empty for all that the role permits
+public record FuzzFamily(List<FaultCategory> faults) {
+
+  /// Affects no message, but keeps monitors from applying the rules of fault-free runs.
+  private static final Fault PLACEHOLDER = new Fault.Cut(0, 0, 0, 0);
+
+  public FuzzFamily {
+    faults = faults.stream().distinct().sorted().toList();
+  }
+
+  /// Whether `id` names a fuzzing family.
+  public static boolean isFuzzed(String id) {
+    return id.equals(Fuzzer.FAMILY) || id.startsWith(Fuzzer.FAMILY + "_");
+  }
+
+  /// The family with this [#id].
+  public static FuzzFamily named(String id) {
+    return new FuzzFamily(
+        Stream.of(id.split("_", -1)).flatMap(it -> FaultCategory.named(it).stream()).toList());
+  }
+
+  /// The family name in the runs and traces of the family `id`, fuzzed or not.
+  public static String nameInRuns(String id) {
+    return isFuzzed(id) ? Fuzzer.FAMILY : id;
+  }
+
+  /// Its id in verdicts.
+  public String id() {
+    return Fuzzer.FAMILY + faults.stream().map(it -> "_" + it.id()).collect(Collectors.joining());
+  }
+
+  /// Runs each plan without the other faults. A tactic may still inject them while it explores, but
+  /// a failure counts only if its plan fails too.
+  public Fuzzer.Runner restrict(Fuzzer.Runner runs) {
+    return faults.isEmpty()
+        ? runs
+        : (spec, options) ->
+            runs.run(
+                new RunSpec(spec.role(), spec.family(), restrict(spec.plan()), spec.chance()),
+                options);
+  }
+
+  /// `found` with the plan that a restricted runner has run.
+  public Fuzzer.Result restrict(Fuzzer.Result found) {
+    return faults.isEmpty()
+        ? found
+        : new Fuzzer.Result(
+            found.outcome(),
+            found.digest(),
+            found.runs(),
+            found.events(),
+            found.maxSteps(),
+            restrict(found.last()),
+            found.seed(),
+            found.threshold(),
+            found.skipped());
+  }
+
+  private Plan restrict(Plan plan) {
+    FaultPlan all = plan.faults();
+    NetworkModel network = restrict(all.network());
+    List<Fault> kept =
+        all.faults().stream()
+            .filter(it -> FaultCategory.of(it).map(faults::contains).orElse(true))
+            .toList();
+    return kept.equals(all.faults()) && network.equals(all.network())
+        ? plan
+        : plan.with(
+            new FaultPlan(
+                network,
+                kept.isEmpty() ? List.of(PLACEHOLDER) : kept,
+                all.healMicros(),
+                all.endMicros()));
+  }
+
+  private NetworkModel restrict(NetworkModel all) {
+    boolean delays = faults.contains(FaultCategory.DELAY);
+    return new NetworkModel(
+        all.minDelayMicros(),
+        all.maxDelayMicros(),
+        faults.contains(FaultCategory.LOSS) ? all.lossRatio() : 0,
+        faults.contains(FaultCategory.DUPLICATE) ? all.duplicateRatio() : 0,
+        delays ? all.overtakeRatio() : 0,
+        delays ? all.lateRatio() : 0,
+        all.lateMicros(),
+        delays ? all.priorities() : PctSchedule.NONE);
+  }
+}
