@@ -3,6 +3,7 @@ package dev.faultline.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.custom.api.NodeContext;
+import dev.faultline.custom.spec.AuditBuilder;
 import dev.faultline.custom.spec.ExerciseBuilder;
 import dev.faultline.custom.spec.Inputs;
 import dev.faultline.custom.spec.ScenarioBuilder;
@@ -94,6 +95,7 @@ class DocumentsTest {
         .allMatch(it -> text.contains(Objects.requireNonNull(files.get(it))));
     assertThat(
             Stream.of(
+                    AuditBuilder.class,
                     ExerciseBuilder.class,
                     Inputs.class,
                     ScenarioBuilder.class,

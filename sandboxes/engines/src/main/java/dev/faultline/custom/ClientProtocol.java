@@ -17,6 +17,9 @@ public final class ClientProtocol {
   /// attempts at the others were lost.
   public record DirectedOperation(NodeId server, Payload operation) implements Payload {}
 
+  /// Makes a client send a copy of its current request to `server`.
+  public record Resend(NodeId server) implements Payload {}
+
   /// An operation that is passed directly to a node. The wrapper distinguishes it from a message
   /// that the node sends to itself.
   public record LocalCall(Payload operation) implements Payload {}

@@ -66,7 +66,8 @@ final class OperationCodecs {
     return text;
   }
 
-  /// The text of a [ClientProtocol.DirectedOperation].
+  /// The text of a [ClientProtocol.DirectedOperation], or of a [ClientProtocol.Resend] if
+  /// `operation` is empty.
   static String directed(int server, String operation) {
     return "@" + server + " " + operation;
   }
@@ -74,6 +75,9 @@ final class OperationCodecs {
   /// Parses the operation of a remote client, which may be [#directed].
   Payload parseForClient(String text) {
     Matcher directed = DIRECTED.matcher(text);
+    if (directed.matches()) {
+      return new ClientProtocol.Resend(new NodeId(Integer.parseInt(directed.group(1))));
+    }
     return directed.lookingAt()
         ? new ClientProtocol.DirectedOperation(
             new NodeId(Integer.parseInt(directed.group(1))), parse(text.substring(directed.end())))

@@ -41,11 +41,10 @@ final class SequentialClient implements NodeProgram {
   @Override
   public void onMessage(NodeId from, Payload message, Context context) {
     if (message instanceof ClientProtocol.DirectedOperation directed) {
-      server = Math.max(0, servers.indexOf(directed.server().index()));
       waiting.add(directed.operation());
-      if (current != null) {
-        context.send(new NodeId(servers.get(server)), current);
-      }
+      switchTo(directed.server(), context);
+    } else if (message instanceof ClientProtocol.Resend resend) {
+      switchTo(resend.server(), context);
     } else if (from.equals(context.self())) {
       waiting.add(message);
     } else if (message instanceof ClientProtocol.Reply reply
@@ -65,6 +64,13 @@ final class SequentialClient implements NodeProgram {
     if (current != null && tag instanceof Retry retry && retry.number() == current.number()) {
       server++;
       send(current, context);
+    }
+  }
+
+  private void switchTo(NodeId next, Context context) {
+    server = Math.max(0, servers.indexOf(next.index()));
+    if (current != null) {
+      context.send(new NodeId(servers.get(server)), current);
     }
   }
 

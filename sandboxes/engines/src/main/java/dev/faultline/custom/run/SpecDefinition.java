@@ -3,6 +3,7 @@ package dev.faultline.custom.run;
 import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
 import dev.faultline.custom.api.Node;
+import dev.faultline.custom.spec.AuditBuilder;
 import dev.faultline.custom.spec.BudgetBuilder;
 import dev.faultline.custom.spec.ClusterState;
 import dev.faultline.custom.spec.Event;
@@ -57,6 +58,7 @@ final class SpecDefinition extends ConsistencyDeclarations {
   final List<EventCheck> eventChecks = new ArrayList<>();
   final List<FinalCheck> finalChecks = new ArrayList<>();
   final List<AvailabilityCheck> availability = new ArrayList<>();
+  final List<AuditDefinition> audits = new ArrayList<>();
   final SpecFaultPolicy faults = new SpecFaultPolicy(this);
   final PermittedLinks links = new PermittedLinks(this);
   long deadlineMicros = PlanBuilder.SECOND;
@@ -83,6 +85,11 @@ final class SpecDefinition extends ConsistencyDeclarations {
     require(!operations.isEmpty(), "clients(…).send(…) / localCalls(…).send(…)");
     require(!scenarios.isEmpty(), "scenario(…)");
     require(!properties.isEmpty(), "invariant(…) / linearizable(…) / completes(…)");
+    require(
+        audits.isEmpty()
+            || scenarios.stream()
+                .anyMatch(it -> it.faults.permitsCuts() && !it.faults.isSafetyOnly),
+        "scenario(…).partitions()");
     caller.run(links::evaluate);
     availability.forEach(it -> requireDeadline("available(…)", it.withinMicros));
     scenarios.forEach(it -> requireDeadline("latency(…)", 4 * it.network.maxDelayMicros()));
@@ -198,6 +205,13 @@ final class SpecDefinition extends ConsistencyDeclarations {
     SpecIds.checkScenario(id, scenarios.stream().map(ScenarioDefinition::id).toList());
     scenarios.add(new ScenarioDefinition(id, this));
     return scenarios.getLast();
+  }
+
+  @Override
+  public AuditBuilder audit(
+      List<NodeId> replicas, Workload clients, Function<RandomGenerator, Payload> write) {
+    audits.add(new AuditDefinition(this, replicas, clients, write));
+    return audits.getLast();
   }
 
   @Override

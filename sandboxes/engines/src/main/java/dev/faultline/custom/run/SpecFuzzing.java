@@ -7,6 +7,7 @@ import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.adversary.AuditWorkload;
 import dev.faultline.sim.adversary.FuzzSpec;
 import dev.faultline.sim.adversary.FuzzSpecFactory;
 import dev.faultline.sim.adversary.ReplicaGroup;
@@ -29,7 +30,7 @@ final class SpecFuzzing implements FuzzSpecFactory {
   private static final int TYPICAL_REQUESTS = 8;
   private static final int SCENARIO_WEIGHT = 16;
   private static final int MIN_REPLICAS = 3;
-  private static final int MAX_REPLICAS = 9;
+  static final int MAX_REPLICAS = 9;
   private static final int CANDIDATES = 5;
 
   private final Supplier<SpecDefinition> definitions;
@@ -151,17 +152,28 @@ final class SpecFuzzing implements FuzzSpecFactory {
       if (groups.isEmpty() || !combined.permitsCuts()) {
         return Optional.empty();
       }
-      NodeGroup group = random.pick(groups);
+      return Optional.of(replicaGroup(random.pick(groups).indices));
+    }
+
+    @Override
+    public List<AuditWorkload> audits() {
+      return declared.audits.isEmpty()
+          ? List.of()
+          : instance().audits.stream()
+              .map(it -> it.workload(replicaGroup(it.replicas), random))
+              .toList();
+    }
+
+    private ReplicaGroup replicaGroup(List<Integer> replicas) {
       List<NodeGroup> callers =
           declared.operations.stream().map(OperationType::callers).distinct().toList();
-      return Optional.of(
-          new ReplicaGroup(
-              NodeSets.of(group.indices),
-              NodeSets.of(callers.stream().flatMap(it -> it.indices.stream()).toList()),
-              this::directed,
-              callers.stream().allMatch(it -> it.servers != null),
-              combined.kinds.contains(FaultKind.DELAYS),
-              combined.kinds.contains(FaultKind.DUPLICATION)));
+      return new ReplicaGroup(
+          NodeSets.of(replicas),
+          NodeSets.of(callers.stream().flatMap(it -> it.indices.stream()).toList()),
+          this::directed,
+          callers.stream().allMatch(it -> it.servers != null),
+          combined.kinds.contains(FaultKind.DELAYS),
+          combined.kinds.contains(FaultKind.DUPLICATION));
     }
 
     /// Damage shows only if operations conflict, so this takes the best of a few. It assumes that

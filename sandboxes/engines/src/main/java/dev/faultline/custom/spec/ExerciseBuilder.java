@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.random.RandomGenerator;
 
 /// Collects the declarations of a [Specification]. Nodes are indexed in the order of their
 /// declaration; there are at most 64, including clients.
@@ -51,6 +52,17 @@ public interface ExerciseBuilder {
   /// Adds a scenario family, initially without faults. The fuzzer combines the faults of all
   /// scenarios.
   ScenarioBuilder scenario(String id);
+
+  /// Adds fuzzed runs that end with a closing audit of 1 to 9 `replicas`. The audit restarts them,
+  /// connects one bare majority after another, and reads every key. Your properties check the
+  /// replies. A scenario must permit partitions or loss. Call it once for each replica group.
+  ///
+  /// @param write generates the writes of `clients`, for backlogs and for each majority. An
+  ///   increment or an append is best, since it never repairs a wrong value.
+  default AuditBuilder audit(
+      List<NodeId> replicas, Workload clients, Function<RandomGenerator, Payload> write) {
+    throw new UnsupportedOperationException("ExerciseBuilder.audit is not implemented");
+  }
 
   /// Adds a starting point for panels, figures and puzzles, in which every message takes 1 ms.
   /// Without any, there is the preset `calm`, with three random operations.

@@ -86,6 +86,17 @@ final class FuzzBudget {
     return isFailure(run(plan, seed, options(listener)));
   }
 
+  /// Executes a run that may be larger than the exercise's budgets allow. Only its cost is
+  /// recorded.
+  RunOutcome explore(Plan plan, long seed, @Nullable RunListener listener, int eventLimit) {
+    RunResult result =
+        runs.run(runSpec(plan, seed), new RunOptions(stepBudget, false, eventLimit, listener));
+    count(result);
+    // A run that ran out of memory reports no steps.
+    spent += result.outcome() instanceof RunOutcome.Stopped ? eventLimit : 1;
+    return result.outcome();
+  }
+
   /// Whether too few runs have reached their end for a pass to mean anything. Shorter sessions only
   /// warm up or check determinism.
   boolean needsFinishedRuns() {

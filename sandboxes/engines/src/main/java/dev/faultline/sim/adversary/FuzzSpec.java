@@ -129,6 +129,11 @@ public interface FuzzSpec {
     return Optional.empty();
   }
 
+  /// The groups of replicas that get a closing audit. Every spec of a role has the same number.
+  default List<AuditWorkload> audits() {
+    return List.of();
+  }
+
   /// The liveness deadline, counted from the time at which the faults stop.
   long patienceMicros();
 

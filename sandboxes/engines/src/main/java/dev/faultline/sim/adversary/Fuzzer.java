@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// ([FaultFreeFuzzTactic]), and an engine's scripted scenarios ([ScriptedFuzzTactic]).
 ///
 /// If the role has a [ReplicaGroup], a [LeaderChangeSearch] comes first. If it has
-/// [LimitScenarios], a [LimitSearch] follows.
+/// [LimitScenarios], a [LimitSearch] follows. An [AuditSearch] comes last.
 ///
 /// A session depends only on the seed and the strategy, and is limited by events rather than time.
 /// The same code therefore always fails in the same run.
@@ -62,6 +62,7 @@ public final class Fuzzer {
   private static final RandomStreamName LEADERS = RandomStreamName.of("leaders");
   private static final RandomStreamName STREAM = RandomStreamName.of("adversary");
   private static final RandomStreamName LIMITS = RandomStreamName.of("limits");
+  private static final RandomStreamName AUDITS = RandomStreamName.of("audits");
 
   private final String role;
   private final FuzzSpecFactory specs;
@@ -166,6 +167,8 @@ public final class Fuzzer {
       new LimitSearch(limits, dictionary, random, budget)
           .search(Math.min(events, MAX_LIMIT_EVENTS));
     }
+    new AuditSearch(specs, seedPlans, dictionary, SeededRandom.stream(seed, AUDITS), budget)
+        .search(events);
     return budget.result();
   }
 

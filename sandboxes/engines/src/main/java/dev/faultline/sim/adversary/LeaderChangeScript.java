@@ -4,6 +4,7 @@ import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.SteeredElections.Disturbance;
 import dev.faultline.sim.network.NodeSets;
 import java.util.List;
+import java.util.function.IntConsumer;
 
 /// The situations that every protocol with a leader and majorities must survive, with random
 /// details. Each ends with requests that show the damage to a client. Sets of nodes are bit masks.
@@ -47,6 +48,23 @@ final class LeaderChangeScript extends CompactionSituations {
             this::suddenElection);
     run.prefersWrites = !random.oneIn(8);
     situations.get(turn % situations.size()).run();
+  }
+
+  /// Adds the steps of a situation with uncommitted entries.
+  ///
+  /// @param lengthenLog gives a leader many more of them
+  void beginWithBacklog(IntConsumer lengthenLog) {
+    backlog = lengthenLog;
+    run.prefersWrites = true;
+    List<Runnable> situations =
+        List.of(
+            this::alternatingLeaders,
+            this::alternatingLeaders,
+            this::alternatingLeaders,
+            this::longerLog,
+            this::reelectedLeader,
+            this::divergentFollower);
+    random.pick(situations).run();
   }
 
   /// A leader is cut off and stays up, a rival is elected, and both get requests.

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 
 /// The steps of a [LeaderChangeScript]: elections, replication to chosen followers, and late
 /// messages. Sets of nodes are bit masks.
@@ -33,6 +34,9 @@ abstract class ReplicationSteps {
 
   /// The replicas that took part in the latest election or replication.
   long informed;
+
+  /// Adds a backlog at the first leader that gets requests without a majority.
+  IntConsumer backlog = _ -> {};
 
   ReplicationSteps(SteeredRun run, ProtocolProfile profile, SeededRandom random) {
     this.run = run;
@@ -83,7 +87,10 @@ abstract class ReplicationSteps {
 
   /// Gives the leader requests, and lets it reach only `followers` for some hops.
   final void replicate(long followers, int requests, int hops) {
-    long _ = request(followers, requests);
+    if (request(followers, requests) != 0 && Long.bitCount(followers) < majority) {
+      backlog.accept(leader(0));
+      backlog = _ -> {};
+    }
     run.awaitHops(hops);
   }
 

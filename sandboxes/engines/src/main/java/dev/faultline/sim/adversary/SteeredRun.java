@@ -1,7 +1,9 @@
 package dev.faultline.sim.adversary;
 
 import dev.faultline.api.Payload;
+import dev.faultline.sim.Fault;
 import dev.faultline.sim.FaultPlan;
+import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
@@ -19,7 +21,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Executes a script of faults and requests that waits for events of the run. Afterwards, its
@@ -27,8 +31,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Every action gets a microsecond of its own, so that the plan repeats them in the same order.
 final class SteeredRun implements FaultInjectingRunListener {
-  /// The script ends after this many events, so that a failure is quick to shrink.
+  /// Longer than any script.
+  static final long OPEN_MICROS = 3_600_000_000L;
+
+  /// By default the script ends after this many events, so that a failure is quick to shrink.
   private static final int MAX_EVENTS = 4_000;
+
+  private static final double DUPLICATE_RATIO = 0.7;
 
   final ReplicaGroup group;
   final long hopMicros;
@@ -54,6 +63,7 @@ final class SteeredRun implements FaultInjectingRunListener {
   /// Whether the plan should be run to its end, even if the script saw no failure.
   boolean checksLiveness;
 
+  private final int maxEvents;
   private final long allNodes;
   private final long crashable;
   private final boolean tears;
@@ -81,7 +91,12 @@ final class SteeredRun implements FaultInjectingRunListener {
   record Message(int from, Class<?> type, long sentMicros, FaultControls.SentMessage sent) {}
 
   SteeredRun(FuzzSpec spec) {
-    group = spec.replicas().orElseThrow();
+    this(spec, spec.replicas().orElseThrow(), MAX_EVENTS);
+  }
+
+  SteeredRun(FuzzSpec spec, ReplicaGroup group, int maxEvents) {
+    this.group = group;
+    this.maxEvents = maxEvents;
     hopMicros = spec.network().minDelayMicros();
     allNodes = NodeSets.first(spec.nodeCount());
     connected = allNodes;
@@ -217,10 +232,37 @@ final class SteeredRun implements FaultInjectingRunListener {
       pendingRequests[caller]++;
       chosen |= 1L << caller;
       wake(1L << caller);
-      requests.add(group.requests().next(actionMicros(), caller, replica, prefersWrites));
-      controls().request(requests.getLast());
+      add(group.requests().next(actionMicros(), caller, replica, prefersWrites));
     }
     return chosen;
+  }
+
+  /// Gives `operation` to `caller`.
+  void request(int caller, String operation) {
+    pendingRequests[caller]++;
+    add(new Operation(actionMicros(), caller, operation));
+  }
+
+  /// Gives the latest caller an operation that repeats its request.
+  void retry(IntFunction<String> operation) {
+    int caller = requests.getLast().node();
+    add(new Operation(actionMicros(), caller, operation.apply(caller)));
+  }
+
+  private void add(Operation request) {
+    requests.add(request);
+    controls().request(request);
+  }
+
+  /// Adds steps that wait for the faults and requests of `plan`, with which the run must start.
+  void follow(Plan plan) {
+    plan.operations().forEach(it -> pendingRequests[it.node()]++);
+    next(() -> await(() -> false, plan.quietMicros()));
+  }
+
+  /// The replicas that are up and connected.
+  long activeReplicas() {
+    return group.replicas() & connected & ~NodeSets.of(suspended.keySet());
   }
 
   /// The callers that wait for a reply.
@@ -249,19 +291,30 @@ final class SteeredRun implements FaultInjectingRunListener {
     return controls().nowMicros();
   }
 
-  /// The plan that repeats this run of `empty`, and then stops the faults.
-  Plan toPlan(Plan empty) {
+  /// A plan that leaves all requests and faults to the script.
+  Plan emptyPlan(FuzzSpec spec) {
+    NetworkModel network =
+        new NetworkModel(hopMicros, hopMicros, 0, duplicates ? DUPLICATE_RATIO : 0, 0, 0, 0);
+    return new Plan(
+        spec.sizes(),
+        spec.bounds(),
+        List.of(),
+        new FaultPlan(network, List.of(), OPEN_MICROS, OPEN_MICROS + 1));
+  }
+
+  /// The plan that repeats this run of `start`, and then stops the faults.
+  Plan toPlan(Plan start) {
     long heal = actionMicros();
-    return empty
-        .with(requests)
-        .with(
-            new FaultPlan(
-                empty.faults().network(), controls().faults(), heal, heal + 2 * deadlineMicros));
+    List<Fault> faults = new ArrayList<>(start.faults().faults());
+    faults.addAll(controls().faults());
+    return start
+        .with(Stream.concat(start.operations().stream(), requests.stream()).toList())
+        .with(new FaultPlan(start.faults().network(), faults, heal, heal + 2 * deadlineMicros));
   }
 
   private void advance() {
     awaited = null;
-    while (awaited == null && !steps.isEmpty() && events < MAX_EVENTS) {
+    while (awaited == null && !steps.isEmpty() && events < maxEvents) {
       steps.remove().run();
     }
     if (awaited == null) {

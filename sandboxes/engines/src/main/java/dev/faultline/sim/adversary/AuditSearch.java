@@ -1,0 +1,142 @@
+package dev.faultline.sim.adversary;
+
+import dev.faultline.sim.Fault;
+import dev.faultline.sim.FaultPlan;
+import dev.faultline.sim.NetworkModel;
+import dev.faultline.sim.Plan;
+import dev.faultline.sim.Property;
+import dev.faultline.sim.RunOutcome;
+import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.network.NodeSets;
+import dev.faultline.sim.replay.Shrinker;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/// The last phase of a fuzzing session: runs that may damage a replica, and that end with a
+/// [ClosingAudit]. A steered run that fails becomes a plan, and only the run of that plan counts.
+record AuditSearch(
+    FuzzSpecFactory specs,
+    SeedPlanCorpus scenarios,
+    ValueDictionary dictionary,
+    SeededRandom random,
+    FuzzBudget budget) {
+  /// The constants in this range may be the size of a batch, a window or a retained log.
+  private static final int MIN_LIMIT = 5;
+
+  private static final int MAX_LIMIT = 256;
+
+  private static final int MAX_SCRIPT_EVENTS = 20_000;
+  private static final int MAX_RECOVERY_EVENTS = 150_000;
+  private static final long RECOVERY_MICROS_PER_WRITE = 250_000;
+
+  /// The extended check multiplies the budget by this.
+  private static final int MAX_SESSIONS = 3;
+
+  /// Audits each group for its own budget, or until a run fails.
+  ///
+  /// @param sessionEvents the budget of the session's other phases
+  void search(int sessionEvents) {
+    List<AuditWorkload> audits = specs.draw(random).audits();
+    long scale = Math.min(sessionEvents, MAX_SESSIONS * Fuzzer.EVENTS);
+    for (int index = 0; index < audits.size() && !budget.hasFailed(); index++) {
+      long end = budget.spent() + audits.get(index).events() * scale / Fuzzer.EVENTS;
+      ProtocolProfile profile = learnProtocol(index);
+      for (int turn = random.index(1 << 16); budget.spent() < end && !budget.hasFailed(); turn++) {
+        attempt(index, profile, turn);
+      }
+    }
+  }
+
+  private ProtocolProfile learnProtocol(int index) {
+    FuzzSpec spec = specs.draw(random);
+    SteeredRun run = new SteeredRun(spec, spec.audits().get(index).group(), MAX_SCRIPT_EVENTS);
+    ProtocolProfile profile = new ProtocolProfile();
+    if (run.group.majority() < Long.bitCount(run.group.replicas())) {
+      profile.learnFrom(run, random);
+      execute(run, run.emptyPlan(spec));
+    }
+    return profile;
+  }
+
+  /// Of eight turns, one begins with a scenario, three with leader changes, and four with an
+  /// absence.
+  private void attempt(int index, ProtocolProfile profile, int turn) {
+    FuzzSpec spec = specs.draw(random);
+    AuditWorkload workload = spec.audits().get(index);
+    SteeredRun run = new SteeredRun(spec, workload.group(), MAX_SCRIPT_EVENTS);
+    ClosingAudit audit = new ClosingAudit(run, workload, random);
+    run.next(audit::begin);
+    if (turn % 8 == 0) {
+      Plan scenario = scenarios.draw(random).map(RandomPlanGenerator.Candidate::plan).orElse(null);
+      if (scenario != null) {
+        run.follow(scenario);
+        execute(run, openEnded(scenario));
+        return;
+      }
+    }
+    if (turn % 2 == 1 || !profile.hasElections()) {
+      new AbsenceScript(run, workload, audit, random).begin(backlog());
+    } else if (turn % 8 == 4) {
+      new LeaderChangeScript(run, profile, random).begin(random.index(1 << 16));
+    } else {
+      new LeaderChangeScript(run, profile, random)
+          .beginWithBacklog(leader -> audit.retry(leader, backlog()));
+    }
+    execute(run, run.emptyPlan(spec));
+  }
+
+  /// A number of requests that exceeds a constant of the strategy, or else a usual limit in bytes.
+  private int backlog() {
+    List<Long> limits =
+        dictionary.constants().stream().filter(it -> it >= MIN_LIMIT && it <= MAX_LIMIT).toList();
+    long limit = limits.isEmpty() || random.oneIn(3) ? random.scaled(10, 80) : random.pick(limits);
+    return (int) (limit + random.between(1, 4 + limit / 8));
+  }
+
+  /// The scenario without the faults that would last into the audit.
+  private static Plan openEnded(Plan scenario) {
+    NetworkModel network = scenario.faults().network();
+    List<Fault> faults = new ArrayList<>(scenario.faults().faults());
+    faults.removeIf(
+        it -> it instanceof Fault.FailStop || it instanceof Fault.Targeted(Fault.FailStop _));
+    return scenario.with(
+        new FaultPlan(
+            NetworkModel.calm(network.minDelayMicros(), network.maxDelayMicros()),
+            faults,
+            SteeredRun.OPEN_MICROS,
+            SteeredRun.OPEN_MICROS + 1));
+  }
+
+  private void execute(SteeredRun run, Plan start) {
+    long seed = random.nextLong();
+    RunOutcome outcome = budget.explore(start, seed, run, Fuzzer.EVENTS);
+    boolean fails =
+        switch (outcome) {
+          case RunOutcome.Broken it when it.kind() == Property.Kind.LIVENESS ->
+              Shrinker.isSameFailure(
+                  it,
+                  budget.explore(withTimeToRecover(run, start), seed, null, MAX_RECOVERY_EVENTS));
+          case RunOutcome.Broken _ -> true;
+          case RunOutcome.Stopped it -> it.why() == RunOutcome.StopReason.THREW;
+          case RunOutcome.Passed _, RunOutcome.Inconclusive _ -> false;
+        };
+    if (fails) {
+      FuzzBudget.StressResult _ = budget.stress(run.toPlan(start), seed, Long.MAX_VALUE);
+    }
+  }
+
+  /// The deadline was not chosen for backlogs of this size, so a replica may be slow, but not
+  /// stuck. This plan pauses the callers just before the missed deadline, which then starts again.
+  private static Plan withTimeToRecover(SteeredRun run, Plan start) {
+    Plan plan = run.toPlan(start);
+    long at = plan.faults().healMicros() - run.hopMicros;
+    long length =
+        run.deadlineMicros + RECOVERY_MICROS_PER_WRITE * Arrays.stream(run.writes).max().orElse(0);
+    List<Fault> faults = new ArrayList<>(plan.faults().faults());
+    NodeSets.list(run.busyCallers()).forEach(it -> faults.add(new Fault.Pause(it, at, length)));
+    long heal = at + length + run.deadlineMicros + run.hopMicros;
+    return plan.with(
+        new FaultPlan(plan.faults().network(), faults, heal, heal + 2 * run.deadlineMicros));
+  }
+}

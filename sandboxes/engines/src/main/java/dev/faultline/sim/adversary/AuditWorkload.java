@@ -1,0 +1,40 @@
+package dev.faultline.sim.adversary;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+/// The requests with which the fuzzer audits one group of replicas, as the text of operations.
+///
+/// @param clients the callers of all operations except the reconfigurations, as a bit mask
+/// @param events the budget in an ordinary session
+public record AuditWorkload(
+    ReplicaGroup group,
+    long clients,
+    Routing routing,
+    Supplier<String> write,
+    List<String> reads,
+    List<ColdKey> coldKeys,
+    List<Reconfiguration> reconfigurations,
+    int events) {
+  /// When directed, it makes a ready-made client send a copy of its current request.
+  public static final String RETRY = "";
+
+  public AuditWorkload {
+    reads = List.copyOf(reads);
+    coldKeys = List.copyOf(coldKeys);
+    reconfigurations = List.copyOf(reconfigurations);
+  }
+
+  /// Chooses the replica for a request.
+  @FunctionalInterface
+  public interface Routing {
+    /// The form of `operation` that `caller` sends to `replica` first, if it can be told to.
+    String directed(int caller, int replica, String operation);
+  }
+
+  /// A key that changes at most once, so that no later write repairs a replica's wrong value.
+  public record ColdKey(String create, String change, String read) {}
+
+  /// Two operations of the node `operator` that undo each other.
+  public record Reconfiguration(int operator, String forth, String back) {}
+}

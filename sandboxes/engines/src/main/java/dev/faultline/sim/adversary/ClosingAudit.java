@@ -1,0 +1,209 @@
+package dev.faultline.sim.adversary;
+
+import dev.faultline.sim.SeededRandom;
+import dev.faultline.sim.network.NodeSets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Exposes a damaged replica, which a healthy majority hides, and so does memory that was never
+/// reloaded. Sets of nodes are bit masks.
+///
+/// Each turn connects a bare majority: the replicas that missed the previous turn, and a *witness*
+/// that took part in it. The witness has just caught up, so it is the most suspect replica, and it
+/// must now pass on the latest write.
+final class ClosingAudit {
+  /// Enough for a pre-vote, a vote and one more round trip.
+  private static final int ELECTION_HOPS = 6;
+
+  final List<String> reads;
+
+  private final SteeredRun run;
+  private final AuditWorkload workload;
+  private final SeededRandom random;
+  private final long all;
+  private final AuditWorkload.@Nullable Reconfiguration reconfiguration;
+  private int reconfigurations;
+
+  /// The replicas that have joined in the current turn.
+  private long suspects;
+
+  /// The replicas and callers that are connected.
+  private long side;
+
+  ClosingAudit(SteeredRun run, AuditWorkload workload, SeededRandom random) {
+    this.run = run;
+    this.workload = workload;
+    this.random = random;
+    all = run.group.replicas();
+    reads = new ArrayList<>(workload.reads());
+    reconfiguration =
+        workload.reconfigurations().isEmpty() || random.oneIn(4)
+            ? null
+            : random.pick(workload.reconfigurations());
+  }
+
+  /// Adds two or four turns. The first one mostly just writes, since more requests could repair the
+  /// damage.
+  void begin() {
+    boolean restarts = random.nextBoolean();
+    if (reconfiguration != null || random.oneIn(3)) {
+      run.next(
+          this::reconfigure,
+          () -> turn(/* restarts= */ random.oneIn(4), random.nextBoolean()),
+          () -> turn(/* restarts= */ random.oneIn(4), /* readsAll= */ true));
+    }
+    run.next(
+        () -> turn(restarts && random.nextBoolean(), random.oneIn(4)),
+        () -> turn(restarts, /* readsAll= */ true),
+        this::split);
+  }
+
+  private void turn(boolean restarts, boolean readsAll) {
+    long informed = run.activeReplicas();
+    long witness = NodeSets.sample(suspects == 0 ? informed : suspects, 1, random);
+    long quorum = extend(extend(witness, all & ~informed), all);
+    suspects = quorum & ~informed;
+    // A stale candidate tests what the witness has stored; the witness itself shows its memory.
+    int candidate = pick(witness == 0 || (restarts && random.nextBoolean()) ? quorum : witness);
+    connect(quorum);
+    run.next(
+        () -> {
+          if (restarts || (readsAll && !random.oneIn(4))) {
+            run.crash(restarts ? all : 0);
+            promote(candidate, quorum);
+          }
+        },
+        () -> request(candidate, readsAll ? reads : List.of()),
+        () -> {
+          if (readsAll && random.nextBoolean()) {
+            resumeCallers();
+          }
+        },
+        () -> request(candidate, List.of(workload.write().get())));
+  }
+
+  /// Keeps the other replicas down until `candidate` has timed out, or has sent a heartbeat.
+  private void promote(int candidate, long quorum) {
+    run.crash(all & ~(1L << candidate));
+    run.wake(1L << candidate);
+    run.awaitHops(1);
+    run.next(
+        () -> {
+          int sends = run.sends[candidate];
+          run.await(() -> run.sends[candidate] > sends, run.deadlineMicros / 2);
+        },
+        () -> {
+          run.wake(quorum);
+          run.awaitHops(ELECTION_HOPS);
+        });
+  }
+
+  /// Gives a write to each half of the group. Both succeed only if they disagree about the members.
+  private void split() {
+    if (workload.reconfigurations().isEmpty() || Long.bitCount(all) < 2 || random.nextBoolean()) {
+      return;
+    }
+    long before = side & all;
+    long half = NodeSets.sample(all, Long.bitCount(all) / 2, random);
+    run.next(() -> connect(before));
+    for (long part : List.of(half, all & ~half)) {
+      run.next(() -> {
+        connect(part);
+        await(send(pick(part), workload.write().get()), run.deadlineMicros / 3);
+      });
+    }
+  }
+
+  /// Connects only `replicas`. Waiting callers are paused, so their retries come much later.
+  void connect(long replicas) {
+    run.pauseCallers();
+    side = replicas | (run.group.callers() & ~all & ~run.busyCallers());
+    run.connect(side);
+    run.wake(replicas);
+  }
+
+  private void resumeCallers() {
+    long callers = run.busyCallers() & ~all;
+    join(callers);
+    await(callers, run.deadlineMicros);
+  }
+
+  /// Requests `operations` one after another. The client tries `replica` first.
+  void request(int replica, List<String> operations) {
+    for (int i = operations.size() - 1; i >= 0; i--) {
+      String text = operations.get(i);
+      int target = i == 0 ? replica : -1;
+      run.next(() -> await(send(target, text), run.deadlineMicros));
+    }
+  }
+
+  /// Requests the next reconfiguration, and waits for its reply.
+  void reconfigure() {
+    await(startReconfiguration(), run.deadlineMicros);
+  }
+
+  /// Returns the operator; none if this run has no reconfiguration, or the last is unanswered.
+  long startReconfiguration() {
+    if (reconfiguration == null || NodeSets.has(run.busyCallers(), reconfiguration.operator())) {
+      return 0;
+    }
+    return send(
+        reconfiguration.operator(),
+        likelyLeader(),
+        reconfigurations++ % 2 == 0 ? reconfiguration.forth() : reconfiguration.back());
+  }
+
+  /// Sends `count` copies of the latest request to `replica`, if that is permitted. Few clients can
+  /// thus fill the log of a leader that cannot commit.
+  void retry(int replica, int count) {
+    for (int i = 0; i < count && run.group.duplicates() && run.group.pausesCallers(); i++) {
+      run.retry(caller -> workload.routing().directed(caller, replica, AuditWorkload.RETRY));
+    }
+  }
+
+  /// Gives `operation` to the first idle client, and returns that client.
+  ///
+  /// @param replica negative for the one that the client has used last
+  long send(int replica, String operation) {
+    long reachable = workload.clients() & (side | ~all);
+    long idle = reachable & ~run.busyCallers();
+    long client =
+        Long.lowestOneBit(idle != 0 ? idle : reachable != 0 ? reachable : workload.clients());
+    return send(Long.numberOfTrailingZeros(client), replica, operation);
+  }
+
+  private long send(int caller, int replica, String operation) {
+    join(1L << caller);
+    run.request(
+        caller, replica < 0 ? operation : workload.routing().directed(caller, replica, operation));
+    return 1L << caller;
+  }
+
+  /// The connected replica that has sent the most messages.
+  int likelyLeader() {
+    return Collections.max(NodeSets.list(side & all), Comparator.comparingInt(it -> run.sends[it]));
+  }
+
+  private void join(long callers) {
+    side |= callers;
+    run.connect(side);
+    run.wake(callers);
+  }
+
+  private void await(long callers, long maxMicros) {
+    if (callers != 0) {
+      run.await(() -> (run.busyCallers() & callers) == 0, maxMicros + run.hopMicros);
+    }
+  }
+
+  private long extend(long set, long pool) {
+    return NodeSets.extend(set, pool, run.group.majority(), random);
+  }
+
+  private int pick(long nodes) {
+    return random.pick(NodeSets.list(nodes));
+  }
+}
