@@ -85,8 +85,8 @@ stages:
       - { id: torn-writes, visible: 2, hidden: 12, points: 5 }
   - title: { zh: "组合故障", en: "Combined faults" }
     task:
-      zh: "模糊测试会组合这些故障，并迫使领导者多次更替。"
-      en: "The fuzzer combines these faults, and forces many leader changes."
+      zh: "模糊测试会组合这些故障，并迫使领导者多次更替。有些运行的最后，它会重启服务器，每次只连通刚好过半的服务器，并读取所有键。"
+      en: "The fuzzer combines these faults, and forces many leader changes. At the end of some runs it restarts the servers, connects one bare majority after another, and reads every key."
     hints:
       - zh: "旧任期的条目即使已存到多数派上，也不算已提交。"
         en: "An entry of an earlier term is not committed just because a majority has it."
@@ -158,4 +158,14 @@ wrong:
     edit: |
       - if (isUpToDate && log.vote().orElse(from).equals(from)) {
       + if (isUpToDate ) {
+  RecoversTruncatedEntries:
+    breaks: same-log
+    stage: 5
+    edit: |
+      - context.disk().log().forEach(this::apply);
+      + for (Payload change : context.disk().log()) {
+      + List<Entry> before = List.copyOf(entries);
+      + apply(change);
+      + before.stream().skip(entries.size()).forEach(entries::add);
+      + }
 right: [MultiPaxos]

@@ -110,4 +110,12 @@ wrong:
     stage: 3
     edit: |
       - store.sessions.putAll(image.sessions());
+  MergesSnapshot:
+    breaks: linearizable
+    stage: 4
+    edit: |
+      - store = Store.of((Store.Image) snapshot);
+      + var data = store.image().data();
+      + data.putAll(((Store.Image) snapshot).data());
+      + store = Store.of(new Store.Image(data, ((Store.Image) snapshot).sessions()));
 right: []

@@ -152,4 +152,16 @@ wrong:
     stage: 3
     edit: |
       - shards.forEach(shard -> shard.sendPending(context));
+  MergesReturningShard:
+    breaks: linearizable
+    stage: 4
+    edit: |
+      - store = new Store();
+      - sendPending(context);
+      + sendPending(context);
+
+      - store = Store.of(install.store());
+      + var data = store.image().data();
+      + data.putAll(install.store().data());
+      + store = Store.of(new Store.Image(data, install.store().sessions()));
 right: []

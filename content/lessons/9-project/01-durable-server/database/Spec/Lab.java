@@ -4,6 +4,7 @@ import api.Database.*;
 import api.Replication.*;
 import dev.faultline.api.NodeId;
 import dev.faultline.custom.spec.*;
+import java.util.*;
 import java.util.random.RandomGenerator;
 
 /// The servers, the clients and the scenarios that all milestones share.
@@ -15,6 +16,9 @@ final class Lab {
 
   /// Scripts and budgets start at this time, in milliseconds, so that a leader can be elected.
   final int start;
+
+  /// The closing audit of each group of servers.
+  final List<AuditBuilder> audits = new ArrayList<>();
 
   private int writes;
 
@@ -46,7 +50,30 @@ final class Lab {
           load(script, random, start, 60, 9);
           crashAll(script, start + random.nextInt(20, 70), random);
           readAll(script, start + 200);
+          // Clients that still look for the leader would have no acknowledged write to lose.
+          load(script, random, start - start / 4, 1, 3);
         });
+    for (int group = 0; group < (serverCount == 8 ? 2 : 1); group++) {
+      audits.add(audit(group));
+    }
+  }
+
+  /// In a sharded cluster, the group writes to a shard of its own. The cold keys are in the shards
+  /// 0 and 1, which move.
+  private AuditBuilder audit(int group) {
+    List<NodeId> replicas =
+        serverCount == 8 ? servers.all().subList(4 * group, 4 * group + 4) : servers.all();
+    AuditBuilder audit =
+        exercise.audit(replicas, clients, _ -> new Increment(group == 0 ? "c" : "d"));
+    List.of("a", "c", "b", "d").forEach(key -> audit.read(new Get(key)));
+    String changed = group == 0 ? "i" : "j";
+    // The milestones with spares have few fuzzing sessions.
+    int events = serverCount % 4 == 0 ? 60_000 : 30_000;
+    return audit
+        .coldKey(new Put("e", "old"), new Delete("e"), new Get("e"))
+        .coldKey(new Put(changed, "old"), new Put(changed, "new"), new Get(changed))
+        .coldKey(new Put("f", "old"), new Delete("f"), new Get("f"))
+        .events(serverCount == 1 ? 10_000 : events);
   }
 
   /// Recovery and elections write to the disk too.

@@ -16,6 +16,12 @@ record MembershipSpec(Lab lab, NodeId leader, Workload operator) {
     lab.scripted("replace-often").duplication().delays().script(this::replaceOften);
     lab.scripted("replace-then-fail").safetyOnly().script(this::failDuringChange);
     lab.exercise.invariant("done-means-done", Get.class, this::checkServedAfterDone);
+    for (int group = 0; group < lab.audits.size(); group++) {
+      // Any member may lead, so it does not matter which one leaves.
+      lab.audits
+          .get(group)
+          .reconfiguration(operator, new Replace(4 * group), new Replace(4 * group + 3));
+    }
   }
 
   /// Later milestones omit these scenarios.

@@ -23,6 +23,10 @@ record ShardSpec(Lab lab, Workload operator) {
     lab.scripted("late-transfers").duplication().delays(ofSeconds(3)).script(this::moveAndRestart);
     lab.scripted("move-then-fail").safetyOnly().script(this::failDuringMove);
     lab.scripted("interrupted-move").script(this::interruptMove);
+    for (AuditBuilder audit : lab.audits) {
+      audit.reconfiguration(operator, new Move(0, 1), new Move(0, 0));
+      audit.reconfiguration(operator, new Move(1, 0), new Move(1, 1));
+    }
   }
 
   /// Faults within a group, during a series of operations that involve both groups.

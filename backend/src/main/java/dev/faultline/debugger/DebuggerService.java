@@ -7,6 +7,7 @@ import dev.faultline.failingrun.StoredFailingRun;
 import dev.faultline.failingrun.TraceJsonReader;
 import dev.faultline.grader.DebugResult;
 import dev.faultline.grader.ExerciseSpec;
+import dev.faultline.grader.ReplayCompatibility;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.panel.simulation.SimulationPanelService;
@@ -178,7 +179,8 @@ public final class DebuggerService {
     }
     Trace trace = traceOf(run.json(), exercise).orElseThrow(RequestRefusedException::notFound);
     // Another version of a spec may not understand the plan.
-    if (exercise.custom().isPresent() && trace.engineVersion() != exercise.engineVersion()) {
+    if (exercise.custom().isPresent()
+        && !ReplayCompatibility.canReplay(trace.engineVersion(), exercise.engineVersion())) {
       throw changed();
     }
     // A fix must get through the whole run, and not only its excerpt.

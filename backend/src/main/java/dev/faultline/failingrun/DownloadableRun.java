@@ -3,6 +3,7 @@ package dev.faultline.failingrun;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.grader.ExerciseSpec;
+import dev.faultline.grader.ReplayCompatibility;
 import dev.faultline.grader.ScenarioFamilySpec;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Trace;
@@ -25,7 +26,8 @@ public record DownloadableRun(
         || spec.reveal() != ExerciseSpec.Reveal.TRACE
         || !spec.engine().equals(trace.engine())
         || !spec.role().equals(trace.role())
-        || Engines.named(spec.engine()).version() != trace.engineVersion()) {
+        || !ReplayCompatibility.canReplay(
+            trace.engineVersion(), Engines.named(spec.engine()).version())) {
       return Optional.empty();
     }
     return spec.families().stream()

@@ -7,6 +7,7 @@ import dev.faultline.debugger.DebuggerService;
 import dev.faultline.debugger.DebuggerView;
 import dev.faultline.grader.DebugResult;
 import dev.faultline.grader.ExerciseSpec;
+import dev.faultline.grader.ReplayCompatibility;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.runner.DebugRequest;
@@ -74,7 +75,7 @@ public final class UnderstandingCheckService {
     if (index < 0 || index >= check.questions().size()) {
       throw RequestRefusedException.notFound();
     }
-    if (check.engineVersion() != exercise.engineVersion()) {
+    if (!ReplayCompatibility.canReplay(check.engineVersion(), exercise.engineVersion())) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "understanding-changed");
     }
     Question.Replay replay = check.questions().get(index).replay();

@@ -7,6 +7,7 @@ import dev.faultline.content.model.Puzzle;
 import dev.faultline.failingrun.FailingRunTable;
 import dev.faultline.failingrun.StoredFailingRun;
 import dev.faultline.failingrun.TraceJsonReader;
+import dev.faultline.grader.ReplayCompatibility;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.runner.SingleRunRequest;
 import dev.faultline.sim.Engine;
@@ -312,7 +313,7 @@ public final class SimulationPanelService {
       throw RequestRefusedException.of(HttpStatus.GONE, "panel-gone", engine.name(), hash);
     }
     if (Engines.isCustom(engine.name())
-        && trace.orElseThrow().engineVersion() != engine.version()) {
+        && !ReplayCompatibility.canReplay(trace.orElseThrow().engineVersion(), engine.version())) {
       throw RequestRefusedException.of(HttpStatus.GONE, "panel-changed");
     }
     return new SimulationPanelSetup.FromStoredRun(

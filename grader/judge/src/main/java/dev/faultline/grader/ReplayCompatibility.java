@@ -1,0 +1,27 @@
+package dev.faultline.grader;
+
+import java.util.Map;
+
+/// Decides whether an engine can repeat a stored run. Every edit of a spec changes its [engine
+/// version][CustomSources#engineVersion], even one that only generates other plans.
+public final class ReplayCompatibility {
+  /// Former versions of the project's milestones, each with the current version that executes its
+  /// plans in the same way.
+  private static final Map<Integer, Integer> SUCCESSORS =
+      Map.ofEntries(
+          Map.entry(160_697_267, 12_208_671),
+          Map.entry(97_593_296, 223_823_041),
+          Map.entry(137_673_670, 223_823_041),
+          Map.entry(27_444_852, 159_129_331),
+          Map.entry(243_798_243, 203_843_089),
+          Map.entry(148_715_420, 81_211_981),
+          Map.entry(229_756_450, 72_272_494),
+          Map.entry(133_828_896, 73_038_542));
+
+  private ReplayCompatibility() {}
+
+  public static boolean canReplay(int recordedVersion, int currentVersion) {
+    return recordedVersion == currentVersion
+        || SUCCESSORS.getOrDefault(recordedVersion, recordedVersion) == currentVersion;
+  }
+}
