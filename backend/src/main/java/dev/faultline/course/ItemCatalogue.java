@@ -149,6 +149,17 @@ public final class ItemCatalogue {
         .collect(Collectors.toSet());
   }
 
+  /// The published exercises that start from the code of an earlier milestone.
+  public Set<ItemKey> laterMilestones(UUID course) {
+    CourseCatalogue site = content.current().catalogue();
+    MilestoneChain chain = new MilestoneChain(site);
+    return Stream.concat(Stream.of(site), site.course(ContentNamespace.published(course)).stream())
+        .flatMap(it -> it.exercises().stream())
+        .filter(it -> chain.previous(it).isPresent())
+        .map(it -> ItemKey.exercise(it.id()))
+        .collect(Collectors.toSet());
+  }
+
   /// Whether a later milestone offers a reference of `assignment` as starting code once its
   /// assessment has ended.
   public boolean holdsStartingCode(Assignment assignment) {

@@ -61,7 +61,7 @@ public final class AssignmentTimerService {
       CourseMember learner, Assignment assignment, String roomCode, Requester requester) {
     LearnerSchedule times = assignments.schedule(MemberScope.only(learner)).of(learner, assignment);
     Instant now = clock.instant();
-    if (times.awaitsStart() && !now.isBefore(times.opensAt()) && !now.isAfter(times.lateUntil())) {
+    if (times.awaitsStart() && !now.isBefore(times.opensAt()) && !now.isAfter(times.closesAt())) {
       if (times.needsCode()) {
         readiness.roomCodes().require(learner, assignment, roomCode);
       }

@@ -19,7 +19,7 @@ record ReviewFlagFinder(AssignmentGrade grade, List<AssignmentGrade> all, boolea
       return Optional.of(new ReviewFlag(ReviewReason.TOO_FEW_QUESTIONS, item.isExcused()));
     }
     return item.assessed().isEmpty()
-        ? noPass(ItemKey.exercise(item.item().id()))
+        ? noPass(ItemKey.exercise(item.item().id())).or(this::notBegun)
         : Optional.empty();
   }
 
@@ -54,6 +54,14 @@ record ReviewFlagFinder(AssignmentGrade grade, List<AssignmentGrade> all, boolea
     return since
         .filter(_ -> !hasPass(exercise, isHomework ? all : List.of(grade)))
         .map(it -> flag(ReviewReason.NO_PASS, it));
+  }
+
+  private Optional<ReviewFlag> notBegun() {
+    return grade
+        .schedule()
+        .startedAt()
+        .filter(_ -> grade.isDue() && !grade.schedule().needsCode())
+        .map(it -> flag(ReviewReason.NOT_BEGUN, it));
   }
 
   /// A pass after the check has closed came too late to be asked about.

@@ -117,6 +117,7 @@ final class AssignmentViewFactory {
                 "usedIn",
                 usedIn));
     model.put("publicSolutions", catalogue.withPublicSolutions(course.id()));
+    model.put("laterMilestones", catalogue.laterMilestones(course.id()));
     model.put("disclosures", catalogue.disclosures(course.id(), language));
     existing.ifPresent(assignment -> model.putAll(extensions(assignment, schedule)));
     model.put(

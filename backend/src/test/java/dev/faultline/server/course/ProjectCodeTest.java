@@ -77,7 +77,8 @@ class ProjectCodeTest {
     assertThat(loadReference(lea)).isEqualTo(403);
     assertThat(lea.teacher().body(lea.page())).contains("Open the starting code");
     assertThat(lea.teacher().body(page))
-        .contains("Open the starting code", "A solution is public", "for=\"CHECK:" + FIRST);
+        .contains("Open the starting code", "A solution is public", "for=\"CHECK:" + FIRST)
+        .contains("can earn most of these points unchanged");
 
     lea.teacher().post(page + "/starting-code", "open", "true");
     lea.teacher().post(page + "/starting-code", "open", "true");

@@ -102,6 +102,36 @@ class WaitingMarksTest {
   }
 
   @Test
+  void roomCodeAfterTheTeamsTimeAdmitsNobody() {
+    String id = assignToTeam("roomCode", "Blue heron", "limitMinutes", "5");
+    String page = term.page() + "/assignments/" + id;
+    term.learner().post(page + "/start", "roomCode", "Blue heron");
+    term.learner().post("/en/quizzes/" + QUIZ, "answer", "2");
+    assertThat(teacher.body(term.page() + "/gradebook")).contains("<b>0…</b>");
+    term.waitMinutes(10);
+    max.learner().post(page + "/start", "roomCode", "Blue heron");
+    term.waitMinutes(60);
+
+    assertThat(summaries(id)).containsExactly("100", "?");
+    assertThat(teacher.body(page)).contains("If you remove the room code");
+  }
+
+  @Test
+  void checkStillWaitsWhenAMoveBringsThePass() {
+    String work =
+        term.assign("EXERCISE:" + COFFEE, "assessed", "true", "teamSize", "2", "due", term.in(200));
+    String id = term.assign(CHECK, "assessed", "true", "roomCode", "Blue heron");
+    term.moveTo(work, "Red");
+    term.submit(term.learner(), COFFEE, RIGHT);
+    max.learner().post(term.page() + "/assignments/" + id + "/start", "roomCode", "Blue heron");
+    term.waitMinutes(70);
+    max.moveTo(work, "Red");
+
+    assertThat(summaries(id)).containsExactly("0", "?");
+    assertThat(teacher.body(list)).contains("never began the check");
+  }
+
+  @Test
   void marksFromBeforeTheUpgradeStayAndAreListed() {
     String check = assignCheck();
     term.server()
