@@ -31,10 +31,18 @@ stages:
         zh: "每应用一个条目，就在响应之前输出 `Applied`。所有副本在同一下标应用相同的调用。"
         en: "Emit `Applied` for each entry that you apply, before you reply. All replicas that apply an index must apply the same calls."
     hints:
-      - zh: "先实现选举。心跳间隔 50 到 100 毫秒、随机超时 200 到 400 毫秒比较合适。"
+      - when: { property: available, family: no-faults }
+        zh: "先实现选举。心跳间隔 50 到 100 毫秒、随机超时 200 到 400 毫秒比较合适。"
         en: "Start with the election. Heartbeats every 50 to 100 ms and a random timeout of 200 to 400 ms work well."
-      - zh: "定时器不能取消。把截止时间存在字段里，定时器触发时再与时钟比较。"
+      - when: { property: available, family: no-faults }
+        zh: "定时器不能取消。把截止时间存在字段里，定时器触发时再与时钟比较。"
         en: "A timer cannot be cancelled. Keep a deadline in a field, and compare it with the clock when the timer fires."
+      - when: { property: [available, same-log, linearizable], family: no-faults }
+        zh: "条目存到多数派之后，输出 `Applied`，执行其中的调用，再响应。要按下标顺序应用条目。"
+        en: "Once a majority has stored an entry, emit `Applied`, execute its calls, and reply. Apply the entries in index order."
+      - when: { property: one-leader, without: [duplicate, delay, slow] }
+        zh: "检查每个任期是否最多只投给一个候选者，并且只在任期增大时才清除投票。当选需要超过半数的选票。"
+        en: "Check that you vote for at most one candidate in a term, and clear that vote only when the term rises. A winner needs more than half of all votes."
     families:
       - { id: no-faults, visible: 1, hidden: 1, points: 15 }
   - title: { zh: "领导者更替", en: "Leader changes" }
@@ -46,8 +54,18 @@ stages:
         zh: "只要客户端能连到互相连通的多数派，就在 3 秒内响应。如果多数派的某条链路只能单向通信，或者有服务器只能连到其中一部分，则不要求响应。"
         en: "Reply within 3 s while the client reaches a connected majority. No reply is required while a link to one of those servers works in only one direction, or another server reaches only some of them."
     hints:
-      - zh: "被隔离的领导者不知道自己已被取代。目前可以把读操作也写入日志。"
+      - when: { property: linearizable, family: stale-leader }
+        zh: "被隔离的领导者不知道自己已被取代。目前可以把读操作也写入日志。"
         en: "An isolated leader does not know that it was replaced. For now, put reads into the log too."
+      - when: { property: linearizable, without: [crash, loss, duplicate] }
+        zh: "先找到错误的响应。如果写操作生效了两次，请在应用条目时检查会话；如果读到了旧值，请检查它是否来自已被取代的领导者。"
+        en: "Find the wrong reply. If a write took effect twice, check the session when you apply an entry. If a read is stale, check whether a replaced leader served it."
+      - when: { property: available, faults: fail-stop }
+        zh: "检查收不到心跳时是否会发起选举，以及选举和提交是否只等待多数派。"
+        en: "Check that missing heartbeats start an election, and that elections and commits wait only for a majority."
+      - when: { property: same-log, faults: partition }
+        zh: "新领导者必须拥有所有已提交的条目。存到多数派之后才能提交。投票前先比较最后一个条目的任期，相同时才比较日志长度。"
+        en: "A new leader must have every committed entry. Commit only on a majority. Before you vote, compare the terms of the last entries, and the log lengths only if those are equal."
     families:
       - { id: leader-fails, visible: 1, hidden: 2, points: 10 }
       - { id: leader-isolated, visible: 1, hidden: 3, points: 10 }
@@ -57,9 +75,20 @@ stages:
       zh: "服务器之间的消息也可能丢失、重复或乱序。链路可能单向中断。"
       en: "Messages between servers can be lost, duplicated and reordered too. A link can fail in one direction."
     hints:
-      - zh: "一次重试可能两次进入日志。请在应用条目时检查会话。"
+      - when: { property: linearizable, family: [retries, bad-links] }
+        zh: "一次重试可能两次进入日志。请在应用条目时检查会话。"
         en: "A retry can enter the log twice. Check the session when you apply an entry."
-      - zh: "对每种响应都想一想：它到达两次，或者晚一个任期才到达，会怎样？"
+      - when: { property: one-leader, faults: duplicate }
+        zh: "同一张选票可能到达两次。检查是否用集合统计投票者，而不是统计消息。"
+        en: "A vote can arrive twice. Check that you count voters in a set, not messages."
+      - when: { property: one-leader, faults: delay }
+        zh: "检查每张选票的任期。以前选举的选票不能计入本次选举。"
+        en: "Check the term of each vote. A vote from an earlier election must not count in this one."
+      - when: { property: same-log, faults: delay }
+        zh: "检查迟到的消息是怎样处理的。领导者必须忽略旧任期的确认；迟到的追加请求不能删除已经匹配的条目。"
+        en: "Check how you handle late messages. A leader must ignore an acknowledgement from an earlier term, and a late append must not remove entries that match."
+      - when: { property: same-log, faults: duplicate }
+        zh: "对每种响应都想一想：它到达两次，或者晚一个任期才到达，会怎样？"
         en: "For each response, consider a copy that arrives twice, or one term late."
     families:
       - { id: retries, visible: 2, hidden: 4, points: 10 }
@@ -73,9 +102,14 @@ stages:
         zh: "即使所有服务器都崩溃，已响应的写操作也不会丢失。"
         en: "An acknowledged write survives a crash of all servers."
     hints:
-      - zh: "多次追加之后才调用一次 `sync()`，崩溃后日志中可能出现空洞。可以把它们合成一条记录追加，或者保存每个条目的下标，恢复时在第一个空洞处截断。"
+      - when: { property: one-leader, faults: crash, without: [duplicate, delay] }
+        zh: "检查是否有服务器在同一任期投了两次票。响应之前必须把任期和投票刷盘，重启后两者都要读回。"
+        en: "Check whether a server votes twice in one term. It must sync its term and its vote before it replies, and load both after a restart."
+      - when: { property: [same-log, linearizable], faults: [crash, disk] }
+        zh: "多次追加之后才调用一次 `sync()`，崩溃后日志中可能出现空洞。可以把它们合成一条记录追加，或者保存每个条目的下标，恢复时在第一个空洞处截断。"
         en: "Several appends before one `sync()` can leave a gap in the log after a crash. Append them as one record, or store each index and cut the log at the first gap."
-      - zh: "任期、投票和条目都要先刷盘，再通过消息发出。不完整的 `put` 会抹掉任期。"
+      - when: { property: [same-log, linearizable], faults: crash, without: [partition, delay] }
+        zh: "任期、投票和条目都要先刷盘，再通过消息发出。不完整的 `put` 会抹掉任期。"
         en: "Sync the term, the vote and the entries before a message reveals them. A torn `put` would erase the term."
     families:
       - { id: power-cut, visible: 1, hidden: 3, points: 5 }
@@ -88,8 +122,12 @@ stages:
       zh: "模糊测试会组合这些故障，并迫使领导者多次更替。有些运行的最后，它会重启服务器，每次只连通刚好过半的服务器，并读取所有键。"
       en: "The fuzzer combines these faults, and forces many leader changes. At the end of some runs it restarts the servers, connects one bare majority after another, and reads every key."
     hints:
-      - zh: "旧任期的条目即使已存到多数派上，也不算已提交。"
+      - when: { property: same-log, without: [delay, duplicate] }
+        zh: "旧任期的条目即使已存到多数派上，也不算已提交。"
         en: "An entry of an earlier term is not committed just because a majority has it."
+      - when: { property: same-log, without: [delay, duplicate] }
+        zh: "如果有服务器重启过，请比较它崩溃前后的日志。已经截断的条目不能重新出现。"
+        en: "If a server restarted, compare its log before and after the crash. Entries that it had truncated must not return."
     families:
       - { id: storm, adversary: 400000, points: 20 }
 topology:
