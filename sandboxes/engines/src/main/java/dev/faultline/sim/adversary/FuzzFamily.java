@@ -6,6 +6,8 @@ import dev.faultline.sim.FaultPlan;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.PctSchedule;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.RunOptions;
+import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -49,12 +51,21 @@ public record FuzzFamily(List<FaultCategory> faults) {
   /// Runs each plan without the other faults. A tactic may still inject them while it explores, but
   /// a failure counts only if its plan fails too.
   public Fuzzer.Runner restrict(Fuzzer.Runner runs) {
-    return faults.isEmpty()
-        ? runs
-        : (spec, options) ->
-            runs.run(
-                new RunSpec(spec.role(), spec.family(), restrict(spec.plan()), spec.chance()),
-                options);
+    if (faults.isEmpty()) {
+      return runs;
+    }
+    return new Fuzzer.Runner() {
+      @Override
+      public boolean keepsAllFaults() {
+        return false;
+      }
+
+      @Override
+      public RunResult run(RunSpec spec, RunOptions options) {
+        return runs.run(
+            new RunSpec(spec.role(), spec.family(), restrict(spec.plan()), spec.chance()), options);
+      }
+    };
   }
 
   /// `found` with the plan that a restricted runner has run.

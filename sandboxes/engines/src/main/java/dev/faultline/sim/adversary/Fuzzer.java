@@ -76,6 +76,11 @@ public final class Fuzzer {
   @FunctionalInterface
   public interface Runner {
     RunResult run(RunSpec spec, RunOptions options);
+
+    /// False if it removes faults from plans. The closing audit needs all of its faults.
+    default boolean keepsAllFaults() {
+      return true;
+    }
   }
 
   /// The result of a fuzzing session.
@@ -167,8 +172,10 @@ public final class Fuzzer {
       new LimitSearch(limits, dictionary, random, budget)
           .search(Math.min(events, MAX_LIMIT_EVENTS));
     }
-    new AuditSearch(specs, seedPlans, dictionary, SeededRandom.stream(seed, AUDITS), budget)
-        .search(events);
+    if (runs.keepsAllFaults()) {
+      new AuditSearch(specs, seedPlans, dictionary, SeededRandom.stream(seed, AUDITS), budget)
+          .search(events);
+    }
     return budget.result();
   }
 

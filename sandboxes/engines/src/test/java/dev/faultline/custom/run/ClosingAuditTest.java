@@ -17,6 +17,7 @@ import dev.faultline.custom.spec.Workload;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Strategy;
+import dev.faultline.sim.adversary.FuzzFamily;
 import dev.faultline.sim.adversary.Fuzzer;
 import dev.faultline.sim.adversary.ValueDictionary;
 import dev.faultline.sim.replay.Shrinker;
@@ -47,6 +48,12 @@ class ClosingAuditTest {
 
     assertThat(result.outcome()).isInstanceOf(RunOutcome.Passed.class);
     assertThat(fuzz(() -> new QuorumServer(3))).isEqualTo(result);
+  }
+
+  @Test
+  void familyWithLimitedFaultsHasNoAudit() {
+    assertThat(fuzz("storm_loss", throwsAfter(it -> it.contains(WRITE))).outcome())
+        .isInstanceOf(RunOutcome.Passed.class);
   }
 
   @Test
@@ -164,10 +171,14 @@ class ClosingAuditTest {
   }
 
   private Fuzzer.Result fuzz(Strategy strategy, Long... constants) {
+    return fuzz(Fuzzer.FAMILY, strategy, constants);
+  }
+
+  private Fuzzer.Result fuzz(String family, Strategy strategy, Long... constants) {
     return new Fuzzer(
             engine,
             CustomEngine.ROLE,
-            (run, options) -> engine.run(run, strategy, options),
+            FuzzFamily.named(family).restrict((run, options) -> engine.run(run, strategy, options)),
             (run, options) -> engine.run(run, engine.plain(CustomEngine.ROLE), options),
             STEPS)
         .fuzz(1, Fuzzer.EVENTS, new ValueDictionary(List.of(constants)));
