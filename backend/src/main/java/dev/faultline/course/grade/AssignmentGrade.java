@@ -1,7 +1,6 @@
 package dev.faultline.course.grade;
 
 import dev.faultline.course.Assignment;
-import dev.faultline.course.CourseSchedule;
 import dev.faultline.course.GradeNumbers;
 import dev.faultline.course.LatePolicy;
 import dev.faultline.course.LearnerSchedule;
@@ -15,7 +14,7 @@ import java.util.Optional;
 ///
 /// @param freeDays the free late days that it uses
 /// @param freeDaysAvailable those that the assignments before it have left
-/// @param formerRulesUntil see [CourseSchedule#formerRulesUntil]
+/// @param formerRulesUntil see [dev.faultline.course.CourseSchedule#formerRulesUntil]
 public record AssignmentGrade(
     Assignment assignment,
     LearnerSchedule schedule,
