@@ -9,6 +9,7 @@ import dev.faultline.runtime.node.ClusterLayout;
 import dev.faultline.runtime.node.CompiledClasses;
 import dev.faultline.runtime.redis.CommandDispatcher;
 import dev.faultline.runtime.redis.RedisSession;
+import dev.faultline.sim.metering.StrategyLoader;
 import dev.faultline.tidy.Tree;
 import java.io.File;
 import java.io.IOException;
@@ -16,8 +17,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -96,10 +95,7 @@ final class InMemoryDatabase implements AutoCloseable {
       Files.writeString(folder.resolve("Servers.java"), SERVERS).toString()
     };
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
-    return CompiledClasses.load(
-        folder,
-        new URLClassLoader(
-            new URL[] {folder.toUri().toURL()}, InMemoryDatabase.class.getClassLoader()));
+    return CompiledClasses.load(folder, StrategyLoader::new);
   }
 
   String host() {

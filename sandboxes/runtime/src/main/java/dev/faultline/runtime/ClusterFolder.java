@@ -6,12 +6,11 @@ import dev.faultline.runtime.node.ClusterException;
 import dev.faultline.runtime.node.ClusterLayout;
 import dev.faultline.runtime.node.CompiledClasses;
 import dev.faultline.runtime.node.NodeSettings;
+import dev.faultline.sim.metering.StrategyLoader;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,9 +79,8 @@ final class ClusterFolder implements Closeable {
         != 0) {
       throw new ClusterException("not-compiled");
     }
-    return CompiledClasses.load(
-        classes,
-        new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader()));
+    // A spec may copy records as it is defined, which an ordinary class loader does not allow.
+    return CompiledClasses.load(classes, StrategyLoader::new);
   }
 
   void deleteData() throws IOException {

@@ -6,23 +6,34 @@ import java.lang.reflect.Constructor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The classes of a learner's project.
 public record CompiledClasses(List<Class<?>> all) {
 
   /// Loads the classes in `folder`, without initialising them.
-  public static CompiledClasses load(Path folder, ClassLoader loader)
+  ///
+  /// @param loaderOf gets the class files by binary name
+  public static CompiledClasses load(
+      Path folder, Function<Map<String, byte[]>, ClassLoader> loaderOf)
       throws IOException, ClassNotFoundException {
-    List<Class<?>> all = new ArrayList<>();
+    Map<String, byte[]> classes = new LinkedHashMap<>();
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
         String name = folder.relativize(file).toString().replace(File.separatorChar, '.');
         if (name.endsWith(".class")) {
-          all.add(loader.loadClass(name.substring(0, name.lastIndexOf('.'))));
+          classes.put(name.substring(0, name.lastIndexOf('.')), Files.readAllBytes(file));
         }
       }
+    }
+    ClassLoader loader = loaderOf.apply(classes);
+    List<Class<?>> all = new ArrayList<>();
+    for (String name : classes.keySet()) {
+      all.add(loader.loadClass(name));
     }
     return new CompiledClasses(all);
   }

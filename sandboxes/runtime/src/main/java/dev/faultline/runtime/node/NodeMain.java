@@ -57,7 +57,8 @@ public final class NodeMain {
       throws IOException, ReflectiveOperationException, InterruptedException {
     CompiledClasses classes =
         CompiledClasses.load(
-            settings.folder().resolve(NodeSettings.CLASSES), ClassLoader.getSystemClassLoader());
+            settings.folder().resolve(NodeSettings.CLASSES),
+            _ -> ClassLoader.getSystemClassLoader());
     PayloadCodec codec = new PayloadCodec(classes.all());
     // The first use of reflection is slow enough to cause an election timeout.
     codec.decode(codec.encode(new Call(self, 0)));
