@@ -228,9 +228,49 @@ wrong:
       - if (voters.size() == request.participants().size()) {
       + yes.add(participant);
       + if (yes.size() == request.participants().size()) {
-  GuessesCommit: { breaks: unanimity, stage: 3 }
+  # Answers an inquiry about an unknown transaction with COMMIT.
+  GuessesCommit:
+    breaks: unanimity
+    stage: 3
+    edit: |
+      - /** Log record: this transaction is committed. */
+      - record Committed(int transaction) implements Payload {}
+      + /** Log record: this transaction is aborted. */
+      + record Aborted(int transaction) implements Payload {}
+
+      - private final Set<Integer> committed = new HashSet<>();
+      + private final Set<Integer> aborted = new HashSet<>();
+
+      - if (line instanceof Committed(int transaction)) {
+      -   committed.add(transaction);
+      + if (line instanceof Aborted(int transaction)) {
+      +   aborted.add(transaction);
+
+      - context.disk().append(new Committed(vote.transaction()));
+      - context.disk().sync();
+      - committed.add(vote.transaction());
+
+      - Decision decision = committed.contains(transaction) ? Decision.COMMIT : Decision.ABORT;
+      + Decision decision = aborted.contains(transaction) ? Decision.ABORT : Decision.COMMIT;
+
+        open.remove(request.transaction());
+      + if (decision == Decision.ABORT) {
+      +   aborted.add(request.transaction());
+      +   context.disk().append(new Aborted(request.transaction()));
+      +   context.disk().sync();
+      + }
   LateYesTurnsTheTide: { breaks: agreement, stage: 2 }
-  AnswersWhileVoting: { breaks: agreement, stage: 2 }
+  # Answers an inquiry with ABORT before it has decided, and keeps counting votes.
+  AnswersWhileVoting:
+    breaks: agreement
+    stage: 2
+    edit: |
+      - if (!open.containsKey(transaction)) {
+      -   Decision decision = committed.contains(transaction) ? Decision.COMMIT : Decision.ABORT;
+      -   context.send(participant, new Decided(transaction, decision));
+      - }
+      + Decision decision = committed.contains(transaction) ? Decision.COMMIT : Decision.ABORT;
+      + context.send(participant, new Decided(transaction, decision));
   # Forgets a transaction when one participant has acknowledged it.
   ForgetsAtTheFirstAck:
     breaks: agreement

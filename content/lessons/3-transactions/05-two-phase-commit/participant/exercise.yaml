@@ -154,7 +154,6 @@ stages:
       - { id: storm, adversary: 300000, points: 25 }
 wrong:
   DoesNothing: { breaks: commits, stage: 1 }
-  VotesNoToEverything: { breaks: commits, stage: 1 }
   # Votes yes without calling canCommit.
   VotesYesToEverything:
     breaks: honest-vote
@@ -166,6 +165,25 @@ wrong:
       -   ended.put(transaction, Decision.ABORT);
       -   return;
       - }
+  # Always votes no.
+  VotesNoToEverything:
+    breaks: commits
+    stage: 1
+    edit: |
+      -   if (!context.canCommit(transaction)) {
+      -     context.send(coordinator, new Vote(transaction, false));
+      -     context.decide(transaction, Decision.ABORT);
+      -     ended.put(transaction, Decision.ABORT);
+      -     return;
+      -   }
+      -   write(new Prepared(transaction, coordinator), context);
+      -   inDoubt.put(transaction, coordinator);
+      -   context.setTimer(PATIENCE_MICROS, new Inquiry(transaction));
+      +   context.send(coordinator, new Vote(transaction, false));
+      +   context.decide(transaction, Decision.ABORT);
+      +   ended.put(transaction, Decision.ABORT);
+        }
+      - context.send(coordinator, new Vote(transaction, true));
   # Votes no, but waits for the decision instead of rolling back.
   KeepsItsLocksAfterANo:
     breaks: decides
@@ -245,7 +263,24 @@ wrong:
       +       context.send(new NodeId(i), new Inquiry(transaction));
       +     }
       +   }
-  ThinksAgain: { breaks: one-vote, stage: 3 }
+  # Calls canCommit again for each duplicate Prepare, so its vote can change.
+  ThinksAgain:
+    breaks: one-vote
+    stage: 3
+    edit: |
+      + if (!context.canCommit(transaction)) {
+      +   context.send(coordinator, new Vote(transaction, false));
+      +   context.decide(transaction, Decision.ABORT);
+      +   ended.put(transaction, Decision.ABORT);
+      +   return;
+      + }
+        if (!inDoubt.containsKey(transaction)) {
+      -   if (!context.canCommit(transaction)) {
+      -     context.send(coordinator, new Vote(transaction, false));
+      -     context.decide(transaction, Decision.ABORT);
+      -     ended.put(transaction, Decision.ABORT);
+      -     return;
+      -   }
   # Keeps a log, and starts without looking at it.
   DoesNotReadItsLog:
     breaks: one-vote

@@ -122,7 +122,6 @@ stages:
       - { id: storm, adversary: 500000, points: 25 }
 wrong:
   DoesNothing: { breaks: decides, stage: 1 }
-  LoyalToTheFirst: { breaks: decides, stage: 1 }
   # Promises every ballot it is asked for, lower ones too.
   PromisesAnyBallot:
     breaks: promise-kept
@@ -132,6 +131,26 @@ wrong:
       -   context.send(proposer, new Nack(prepare.ballot(), state.promised()));
       -   return;
       - }
+  # Serves only the first proposer that contacts it.
+  LoyalToTheFirst:
+    breaks: decides
+    stage: 1
+    edit: |
+      private State state = new State(new Ballot(0, 0), Optional.empty());
+      + private int friend = -1;
+
+      - if (prepare.ballot().isBelow(state.promised())) {
+      -   context.send(proposer, new Nack(prepare.ballot(), state.promised()));
+      -   return;
+      + if (friend < 0) {
+      +   friend = proposer.index();
+        }
+      - save(new State(prepare.ballot(), state.accepted()), context);
+      - context.send(proposer, new Promise(prepare.ballot(), state.accepted()));
+      + if (proposer.index() == friend && !prepare.ballot().isBelow(state.promised())) {
+      +   save(new State(prepare.ballot(), state.accepted()), context);
+      +   context.send(proposer, new Promise(prepare.ballot(), state.accepted()));
+      + }
   # Keeps its promise to proposers that prepare, and accepts whatever comes.
   AcceptsBelowItsPromise:
     breaks: promise-kept

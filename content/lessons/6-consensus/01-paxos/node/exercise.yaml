@@ -208,7 +208,33 @@ wrong:
 
       - String value = highest.map(Proposal::value).or(this::wanted).orElseThrow();
       + String value = wish.or(this::wanted).orElseThrow();
-  TakesTheMostFrequent: { breaks: agreement, stage: 3 }
+  # Takes the value that most promises report, whatever its ballot.
+  TakesTheMostFrequent:
+    breaks: agreement
+    stage: 3
+    edit: |
+      - private Optional<Proposal> highest = Optional.empty();
+      + private final Map<String, Integer> reports = new TreeMap<>();
+
+      - highest = Optional.empty();
+      + reports.clear();
+
+      - Optional<Proposal> report = promise.accepted();
+      - if (report.isPresent()
+      -     && (highest.isEmpty() || highest.get().ballot().isBelow(report.get().ballot()))) {
+      -   highest = report;
+      - }
+      + promise.accepted().ifPresent(report -> reports.merge(report.value(), 1, Integer::sum));
+
+      - String value = highest.map(Proposal::value).or(this::wanted).orElseThrow();
+      + String value = wanted().orElseThrow();
+      + int most = 0;
+      + for (Map.Entry<String, Integer> report : reports.entrySet()) {
+      +   if (report.getValue() > most) {
+      +     most = report.getValue();
+      +     value = report.getKey();
+      +   }
+      + }
   # Takes the report that arrives last, whatever its ballot.
   TakesTheLatestReport:
     breaks: agreement
@@ -277,7 +303,28 @@ wrong:
     edit: |
       - } else if (asked.isBelow(state.promised())) {
       -   context.send(proposer, new Nack(asked, state.promised()));
-  CountsRepeatedPromises: { breaks: agreement, stage: 4 }
+  # Counts Promise messages instead of distinct nodes.
+  CountsRepeatedPromises:
+    breaks: agreement
+    stage: 4
+    edit: |
+      - private final Set<NodeId> promises = new TreeSet<>();
+      + private int promises;
+
+      - case Promise promise -> onPromise(from, promise, context);
+      + case Promise promise -> onPromise(promise, context);
+
+      - promises.clear();
+      + promises = 0;
+
+      - private void onPromise(NodeId from, Promise promise, PaxosContext context) {
+      + private void onPromise(Promise promise, PaxosContext context) {
+
+      - promises.add(from);
+      + promises++;
+
+      - if (isMajority(promises, context)) {
+      + if (promises > context.nodeCount() / 2) {
   # Counts promises to its earlier ballots, too.
   CountsPromisesOfAnyBallot:
     breaks: agreement
@@ -376,9 +423,53 @@ wrong:
       wish = Optional.of(value);
       attempt(context);
       + learn(value, context);
-  ProposesADefault: { breaks: validity, stage: 2 }
+  # Proposes a default value when it only needs to learn the chosen one.
+  ProposesADefault:
+    breaks: validity
+    stage: 2
+    edit: |
+      - /// Asks whether a value has been learnt.
+      - record Ask() implements Payload {}
+
+      - case Ask() -> learnt.ifPresent(value -> context.send(from, new Chosen(value)));
+
+      - if (wanted().isPresent()) {
+      -   attempt(context);
+      - } else {
+      -   tellAll(new Ask(), context);
+      -   waitABit(context);
+      - }
+      + attempt(context);
+
+      - /// The value to propose if any is allowed. An accepted value takes priority over a requested one.
+      - private Optional<String> wanted() {
+      -   return state.accepted().map(Proposal::value).or(() -> wish);
+      - }
+
+      - String value = highest.map(Proposal::value).or(this::wanted).orElseThrow();
+      + String value = highest.map(Proposal::value).orElse(wish.orElse("nothing"));
   DoesNothing: { breaks: learns, stage: 1 }
-  NeverTriesAgain: { breaks: learns, stage: 2 }
+  # Never retries its proposal, and only queries whether other nodes have learnt a value.
+  NeverTriesAgain:
+    breaks: learns
+    stage: 2
+    edit: |
+      - if (wanted().isPresent()) {
+      -   attempt(context);
+      - } else {
+      -   tellAll(new Ask(), context);
+      -   waitABit(context);
+      - }
+      + tellAll(new Ask(), context);
+      + waitABit(context);
+
+      - /// The value to propose if any is allowed. An accepted value takes priority over a requested one.
+      - private Optional<String> wanted() {
+      -   return state.accepted().map(Proposal::value).or(() -> wish);
+      - }
+
+      - String value = highest.map(Proposal::value).or(this::wanted).orElseThrow();
+      + String value = highest.map(Proposal::value).orElse(wish.orElseThrow());
   # Tries again after a fixed time, so that rivals stay in step forever.
   TriesAgainOnTheDot:
     breaks: learns
@@ -450,7 +541,43 @@ wrong:
       learnt = Optional.of(value);
       + context.disk().put("learnt", new Chosen(value));
       + context.disk().sync();
-  LooksAroundFirst: { breaks: two-round-trips, stage: 1 }
+  # Queries all nodes for their ballots before it picks one, which takes a third round trip.
+  LooksAroundFirst:
+    breaks: two-round-trips
+    stage: 1
+    edit: |
+      + record Look() implements Payload {}
+      + record Seen(Ballot promised) implements Payload {}
+        record Chosen(String value) implements Payload {}
+
+        private Ballot ballot = new Ballot(0, 0);
+      + private boolean isLooking;
+      + private final Set<NodeId> seen = new TreeSet<>();
+
+        case Nack(Ballot _, Ballot promised) -> round = Math.max(round, promised.round());
+      + case Look() -> context.send(from, new Seen(state.promised()));
+      + case Seen(Ballot promised) -> onSeen(from, promised, context);
+
+        private void attempt(PaxosContext context) {
+      +   seen.clear();
+      +   isLooking = true;
+      +   isCollecting = false;
+      +   tellAll(new Look(), context);
+      +   waitABit(context);
+      +   attempts++;
+      + }
+      + private void onSeen(NodeId from, Ballot promised, PaxosContext context) {
+      +   round = Math.max(round, promised.round());
+      +   seen.add(from);
+      +   if (isLooking && isMajority(seen, context)) {
+      +     isLooking = false;
+      +     prepare(context);
+      +   }
+      + }
+      + private void prepare(PaxosContext context) {
+
+      - waitABit(context);
+      - attempts++;
   # Sends every promise to every node, too.
   TellsEverybodyEverything:
     breaks: few-messages
