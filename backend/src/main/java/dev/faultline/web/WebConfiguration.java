@@ -4,17 +4,12 @@ import java.time.Clock;
 import org.springframework.context.MessageSource;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.http.codec.ServerCodecConfigurer;
 import org.springframework.http.codec.multipart.DefaultPartHttpMessageReader;
 import org.springframework.http.codec.multipart.MultipartHttpMessageReader;
-import org.springframework.web.reactive.config.BlockingExecutionConfigurer;
 import org.springframework.web.reactive.config.WebFluxConfigurer;
-import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 
-/// Runs every handler on its own virtual thread, so that it may block on the database. Only filters
-/// run on the event loop, and they never block.
+/// The limits on request bodies, the clock and the message bundles.
 @Configuration(proxyBeanMethods = false)
 class WebConfiguration implements WebFluxConfigurer {
 
@@ -22,13 +17,6 @@ class WebConfiguration implements WebFluxConfigurer {
   static final int MAX_BODY_BYTES = 1024 * 1024;
 
   private static final int MAX_PARTS = 4;
-
-  private final VirtualThreadTaskExecutor threads = new VirtualThreadTaskExecutor("request-");
-
-  @Override
-  public void configureBlockingExecution(BlockingExecutionConfigurer configurer) {
-    configurer.setExecutor(threads).setControllerMethodPredicate(_ -> true);
-  }
 
   @Override
   public void configureHttpMessageCodecs(ServerCodecConfigurer configurer) {
@@ -39,12 +27,6 @@ class WebConfiguration implements WebFluxConfigurer {
     parts.setMaxInMemorySize(MAX_BODY_BYTES);
     parts.setMaxDiskUsagePerPart(MAX_BODY_BYTES);
     configurer.defaultCodecs().multipartReader(new MultipartHttpMessageReader(parts));
-  }
-
-  /// Where event streams are rendered.
-  @Bean
-  Scheduler streams() {
-    return Schedulers.fromExecutor(new VirtualThreadTaskExecutor("stream-"));
   }
 
   @Bean

@@ -6,8 +6,7 @@ import dev.faultline.content.model.Exercise;
 import java.util.List;
 import java.util.Map;
 
-/// An immutable snapshot of all site content. A request handler gets it once and reads everything
-/// from it.
+/// An immutable snapshot of all site content. A request handler sees only one.
 ///
 /// @param number changes with every visible change
 /// @param closed why an exercise accepts no submissions, by exercise id

@@ -28,6 +28,7 @@ public final class ContentSnapshotHolder {
 
   private final ContentFolders folders;
   private final ExerciseValidationCache validations = new ExerciseValidationCache();
+  private final ScopedValue<ContentSnapshot> pinned = ScopedValue.newInstance();
 
   /// The latest catalogue, including unvalidated edits.
   private CourseCatalogue loaded;
@@ -59,8 +60,14 @@ public final class ContentSnapshotHolder {
             problems());
   }
 
+  /// The snapshot that this thread's request started with; outside a request, the latest one.
   public ContentSnapshot current() {
-    return current;
+    return pinned.orElse(current);
+  }
+
+  /// Runs `task`, for which [#current()] does not change. Other threads do not inherit this.
+  void runPinned(Runnable task) {
+    ScopedValue.where(pinned, current).run(task);
   }
 
   /// Lets every snapshot find courses' content through `lookup`. It is asked each time, so a
@@ -79,8 +86,8 @@ public final class ContentSnapshotHolder {
   /// @throws RequestRefusedException with 503 if `id` is missing, and its course is incomplete
   public void checkLoaded(String id) {
     if (ContentNamespace.of(id).filter(isIncomplete).isPresent()
-        && current.catalogue().lesson(id.split("/", 2)[0]).isEmpty()
-        && current.catalogue().customExercise(id).isEmpty()) {
+        && current().catalogue().lesson(id.split("/", 2)[0]).isEmpty()
+        && current().catalogue().customExercise(id).isEmpty()) {
       throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "content-unloaded");
     }
   }
@@ -132,7 +139,7 @@ public final class ContentSnapshotHolder {
     return folders;
   }
 
-  /// Waits up to `timeout` for the validation of an exercise, and returns the current snapshot.
+  /// Waits up to `timeout` for the validation of an exercise, and returns the latest snapshot.
   public synchronized ContentSnapshot awaitValidated(String exercise, Duration timeout)
       throws InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
