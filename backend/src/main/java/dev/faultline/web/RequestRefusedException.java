@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSourceResolvable;
 import org.springframework.http.HttpStatus;
 
 /// Ends a request with an HTTP status and two sentences: the problem and its fix. They are
@@ -15,14 +16,14 @@ public final class RequestRefusedException extends RuntimeException {
   private final HttpStatus status;
   private final String key;
   private final @Nullable String field;
-  private final List<String> arguments;
+  private final List<Object> arguments;
   private final Duration retryAfter;
 
   private RequestRefusedException(
       HttpStatus status,
       String key,
       @Nullable String field,
-      List<String> arguments,
+      List<Object> arguments,
       Duration retryAfter) {
     super(key, null, false, false);
     this.retryAfter = retryAfter;
@@ -92,11 +93,14 @@ public final class RequestRefusedException extends RuntimeException {
     return field;
   }
 
-  List<String> arguments() {
+  List<Object> arguments() {
     return arguments;
   }
 
-  private static List<String> texts(Object... arguments) {
-    return Arrays.stream(arguments).map(String::valueOf).toList();
+  /// An argument that is itself a message is translated together with the refusal.
+  private static List<Object> texts(Object... arguments) {
+    return Arrays.stream(arguments)
+        .map(it -> it instanceof MessageSourceResolvable ? it : String.valueOf(it))
+        .toList();
   }
 }

@@ -14,6 +14,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSourceResolvable;
+import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.util.MultiValueMap;
 
 /// Parses the fields of the course and assignment forms. Each method throws a
@@ -107,7 +109,7 @@ public final class CourseFields {
     }
     if (!digits.matches("[0-9]{1,6}") || Integer.parseInt(digits) > max) {
       throw RequestRefusedException.field(
-          field, "course-number", field, RequestRefusedException.abbreviate(digits), max);
+          field, "course-number", label(field), RequestRefusedException.abbreviate(digits), max);
     }
     return Integer.parseInt(digits);
   }
@@ -125,12 +127,32 @@ public final class CourseFields {
       throw RequestRefusedException.field(
           field,
           "course-decimal",
-          field,
+          label(field),
           RequestRefusedException.abbreviate(plain(typed)),
           min,
           max);
     }
     return Double.parseDouble(text);
+  }
+
+  /// The label of a number field in its form; the field's name if it has none.
+  private static MessageSourceResolvable label(String field) {
+    String name = field.replaceAll("[0-9]", "");
+    String row = field.substring(name.length());
+    String key =
+        switch (name) {
+          case "weight", "drops" -> "category." + name + (row.isEmpty() ? "" : ".inRow");
+          case "category" -> "category.label";
+          case "points", "adjustment" -> "manual.points";
+          case "start", "outOf" -> "rubric." + name;
+          case "regradeDays" -> "marking.release.days";
+          case "freeLateDays" -> "course.freeDays";
+          case "timeFactor" -> "accommodation.factor";
+          case "extraMinutes", "extraAttempts" -> "extension." + name;
+          case "extraDays" -> "extraDays.title";
+          default -> "assignment." + name;
+        };
+    return new DefaultMessageSourceResolvable(new String[] {key}, new Object[] {row}, field);
   }
 
   private static ZonedDateTime minute(String field, @Nullable String typed, ZoneId zone) {

@@ -151,7 +151,8 @@ class ExtensionTest {
     assertThat(window(later)).contains("27 min");
     assertThat(teacher.body(term.page() + "/audit"))
         .contains("from 1 to 1.5 times", "from 1.5 to 1 times");
-    assertThat(accommodate("0.5").getResponseBody()).contains("cannot be “0.5”", "from 1 to 10");
+    assertThat(accommodate("0.5").getResponseBody())
+        .contains("1 for none)” cannot be “0.5”", "from 1 to 10");
   }
 
   private EntityExchangeResult<String> accommodate(String factor) {

@@ -1,0 +1,40 @@
+package dev.faultline.server.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.faultline.content.model.Language;
+import dev.faultline.course.pages.CourseFields;
+import dev.faultline.server.fixture.SharedServers;
+import dev.faultline.web.HtmlTemplateRenderer;
+import dev.faultline.web.RequestRefusedException;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class NumberFieldLabelTest {
+
+  private final HtmlTemplateRenderer renderer =
+      SharedServers.scripted().context().getBean(HtmlTemplateRenderer.class);
+
+  @Test
+  void errorNamesTheLabelInsteadOfTheField() {
+    String fields =
+        """
+        adjustment category drops20 extraAttempts extraDays extraMinutes freeLateDays lateDays
+        latePercent limitMinutes maxAttempts outOf points regradeDays start teamSize timeFactor weight
+        """;
+
+    assertThat(error("weight2", Language.EN)).isEqualTo("“Category 2: Weight” cannot be “x”.");
+    assertThat(List.of(fields.strip().split("\\s", -1)))
+        .allSatisfy(it -> assertThat(error(it, Language.ZH)).doesNotContain(it));
+  }
+
+  private String error(String field, Language language) {
+    return renderer.message(
+        assertThrows(RequestRefusedException.class, () -> CourseFields.number(field, "x", 0, 9)),
+        "",
+        language);
+  }
+}
