@@ -35,8 +35,8 @@ ENV LANG=C.UTF-8
 USER 10001:10001
 VOLUME /data
 EXPOSE 8080
-# The management port listens on loopback, so it is reachable only inside the container.
-HEALTHCHECK --interval=30s --timeout=5s --start-period=60s --retries=3 \
+# Nodes that share busy cores take minutes to start. The first success ends the start period.
+HEALTHCHECK --interval=30s --timeout=5s --start-period=15m --retries=3 \
   CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/8081 && printf 'GET /actuator/health HTTP/1.0\\r\\nHost: 127.0.0.1\\r\\n\\r\\n' >&3 && grep -q '^HTTP/1.[01] 200' <&3"]
 ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED", "-Djava.library.path=/opt/faultline/native", "-Dfaultline.home=/opt/faultline", "-cp", "/opt/faultline/lib/*", "dev.faultline.cli.Main"]
 # If a layer of the jail is missing, the server rejects this --host unless --allow-weaker-jail is given.

@@ -60,7 +60,7 @@ x-worker: &worker
 services:
   web1:
     <<: *web
-    # Only backups are written here.
+    # Keeps backups when the container is replaced.
     volumes: ["backups:/data"]
   web2: *web
   worker1: *worker
@@ -77,7 +77,7 @@ services:
 
   postgres:
     <<: *restricted
-    image: postgres:18.4
+    image: postgres:18.6
     user: postgres
     environment:
       POSTGRES_USER: faultline
@@ -104,7 +104,7 @@ services:
 
   proxy:
     <<: *restricted
-    image: nginx:1.28
+    image: nginx:1.30
     user: nginx
     entrypoint: ["nginx", "-g", "daemon off;"]
     configs:

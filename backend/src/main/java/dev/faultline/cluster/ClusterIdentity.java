@@ -75,6 +75,11 @@ public final class ClusterIdentity {
         changes.add(name + ": " + before.getOrDefault(name, "none") + " -> " + value);
       }
     });
+    String key = before.get("server.key");
+    if (key != null && !key.equals(fingerprints.get("server.key"))) {
+      changes.add(
+          "Warning: cookies signed with the previous server.key no longer give visitors access to their submissions. If you did not mean to change keys, promote the previous ones.");
+    }
     return changes;
   }
 

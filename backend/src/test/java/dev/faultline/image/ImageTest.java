@@ -37,6 +37,12 @@ class ImageTest {
     assertThat(ROOT.resolve("backend/src/main/java/dev/faultline/cli/Main.java")).exists();
   }
 
+  /// A node waits up to five minutes for its jail, and `up --wait` fails on an unhealthy node.
+  @Test
+  void healthCheckAllowsASlowStart() throws IOException {
+    assertThat(find("docker/Dockerfile", "--start-period=(\\d+)m ")).asInt().isGreaterThan(5);
+  }
+
   @Test
   void composeFileHasNoProblems() throws IOException {
     assertThat(compose().problems()).isEmpty();
