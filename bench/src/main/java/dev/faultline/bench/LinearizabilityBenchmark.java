@@ -1,9 +1,9 @@
 package dev.faultline.bench;
 
 import dev.faultline.bench.fixture.JepsenLogParser;
-import dev.faultline.check.linear.LinearizabilityChecker;
-import dev.faultline.check.linear.LinearizabilityResult;
 import dev.faultline.check.linear.TimedHistoryOperation;
+import dev.faultline.custom.run.RecordedHistoryCheck;
+import dev.faultline.custom.run.RecordedHistoryCheck.Result;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// `linear`: compares the linearizability checker with Porcupine on Porcupine's test histories,
-/// alternating between them. The histories and expected results are taken from its benchmarks.
+/// `linear`: compares the grader's search with Porcupine on Porcupine's test histories, alternating
+/// between them. The histories and expected results are taken from its benchmarks.
 final class LinearizabilityBenchmark {
 
   private static final int WARM_UP_ROUNDS = 10;
@@ -86,12 +86,9 @@ final class LinearizabilityBenchmark {
 
   private static long nanos(Case testCase) {
     long before = System.nanoTime();
-    LinearizabilityResult result = LinearizabilityChecker.DEFAULT.of(testCase.history());
+    Result result = RecordedHistoryCheck.of(testCase.history());
     long elapsed = System.nanoTime() - before;
-    if (!(testCase.isLinearizable()
-            ? LinearizabilityResult.Linearizable.class
-            : LinearizabilityResult.NotLinearizable.class)
-        .isInstance(result)) {
+    if (result != (testCase.isLinearizable() ? Result.LINEARIZABLE : Result.NOT_LINEARIZABLE)) {
       throw new IllegalStateException(
           testCase.benchmark() + " has an unexpected result: " + result);
     }

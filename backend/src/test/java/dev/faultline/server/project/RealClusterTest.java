@@ -2,10 +2,10 @@ package dev.faultline.server.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.check.linear.LinearizabilityChecker;
-import dev.faultline.check.linear.LinearizabilityResult;
 import dev.faultline.check.linear.RegisterAccess;
 import dev.faultline.check.linear.TimedHistoryOperation;
+import dev.faultline.custom.run.RecordedHistoryCheck;
+import dev.faultline.custom.run.RecordedHistoryCheck.Result;
 import dev.faultline.grader.SourceBundle;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.server.fixture.DownloadedProject;
@@ -55,8 +55,7 @@ class RealClusterTest {
   void referenceIsLinearizableAndLosesNoWrite() throws Exception {
     run(source -> source, "kill leader", "restart", "partition leader", "heal", "restart all");
 
-    assertThat(LinearizabilityChecker.DEFAULT.of(history))
-        .isInstanceOf(LinearizabilityResult.Linearizable.class);
+    assertThat(RecordedHistoryCheck.of(history)).isEqualTo(Result.LINEARIZABLE);
     assertThat(lostWrites()).isEmpty();
   }
 
@@ -65,8 +64,7 @@ class RealClusterTest {
   void solutionThatNeverSyncsFailsBothChecks() throws Exception {
     run(source -> source.replace("context.disk().sync();", ""), "restart all");
 
-    assertThat(LinearizabilityChecker.DEFAULT.of(history))
-        .isInstanceOf(LinearizabilityResult.NotLinearizable.class);
+    assertThat(RecordedHistoryCheck.of(history)).isEqualTo(Result.NOT_LINEARIZABLE);
     assertThat(lostWrites()).isNotEmpty();
   }
 

@@ -2,11 +2,7 @@ package dev.faultline.panel.exhibit.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.check.linear.LinearizabilityChecker;
-import dev.faultline.check.linear.LinearizabilityResult;
-import dev.faultline.check.linear.RegisterAccess;
-import dev.faultline.check.linear.TimedHistoryOperation;
-import java.util.ArrayList;
+import dev.faultline.sim.kit.ClientHistory;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -79,16 +75,17 @@ class PicturesTest {
   @CsvSource({"consecutive", "overlapping"})
   void linearizabilityAgreesWithTheChecker(String preset) {
     for (String reads : bitStrings(3)) {
-      List<TimedHistoryOperation> history = new ArrayList<>();
-      history.add(new TimedHistoryOperation("x", new RegisterAccess.Write("0"), 0, 1));
+      ClientHistory history = new ClientHistory();
       for (var call : LinearizabilityPicture.history(preset, new PictureState(reads))) {
-        String value = String.valueOf(call.value());
-        RegisterAccess access =
-            call.isWrite() ? new RegisterAccess.Write(value) : new RegisterAccess.Read(value);
-        history.add(new TimedHistoryOperation("x", access, call.start(), call.end()));
+        String value = call.value() == 0 ? "" : "1";
+        if (call.isWrite()) {
+          history.writes("c", "x", value, call.start());
+          history.confirmed("x", value, call.end());
+        } else {
+          history.read("c", "x", value, call.start(), call.end());
+        }
       }
-      boolean isLinearizable =
-          LinearizabilityChecker.DEFAULT.of(history) instanceof LinearizabilityResult.Linearizable;
+      boolean isLinearizable = history.notLinearizable(_ -> true).isEmpty();
 
       assertThat(LinearizabilityPicture.of(preset, reads, texts("linearizability")).result())
           .as(reads)

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Checks linearizability against any sequential model as the replies arrive, with a [WitnessOrder]
-/// for each key. The checker in `check.linear` is faster, but knows only registers.
+/// for each key.
 final class OnlineLinearizabilityCheck<O extends Payload, S> implements HistoryCheck {
   private static final int CALL_STEPS = 50;
   private static final int CALL_BYTES = 400;

@@ -1,10 +1,9 @@
 package dev.faultline.sim.kit;
 
 import dev.faultline.check.linear.HistoryMinimizer;
-import dev.faultline.check.linear.LinearizabilityChecker;
-import dev.faultline.check.linear.LinearizabilityResult;
 import dev.faultline.check.linear.RegisterAccess;
 import dev.faultline.check.linear.TimedHistoryOperation;
+import dev.faultline.check.linear.UniqueWriteRegister;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.View;
 import java.util.ArrayList;
@@ -24,8 +23,6 @@ import java.util.stream.Stream;
 /// The engine's bundle has `call.read` and `call.write`, which take key and value, and
 /// `history.linear`.
 public final class ClientHistory {
-
-  private static final LinearizabilityChecker CHECK = new LinearizabilityChecker(50_000, 4 << 20);
 
   /// Calls unrelated to the failure fill the timeline up to this many bars.
   private static final int TARGET_BARS = 8;
@@ -86,10 +83,38 @@ public final class ClientHistory {
   }
 
   private static Optional<Entry> firstUnexplained(List<Entry> entries) {
-    return CHECK.of(entries.stream().map(Entry::call).toList())
-            instanceof LinearizabilityResult.NotLinearizable unexplained
-        ? entries.stream().filter(entry -> entry.call().equals(unexplained.stuck())).findFirst()
-        : Optional.empty();
+    Map<String, List<Entry>> byKey = new LinkedHashMap<>();
+    entries.forEach(it -> byKey.computeIfAbsent(it.call().key(), _ -> new ArrayList<>()).add(it));
+    return byKey.values().stream().flatMap(it -> firstWrongRead(it).stream()).findFirst();
+  }
+
+  /// The empty text is the initial value, but may also be written. So the register gets prefixed
+  /// values, and does not get the empty reads that can precede every write.
+  private static Optional<Entry> firstWrongRead(List<Entry> ofKey) {
+    UniqueWriteRegister register = new UniqueWriteRegister();
+    List<Entry> responses = new ArrayList<>(ofKey);
+    responses.removeIf(it -> !it.call().isAnswered());
+    responses.sort(Comparator.comparingLong(it -> it.call().to()));
+    long initialUntil = Long.MAX_VALUE;
+    int started = 0;
+    for (Entry entry : responses) {
+      TimedHistoryOperation call = entry.call();
+      while (started < ofKey.size() && ofKey.get(started).call().from() <= call.to()) {
+        Entry next = ofKey.get(started++);
+        if (isWrite(next)) {
+          register.onWriteStart("=" + next.value(), next.call().from());
+        }
+      }
+      if (isWrite(entry)) {
+        register.onWriteEnd("=" + entry.value(), call.to());
+      } else if (entry.value().isEmpty() && call.from() <= initialUntil) {
+        continue;
+      } else if (!register.onRead("=" + entry.value(), call.from(), call.to())) {
+        return Optional.of(entry);
+      }
+      initialUntil = Math.min(initialUntil, call.to());
+    }
+    return Optional.empty();
   }
 
   private static List<Entry> knownAt(List<Entry> all, long row) {

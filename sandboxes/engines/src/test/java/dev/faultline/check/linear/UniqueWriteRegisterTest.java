@@ -4,6 +4,8 @@ import static dev.faultline.check.linear.TimedHistoryOperation.UNANSWERED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.faultline.custom.run.RecordedHistoryCheck;
+import dev.faultline.custom.run.RecordedHistoryCheck.Result;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -61,12 +63,9 @@ class UniqueWriteRegisterTest {
           isValid = register.onRead(seen, call.from(), now);
         }
         history.add(new TimedHistoryOperation("x", access, call.from(), now));
-        assertThat(LinearizabilityChecker.DEFAULT.of(history))
+        assertThat(RecordedHistoryCheck.of(history))
             .as("seed %d", seed)
-            .isInstanceOf(
-                isValid
-                    ? LinearizabilityResult.Linearizable.class
-                    : LinearizabilityResult.NotLinearizable.class);
+            .isEqualTo(isValid ? Result.LINEARIZABLE : Result.NOT_LINEARIZABLE);
       } else if (random.nextBoolean()) {
         values.add("v" + now);
         register.onWriteStart("v" + now, now);

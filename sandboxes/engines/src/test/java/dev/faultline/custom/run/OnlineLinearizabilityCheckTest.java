@@ -59,7 +59,7 @@ class OnlineLinearizabilityCheckTest {
     assertThat(run.finish()).isEqualTo("passed");
   }
 
-  private static CheckHarness check(DataType type) {
+  static CheckHarness check(DataType type) {
     return new CheckHarness(
         it -> it.linearizable("p", Op.class, List.<Integer>of(), type::next, type::result));
   }

@@ -34,6 +34,39 @@ class UniqueValueCheckTest {
     assertThat(violations).isBetween(HISTORIES / 20, HISTORIES * 9 / 10);
   }
 
+  /// These histories are too long for brute force.
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REPEATING_REGISTER")
+  void agreesWithTheSearch(DataType type) {
+    int violations = 0;
+    int withPendingCalls = 0;
+    int undecided = 0;
+    for (int seed = 0; seed < HISTORIES; seed++) {
+      RandomCallHistory calls =
+          new RandomCallHistory(
+              type, seed, 2 + seed % 4, 40, new RandomCallHistory.Noise(0.08, 0.5));
+
+      CheckHarness model = check(type).addAll(calls);
+      CheckHarness search = OnlineLinearizabilityCheckTest.check(type).addAll(calls);
+
+      String result = search.finish();
+      if (search.failedAt >= 0) {
+        // A postponed search fails at a later event.
+        assertThat(model.failedAt).as("seed %d", seed).isBetween(0, search.failedAt);
+      } else if (result.equals("passed")) {
+        assertThat(model.finish()).as("seed %d", seed).isEqualTo("passed");
+      } else {
+        undecided++;
+      }
+      violations += model.failedAt < 0 ? 0 : 1;
+      long requests = calls.events.stream().filter(HistoryEvent::isRequest).count();
+      withPendingCalls += 2 * requests > calls.events.size() ? 1 : 0;
+    }
+    assertThat(undecided).isLessThanOrEqualTo(HISTORIES / 200);
+    assertThat(violations).isBetween(HISTORIES / 4, HISTORIES * 3 / 4);
+    assertThat(withPendingCalls).isGreaterThan(HISTORIES / 2);
+  }
+
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REPEATING_REGISTER")
   void thirtyClientsWithCallsThatStayPendingAreCheap(DataType type) {

@@ -1,5 +1,7 @@
-package dev.faultline.check.linear;
+package dev.faultline.custom.run;
 
+import dev.faultline.check.linear.RegisterAccess;
+import dev.faultline.check.linear.TimedHistoryOperation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +35,7 @@ final class BruteForceLinearizability {
   }
 
   /// Applies `call` to `store`, and returns whether the result matches the recorded one.
-  static boolean apply(TimedHistoryOperation call, Map<String, String> store) {
+  private static boolean apply(TimedHistoryOperation call, Map<String, String> store) {
     String current = store.getOrDefault(call.key(), "");
     return switch (call.access()) {
       case RegisterAccess.Read(String seen) -> seen.equals(current);

@@ -1,0 +1,84 @@
+package dev.faultline.custom.run;
+
+import dev.faultline.api.NodeId;
+import dev.faultline.api.Payload;
+import dev.faultline.check.linear.RegisterAccess;
+import dev.faultline.check.linear.TimedHistoryOperation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// Runs the grader's [WitnessSearch] on a key-value history from outside the simulator, such as
+/// Porcupine's or a real cluster's. It has the budget of one run, but no [SentReplies] as hints.
+///
+/// Like a run, it uses the static meter, so no other thread may run metered code meanwhile.
+public final class RecordedHistoryCheck {
+  /// The model's reply: whether a call can have its recorded result in a state.
+  private record Possible(boolean value) implements Payload {}
+
+  private static final Possible POSSIBLE = new Possible(true);
+
+  /// Only a verdict's text uses a call's request.
+  private static final HistoryEvent<?> NO_REQUEST =
+      new HistoryEvent<>(POSSIBLE, new NodeId(0), 0, 0, 0, null, true);
+
+  private record Step(long time, boolean isReply, String key, ModelCall<String> call) {}
+
+  /// A history is undecided if the search gave up on one key, and no other key failed.
+  public enum Result {
+    LINEARIZABLE,
+    NOT_LINEARIZABLE,
+    UNDECIDED
+  }
+
+  private RecordedHistoryCheck() {}
+
+  /// Checks each key of `history`.
+  ///
+  /// @throws SpecException if the history is too long for the budget even without a search
+  public static Result of(List<TimedHistoryOperation> history) {
+    List<Step> steps = new ArrayList<>();
+    for (TimedHistoryOperation operation : history) {
+      RegisterAccess access = operation.access();
+      ModelCall<String> call =
+          new ModelCall<>(
+              NO_REQUEST,
+              state -> Objects.requireNonNullElse(access.after(state), state),
+              state -> new Possible(access.after(state) != null));
+      steps.add(new Step(operation.from(), /* isReply= */ false, operation.key(), call));
+      if (operation.isAnswered()) {
+        steps.add(new Step(operation.to(), /* isReply= */ true, operation.key(), call));
+      }
+    }
+    steps.sort(Comparator.comparingLong(Step::time).thenComparing(Step::isReply));
+    SpecCaller caller = new SpecCaller();
+    return caller.get(() -> check(steps, caller));
+  }
+
+  private static Result check(List<Step> steps, SpecCaller caller) {
+    Map<String, WitnessOrder<String>> witnesses = new LinkedHashMap<>();
+    for (Step step : steps) {
+      WitnessOrder<String> witness =
+          witnesses.computeIfAbsent(step.key(), _ -> new WitnessOrder<>(""));
+      if (!step.isReply()) {
+        witness.onRequest(step.call());
+        continue;
+      }
+      witness.onReply(step.call(), POSSIBLE);
+      if (witness.advance(caller, /* isRunOver= */ false).isPresent()) {
+        return Result.NOT_LINEARIZABLE;
+      }
+    }
+    for (WitnessOrder<String> witness : witnesses.values()) {
+      if (witness.advance(caller, /* isRunOver= */ true).isPresent()) {
+        return Result.NOT_LINEARIZABLE;
+      }
+    }
+    return witnesses.values().stream().allMatch(WitnessOrder::isComplete)
+        ? Result.LINEARIZABLE
+        : Result.UNDECIDED;
+  }
+}
