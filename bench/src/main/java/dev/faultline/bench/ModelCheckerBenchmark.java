@@ -19,7 +19,7 @@ final class ModelCheckerBenchmark {
   private static final String FOLDER =
       "sandboxes/engines/src/test/java/dev/faultline/sim/search/checker";
   private static final String MAIN = "dev.faultline.sim.search.checker.ModelCheckerBenchmark";
-  private static final int FIELDS = 6;
+  private static final int FIELDS = 4;
   private static final int MIN_PARTICIPANTS = 3;
 
   /// The goals for three and four participants: three and ten times the rate of a public teaching
@@ -35,7 +35,7 @@ final class ModelCheckerBenchmark {
     this.home = home;
   }
 
-  /// Thousand states a second, of three and four participants, for each variant.
+  /// Thousand states a second, of three and four participants.
   List<BenchmarkMeasurement> run() throws IOException, InterruptedException {
     Map<Variant, List<Double>> samples = new LinkedHashMap<>();
     Path classes = Files.createTempDirectory("faultline-bench-explore");
@@ -81,29 +81,21 @@ final class ModelCheckerBenchmark {
     }
     Variant variant =
         new Variant(
-            Integer.parseInt(fields[0]),
-            fields[1],
-            fields[2],
-            Integer.parseInt(fields[3]),
-            Integer.parseInt(fields[4]));
+            Integer.parseInt(fields[0]), Integer.parseInt(fields[1]), Integer.parseInt(fields[2]));
     if (variant.participants >= MIN_PARTICIPANTS) {
-      double thousands = Double.parseDouble(fields[5]) / 1_000;
+      double thousands = Double.parseDouble(fields[3]) / 1_000;
       samples.computeIfAbsent(variant, w -> new ArrayList<>()).add(thousands);
     }
   }
 
   private static BenchmarkMeasurement measurement(Variant variant, List<Double> values) {
     return BenchmarkMeasurement.of(
-        "explore %d %s %s".formatted(variant.participants, variant.successors, variant.reduction),
+        "explore %d replay all".formatted(variant.participants),
         "thousand a CPU second, of %,d states, depth %d".formatted(variant.states, variant.depth),
         values.stream().mapToDouble(Double::doubleValue).toArray(),
         variant.participants == MIN_PARTICIPANTS ? THREE : FOUR);
   }
 
-  /// A model checker configuration and its result size.
-  ///
-  /// @param successors by replay or snapshot
-  /// @param reduction all states, or reduced
-  private record Variant(
-      int participants, String successors, String reduction, int states, int depth) {}
+  /// The size of a model.
+  private record Variant(int participants, int states, int depth) {}
 }

@@ -13,7 +13,6 @@ import dev.faultline.sim.search.ModelCheckResult;
 import dev.faultline.sim.search.ModelCheckSpec;
 import dev.faultline.sim.search.ModelCheckable;
 import dev.faultline.sim.search.NamedModelCheckSpec;
-import dev.faultline.sim.search.StateRestoreMode;
 import dev.faultline.sim.search.checker.CounterexampleReplay;
 import dev.faultline.sim.search.checker.ModelChecker;
 import dev.faultline.sim.trace.TraceJson;
@@ -97,9 +96,7 @@ final class ModelCheckJobRunner {
   }
 
   private ModelCheckResult search(GradingJob.Family family, Strategy strategy, long steps) {
-    return new ModelChecker(
-            model(family).of(strategy), limits(family, steps), StateRestoreMode.REPLAY)
-        .explore();
+    return new ModelChecker(model(family).of(strategy), limits(family, steps)).explore();
   }
 
   private Result check(GradingJob.Family family, Strategy strategy, long steps) {

@@ -2,8 +2,7 @@
 /// and the isolation levels that allow them.
 ///
 /// ```java
-/// var history = TransactionHistoryParser.read("r1(x0) r2(x0) w1(x1) c1 w2(x2) c2");
-/// var report = IsolationReport.of(history);
+/// var report = IsolationReport.of(history); // r1(x0) r2(x0) w1(x1) c1 w2(x2) c2
 /// report.allows(IsolationLevel.SNAPSHOT_ISOLATION); // false
 /// report.find(IsolationPhenomenon.P4).map(AnomalyFinding::describe); // T2 read x=0; …
 /// ```

@@ -73,7 +73,7 @@ final class RingBufferModelChecker implements CustomModelChecker {
         }
       }
     }
-    return new ModelCheckResult.Holds(visited.size(), depth, false);
+    return new ModelCheckResult.Holds(visited.size(), depth);
   }
 
   private ModelCheckResult.@Nullable Bound exceededBound(ModelCheckLimits limits, int depth) {

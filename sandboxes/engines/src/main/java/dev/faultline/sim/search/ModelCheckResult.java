@@ -14,12 +14,11 @@ public sealed interface ModelCheckResult {
   /// Every invariant holds in every reachable state.
   ///
   /// @param depth the distance to the farthest state
-  /// @param reduced whether partial-order reduction was applied
-  record Holds(int states, int depth, boolean reduced) implements ModelCheckResult {
+  record Holds(int states, int depth) implements ModelCheckResult {
 
     /// A user-facing summary of the search.
     public Sentence message() {
-      return Sentence.of(reduced ? "search.holds.reduced" : "search.holds", text(states));
+      return Sentence.of("search.holds", text(states));
     }
   }
 

@@ -9,10 +9,8 @@
 /// composed from the results. Local states are compared by their full encoding, not by a hash, so
 /// there are no collisions.
 ///
-/// Sources: G. Holzmann, *The Spin Model Checker* (2004), for stateful search; D. Bosnacki and G.
-/// Holzmann, *Improving Spin's Partial-Order Reduction for Breadth-First Search* (2005); R.
-/// Guerraoui and M. Yabandeh, *Model Checking a Networked System Without the Network* (NSDI 2011),
-/// for the analysis of local states.
+/// Sources: G. Holzmann, *The Spin Model Checker* (2004), for stateful search; R. Guerraoui and M.
+/// Yabandeh, *Model Checking a Networked System Without the Network* (NSDI 2011), for local states.
 @NullMarked
 package dev.faultline.sim.search;
 

@@ -14,7 +14,6 @@ import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckResult;
 import dev.faultline.sim.search.ModelCheckTarget;
 import dev.faultline.sim.search.ModelCheckable;
-import dev.faultline.sim.search.StateRestoreMode;
 import dev.faultline.sim.search.checker.ModelChecker;
 import java.util.Locale;
 
@@ -49,8 +48,7 @@ public record LocalReplay(String engine, long stepBudget, Strategy strategy, Loc
             .withStates(maxStates)
             .withSteps(ModelCheckLimits.SMALL.steps(), stepBudget);
     ModelCheckTarget model = ModelCheckable.world(target, role, family).orElseThrow().of(strategy);
-    if (!(new ModelChecker(model, limits, StateRestoreMode.REPLAY).explore()
-        instanceof ModelCheckResult.Broken found)) {
+    if (!(new ModelChecker(model, limits).explore() instanceof ModelCheckResult.Broken found)) {
       return new ReplayReport("", /* isConclusive= */ true);
     }
     CounterexampleTrace path = found.trace();

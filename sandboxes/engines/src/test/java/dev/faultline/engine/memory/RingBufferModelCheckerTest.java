@@ -15,7 +15,6 @@ import dev.faultline.sim.Trace;
 import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckResult;
 import dev.faultline.sim.search.ModelCheckable;
-import dev.faultline.sim.search.StateRestoreMode;
 import dev.faultline.sim.search.checker.ModelChecker;
 import dev.faultline.sim.trace.RunNarration;
 import java.util.List;
@@ -216,8 +215,7 @@ class RingBufferModelCheckerTest {
   private static ModelCheckResult modelCheck(String spec, Strategy strategy) {
     return new ModelChecker(
             ModelCheckable.world(ENGINE, "ring", spec).orElseThrow().of(strategy),
-            ModelCheckLimits.SMALL.withStates(60_000),
-            StateRestoreMode.REPLAY)
+            ModelCheckLimits.SMALL.withStates(60_000))
         .explore();
   }
 }

@@ -151,12 +151,6 @@ final class CacheAsideSearchModel implements ModelCheckSpec {
       return Optional.empty();
     }
 
-    /// A later write may remove the entry.
-    @Override
-    public boolean isStable() {
-      return false;
-    }
-
     private boolean isQuiescent(GlobalState state, CacheAsideDatabase database) {
       for (int node = 0; node < nodeCount; node++) {
         if (node == CacheAsideTopology.CACHE || node == CacheAsideTopology.DATABASE) {

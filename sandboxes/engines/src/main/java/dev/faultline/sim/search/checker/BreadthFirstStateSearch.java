@@ -8,7 +8,6 @@ import dev.faultline.sim.search.ModelCheckInvariant;
 import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckResult;
 import dev.faultline.sim.search.ModelCheckSpec;
-import dev.faultline.sim.search.StateRestoreMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +23,6 @@ final class BreadthFirstStateSearch implements GlobalState {
 
   private final ModelCheckSpec model;
   private final ModelCheckLimits limits;
-  private final boolean reduces;
   private final SharedModelCheckContext shared;
   private final NetworkStateInternTable networks;
   private final MonitorStateInternTable monitors;
@@ -40,23 +38,15 @@ final class BreadthFirstStateSearch implements GlobalState {
   private final int[] successor;
   private int depth;
   private int expanding = NO_STATE;
-  private @Nullable PartialOrderReduction reduction;
-  private boolean foundNewState;
   private @Nullable ModelCheckViolation violation;
 
-  /// @param reduces whether to apply partial-order reduction
-  BreadthFirstStateSearch(
-      ModelCheckSpec model,
-      ModelCheckLimits limits,
-      StateRestoreMode restoreMode,
-      boolean reduces) {
+  BreadthFirstStateSearch(ModelCheckSpec model, ModelCheckLimits limits) {
     this.model = model;
-    this.reduces = reduces;
     this.limits = limits;
     shared = new SharedModelCheckContext(model, limits);
     networks = new NetworkStateInternTable(shared);
     monitors = new MonitorStateInternTable(model, shared);
-    nodes = new NodeStateInternTable(shared, restoreMode, networks, monitors, limits);
+    nodes = new NodeStateInternTable(shared, networks, monitors, limits);
     invariants = List.copyOf(model.invariants());
     nodeCount = shared.nodeCount();
     networkSlot = nodeCount;
@@ -93,7 +83,7 @@ final class BreadthFirstStateSearch implements GlobalState {
           : new CounterexampleBuilder(shared, monitors, starts).of(violation, path, states.size());
     }
     return unmodelled == null
-        ? new ModelCheckResult.Holds(states.size(), depth, reduces)
+        ? new ModelCheckResult.Holds(states.size(), depth)
         : undecided(unmodelled);
   }
 
@@ -145,9 +135,6 @@ final class BreadthFirstStateSearch implements GlobalState {
       }
     }
     int[] inFlight = messages.stream().mapToInt(Integer::intValue).toArray();
-    if (reduces) {
-      reduction = PartialOrderReduction.analyze(shared, nodes, networks, inFlight);
-    }
     successor[networkSlot] = networks.intern(inFlight);
     successor[crashSlot] = shared.faultModel().crashes();
     states.add(successor, NO_STATE, NO_EFFECT);
@@ -159,26 +146,13 @@ final class BreadthFirstStateSearch implements GlobalState {
     while (violation == null && expanding + 1 < end) {
       expanding++;
       states.read(expanding, row);
-      int only =
-          reduction == null
-              ? PartialOrderReduction.ALL
-              : reduction.chooseNode(row, row[networkSlot]);
-      if (only == PartialOrderReduction.ALL || !reachesNewState(only)) {
-        for (int node = 0; node < nodeCount; node++) {
-          expand(node);
-        }
+      for (int node = 0; node < nodeCount; node++) {
+        expand(node);
       }
     }
     if (states.size() > end) {
       depth++;
     }
-  }
-
-  /// Expands only `node`, and returns whether that reached a new state.
-  private boolean reachesNewState(int node) {
-    foundNewState = false;
-    expand(node);
-    return foundNewState;
   }
 
   private void expand(int node) {
@@ -222,7 +196,6 @@ final class BreadthFirstStateSearch implements GlobalState {
     successor[crashSlot] -= crash;
     int added = states.add(successor, expanding, effect.id());
     if (added != VisitedStateTable.KNOWN) {
-      foundNewState = true;
       check(added);
     }
   }

@@ -1,18 +1,16 @@
 package dev.faultline.sim.search.checker;
 
 import dev.faultline.sim.value.CollectionFactory;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The instance fields of one class, inherited ones first and otherwise in declaration order, and a
-/// way to instantiate it. Access is set up once.
+/// The instance fields of one class, inherited ones first and otherwise in declaration order.
+/// Access is set up once.
 final class ClassFieldLayout {
 
   private static final ClassValue<ClassFieldLayout> CACHE =
@@ -63,46 +61,11 @@ final class ClassFieldLayout {
     return fields[field].getName();
   }
 
-  boolean isPrimitive(int field) {
-    return fields[field].getType().isPrimitive();
-  }
-
   @Nullable Object get(Object object, int field) {
     try {
       return fields[field].get(object);
     } catch (IllegalAccessException e) {
       throw new IllegalStateException(qualifiedName(field) + " cannot be read", e);
-    }
-  }
-
-  void set(Object object, int field, @Nullable Object value) {
-    try {
-      fields[field].set(object, value);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException(qualifiedName(field) + " cannot be set", e);
-    }
-  }
-
-  /// A new object, from the constructor without parameters.
-  Object create() {
-    try {
-      Constructor<?> constructor = type.getDeclaredConstructor();
-      constructor.setAccessible(true);
-      return constructor.newInstance();
-    } catch (ReflectiveOperationException e) {
-      throw new UnsearchableProgramException("uncopied", type.getName());
-    }
-  }
-
-  /// Creates a record of this class from `components`.
-  Object rebuild(@Nullable Object[] components) {
-    Class<?>[] types = Arrays.stream(fields).map(Field::getType).toArray(Class<?>[]::new);
-    try {
-      Constructor<?> constructor = type.getDeclaredConstructor(types);
-      constructor.setAccessible(true);
-      return constructor.newInstance(components);
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("a copy of " + type.getName() + " cannot be made", e);
     }
   }
 

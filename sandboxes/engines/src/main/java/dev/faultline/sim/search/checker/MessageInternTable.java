@@ -46,8 +46,4 @@ final class MessageInternTable {
   Message message(int id) {
     return messages.get(id);
   }
-
-  int count() {
-    return messages.size();
-  }
 }

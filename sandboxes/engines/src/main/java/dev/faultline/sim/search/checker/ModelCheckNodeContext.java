@@ -6,7 +6,6 @@ import dev.faultline.api.NodeId;
 import dev.faultline.api.NodeProgram;
 import dev.faultline.api.Payload;
 import dev.faultline.sim.ApiMisuseException;
-import dev.faultline.sim.Check;
 import dev.faultline.sim.NodeSpec;
 import dev.faultline.sim.RunListener;
 import dev.faultline.sim.TraceEvent;
@@ -46,29 +45,8 @@ final class ModelCheckNodeContext implements Context {
     this.shared = shared;
     id = new NodeId(node);
     nodeDisk = new ModelCheckNodeDisk(this);
-    random = new ModelCheckNodeRandom(this, 0);
+    random = new ModelCheckNodeRandom(this);
     requests = shared.requests(node);
-  }
-
-  private ModelCheckNodeContext(ModelCheckNodeContext original) {
-    shared = original.shared;
-    id = original.id;
-    nodeDisk = original.nodeDisk.copy(this);
-    random = new ModelCheckNodeRandom(this, original.random.drawn());
-    timers = original.timers;
-    requests = original.requests;
-    incarnation = original.incarnation;
-    Check.that(original.statics == null, "static fields are restored only by replay");
-    NodeProgram running = original.program;
-    if (running != null) {
-      program = spec().program().get();
-      new NodeProgramDeepCopier(original, this).into(running, program);
-    }
-  }
-
-  /// A modifiable deep copy.
-  ModelCheckNodeContext copy() {
-    return new ModelCheckNodeContext(this);
   }
 
   int node() {

@@ -28,16 +28,6 @@ final class ModelCheckNodeDisk implements Disk {
     this.context = context;
   }
 
-  /// A copy for another context. Stored values are immutable.
-  ModelCheckNodeDisk copy(ModelCheckNodeContext other) {
-    ModelCheckNodeDisk copy = new ModelCheckNodeDisk(other);
-    copy.durable.putAll(durable);
-    copy.log.addAll(log);
-    copy.unsynced.addAll(unsynced);
-    copy.durableLog = durableLog;
-    return copy;
-  }
-
   @Override
   public void put(String key, Payload value) {
     PayloadValues.checkKey(key);

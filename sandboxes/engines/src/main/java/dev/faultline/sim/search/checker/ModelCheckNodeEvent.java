@@ -37,9 +37,4 @@ record ModelCheckNodeEvent(SearchTransition.Kind kind, int number, int moment, l
   ModelCheckNodeEvent crashingAt(int crashMoment, long lostWrites) {
     return new ModelCheckNodeEvent(kind, number, crashMoment, lostWrites);
   }
-
-  /// Whether the node crashes.
-  boolean isCrash() {
-    return kind == SearchTransition.Kind.CRASH || moment != NO_CRASH;
-  }
 }

@@ -16,13 +16,9 @@ final class ModelCheckNodeRandom implements RandomGenerator {
   private final SeededRandom stream;
   private int drawn;
 
-  ModelCheckNodeRandom(ModelCheckNodeContext context, int drawn) {
+  ModelCheckNodeRandom(ModelCheckNodeContext context) {
     this.context = context;
     stream = SeededRandom.stream(PUBLIC_SEED, STREAM, context.node());
-    while (this.drawn < drawn) {
-      stream.nextLong();
-      this.drawn++;
-    }
   }
 
   int drawn() {

@@ -3,7 +3,6 @@ package dev.faultline.sim.search.checker;
 import dev.faultline.sim.search.ModelCheckFaultModel;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,15 +63,6 @@ final class NetworkStateInternTable {
   /// The distinct messages in flight to `node`.
   MessageInternTable.Message[] to(int net, int node) {
     return perNode.get(net)[node];
-  }
-
-  /// Whether all messages to `node` in `slots` are in flight.
-  boolean containsAll(int net, int node, BitSet slots) {
-    int held = 0;
-    for (MessageInternTable.Message message : to(net, node)) {
-      held += slots.get(message.slot()) ? 1 : 0;
-    }
-    return held == slots.cardinality();
   }
 
   /// The network state after applying `delta` to `net`.

@@ -9,7 +9,6 @@ import dev.faultline.sim.search.ModelCheckFaultModel;
 import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckResult;
 import dev.faultline.sim.search.SearchTransition;
-import dev.faultline.sim.search.StateRestoreMode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -29,7 +28,6 @@ final class NodeStateInternTable {
   private static final int MEMORY_FACTOR = 3;
 
   private final SharedModelCheckContext shared;
-  private final StateRestoreMode restoreMode;
   private final NetworkStateInternTable networks;
   private final MonitorStateInternTable monitors;
   private final long stepsPerCall;
@@ -40,12 +38,10 @@ final class NodeStateInternTable {
 
   NodeStateInternTable(
       SharedModelCheckContext shared,
-      StateRestoreMode restoreMode,
       NetworkStateInternTable networks,
       MonitorStateInternTable monitors,
       ModelCheckLimits limits) {
     this.shared = shared;
-    this.restoreMode = restoreMode;
     this.networks = networks;
     this.monitors = monitors;
     stepsPerCall = limits.stepsPerCall();
@@ -57,10 +53,6 @@ final class NodeStateInternTable {
 
   NodeTransitionEffect effect(int id) {
     return effects.get(id);
-  }
-
-  int count() {
-    return locals.size();
   }
 
   /// The effect of the first start of `node`, during which it cannot crash.
@@ -242,8 +234,7 @@ final class NodeStateInternTable {
 
   /// A modifiable context in the state `local`.
   private ModelCheckNodeContext restore(LocalNodeState local) {
-    ModelCheckNodeContext context =
-        restoreMode == StateRestoreMode.SNAPSHOT ? local.context().copy() : replayed(local);
+    ModelCheckNodeContext context = replayed(local);
     if (!encode(context).equals(local.key())) {
       throw nondeterministic(local);
     }

@@ -1,5 +1,5 @@
-/// The model checker: breadth-first search, state encoding and partial-order reduction. Its entry
-/// point is {@link dev.faultline.sim.search.checker.ModelChecker}.
+/// The model checker: breadth-first search and state encoding. Its entry point is {@link
+/// dev.faultline.sim.search.checker.ModelChecker}.
 @NullMarked
 package dev.faultline.sim.search.checker;
 

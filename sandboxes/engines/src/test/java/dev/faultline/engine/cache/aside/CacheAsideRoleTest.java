@@ -21,7 +21,6 @@ import dev.faultline.sim.manual.ManualActionText;
 import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckResult;
 import dev.faultline.sim.search.ModelCheckable;
-import dev.faultline.sim.search.StateRestoreMode;
 import dev.faultline.sim.search.checker.ModelChecker;
 import java.util.List;
 import java.util.Locale;
@@ -163,8 +162,7 @@ class CacheAsideRoleTest {
   private ModelCheckResult modelCheck(String model, Strategy strategy) {
     return new ModelChecker(
             ModelCheckable.world(engine, "aside", model).orElseThrow().of(strategy),
-            ModelCheckLimits.SMALL,
-            StateRestoreMode.REPLAY)
+            ModelCheckLimits.SMALL)
         .explore();
   }
 

@@ -20,7 +20,6 @@ import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckResult;
 import dev.faultline.sim.search.ModelCheckable;
 import dev.faultline.sim.search.NamedModelCheckSpec;
-import dev.faultline.sim.search.StateRestoreMode;
 import dev.faultline.sim.search.checker.ModelChecker;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -127,7 +126,6 @@ class CoordinatorModelCheckSpecTest {
 
   private static ModelCheckResult explore(String name, Strategy strategy) {
     NamedModelCheckSpec model = ModelCheckable.world(ENGINE, "coordinator", name).orElseThrow();
-    return new ModelChecker(model.of(strategy), ModelCheckLimits.SMALL, StateRestoreMode.REPLAY)
-        .explore();
+    return new ModelChecker(model.of(strategy), ModelCheckLimits.SMALL).explore();
   }
 }

@@ -23,7 +23,6 @@ import dev.faultline.sim.search.ModelCheckResult;
 import dev.faultline.sim.search.ModelCheckable;
 import dev.faultline.sim.search.NamedModelCheckSpec;
 import dev.faultline.sim.search.SearchTransition;
-import dev.faultline.sim.search.StateRestoreMode;
 import dev.faultline.sim.search.checker.ModelChecker;
 import java.util.List;
 import java.util.Optional;
@@ -118,12 +117,11 @@ class AcceptorModelCheckSpecTest {
 
   @Test
   void builtInAcceptorPassesModelCheck() {
-    assertThat(explore(2, ONCE, PlainAcceptor::new))
-        .isEqualTo(new ModelCheckResult.Holds(973, 18, false));
+    assertThat(explore(2, ONCE, PlainAcceptor::new)).isEqualTo(new ModelCheckResult.Holds(973, 18));
     assertThat(explore(2, ONE_CRASH, PlainAcceptor::new))
         .isInstanceOf(ModelCheckResult.Holds.class);
     assertThat(explore(2, ModelCheckFaultModel.plain(), PlainAcceptor::new))
-        .isEqualTo(new ModelCheckResult.Holds(10_989, 24, false));
+        .isEqualTo(new ModelCheckResult.Holds(10_989, 24));
   }
 
   @Test
@@ -173,11 +171,11 @@ class AcceptorModelCheckSpecTest {
     assertThat(
             ModelCheckable.world(engine, "acceptor", "every-order")
                 .map(AcceptorModelCheckSpecTest::check))
-        .contains(new ModelCheckResult.Holds(10_989, 24, false));
+        .contains(new ModelCheckResult.Holds(10_989, 24));
     assertThat(
             ModelCheckable.world(engine, "acceptor", "every-crash")
                 .map(AcceptorModelCheckSpecTest::check))
-        .contains(new ModelCheckResult.Holds(17_514, 20, false));
+        .contains(new ModelCheckResult.Holds(17_514, 20));
   }
 
   @Test
@@ -194,14 +192,12 @@ class AcceptorModelCheckSpecTest {
   }
 
   private static ModelCheckResult check(NamedModelCheckSpec model) {
-    return new ModelChecker(
-            model.of(PlainAcceptor::new), ModelCheckLimits.SMALL, StateRestoreMode.REPLAY)
-        .explore();
+    return new ModelChecker(model.of(PlainAcceptor::new), ModelCheckLimits.SMALL).explore();
   }
 
   private static ModelCheckResult explore(
       int acceptors, ModelCheckFaultModel rules, Strategy strategy) {
     AcceptorModelCheckSpec model = new AcceptorModelCheckSpec(2, acceptors, rules, strategy);
-    return new ModelChecker(model, ModelCheckLimits.SMALL, StateRestoreMode.REPLAY).explore();
+    return new ModelChecker(model, ModelCheckLimits.SMALL).explore();
   }
 }

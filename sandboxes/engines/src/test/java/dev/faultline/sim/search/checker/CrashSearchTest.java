@@ -7,14 +7,13 @@ import dev.faultline.api.Payload;
 import dev.faultline.sim.search.ModelCheckFaultModel;
 import dev.faultline.sim.search.ModelCheckResult;
 import dev.faultline.sim.search.SearchTransition;
-import dev.faultline.sim.search.StateRestoreMode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// Crashes occur between events and at every I/O step, and lose writes as the fault model allows.
 class CrashSearchTest {
@@ -71,31 +70,28 @@ class CrashSearchTest {
   @ParameterizedTest
   @CsvSource({"OLDEST, '[[], [1], [1, 2], [1, 2, 3]]'", "ANY, all"})
   void survivingWritesFollowTheFaultModel(ModelCheckFaultModel.Survival survival, String expected) {
-    for (StateRestoreMode mode : StateRestoreMode.values()) {
-      Set<List<Integer>> found = new LinkedHashSet<>();
-      SingleNodeSearchModel model =
-          new SingleNodeSearchModel(1, Writer::new)
-              .faultModel(ModelCheckFaultModel.plain().withCrashes(1, survival))
-              .holds(state -> {
-                if (state.incarnation(0) == 1 && state.program(0) instanceof Writer writer) {
-                  found.add(List.copyOf(writer.found));
-                }
-                return true;
-              });
+    Set<List<Integer>> found = new LinkedHashSet<>();
+    SingleNodeSearchModel model =
+        new SingleNodeSearchModel(1, Writer::new)
+            .faultModel(ModelCheckFaultModel.plain().withCrashes(1, survival))
+            .holds(state -> {
+              if (state.incarnation(0) == 1 && state.program(0) instanceof Writer writer) {
+                found.add(List.copyOf(writer.found));
+              }
+              return true;
+            });
 
-      assertThat(model.explore(mode)).isInstanceOf(ModelCheckResult.Holds.class);
-      if (expected.equals("all")) {
-        assertThat(found).hasSize(8);
-      } else {
-        assertThat(found.stream().sorted((a, b) -> a.size() - b.size()).toList().toString())
-            .isEqualTo(expected);
-      }
+    assertThat(model.explore()).isInstanceOf(ModelCheckResult.Holds.class);
+    if (expected.equals("all")) {
+      assertThat(found).hasSize(8);
+    } else {
+      assertThat(found.stream().sorted((a, b) -> a.size() - b.size()).toList().toString())
+          .isEqualTo(expected);
     }
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void exploresCrashBetweenSendAndSync(StateRestoreMode mode) {
+  @Test
+  void exploresCrashBetweenSendAndSync() {
     SingleNodeSearchModel model =
         new SingleNodeSearchModel(1, EarlyReplier::new)
             .faultModel(
@@ -105,7 +101,7 @@ class CrashSearchTest {
                     || !(state.program(0) instanceof EarlyReplier program)
                     || program.isSaved);
 
-    ModelCheckResult.Broken violation = (ModelCheckResult.Broken) model.explore(mode);
+    ModelCheckResult.Broken violation = (ModelCheckResult.Broken) model.explore();
 
     assertThat(violation.choices())
         .extracting(SearchTransition::kind)
@@ -114,9 +110,8 @@ class CrashSearchTest {
     assertThat(violation.choices()).hasSize(2);
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void crashExemptNodeNeverCrashes(StateRestoreMode mode) {
+  @Test
+  void crashExemptNodeNeverCrashes() {
     SingleNodeSearchModel model =
         new SingleNodeSearchModel(1, Writer::new)
             .faultModel(
@@ -124,12 +119,11 @@ class CrashSearchTest {
             .withoutCrashes()
             .holds(state -> state.incarnation(0) == 0);
 
-    assertThat(model.explore(mode)).isInstanceOf(ModelCheckResult.Holds.class);
+    assertThat(model.explore()).isInstanceOf(ModelCheckResult.Holds.class);
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void thereAreNoMoreCrashesThanAllowed(StateRestoreMode mode) {
+  @Test
+  void thereAreNoMoreCrashesThanAllowed() {
     for (int crashes = 0; crashes <= 3; crashes++) {
       int max = crashes;
       SingleNodeSearchModel model =
@@ -139,7 +133,7 @@ class CrashSearchTest {
                       .withCrashes(crashes, ModelCheckFaultModel.Survival.OLDEST))
               .holds(state -> state.incarnation(0) < max);
 
-      assertThat(model.explore(mode))
+      assertThat(model.explore())
           .as(crashes + " crashes")
           .isInstanceOfSatisfying(
               ModelCheckResult.Broken.class,

@@ -10,7 +10,6 @@ import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.search.GlobalState;
 import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckResult;
-import dev.faultline.sim.search.StateRestoreMode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -206,7 +205,6 @@ class FairSearchTest {
     for (String key :
         List.of(
             "holds",
-            "holds.reduced",
             "steps",
             "states",
             "depth",
@@ -216,7 +214,6 @@ class FairSearchTest {
             "unsteady",
             "unreadable",
             "extends",
-            "uncopied",
             "large",
             "many",
             "deep",
@@ -244,7 +241,7 @@ class FairSearchTest {
   }
 
   private static ModelCheckResult explore(SingleNodeSearchModel model, ModelCheckLimits limits) {
-    return new ModelChecker(model, limits, StateRestoreMode.REPLAY).explore();
+    return new ModelChecker(model, limits).explore();
   }
 
   private static ModelCheckResult.Bound bound(ModelCheckResult result) {

@@ -10,7 +10,6 @@ import dev.faultline.sim.Sentence;
 import dev.faultline.sim.metering.Meter;
 import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckResult;
-import dev.faultline.sim.search.StateRestoreMode;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -19,8 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// Programs that a search must not be fooled by.
 @SuppressWarnings("UnusedVariable") // Write-only fields are state too.
@@ -231,59 +228,53 @@ class HostileProgramTest {
     }
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void methodsOfLearnersAreNotCalled(StateRestoreMode mode) {
-    assertThat(new SingleNodeSearchModel(3, HostileHolder::new).explore(mode))
+  @Test
+  void methodsOfLearnersAreNotCalled() {
+    assertThat(new SingleNodeSearchModel(3, HostileHolder::new).explore())
         .isInstanceOf(ModelCheckResult.Holds.class);
     assertThat(
-            ((ModelCheckResult.Holds)
-                    new SingleNodeSearchModel(3, HostileHolder::new).explore(mode))
+            ((ModelCheckResult.Holds) new SingleNodeSearchModel(3, HostileHolder::new).explore())
                 .states())
         .as("each set of requests, with its last request")
         .isEqualTo(1 + 3 + 3 * 2 + 3);
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void elementsOfArraysAreState(StateRestoreMode mode) {
+  @Test
+  void elementsOfArraysAreState() {
     SingleNodeSearchModel model =
         new SingleNodeSearchModel(2, ArrayHolder::new)
             .holds(state ->
                 !(state.program(0) instanceof ArrayHolder holder)
                     || holder.cells[0].value + holder.cells[1].value < 2);
 
-    assertThat(model.explore(mode))
+    assertThat(model.explore())
         .isInstanceOfSatisfying(
             ModelCheckResult.Broken.class, it -> assertThat(it.choices()).hasSize(2));
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void handlesCyclicObjectGraphs(StateRestoreMode mode) {
-    assertThat(new SingleNodeSearchModel(2, Circular::new).explore(mode))
-        .isEqualTo(new ModelCheckResult.Holds(5, 2, false));
+  @Test
+  void handlesCyclicObjectGraphs() {
+    assertThat(new SingleNodeSearchModel(2, Circular::new).explore())
+        .isEqualTo(new ModelCheckResult.Holds(5, 2));
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void detectsStaticState(StateRestoreMode mode) {
-    assertThat(new SingleNodeSearchModel(2, Shared::new).explore(mode))
+  @Test
+  void detectsStaticState() {
+    assertThat(new SingleNodeSearchModel(2, Shared::new).explore())
         .isInstanceOfSatisfying(
             ModelCheckResult.Undecided.class,
             it -> {
               assertThat(it.bound()).isEqualTo(ModelCheckResult.Bound.PROGRAM);
               assertThat(it.message()).isEqualTo(Sentence.of("search.unsteady", it.states(), "n"));
             });
-    assertThat(new SingleNodeSearchModel(1, StaticCounter::new).explore(mode))
+    assertThat(new SingleNodeSearchModel(1, StaticCounter::new).explore())
         .isInstanceOfSatisfying(
             ModelCheckResult.Undecided.class,
             it -> assertThat(it.bound()).isEqualTo(ModelCheckResult.Bound.PROGRAM));
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void orderThatProgramCanSeeIsPartOfTheState(StateRestoreMode mode) {
+  @Test
+  void orderThatProgramCanSeeIsPartOfTheState() {
     SingleNodeSearchModel model =
         new SingleNodeSearchModel(2, Ordered::new)
             .holds(state ->
@@ -291,30 +282,28 @@ class HostileProgramTest {
                     || ordered.seen.size() < 2
                     || ordered.newest() == 1);
 
-    assertThat(new SingleNodeSearchModel(2, Ordered::new).explore(mode))
-        .isEqualTo(new ModelCheckResult.Holds(5, 2, false));
-    assertThat(model.explore(mode))
+    assertThat(new SingleNodeSearchModel(2, Ordered::new).explore())
+        .isEqualTo(new ModelCheckResult.Holds(5, 2));
+    assertThat(model.explore())
         .isInstanceOfSatisfying(
             ModelCheckResult.Broken.class, it -> assertThat(it.choices()).hasSize(2));
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void aliasedListsDifferFromEqualLists(StateRestoreMode mode) {
+  @Test
+  void aliasedListsDifferFromEqualLists() {
     SingleNodeSearchModel model =
         new SingleNodeSearchModel(3, Aliased::new)
             .holds(
                 state -> !(state.program(0) instanceof Aliased aliased) || aliased.right.isEmpty());
 
-    assertThat(model.explore(mode))
+    assertThat(model.explore())
         .isInstanceOfSatisfying(
             ModelCheckResult.Broken.class, it -> assertThat(it.choices()).hasSize(2));
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void namesUnreadableClass(StateRestoreMode mode) {
-    assertThat(new SingleNodeSearchModel(1, IteratorHolder::new).explore(mode))
+  @Test
+  void namesUnreadableClass() {
+    assertThat(new SingleNodeSearchModel(1, IteratorHolder::new).explore())
         .isInstanceOfSatisfying(
             ModelCheckResult.Undecided.class,
             it -> {
@@ -324,19 +313,17 @@ class HostileProgramTest {
             });
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void hugeStateIsRefused(StateRestoreMode mode) {
-    assertThat(new SingleNodeSearchModel(1, Growing::new).explore(mode))
+  @Test
+  void hugeStateIsRefused() {
+    assertThat(new SingleNodeSearchModel(1, Growing::new).explore())
         .isInstanceOfSatisfying(
             ModelCheckResult.Undecided.class,
             it -> assertThat(it.message().arguments()).contains("65536"));
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void callbackThatNeverEndsIsStopped(StateRestoreMode mode) {
-    assertThat(new SingleNodeSearchModel(1, Endless::new).explore(mode))
+  @Test
+  void callbackThatNeverEndsIsStopped() {
+    assertThat(new SingleNodeSearchModel(1, Endless::new).explore())
         .isInstanceOfSatisfying(
             ModelCheckResult.Broken.class,
             it ->
@@ -352,8 +339,7 @@ class HostileProgramTest {
     ModelCheckLimits few = ModelCheckLimits.SMALL.withSteps(500, 1_000);
 
     ModelCheckResult result =
-        new ModelChecker(new SingleNodeSearchModel(1, Endless::new), few, StateRestoreMode.REPLAY)
-            .explore();
+        new ModelChecker(new SingleNodeSearchModel(1, Endless::new), few).explore();
 
     assertThat(result)
         .isInstanceOfSatisfying(
@@ -361,22 +347,20 @@ class HostileProgramTest {
             it -> assertThat(it.bound()).isEqualTo(ModelCheckResult.Bound.STEPS));
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void infiniteStateSpaceReachesTheLimit(StateRestoreMode mode) {
+  @Test
+  void infiniteStateSpaceReachesTheLimit() {
     SingleNodeSearchModel model = new SingleNodeSearchModel(1, UnboundedCounter::new);
     ModelCheckLimits limits = ModelCheckLimits.SMALL.withStates(100);
 
-    assertThat(new ModelChecker(model, limits, mode).explore())
+    assertThat(new ModelChecker(model, limits).explore())
         .isInstanceOfSatisfying(
             ModelCheckResult.Undecided.class,
             it -> assertThat(it.bound()).isEqualTo(ModelCheckResult.Bound.STATES));
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void exceptionIsReportedAsViolation(StateRestoreMode mode) {
-    assertThat(new SingleNodeSearchModel(2, Throwing::new).explore(mode))
+  @Test
+  void exceptionIsReportedAsViolation() {
+    assertThat(new SingleNodeSearchModel(2, Throwing::new).explore())
         .isInstanceOfSatisfying(
             ModelCheckResult.Broken.class,
             it -> {
@@ -385,14 +369,13 @@ class HostileProgramTest {
             });
   }
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void clockAndRandomUseAreUndecided(StateRestoreMode mode) {
-    assertThat(new SingleNodeSearchModel(1, ClockReader::new).explore(mode))
+  @Test
+  void clockAndRandomUseAreUndecided() {
+    assertThat(new SingleNodeSearchModel(1, ClockReader::new).explore())
         .isEqualTo(
             new ModelCheckResult.Undecided(
                 2, 1, ModelCheckResult.Bound.CLOCK, Sentence.of("search.clock", 2, "n")));
-    assertThat(new SingleNodeSearchModel(1, RandomUser::new).explore(mode))
+    assertThat(new SingleNodeSearchModel(1, RandomUser::new).explore())
         .isEqualTo(
             new ModelCheckResult.Undecided(
                 2, 1, ModelCheckResult.Bound.CHANCE, Sentence.of("search.chance", 2, "n")));

@@ -9,26 +9,20 @@ import dev.faultline.sim.search.ModelCheckFaultModel;
 import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckResult;
 import dev.faultline.sim.search.ModelCheckSpec;
-import dev.faultline.sim.search.StateRestoreMode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// The checker visits every state once, and finds a shortest counterexample.
 class ModelCheckerTest {
 
-  @ParameterizedTest
-  @EnumSource(StateRestoreMode.class)
-  void twoPhaseCommitHoldsInAllItsStates(StateRestoreMode mode) {
-    assertThat(explore(TwoPhaseCommitModel.of(1), mode))
-        .isEqualTo(new ModelCheckResult.Holds(39, 7, false));
-    assertThat(explore(TwoPhaseCommitModel.of(2), mode))
-        .isEqualTo(new ModelCheckResult.Holds(507, 12, false));
-    assertThat(explore(TwoPhaseCommitModel.of(3), mode))
-        .isEqualTo(new ModelCheckResult.Holds(7_083, 17, false));
-    assertThat(explore(TwoPhaseCommitModel.of(4), mode))
-        .isEqualTo(new ModelCheckResult.Holds(103_155, 22, false));
+  @Test
+  void twoPhaseCommitHoldsInAllItsStates() {
+    assertThat(explore(TwoPhaseCommitModel.of(1))).isEqualTo(new ModelCheckResult.Holds(39, 7));
+    assertThat(explore(TwoPhaseCommitModel.of(2))).isEqualTo(new ModelCheckResult.Holds(507, 12));
+    assertThat(explore(TwoPhaseCommitModel.of(3))).isEqualTo(new ModelCheckResult.Holds(7_083, 17));
+    assertThat(explore(TwoPhaseCommitModel.of(4)))
+        .isEqualTo(new ModelCheckResult.Holds(103_155, 22));
   }
 
   @Test
@@ -36,8 +30,8 @@ class ModelCheckerTest {
     for (int participants = 1; participants <= 2; participants++) {
       NaiveModelChecker naive = new NaiveModelChecker(TwoPhaseCommitModel.of(participants));
 
-      assertThat(explore(TwoPhaseCommitModel.of(participants), StateRestoreMode.REPLAY))
-          .isEqualTo(new ModelCheckResult.Holds(naive.states(), naive.depth(), false));
+      assertThat(explore(TwoPhaseCommitModel.of(participants)))
+          .isEqualTo(new ModelCheckResult.Holds(naive.states(), naive.depth()));
     }
   }
 
@@ -50,14 +44,12 @@ class ModelCheckerTest {
   void findsShortestCounterexample(TwoPhaseCommitModel.Flaw flaw, String property, int steps) {
     TwoPhaseCommitModel model = new TwoPhaseCommitModel(2, flaw, ModelCheckFaultModel.plain());
 
-    for (StateRestoreMode mode : StateRestoreMode.values()) {
-      ModelCheckResult.Broken violation = (ModelCheckResult.Broken) explore(model, mode);
+    ModelCheckResult.Broken violation = (ModelCheckResult.Broken) explore(model);
 
-      assertThat(violation.choices()).hasSize(steps);
-      assertThat(violation.outcome())
-          .isInstanceOfSatisfying(
-              RunOutcome.Broken.class, it -> assertThat(it.property()).isEqualTo(property));
-    }
+    assertThat(violation.choices()).hasSize(steps);
+    assertThat(violation.outcome())
+        .isInstanceOfSatisfying(
+            RunOutcome.Broken.class, it -> assertThat(it.property()).isEqualTo(property));
     assertThat(new NaiveModelChecker(model).shortest()).isEqualTo(steps);
   }
 
@@ -67,8 +59,7 @@ class ModelCheckerTest {
         new TwoPhaseCommitModel(
             2, TwoPhaseCommitModel.Flaw.COUNTS_VOTES, ModelCheckFaultModel.plain());
 
-    CounterexampleTrace trace =
-        ((ModelCheckResult.Broken) explore(model, StateRestoreMode.REPLAY)).trace();
+    CounterexampleTrace trace = ((ModelCheckResult.Broken) explore(model)).trace();
 
     assertThat(trace.nodes()).containsExactly("c", "p1", "p2");
     assertThat(trace.events())
@@ -84,20 +75,11 @@ class ModelCheckerTest {
   @Test
   void reportsWhichLimitWasReached() {
     ModelChecker states =
-        new ModelChecker(
-            TwoPhaseCommitModel.of(3),
-            ModelCheckLimits.SMALL.withStates(100),
-            StateRestoreMode.REPLAY);
+        new ModelChecker(TwoPhaseCommitModel.of(3), ModelCheckLimits.SMALL.withStates(100));
     ModelChecker depth =
-        new ModelChecker(
-            TwoPhaseCommitModel.of(3),
-            ModelCheckLimits.SMALL.withDepth(4),
-            StateRestoreMode.REPLAY);
+        new ModelChecker(TwoPhaseCommitModel.of(3), ModelCheckLimits.SMALL.withDepth(4));
     ModelChecker enough =
-        new ModelChecker(
-            TwoPhaseCommitModel.of(2),
-            ModelCheckLimits.SMALL.withDepth(12),
-            StateRestoreMode.REPLAY);
+        new ModelChecker(TwoPhaseCommitModel.of(2), ModelCheckLimits.SMALL.withDepth(12));
 
     assertThat(states.explore())
         .isInstanceOfSatisfying(
@@ -118,13 +100,10 @@ class ModelCheckerTest {
 
     NaiveModelChecker naive = new NaiveModelChecker(model);
 
-    assertThat(explore(model, StateRestoreMode.REPLAY))
-        .isEqualTo(new ModelCheckResult.Holds(naive.states(), naive.depth(), false));
-    assertThat(explore(model, StateRestoreMode.SNAPSHOT))
-        .isEqualTo(explore(model, StateRestoreMode.REPLAY));
+    assertThat(explore(model)).isEqualTo(new ModelCheckResult.Holds(naive.states(), naive.depth()));
   }
 
-  private static ModelCheckResult explore(ModelCheckSpec model, StateRestoreMode mode) {
-    return new ModelChecker(model, ModelCheckLimits.SMALL, mode).explore();
+  private static ModelCheckResult explore(ModelCheckSpec model) {
+    return new ModelChecker(model, ModelCheckLimits.SMALL).explore();
   }
 }

@@ -13,7 +13,6 @@ import dev.faultline.sim.search.ModelCheckInvariant;
 import dev.faultline.sim.search.ModelCheckLimits;
 import dev.faultline.sim.search.ModelCheckResult;
 import dev.faultline.sim.search.ModelCheckSpec;
-import dev.faultline.sim.search.StateRestoreMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,8 +76,8 @@ final class SingleNodeSearchModel implements ModelCheckSpec {
     return this;
   }
 
-  ModelCheckResult explore(StateRestoreMode mode) {
-    return new ModelChecker(this, ModelCheckLimits.SMALL.withStates(5_000), mode).explore();
+  ModelCheckResult explore() {
+    return new ModelChecker(this, ModelCheckLimits.SMALL.withStates(5_000)).explore();
   }
 
   @Override
@@ -118,11 +117,6 @@ final class SingleNodeSearchModel implements ModelCheckSpec {
           @Override
           public Optional<Sentence> violation(GlobalState state) {
             return invariant.test(state) ? Optional.empty() : Optional.of(Sentence.of("not.fine"));
-          }
-
-          @Override
-          public boolean isStable() {
-            return false;
           }
         });
   }

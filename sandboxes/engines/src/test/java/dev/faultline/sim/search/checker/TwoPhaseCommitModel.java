@@ -214,11 +214,6 @@ public final class TwoPhaseCommitModel implements ModelCheckSpec {
     }
 
     @Override
-    public boolean isStable() {
-      return true;
-    }
-
-    @Override
     public Optional<Sentence> violation(GlobalState state) {
       Decision seen = Decision.NONE;
       for (int i = 0; i <= participants; i++) {
@@ -248,11 +243,6 @@ public final class TwoPhaseCommitModel implements ModelCheckSpec {
     @Override
     public Property property() {
       return PROPERTY;
-    }
-
-    @Override
-    public boolean isStable() {
-      return true;
     }
 
     @Override

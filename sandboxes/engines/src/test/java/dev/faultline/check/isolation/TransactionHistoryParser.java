@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// - `[P: y2 z1]`: these versions match P. Each condition needs such a list, if only an empty one.
 ///
 /// Versions named 0, such as `x0`, were there from the start; `z=unborn` was not there yet.
-public final class TransactionHistoryParser {
+final class TransactionHistoryParser {
 
   private static final Pattern PART =
       Pattern.compile(
@@ -46,7 +46,7 @@ public final class TransactionHistoryParser {
   private TransactionHistoryParser() {}
 
   /// Parses `text`.
-  public static TransactionHistory read(String text) {
+  static TransactionHistory read(String text) {
     TransactionHistoryParser parser = new TransactionHistoryParser();
     Matcher parts = PART.matcher(text);
     int at = 0;
