@@ -1,12 +1,13 @@
 package dev.faultline.runner.debug;
 
+import dev.faultline.runner.debug.ValueRenderer.Owner;
 import dev.faultline.sim.metering.NodeStatics;
-import java.lang.reflect.Field;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -36,33 +37,26 @@ final class NodeStateReader {
   /// ones. The engine's objects are left out. If there are too many, the last is
   /// [ValueRenderer#OMITTED].
   Map<String, String> fields(Object instance) {
-    Map<String, String> values = new LinkedHashMap<>();
-    IdentityHashMap<Object, String> prefixes = new IdentityHashMap<>();
-    Object statics = NodeStatics.current();
-    List<Object> owners =
-        new ArrayList<>(statics == null ? List.of(instance) : List.of(instance, statics));
-    owners.forEach(it -> prefixes.put(it, ""));
-    for (int i = 0; i < owners.size(); i++) {
-      Object owner = owners.get(i);
-      for (Field field : renderer.fieldsOf(owner.getClass())) {
-        if (values.size() == MAX_FIELDS) {
-          values.put(ValueRenderer.OMITTED, ValueRenderer.OMITTED);
-          return values;
-        }
-        String name = prefixes.get(owner) + field.getName().replace(' ', '.');
-        Object value = ValueRenderer.read(field, owner);
-        if (prefixes.containsKey(value) || !isWanted.test(name)) {
-          continue;
-        }
-        if (value != null && isHelper(value) && owners.size() < MAX_HELPERS) {
-          prefixes.put(value, ValueRenderer.shorten(name) + ".");
-          owners.add(value);
-        } else {
-          values.put(shared(name), noted(name, value, renderer.fieldValue(instance, value)));
-        }
-      }
+    List<Owner> owners = Owner.roots(instance, NodeStatics.current());
+    Set<Object> listed = Collections.newSetFromMap(new IdentityHashMap<>());
+    owners.forEach(it -> listed.add(it.object()));
+    ValueRenderer.FieldVisitor visitor =
+        (prefix, field, value, rows) -> {
+          String name = prefix + field.getName().replace(' ', '.');
+          if (listed.contains(value) || !isWanted.test(name)) {
+            return;
+          }
+          if (value != null && isHelper(value) && owners.size() < MAX_HELPERS) {
+            listed.add(value);
+            owners.add(new Owner(ValueRenderer.shorten(name) + ".", value.getClass(), value));
+          } else {
+            rows.put(shared(name), noted(name, value, renderer.fieldValue(instance, value)));
+          }
+        };
+    Map<String, String> values = renderer.flatten(owners, MAX_FIELDS, visitor);
+    if (!values.containsKey(ValueRenderer.OMITTED)) {
+      values.values().removeIf(ValueRenderer::isOpaque);
     }
-    values.values().removeIf(ValueRenderer::isOpaque);
     return values;
   }
 

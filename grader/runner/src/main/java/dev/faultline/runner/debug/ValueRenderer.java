@@ -79,36 +79,57 @@ public final class ValueRenderer {
   ///
   /// @param statics its [NodeStatics] holder
   Map<String, String> fields(Object instance, @Nullable Object statics) {
-    Map<String, String> values = new LinkedHashMap<>();
-    List<Owner> owners = new ArrayList<>(List.of(new Owner("", instance.getClass(), instance)));
-    if (statics != null) {
-      owners.add(new Owner("", statics.getClass(), statics));
-    }
+    List<Owner> owners = Owner.roots(instance, statics);
+    return flatten(
+        owners,
+        MAX_FIELDS,
+        (prefix, field, value, rows) -> {
+          String name = field.getName();
+          String path =
+              shorten(prefix + (name.contains(" ") ? name.replaceAll("[ $]", ".") : name));
+          Class<?> type = field.getType();
+          if (isComponent(type)
+              && owners.size() < MAX_FIELDS
+              && owners.stream().noneMatch(it -> it.type() == type)) {
+            owners.add(new Owner(path + ".", type, value));
+          } else {
+            rows.put(path, fieldValue(instance, value));
+          }
+        });
+  }
+
+  /// Visits the fields of `owners` breadth first. After `maxRows` rows, the last is [#OMITTED].
+  Map<String, String> flatten(List<Owner> owners, int maxRows, FieldVisitor visitor) {
+    Map<String, String> rows = new LinkedHashMap<>();
     for (int i = 0; i < owners.size(); i++) {
       Owner owner = owners.get(i);
       for (Field field : fieldsOf(owner.type())) {
-        if (values.size() == MAX_FIELDS) {
-          values.put(OMITTED, OMITTED);
-          return values;
+        if (rows.size() == maxRows) {
+          rows.put(OMITTED, OMITTED);
+          return rows;
         }
-        String name = field.getName();
-        String path =
-            shorten(owner.prefix() + (name.contains(" ") ? name.replaceAll("[ $]", ".") : name));
         Object value = owner.object() == null ? null : read(field, owner.object());
-        Class<?> type = field.getType();
-        if (isComponent(type)
-            && owners.size() < MAX_FIELDS
-            && owners.stream().noneMatch(it -> it.type() == type)) {
-          owners.add(new Owner(path + ".", type, value));
-        } else {
-          values.put(path, fieldValue(instance, value));
-        }
+        visitor.visit(owner.prefix(), field, value, rows);
       }
     }
-    return values;
+    return rows;
   }
 
-  private record Owner(String prefix, Class<?> type, @Nullable Object object) {}
+  /// Adds a row for a field, appends its value to the owners, or skips it.
+  interface FieldVisitor {
+    void visit(String prefix, Field field, @Nullable Object value, Map<String, String> rows);
+  }
+
+  /// An object whose fields are listed under `prefix`.
+  record Owner(String prefix, Class<?> type, @Nullable Object object) {
+    static List<Owner> roots(Object instance, @Nullable Object statics) {
+      List<Owner> owners = new ArrayList<>(List.of(new Owner("", instance.getClass(), instance)));
+      if (statics != null) {
+        owners.add(new Owner("", statics.getClass(), statics));
+      }
+      return owners;
+    }
+  }
 
   /// The declared type decides, so that a node has the same rows in every step.
   private boolean isComponent(Class<?> type) {
@@ -280,7 +301,7 @@ public final class ValueRenderer {
     }
   }
 
-  List<Field> fieldsOf(Class<?> type) {
+  private List<Field> fieldsOf(Class<?> type) {
     return fieldCache.computeIfAbsent(
         type,
         _ -> {

@@ -10,8 +10,8 @@ import dev.faultline.custom.api.NodeDisk;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.ForwardingContext;
 import dev.faultline.sim.disk.SimulatedDisk;
-import dev.faultline.sim.disk.StoredByteSize;
 import dev.faultline.sim.metering.Meter;
+import dev.faultline.sim.value.PayloadByteSize;
 import dev.faultline.sim.value.PayloadValues;
 import dev.faultline.sim.value.RecordAccessor;
 import dev.faultline.sim.value.RecordAccessorCache;
@@ -121,7 +121,7 @@ final class HostedNodeContext extends ForwardingContext implements NodeContext {
             RecordAccessor.of(ApiMisuseException.requireNonNull("sizeBytes", value).getClass()),
             value);
     Meter.tick(CALL_STEPS + PART_STEPS * digest.parts());
-    return StoredByteSize.of(PayloadValues.copy(value));
+    return PayloadByteSize.stored(PayloadValues.copy(value));
   }
 
   @Override

@@ -12,7 +12,7 @@ import dev.faultline.sim.Property;
 import dev.faultline.sim.RunSpec;
 import dev.faultline.sim.adversary.Fuzzer;
 import dev.faultline.sim.disk.SimulatedDisk;
-import dev.faultline.sim.disk.StoredByteSize;
+import dev.faultline.sim.value.PayloadByteSize;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +126,7 @@ final class SpecBudgets {
     if (!needsSizes) {
       return;
     }
-    long bytes = StoredByteSize.of(message);
+    long bytes = PayloadByteSize.stored(message);
     count(from, Metric.SENT_BYTES_PER_OPERATION, bytes);
     reach(Metric.MESSAGE_BYTES, new BudgetCheck.Peak(bytes, from, to, message));
     if (bandwidths.length > 0) {
@@ -146,7 +146,7 @@ final class SpecBudgets {
   void onWrite(int node, int keyBytes, Payload value) {
     count(node, Metric.DISK_WRITES, 1);
     if (needsSizes) {
-      long bytes = keyBytes + StoredByteSize.of(value);
+      long bytes = keyBytes + PayloadByteSize.stored(value);
       callbackBytes += bytes;
       count(node, Metric.WRITTEN_BYTES_PER_OPERATION, bytes);
       reach(

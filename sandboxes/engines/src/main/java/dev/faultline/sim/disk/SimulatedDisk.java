@@ -4,6 +4,7 @@ import dev.faultline.api.Payload;
 import dev.faultline.sim.ApiMisuseException;
 import dev.faultline.sim.PowerCutMode;
 import dev.faultline.sim.TraceEvent;
+import dev.faultline.sim.value.PayloadByteSize;
 import dev.faultline.sim.value.PayloadValues;
 import dev.faultline.sim.value.StoredValue;
 import java.util.ArrayList;
@@ -131,7 +132,7 @@ public final class SimulatedDisk implements StoredValue.CopyingDisk {
     node.checkDiskLimits(Math.max(unsynced.size(), log.unsyncedCount()), log.entries.size());
   }
 
-  /// The [StoredByteSize] of the readable keys, values and log entries.
+  /// The [stored size][PayloadByteSize#stored] of the readable keys, values and log entries.
   public long sizeBytes() {
     if (!isMeasured) {
       isMeasured = true;
@@ -159,7 +160,7 @@ public final class SimulatedDisk implements StoredValue.CopyingDisk {
   }
 
   private long sizeOf(Object value) {
-    return isMeasured ? StoredByteSize.of(value) : 0;
+    return isMeasured ? PayloadByteSize.stored(value) : 0;
   }
 
   @Override

@@ -2,21 +2,50 @@ package dev.faultline.sim.value;
 
 import dev.faultline.api.Payload;
 import dev.faultline.sim.metering.Meter;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// The size of a value as tasks count it: a number, a flag or a constant has eight bytes, a text
-/// one for each character, and containers add nothing.
+/// The size of a value in bytes. A number has eight, and a text one for each character. The methods
+/// differ in what the other parts count. Pass only the simulator's copies, so that no code of a
+/// strategy is called.
 public final class PayloadByteSize extends PayloadLeafVisitor {
-
+  private final Rule rule;
   private long bytes;
 
-  private PayloadByteSize() {}
+  private enum Rule {
+    TASK,
+    STORED,
+    COMPACT
+  }
 
-  /// The size of `value`; a strategy pays a step for each of its parts.
+  private PayloadByteSize(Rule rule) {
+    this.rule = rule;
+  }
+
+  /// The size as tasks count it: a flag or a constant has eight bytes, and containers add nothing.
+  /// A strategy pays a step for each part.
   public static long of(Payload value) {
-    PayloadByteSize sink = new PayloadByteSize();
-    sink.value(value);
-    return sink.bytes;
+    return measure(value, Rule.TASK);
+  }
+
+  /// The size on a disk or a link. Every part has at least one byte, so that no data can be stored
+  /// for free in the shape of a value.
+  ///
+  /// This is not metered: the write has paid for each part, and measuring must not change a run.
+  public static long stored(Object value) {
+    Meter.hold();
+    try {
+      return measure(value, Rule.STORED);
+    } finally {
+      Meter.release();
+    }
+  }
+
+  /// The size if a flag, a constant or a null has one byte, and containers add nothing.
+  public static long compact(Payload value) {
+    return measure(value, Rule.COMPACT);
   }
 
   @Override
@@ -31,7 +60,11 @@ public final class PayloadByteSize extends PayloadLeafVisitor {
 
   @Override
   public void value(@Nullable Object value) {
-    Meter.tick(1);
+    if (rule == Rule.TASK) {
+      Meter.tick(1);
+    } else if (rule == Rule.STORED && hasHeader(value)) {
+      bytes++;
+    }
     super.value(value);
   }
 
@@ -41,8 +74,25 @@ public final class PayloadByteSize extends PayloadLeafVisitor {
       bytes += text.length();
     } else if (value instanceof byte[] array) {
       bytes += array.length;
-    } else if (value != null) {
-      bytes += Long.BYTES;
+    } else if (value == null) {
+      bytes += rule == Rule.TASK ? 0 : 1;
+    } else {
+      bytes += rule == Rule.COMPACT && !(value instanceof Number) ? 1 : Long.BYTES;
     }
+  }
+
+  private static long measure(Object value, Rule rule) {
+    PayloadByteSize size = new PayloadByteSize(rule);
+    size.value(value);
+    return size.bytes;
+  }
+
+  private static boolean hasHeader(@Nullable Object value) {
+    return value instanceof Record
+        || value instanceof String
+        || value instanceof byte[]
+        || value instanceof Collection
+        || value instanceof Map
+        || (value instanceof Optional<?> optional && optional.isPresent());
   }
 }
