@@ -6,6 +6,7 @@ import dev.faultline.content.model.Language;
 import dev.faultline.grader.Verdict.FamilyResult;
 import dev.faultline.sim.Measurement;
 import dev.faultline.sim.Property;
+import dev.faultline.sim.adversary.SkippedRuns;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -16,7 +17,7 @@ class VerdictMeasurementsTest {
       new Measurement("fast", Measurement.Metric.MEDIAN_LATENCY, "", 1_200_500, 40_000);
 
   @Test
-  void storedResultIsReadWithAndWithoutMeasurements() {
+  void storedResultIsReadWithAndWithoutOptionalFields() {
     JsonMapper json = new JsonMapper();
     FamilyResult result =
         new FamilyResult(
@@ -30,12 +31,15 @@ class VerdictMeasurementsTest {
             1,
             1,
             null,
-            List.of(SLOW));
+            List.of(SLOW),
+            new SkippedRuns(3, 7));
     ObjectNode stored = json.valueToTree(result);
 
     assertThat(json.treeToValue(stored, FamilyResult.class)).isEqualTo(result);
     stored.remove("measurements");
     assertThat(json.treeToValue(stored, FamilyResult.class).measurements()).isEmpty();
+    stored.remove("skipped");
+    assertThat(json.treeToValue(stored, FamilyResult.class).skipped()).isNull();
   }
 
   @Test

@@ -19,7 +19,7 @@ public final class UndecidedRunNotes {
     SentenceRenderer texts = SentenceRenderer.of(Engines.CUSTOM_PREFIX, locale);
     List<String> notes = new ArrayList<>();
     for (Verdict.FamilyResult family : verdict.families()) {
-      SkippedRuns skipped = SkippedRuns.of(family.says());
+      SkippedRuns skipped = Objects.requireNonNullElse(family.skipped(), SkippedRuns.NONE);
       if (SkippedRuns.isUndecided(family.says())) {
         notes.add(family.id() + ": " + texts.render(Objects.requireNonNull(family.says())));
       }

@@ -247,7 +247,19 @@ class SingleSecretValidationTest {
     Sentence message = Sentence.of("search.states", "100");
     Verdict.Search search = new Verdict.Search(100, isComplete);
     FamilyResult small =
-        new FamilyResult("small", false, true, 1, null, null, message, 1, 1, search);
+        new FamilyResult(
+            "small",
+            false,
+            true,
+            1,
+            Property.Kind.SAFETY,
+            null,
+            message,
+            1,
+            1,
+            search,
+            List.of(),
+            null);
     return with(verdict(Kind.PASSED, Reason.NONE, null, 10, "d"), List.of(small));
   }
 

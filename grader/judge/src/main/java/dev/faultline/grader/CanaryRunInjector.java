@@ -6,7 +6,6 @@ import dev.faultline.runner.GradingJob;
 import dev.faultline.runner.NextRunnerInstruction;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.RunOutcome;
-import dev.faultline.sim.Sentence;
 import dev.faultline.sim.metering.CanarySeeds;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -92,13 +91,14 @@ final class CanaryRunInjector {
     return switch (report) {
       case RunnerReport.Progress(int family, int done) ->
           family == canaryIndex ? null : new RunnerReport.Progress(originalIndex(family), done);
-      case RunnerReport.ModelChecked(
-              int family,
-              int states,
-              boolean isComplete,
-              Sentence message) -> {
-        check(family != canaryIndex, report);
-        yield new RunnerReport.ModelChecked(originalIndex(family), states, isComplete, message);
+      case RunnerReport.ModelChecked found -> {
+        check(found.family() != canaryIndex, report);
+        yield new RunnerReport.ModelChecked(
+            originalIndex(found.family()),
+            found.states(),
+            found.isExhaustive(),
+            found.message(),
+            found.skipped());
       }
       case RunnerReport.FamilyEnded ended -> {
         check(ended.family() != canaryIndex || failedAsExpected(ended), report);

@@ -7,6 +7,7 @@ import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.adversary.SkippedRuns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -159,7 +160,10 @@ final class RunnerReportCollector {
             searched == null || runs.isFuzzed()
                 ? null
                 : new Verdict.Search(searched.states(), searched.isExhaustive()),
-            report.measurements());
+            report.measurements(),
+            searched == null || searched.skipped().equals(SkippedRuns.NONE)
+                ? null
+                : searched.skipped());
     return switch (report.outcome()) {
       case RunOutcome.Passed() -> passed;
       case RunOutcome.Broken(String property, Property.Kind kind, _, Sentence message) ->
@@ -196,7 +200,8 @@ final class RunnerReportCollector {
         passed.runs(),
         passed.armedRuns(),
         null,
-        passed.measurements());
+        passed.measurements(),
+        null);
   }
 
   private static void check(boolean isValid, RunnerReport report) throws ChildProcessException {

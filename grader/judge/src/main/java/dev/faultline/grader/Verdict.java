@@ -7,6 +7,7 @@ import dev.faultline.sim.adversary.SkippedRuns;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The result of grading a submission. Messages are language-neutral keys with arguments.
@@ -199,6 +200,8 @@ public record Verdict(
   /// @param search the extent of a passed model check; otherwise null
   /// @param measurements the values that budgets limit: of the failing run, or else the highest of
   ///   all runs. Hidden runs count only if the exercise reveals them
+  /// @param skipped the shares of fuzzed runs that a pass skipped; null if there are none, and in
+  ///   older stored verdicts
   public record FamilyResult(
       String id,
       boolean hidden,
@@ -210,25 +213,11 @@ public record Verdict(
       int runs,
       int armedRuns,
       @Nullable Search search,
-      List<Measurement> measurements) {
+      List<Measurement> measurements,
+      @Nullable SkippedRuns skipped) {
     public FamilyResult {
       // Older stored verdicts have none.
       measurements = measurements == null ? List.of() : List.copyOf(measurements);
-    }
-
-    /// A result without measurements.
-    public FamilyResult(
-        String id,
-        boolean hidden,
-        boolean passed,
-        int points,
-        Property.@Nullable Kind kind,
-        @Nullable String property,
-        @Nullable Sentence says,
-        int runs,
-        int armedRuns,
-        @Nullable Search search) {
-      this(id, hidden, passed, points, kind, property, says, runs, armedRuns, search, List.of());
     }
 
     /// The result of a simulated family.
@@ -242,18 +231,34 @@ public record Verdict(
         @Nullable Sentence says,
         int runs,
         int armedRuns) {
-      this(id, hidden, passed, points, kind, property, says, runs, armedRuns, null);
+      this(
+          id, hidden, passed, points, kind, property, says, runs, armedRuns, null, List.of(), null);
     }
 
     /// A copy with another message.
     FamilyResult withMessage(Sentence other) {
       return new FamilyResult(
-          id, hidden, passed, points, kind, property, other, runs, armedRuns, search, measurements);
+          id,
+          hidden,
+          passed,
+          points,
+          kind,
+          property,
+          other,
+          runs,
+          armedRuns,
+          search,
+          measurements,
+          skipped);
     }
 
     /// A copy that also counts the earlier runs of `passed`.
     FamilyResult after(FamilyResult passed) {
-      SkippedRuns skipped = SkippedRuns.of(says).max(SkippedRuns.of(passed.says));
+      SkippedRuns both =
+          Stream.of(skipped, passed.skipped)
+              .filter(it -> this.passed && it != null)
+              .reduce(SkippedRuns::max)
+              .orElse(null);
       return new FamilyResult(
           id,
           hidden,
@@ -261,11 +266,12 @@ public record Verdict(
           points,
           kind,
           property,
-          this.passed && !skipped.equals(SkippedRuns.NONE) ? skipped.passMessage() : says,
+          both == null ? says : both.passMessage(),
           passed.runs + runs,
           passed.armedRuns + armedRuns,
           search,
-          measurements);
+          measurements,
+          both);
     }
   }
 

@@ -8,6 +8,7 @@ import dev.faultline.sim.Property;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.adversary.Fuzzer;
+import dev.faultline.sim.adversary.SkippedRuns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -66,6 +67,15 @@ class PartitionedFuzzJobTest {
         parts().merge(result(Optional.empty(), calm(), fuzzed(2), fuzzed(2), fuzzed(1)));
 
     assertThat(joined).isEqualTo(result(Optional.empty(), calm(), fuzzed(5)));
+  }
+
+  @Test
+  void passKeepsTheGreatestSkippedShares() throws Exception {
+    Verdict.FamilyResult merged = skipping(1, 7).after(fuzzed(1).result().after(skipping(3, 0)));
+
+    assertThat(merged.skipped()).isEqualTo(new SkippedRuns(3, 7));
+    assertThat(merged.says()).isEqualTo(Sentence.of("adversary.skipped", 3, 7));
+    assertThat(failed(1).result().after(merged)).isEqualTo(failed(4).result());
   }
 
   @Test
@@ -140,6 +150,20 @@ class PartitionedFuzzJobTest {
         List.of(families).stream().map(Report::result).toList(),
         recorded,
         new RunnerReport.Done());
+  }
+
+  private static Verdict.FamilyResult skipping(int undecidedPercent, int unfairPercent)
+      throws Exception {
+    SkippedRuns skipped = new SkippedRuns(undecidedPercent, unfairPercent);
+    RunnerReportCollector collector =
+        new RunnerReportCollector(
+            job(new GradingJob.Family(Fuzzer.FAMILY, List.of(), List.of(1L))),
+            List.of(ScenarioFamilySpec.fuzzed(1, 5)),
+            listener(new ArrayList<>()));
+    collector.onReport(new RunnerReport.ModelChecked(0, 1, false, skipped.passMessage(), skipped));
+    collector.onReport(fuzzed(1).ended());
+    collector.onReport(new RunnerReport.Done());
+    return collector.result().results().getFirst();
   }
 
   private static Report calm() {

@@ -245,7 +245,8 @@ final class GradingJobRunner {
     }
     RunOutcome outcome = found == null ? new RunOutcome.Passed() : found.outcome();
     if (outcome instanceof RunOutcome.Passed) {
-      listener.onReport(new RunnerReport.ModelChecked(family, runs, false, skipped.passMessage()));
+      listener.onReport(
+          new RunnerReport.ModelChecked(family, runs, false, skipped.passMessage(), skipped));
     }
     BitSet lines = executedLines();
     sampleFuzzSession(family, spec.seed(0), strategy);
@@ -283,7 +284,7 @@ final class GradingJobRunner {
     if (found.message() != null) {
       listener.onReport(
           new RunnerReport.ModelChecked(
-              family, found.states(), found.isExhaustive(), found.message()));
+              family, found.states(), found.isExhaustive(), found.message(), SkippedRuns.NONE));
     }
     listener.onReport(
         new RunnerReport.FamilyEnded(

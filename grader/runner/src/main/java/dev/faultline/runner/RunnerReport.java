@@ -5,6 +5,7 @@ import dev.faultline.runner.savedtest.SavedTestResult;
 import dev.faultline.sim.Measurement;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.adversary.SkippedRuns;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -21,7 +22,9 @@ public sealed interface RunnerReport {
   /// @param states the number of states or runs explored
   /// @param isExhaustive whether all were explored
   /// @param message how much was explored, and why it stopped
-  record ModelChecked(int family, int states, boolean isExhaustive, Sentence message)
+  /// @param skipped the fuzzed runs that showed nothing
+  record ModelChecked(
+      int family, int states, boolean isExhaustive, Sentence message, SkippedRuns skipped)
       implements RunnerReport {}
 
   /// Family `family` ended: all its runs passed, or the last of them did not.

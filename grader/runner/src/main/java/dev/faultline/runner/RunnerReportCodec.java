@@ -8,6 +8,7 @@ import dev.faultline.runner.savedtest.SavedTestResult;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.adversary.SkippedRuns;
 import dev.faultline.sim.metering.CodeProbes;
 import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.sim.replay.ShareLinkToken;
@@ -63,14 +64,11 @@ public final class RunnerReportCodec {
         out.string(ended.output()).longs(ended.executedLines());
         MeasurementCodec.write(out, ended.measurements());
       }
-      case RunnerReport.ModelChecked(
-              int family,
-              int states,
-              boolean isExhaustive,
-              Sentence message) ->
-          sentence(
-              out.constant(Kind.SEARCHED).integer(family).integer(states).bool(isExhaustive),
-              message);
+      case RunnerReport.ModelChecked found -> {
+        out.constant(Kind.SEARCHED).integer(found.family()).integer(found.states());
+        sentence(out.bool(found.isExhaustive()), found.message());
+        out.integer(found.skipped().undecidedPercent()).integer(found.skipped().unfairPercent());
+      }
       case RunnerReport.Recorded(
               int family,
               int run,
@@ -150,7 +148,11 @@ public final class RunnerReportCodec {
           case RUN_COMPLETED -> runCompleted(in);
           case SEARCHED ->
               new RunnerReport.ModelChecked(
-                  index(in), in.integer(0, ModelCheckLimits.MAX_STATES), in.bool(), sentence(in));
+                  index(in),
+                  in.integer(0, ModelCheckLimits.MAX_STATES),
+                  in.bool(),
+                  sentence(in),
+                  new SkippedRuns(in.integer(0, 100), in.integer(0, 100)));
           case SOLVER_RESULT ->
               new RunnerReport.SolverResult(
                   in.strings(ShareLinkToken.MAX_ACTIONS, MAX_TEXT_BYTES),

@@ -9,6 +9,7 @@ import dev.faultline.runner.ipc.MalformedFrameException;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.Sentence;
+import dev.faultline.sim.adversary.SkippedRuns;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -24,8 +25,8 @@ class RunnerReportCodecTest {
         new RunOutcome.Stopped(RunOutcome.StopReason.THREW, "onPrepare", 7, MESSAGE);
     return Stream.of(
         new RunnerReport.Progress(2, 40),
-        new RunnerReport.ModelChecked(2, 10_989, true, MESSAGE),
-        new RunnerReport.ModelChecked(2, 25_000, false, MESSAGE),
+        new RunnerReport.ModelChecked(2, 10_989, true, MESSAGE, SkippedRuns.NONE),
+        new RunnerReport.ModelChecked(2, 25_000, false, MESSAGE, new SkippedRuns(3, 100)),
         new RunnerReport.FamilyEnded(0, List.of(1L, -5L), 99, 1_000, 2, new RunOutcome.Passed()),
         new RunnerReport.FamilyEnded(
             1,

@@ -10,24 +10,9 @@ import org.jspecify.annotations.Nullable;
 public record SkippedRuns(int undecidedPercent, int unfairPercent) {
   public static final SkippedRuns NONE = new SkippedRuns(0, 0);
 
-  private static final String KEY = "adversary.skipped";
-
   /// Whether `reason`, the message of an inconclusive run, is that a spec could not decide it.
   public static boolean isUndecided(@Nullable Sentence reason) {
     return reason != null && reason.key().startsWith("spec.");
-  }
-
-  /// The shares that a [#passMessage] states; none for any other message.
-  public static SkippedRuns of(@Nullable Sentence message) {
-    if (message == null
-        || !message.key().equals(KEY)
-        || message.arguments().size() != 2
-        || !message.arguments().stream().allMatch(it -> it.matches("[0-9]{1,3}"))) {
-      return NONE;
-    }
-    return new SkippedRuns(
-        Integer.parseInt(message.arguments().getFirst()),
-        Integer.parseInt(message.arguments().getLast()));
   }
 
   /// The greater of each share. The result does not depend on how runners divide the sessions.
@@ -41,6 +26,6 @@ public record SkippedRuns(int undecidedPercent, int unfairPercent) {
   public Sentence passMessage() {
     return equals(NONE)
         ? Sentence.of("adversary.held")
-        : Sentence.of(KEY, undecidedPercent, unfairPercent);
+        : Sentence.of("adversary.skipped", undecidedPercent, unfairPercent);
   }
 }

@@ -75,7 +75,7 @@ class UndecidedRunTest {
     Fuzzer.Result result = fuzz(engine(UndecidedRunTest::readyMade, "abc", 3), RIGHT);
 
     assertThat(result.outcome()).isInstanceOf(RunOutcome.Passed.class);
-    assertThat(SkippedRuns.of(result.skipped().passMessage()).undecidedPercent()).isPositive();
+    assertThat(result.skipped().undecidedPercent()).isPositive();
   }
 
   @Test
