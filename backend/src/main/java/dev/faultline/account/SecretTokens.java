@@ -1,12 +1,8 @@
 package dev.faultline.account;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.faultline.grader.hash.Sha256;
 import java.security.SecureRandom;
 import java.util.Base64;
-import java.util.HexFormat;
 
 /// Random secrets for cookies and links. The database stores only their hashes.
 public final class SecretTokens {
@@ -25,11 +21,6 @@ public final class SecretTokens {
 
   /// SHA-256, as 64 hexadecimal digits.
   public static String hash(String token) {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(token.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this JDK has no SHA-256", e);
-    }
+    return Sha256.hex(token);
   }
 }

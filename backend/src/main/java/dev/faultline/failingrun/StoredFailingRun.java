@@ -1,12 +1,9 @@
 package dev.faultline.failingrun;
 
+import dev.faultline.grader.hash.Sha256;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.replay.ShareLinkToken;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 
 /// A stored failing run: its trace and its violation. It contains neither seed nor source.
@@ -32,13 +29,7 @@ public record StoredFailingRun(String json, int violationAt, Sentence message) {
 
   /// The run's id: the first 16 bytes of the SHA-256 of the JSON, hexadecimal.
   public String hash() {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256").digest(json.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this JDK has no SHA-256", e);
-    }
+    return Sha256.hex(json).substring(0, 2 * HASH_BYTES);
   }
 
   /// The token that identifies the run in links.

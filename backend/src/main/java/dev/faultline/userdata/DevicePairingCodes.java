@@ -1,13 +1,10 @@
 package dev.faultline.userdata;
 
+import dev.faultline.grader.hash.Sha256;
 import dev.faultline.sharedstate.ExpiringMap;
 import dev.faultline.sharedstate.SharedState;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
@@ -50,7 +47,7 @@ final class DevicePairingCodes {
       code.append(i > 0 && i % GROUP_LENGTH == 0 ? "-" : "");
       code.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
     }
-    String hash = hash(normalize(code.toString()));
+    String hash = Sha256.hex(normalize(code.toString()));
     visitorByHash.put(hash, visitor.toString());
     hashByVisitor.put(visitor.toString(), hash);
     return code.toString();
@@ -58,24 +55,15 @@ final class DevicePairingCodes {
 
   /// The visitor whose code is `input`, ignoring case and separators. The code stays valid.
   Optional<UUID> peek(String input) {
-    return visitorByHash.get(hash(normalize(input))).map(UUID::fromString);
+    return visitorByHash.get(Sha256.hex(normalize(input))).map(UUID::fromString);
   }
 
   /// Like `peek`, but invalidates the code.
   Optional<UUID> consume(String input) {
-    return visitorByHash.take(hash(normalize(input))).map(UUID::fromString);
+    return visitorByHash.take(Sha256.hex(normalize(input))).map(UUID::fromString);
   }
 
   private static String normalize(String input) {
     return input.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "");
-  }
-
-  private static String hash(String code) {
-    try {
-      MessageDigest sha = MessageDigest.getInstance("SHA-256");
-      return HexFormat.of().formatHex(sha.digest(code.getBytes(StandardCharsets.US_ASCII)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this JDK has no SHA-256", e);
-    }
   }
 }

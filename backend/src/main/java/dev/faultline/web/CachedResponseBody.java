@@ -1,11 +1,9 @@
 package dev.faultline.web;
 
+import dev.faultline.grader.hash.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.regex.Pattern;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
@@ -35,7 +33,7 @@ public final class CachedResponseBody {
   private CachedResponseBody(byte[] plain, int level) {
     this.level = level;
     this.plain = plain;
-    this.hash = hashOf(plain);
+    this.hash = Sha256.hex(plain);
   }
 
   /// A large body for a single response, compressed for speed rather than size.
@@ -73,10 +71,6 @@ public final class CachedResponseBody {
         .body(plain);
   }
 
-  byte[] plain() {
-    return plain;
-  }
-
   byte[] gzip() {
     byte[] compressed = gzip;
     if (compressed == null) {
@@ -111,14 +105,6 @@ public final class CachedResponseBody {
       }
     }
     return false;
-  }
-
-  private static String hashOf(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("this JDK has no SHA-256", e);
-    }
   }
 
   private static final class Gzip extends GZIPOutputStream {

@@ -3,7 +3,6 @@ package dev.faultline.bench;
 import dev.faultline.account.AccountTable;
 import dev.faultline.account.SecretTokens;
 import dev.faultline.authoring.edit.LessonEditService;
-import dev.faultline.authoring.store.ContentTree;
 import dev.faultline.authoring.store.CourseContentStore;
 import dev.faultline.authoring.store.CourseFileTable;
 import dev.faultline.bench.fixture.InProcessServer;
@@ -13,6 +12,7 @@ import dev.faultline.course.Course;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
 import dev.faultline.course.CourseTable;
+import dev.faultline.grader.hash.Sha256;
 import dev.faultline.visitor.Account;
 import java.io.IOException;
 import java.net.CookieManager;
@@ -21,7 +21,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
@@ -81,7 +80,7 @@ final class LessonPreviewBenchmark {
           throw new IllegalStateException("the preview lacks '" + edit + "'");
         }
         millis[Math.max(0, round)] = (System.nanoTime() - before) / 1e6;
-        hash = ContentTree.hashOf(text.getBytes(StandardCharsets.UTF_8));
+        hash = Sha256.hex(text);
       }
       return List.of(
           BenchmarkMeasurement.of(

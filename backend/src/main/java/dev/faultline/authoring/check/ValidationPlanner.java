@@ -1,6 +1,5 @@
 package dev.faultline.authoring.check;
 
-import dev.faultline.authoring.store.ContentTree;
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.model.AuthorDemoStrategy;
@@ -14,11 +13,11 @@ import dev.faultline.content.validation.FigureValidator;
 import dev.faultline.content.validation.PuzzleValidator;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.SourceFile;
+import dev.faultline.grader.hash.Sha256;
 import dev.faultline.panel.experiment.FormExperiment;
 import dev.faultline.panel.experiment.FormExperimentValidator;
 import dev.faultline.panel.simulation.AuthorStrategyRunner;
 import dev.faultline.submission.grading.GraderGateway;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,7 +146,7 @@ final class ValidationPlanner {
     return new ContentCheck.CheckStep(
         title,
         file.toString().replace('\\', '/'),
-        ContentTree.hashOf(all.getBytes(StandardCharsets.UTF_8)),
+        Sha256.hex(all),
         sources.stream().map(it -> it.name().replace(".java", "")).toList(),
         ContentCheck.CheckState.WAITING,
         List.of(),

@@ -11,6 +11,7 @@ import dev.faultline.content.model.Lesson;
 import dev.faultline.course.CourseMember;
 import dev.faultline.grader.SourceBundle;
 import dev.faultline.grader.SourceFile;
+import dev.faultline.grader.hash.Sha256;
 import dev.faultline.importer.ImportOptions;
 import dev.faultline.web.RequestRefusedException;
 import java.text.Normalizer;
@@ -125,7 +126,7 @@ public final class LessonEditService {
   /// @param base the hash of the file that the author edited; empty for a new file
   /// @throws RequestRefusedException with 409 if the file has changed since
   public String save(CourseMember author, String path, String base, byte[] content) {
-    String hash = ContentTree.hashOf(content);
+    String hash = Sha256.hex(content);
     return store.edit(
         author,
         draft -> {
@@ -146,7 +147,7 @@ public final class LessonEditService {
       throw RequestRefusedException.field(
           "type", "content-image", RequestRefusedException.abbreviate(type));
     }
-    String name = "assets/image-" + ContentTree.hashOf(content).substring(0, 12) + "." + extension;
+    String name = "assets/image-" + Sha256.hex(content).substring(0, 12) + "." + extension;
     return store.edit(
         author,
         draft -> {

@@ -1,10 +1,7 @@
 package dev.faultline.authoring.store;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.faultline.grader.hash.Sha256;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -35,18 +32,9 @@ public record ContentTree(SortedMap<String, StoredFile> files) {
     return new ContentTree(files);
   }
 
-  /// The SHA-256 of `content`, in hexadecimal.
-  public static String hashOf(byte[] content) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
-  }
-
   /// Equal for equal folders.
   public String hash() {
-    return hashOf(text().getBytes(StandardCharsets.UTF_8));
+    return Sha256.hex(text());
   }
 
   /// A hash of the other files in the folder of `path`, which deleting it may delete too. It omits

@@ -2,6 +2,7 @@ package dev.faultline.authoring.store;
 
 import dev.faultline.grader.SourceBundle;
 import dev.faultline.grader.SourceFile;
+import dev.faultline.grader.hash.Sha256;
 import dev.faultline.web.RequestRefusedException;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedMap;
@@ -50,7 +51,7 @@ public final class DraftFolder {
   }
 
   public void write(String path, byte[] content) {
-    String hash = ContentTree.hashOf(content);
+    String hash = Sha256.hex(content);
     files.put(ContentLimits.checkedPath(path), new ContentTree.StoredFile(hash, content.length));
     table.insert(course, hash, content);
   }

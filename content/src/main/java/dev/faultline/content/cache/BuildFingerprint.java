@@ -1,6 +1,7 @@
 package dev.faultline.content.cache;
 
 import com.vladsch.flexmark.parser.Parser;
+import dev.faultline.grader.hash.Sha256;
 import dev.faultline.grader.process.ChildProcessClassPath;
 import dev.faultline.sql.SqlScriptPresets;
 import java.io.IOException;
@@ -50,7 +51,7 @@ final class BuildFingerprint {
       }
     }
     checksums.keySet().removeIf(name -> name.endsWith("/") || name.startsWith("META-INF/"));
-    return DiskCache.hash(Runtime.version().feature() + " " + checksums);
+    return Sha256.hex(Runtime.version().feature() + " " + checksums);
   }
 
   private static void addJar(Path file, Map<String, Long> checksums) throws IOException {

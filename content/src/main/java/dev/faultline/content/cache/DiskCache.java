@@ -1,6 +1,7 @@
 package dev.faultline.content.cache;
 
 import dev.faultline.grader.JudgeOptions;
+import dev.faultline.grader.hash.Sha256;
 import dev.faultline.grader.process.ChildProcessClassPath;
 import java.io.File;
 import java.io.IOException;
@@ -11,10 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -135,7 +134,7 @@ public final class DiskCache {
   }
 
   private Path file(Path parent, String key) {
-    return parent.resolve(hash(build.get() + key));
+    return parent.resolve(Sha256.hex(build.get() + key));
   }
 
   private Optional<byte[]> read(Path file) {
@@ -165,21 +164,8 @@ public final class DiskCache {
   }
 
   private static byte[] checksum(Path file, byte[] value) {
-    return sha256(String.valueOf(file.getFileName())).digest(value);
-  }
-
-  /// The SHA-256 of `text`, in hexadecimal.
-  public static String hash(String text) {
-    return HexFormat.of().formatHex(sha256(text).digest());
-  }
-
-  private static MessageDigest sha256(String prefix) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(prefix.getBytes(StandardCharsets.UTF_8));
-      return digest;
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    MessageDigest digest = Sha256.newDigest();
+    digest.update(String.valueOf(file.getFileName()).getBytes(StandardCharsets.UTF_8));
+    return digest.digest(value);
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.content.model;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
+import dev.faultline.grader.hash.Sha256;
 import java.util.List;
 
 /// A strategy that an author wrote as an interactive demo. Like any other it is compiled, verified,
@@ -32,6 +33,6 @@ public record AuthorDemoStrategy(ExerciseSpec spec, SourceFile source) {
 
   /// The first 4 bytes of the SHA-256 of its source, in lower-case hexadecimal.
   public String fingerprint() {
-    return ExerciseVersionHash.sha256(source.text()).substring(0, 2 * FINGERPRINT_BYTES);
+    return Sha256.hex(source.text()).substring(0, 2 * FINGERPRINT_BYTES);
   }
 }

@@ -5,6 +5,7 @@ import dev.faultline.custom.SpecDescription;
 import dev.faultline.custom.view.ViewDefinition;
 import dev.faultline.grader.CustomSources;
 import dev.faultline.grader.SourceFile;
+import dev.faultline.grader.hash.Sha256;
 import dev.faultline.sim.Engines;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +48,7 @@ public record CustomExercise(
   public static String engineName(String exerciseId) {
     String name =
         Engines.CUSTOM_PREFIX
-            + ExerciseVersionHash.sha256(ContentNamespace.local(exerciseId))
-                .substring(0, NAME_DIGITS);
+            + Sha256.hex(ContentNamespace.local(exerciseId)).substring(0, NAME_DIGITS);
     return ContentNamespace.of(exerciseId).map(it -> it.qualify(name)).orElse(name);
   }
 

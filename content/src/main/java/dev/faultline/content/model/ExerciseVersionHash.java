@@ -2,10 +2,7 @@ package dev.faultline.content.model;
 
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.ScenarioFamilySpec;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import dev.faultline.grader.hash.Sha256;
 
 /// The version of an exercise: SHA-256 over exactly the settings that affect verdicts. Prose,
 /// hints, titles and example strategies may be edited without a new version.
@@ -58,15 +55,6 @@ public final class ExerciseVersionHash {
       text.append(" points ").append(family.points()).append('\n');
     }
     spec.custom().ifPresent(it -> text.append("custom ").append(it.hash()).append('\n'));
-    return sha256(text + extra);
-  }
-
-  static String sha256(String text) {
-    try {
-      MessageDigest sha = MessageDigest.getInstance("SHA-256");
-      return HexFormat.of().formatHex(sha.digest(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return Sha256.hex(text + extra);
   }
 }

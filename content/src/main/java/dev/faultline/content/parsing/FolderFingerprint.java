@@ -1,8 +1,8 @@
 package dev.faultline.content.parsing;
 
-import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.model.ContentFileNames;
 import dev.faultline.content.parsing.source.ContentFileText;
+import dev.faultline.grader.hash.Sha256;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -101,7 +101,7 @@ public final class FolderFingerprint {
     Map<String, Long> byName = new TreeMap<>();
     int prefix = path.toString().length();
     files.forEach((file, state) -> byName.put(file.toString().substring(prefix), state.checksum()));
-    return DiskCache.hash(byName.toString());
+    return Sha256.hex(byName.toString());
   }
 
   @Override

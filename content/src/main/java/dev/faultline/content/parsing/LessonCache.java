@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.model.ContentProblem;
+import dev.faultline.grader.hash.Sha256;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Optional;
@@ -36,7 +37,7 @@ public final class LessonCache {
     this.site = site;
     this.disk = disk;
     this.known = known;
-    this.glossary = DiskCache.hash(site.glossary().toString());
+    this.glossary = Sha256.hex(site.glossary().toString());
   }
 
   /// The cached result of {@link LessonReader#read}.

@@ -6,11 +6,8 @@ import dev.faultline.grader.Judge;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.faultline.grader.hash.Sha256;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -191,12 +188,6 @@ public final class ExerciseValidator {
   }
 
   private static GradingSecret fixedSecret(int number) {
-    try {
-      byte[] text = ("faultline gate secret " + number).getBytes(StandardCharsets.UTF_8);
-      byte[] hash = MessageDigest.getInstance("SHA-256").digest(text);
-      return GradingSecret.ofHex(HexFormat.of().formatHex(hash));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    return GradingSecret.ofHex(Sha256.hex("faultline gate secret " + number));
   }
 }

@@ -2,6 +2,7 @@ package dev.faultline.content.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.grader.hash.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,6 +112,6 @@ class DiskCacheTest {
   }
 
   private Path file(String key) {
-    return folder.resolve(DiskCache.hash("1" + key));
+    return folder.resolve(Sha256.hex("1" + key));
   }
 }

@@ -1,9 +1,9 @@
 package dev.faultline.grader;
 
+import dev.faultline.grader.hash.Sha256;
 import dev.faultline.runner.GradingJob;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.runner.ipc.IpcFrame;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class PassedJobCache {
   private record Key(String jobHash, List<ScenarioFamilySpec> specs) {
     static Key of(GradingJob job, List<ScenarioFamilySpec> specs) {
       byte[] encoded = job.toFrame(IpcFrame.Type.JOB).payload();
-      return new Key(HexFormat.of().formatHex(VerdictBuilder.sha256().digest(encoded)), specs);
+      return new Key(Sha256.hex(encoded), specs);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.faultline.grader;
 
 import dev.faultline.custom.run.SpecException;
 import dev.faultline.grader.compile.SourceDiagnostic;
+import dev.faultline.grader.hash.Sha256;
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.sim.Property;
@@ -11,7 +12,6 @@ import dev.faultline.sim.adversary.SkippedRuns;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -254,7 +254,7 @@ final class VerdictBuilder {
 
   /// SHA-256 over the texts, each after its length.
   static String codeHash(List<SourceFile> files) {
-    MessageDigest digest = sha256();
+    MessageDigest digest = Sha256.newDigest();
     for (SourceFile file : files) {
       byte[] text = file.text().getBytes(StandardCharsets.UTF_8);
       digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(text.length).array());
@@ -267,20 +267,12 @@ final class VerdictBuilder {
     if (ended.isEmpty()) {
       return "";
     }
-    MessageDigest digest = sha256();
+    MessageDigest digest = Sha256.newDigest();
     for (RunnerReport.FamilyEnded family : ended) {
       for (long run : family.digests()) {
         digest.update(ByteBuffer.allocate(Long.BYTES).putLong(run).array());
       }
     }
     return HexFormat.of().formatHex(digest.digest());
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
   }
 }

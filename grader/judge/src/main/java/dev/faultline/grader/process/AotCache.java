@@ -1,5 +1,6 @@
 package dev.faultline.grader.process;
 
+import dev.faultline.grader.hash.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -12,7 +13,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -137,7 +137,7 @@ final class AotCache {
 
   private static String key(ChildProcessClassPath classPath, List<String> options) {
     try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      MessageDigest digest = Sha256.newDigest();
       digest.update(System.getProperty("java.vm.version").getBytes(StandardCharsets.UTF_8));
       digest.update(System.getProperty("java.home").getBytes(StandardCharsets.UTF_8));
       digest.update(options.toString().getBytes(StandardCharsets.UTF_8));
@@ -147,8 +147,6 @@ final class AotCache {
         digest.update(fingerprint.getBytes(StandardCharsets.UTF_8));
       }
       return HexFormat.of().formatHex(digest.digest(), 0, 10);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
     } catch (IOException e) {
       throw new UncheckedIOException("the class path cannot be read", e);
     }

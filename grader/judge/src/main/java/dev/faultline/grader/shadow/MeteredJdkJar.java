@@ -1,5 +1,6 @@
 package dev.faultline.grader.shadow;
 
+import dev.faultline.grader.hash.Sha256;
 import dev.faultline.grader.meter.MeteredJdkIndex;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -9,7 +10,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -105,22 +105,18 @@ public final class MeteredJdkJar {
   }
 
   private static String key(List<Path> inputs) throws IOException {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      digest.update(System.getProperty("java.vm.version").getBytes(StandardCharsets.UTF_8));
-      digest.update(System.getProperty("java.home").getBytes(StandardCharsets.UTF_8));
-      for (Path input : inputs) {
-        try (Stream<Path> files = Files.walk(input)) {
-          for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-            String fingerprint =
-                file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file).toMillis();
-            digest.update(fingerprint.getBytes(StandardCharsets.UTF_8));
-          }
+    MessageDigest digest = Sha256.newDigest();
+    digest.update(System.getProperty("java.vm.version").getBytes(StandardCharsets.UTF_8));
+    digest.update(System.getProperty("java.home").getBytes(StandardCharsets.UTF_8));
+    for (Path input : inputs) {
+      try (Stream<Path> files = Files.walk(input)) {
+        for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+          String fingerprint =
+              file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file).toMillis();
+          digest.update(fingerprint.getBytes(StandardCharsets.UTF_8));
         }
       }
-      return HexFormat.of().formatHex(digest.digest(), 0, 10);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
     }
+    return HexFormat.of().formatHex(digest.digest(), 0, 10);
   }
 }
