@@ -14,12 +14,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.util.FileSystemUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /// `train`: starts a server on an empty data folder, sends the requests of a short first visit, and
@@ -49,7 +48,7 @@ final class AotTrainingCommand {
       try {
         serve(data, loader.get());
       } finally {
-        delete(data);
+        FileSystemUtils.deleteRecursively(data);
       }
       return ExitCode.OK;
     } catch (IOException e) {
@@ -107,14 +106,6 @@ final class AotTrainingCommand {
       client.send(
           HttpRequest.newBuilder(site.resolve(submission.get() + "/events")).build(),
           BodyHandlers.discarding());
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> found = Files.walk(folder)) {
-      for (Path path : found.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(path);
-      }
     }
   }
 }

@@ -4,7 +4,6 @@ import dev.faultline.scaffold.OutlineYamlEditor.Part;
 import dev.faultline.scaffold.OutlineYamlEditor.Title;
 import dev.faultline.scaffold.ScaffoldFiles.Change;
 import dev.faultline.scaffold.ScaffoldFiles.NewFile;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,7 +74,7 @@ public final class LessonScaffold {
   private OutlineFile outline() throws ScaffoldException {
     Path file = content.resolve(OUTLINE);
     if (Files.exists(file)) {
-      String text = read(file);
+      String text = ExerciseLocation.read(file);
       return new OutlineFile(OutlineYamlEditor.read(text), text, true);
     }
     if (builtIn.isEmpty()) {
@@ -88,15 +87,8 @@ public final class LessonScaffold {
   private Optional<OutlineYamlEditor> builtInOutline() throws ScaffoldException {
     return builtIn.isEmpty()
         ? Optional.empty()
-        : Optional.of(OutlineYamlEditor.read(read(builtIn.get().resolve(OUTLINE))));
-  }
-
-  private static String read(Path file) throws ScaffoldException {
-    try {
-      return Files.readString(file);
-    } catch (IOException e) {
-      throw new ScaffoldException("'" + file + "' cannot be read as UTF-8: " + e.getMessage());
-    }
+        : Optional.of(
+            OutlineYamlEditor.read(ExerciseLocation.read(builtIn.get().resolve(OUTLINE))));
   }
 
   private ScaffoldFiles scaffold(OutlineFile outline, Optional<String> requested, Title lesson)

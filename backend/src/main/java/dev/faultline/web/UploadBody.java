@@ -1,20 +1,22 @@
 package dev.faultline.web;
 
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferLimitException;
 import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.http.codec.multipart.Part;
 import org.springframework.web.server.ServerWebExchange;
 import reactor.core.publisher.Mono;
 
-/// Reads a file that a script sends as a request's whole body. [RequestBodyLimitFilter] lists the
-/// routes.
+/// Reads uploaded bytes. [RequestBodyLimitFilter] lists the routes that take files.
 public final class UploadBody {
 
   private UploadBody() {}
 
-  /// Call it after checking the sender.
+  /// A file that a script sends as a request's whole body. Call it after checking the sender.
   ///
   /// @param refusal the start of the message keys `-size` and `-time`
   public static byte[] read(
@@ -32,13 +34,25 @@ public final class UploadBody {
             _ ->
                 RequestRefusedException.of(
                     HttpStatus.CONTENT_TOO_LARGE, refusal + "-size", maxMebibytes))
-        .map(buffer -> {
-          byte[] bytes = new byte[buffer.readableByteCount()];
-          buffer.read(bytes);
-          DataBufferUtils.release(buffer);
-          return bytes;
-        })
+        .map(UploadBody::drain)
         .blockOptional()
         .orElse(new byte[0]);
+  }
+
+  /// The contents of a form's part; empty if it is missing.
+  public static byte[] read(@Nullable Part part) {
+    return Mono.justOrEmpty(part)
+        .map(Part::content)
+        .flatMap(DataBufferUtils::join)
+        .map(UploadBody::drain)
+        .blockOptional()
+        .orElse(new byte[0]);
+  }
+
+  /// Copies the bytes of `buffer`, and releases it.
+  public static byte[] drain(DataBuffer buffer) {
+    byte[] bytes = new byte[buffer.readableByteCount()];
+    DataBufferUtils.release(buffer.read(bytes));
+    return bytes;
   }
 }

@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
 
 /// The baseline of a typical online judge: a cold `javac` and `java` per submission, with the same
 /// workload but no verifier, metering, digest comparison or jail.
@@ -77,11 +77,7 @@ final class ColdJavacBaseline implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
+    FileSystemUtils.deleteRecursively(folder);
   }
 
   static void run(List<String> command) throws IOException, InterruptedException {

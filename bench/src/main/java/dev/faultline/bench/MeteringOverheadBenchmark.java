@@ -17,10 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import org.springframework.util.FileSystemUtils;
 
 /// `meter`: the time of metered code as a ratio to that of the same code unmetered, in one process
 /// with the options of a runner, alternating within each round.
@@ -150,7 +149,7 @@ final class MeteringOverheadBenchmark {
               String.valueOf(rounds)));
       return output(command).lines().mapToDouble(Double::parseDouble).toArray();
     } finally {
-      delete(folder);
+      FileSystemUtils.deleteRecursively(folder);
     }
   }
 
@@ -181,13 +180,5 @@ final class MeteringOverheadBenchmark {
       throw new IllegalStateException(command.getFirst() + " ended with " + exit);
     }
     return output;
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
-    }
   }
 }

@@ -5,6 +5,7 @@ import dev.faultline.course.roster.sheet.Worksheet;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.UploadBody;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -49,7 +50,7 @@ final class RosterImportPages {
   Page upload(@PathVariable UUID course, Requester requester, ServerWebExchange exchange) {
     CourseAccess.Membership teacher = access.instructor(course, requester);
     MultiValueMap<String, Part> parts = exchange.getMultipartData().blockOptional().orElseThrow();
-    byte[] file = RosterUploadTable.bytes(parts.getFirst("file"));
+    byte[] file = UploadBody.read(parts.getFirst("file"));
     if (parts.containsKey("preview")) {
       return Page.redirect(
           "courses/" + course + "/class-lists/" + uploads.save(teacher.member(), file));

@@ -7,13 +7,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
-import org.springframework.core.io.buffer.DataBufferUtils;
 import org.springframework.http.HttpStatus;
-import org.springframework.http.codec.multipart.Part;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
-import reactor.core.publisher.Mono;
 
 /// Keeps each instructor's latest class list or team list for an hour, so that any node can preview
 /// and apply it.
@@ -28,21 +24,6 @@ public final class RosterUploadTable implements MaintenanceTask {
   RosterUploadTable(JdbcClient jdbc, Clock clock) {
     this.jdbc = jdbc;
     this.clock = clock;
-  }
-
-  /// The contents of an uploaded part; empty if it is missing.
-  public static byte[] bytes(@Nullable Part part) {
-    return Mono.justOrEmpty(part)
-        .map(Part::content)
-        .flatMap(DataBufferUtils::join)
-        .map(buffer -> {
-          byte[] bytes = new byte[buffer.readableByteCount()];
-          buffer.read(bytes);
-          DataBufferUtils.release(buffer);
-          return bytes;
-        })
-        .blockOptional()
-        .orElse(new byte[0]);
   }
 
   public UUID save(CourseMember teacher, byte[] file) {

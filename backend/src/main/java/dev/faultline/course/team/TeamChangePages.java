@@ -11,6 +11,7 @@ import dev.faultline.visitor.Requester;
 import dev.faultline.visitor.UserDataExportZip;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.UploadBody;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,10 +81,9 @@ record TeamChangePages(
     CourseMember actor = access.instructor(course, requester).member();
     String path = path(find(course, assignment));
     MultiValueMap<String, Part> parts = exchange.getMultipartData().blockOptional().orElseThrow();
-    byte[] file = RosterUploadTable.bytes(parts.getFirst("file"));
+    byte[] file = UploadBody.read(parts.getFirst("file"));
     boolean isPasted = file.length == 0;
-    UUID upload =
-        uploads.save(actor, isPasted ? RosterUploadTable.bytes(parts.getFirst("list")) : file);
+    UUID upload = uploads.save(actor, isPasted ? UploadBody.read(parts.getFirst("list")) : file);
     return Page.redirect(path + "/preview?upload=" + upload + "&pasted=" + isPasted);
   }
 

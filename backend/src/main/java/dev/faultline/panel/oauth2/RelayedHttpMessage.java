@@ -1,5 +1,6 @@
 package dev.faultline.panel.oauth2;
 
+import dev.faultline.web.UploadBody;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
@@ -42,11 +43,7 @@ record RelayedHttpMessage(
         .ifPresent(it -> headers.put("X-Forwarded-For", List.of(it.getHostAddress())));
     String target = uri.getRawPath() + (uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery());
     return DataBufferUtils.join(request.getBody(), maxBodyBytes)
-        .map(buffer -> {
-          byte[] body = new byte[buffer.readableByteCount()];
-          DataBufferUtils.release(buffer.read(body));
-          return body;
-        })
+        .map(UploadBody::drain)
         .defaultIfEmpty(new byte[0])
         .map(body -> new RelayedHttpMessage(request.getMethod().name(), target, headers, body));
   }

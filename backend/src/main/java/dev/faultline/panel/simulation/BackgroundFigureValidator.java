@@ -9,21 +9,19 @@ import dev.faultline.content.model.Lesson;
 import dev.faultline.content.validation.FigureValidator;
 import dev.faultline.content.validation.FigureValidator.NoRunException;
 import dev.faultline.web.ServerOptions;
+import dev.faultline.web.content.ContentChangeWorker;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
 /// Reports to authors the figures that do not match their scripts. It skips built-in lessons that
 /// have not changed since the start, because `check` validates those.
 @Component
-final class BackgroundFigureValidator implements SmartLifecycle {
+final class BackgroundFigureValidator extends ContentChangeWorker {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackgroundFigureValidator.class);
 
@@ -31,14 +29,13 @@ final class BackgroundFigureValidator implements SmartLifecycle {
   private final FigureRunCache runs;
   private final NodeOptions node;
   private final Map<String, Lesson> builtIn;
-  private final Semaphore changes = new Semaphore(0);
-  private volatile Optional<Thread> thread = Optional.empty();
 
   BackgroundFigureValidator(
       ContentSnapshotHolder contentHolder,
       FigureRunCache runs,
       NodeOptions node,
       ServerOptions options) {
+    super("figures", contentHolder);
     this.node = node;
     this.contentHolder = contentHolder;
     this.runs = runs;
@@ -59,36 +56,7 @@ final class BackgroundFigureValidator implements SmartLifecycle {
   }
 
   @Override
-  public void start() {
-    contentHolder.onChange(changes::release);
-    changes.release();
-    thread = Optional.of(Thread.ofPlatform().name("figures").daemon().start(this::work));
-  }
-
-  @Override
-  public void stop() {
-    thread.ifPresent(Thread::interrupt);
-    thread = Optional.empty();
-  }
-
-  @Override
-  public boolean isRunning() {
-    return thread.isPresent();
-  }
-
-  private void work() {
-    try {
-      while (!Thread.currentThread().isInterrupted()) {
-        changes.acquire();
-        changes.drainPermits();
-        validateFigures();
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  private void validateFigures() {
+  protected void onContentChange() {
     CourseCatalogue catalogue = contentHolder.current().catalogue();
     try {
       List<ContentProblem> problems =

@@ -4,19 +4,18 @@ import dev.faultline.content.ContentLoader;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.submission.job.GradingQueue;
 import dev.faultline.web.ServerOptions;
+import dev.faultline.web.content.ContentChangeWorker;
 import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.stereotype.Component;
 
 /// Validates exercises in the background, one at a time: an instructor's, and those that are edited
 /// while the server runs.
 @Component
-public final class BackgroundExerciseValidator implements SmartLifecycle {
+public final class BackgroundExerciseValidator extends ContentChangeWorker {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackgroundExerciseValidator.class);
 
@@ -24,8 +23,6 @@ public final class BackgroundExerciseValidator implements SmartLifecycle {
   private final GraderGateway grader;
   private final GradingQueue queue;
   private final boolean isEnabled;
-  private final Semaphore changes = new Semaphore(0);
-  private volatile Optional<Thread> thread = Optional.empty();
 
   BackgroundExerciseValidator(
       ContentSnapshotHolder contentHolder,
@@ -33,6 +30,7 @@ public final class BackgroundExerciseValidator implements SmartLifecycle {
       GradingQueue queue,
       ContentLoader loader,
       ServerOptions options) {
+    super("validation", contentHolder);
     loader.useDescriber(grader::describe);
     this.queue = queue;
     this.contentHolder = contentHolder;
@@ -57,34 +55,9 @@ public final class BackgroundExerciseValidator implements SmartLifecycle {
   }
 
   @Override
-  public void start() {
-    contentHolder.onChange(changes::release);
-    changes.release();
-    thread = Optional.of(Thread.ofPlatform().name("validation").daemon().start(this::work));
-  }
-
-  @Override
-  public void stop() {
-    thread.ifPresent(Thread::interrupt);
-    thread = Optional.empty();
-  }
-
-  @Override
-  public boolean isRunning() {
-    return thread.isPresent();
-  }
-
-  private void work() {
-    try {
-      while (!Thread.currentThread().isInterrupted()) {
-        changes.acquire();
-        changes.drainPermits();
-        while (contentHolder.nextToValidate().isPresent()) {
-          validateNext();
-        }
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
+  protected void onContentChange() throws InterruptedException {
+    while (contentHolder.nextToValidate().isPresent()) {
+      validateNext();
     }
   }
 
