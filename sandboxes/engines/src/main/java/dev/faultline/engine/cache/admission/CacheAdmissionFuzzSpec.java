@@ -3,12 +3,13 @@ package dev.faultline.engine.cache.admission;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.kit.FuzzSpecBuilder;
 import java.util.List;
 
 /// The fuzzing workload: a cache of any size, with phases of a few hot keys, sequential access,
 /// repeated requests and batches of new keys. Hits are not graded, because no minimum score is
 /// known for these workloads.
-final class CacheAdmissionFuzzSpec implements FuzzSpec {
+final class CacheAdmissionFuzzSpec {
 
   private static final int TYPICAL_CAPACITY = 12;
 
@@ -50,41 +51,21 @@ final class CacheAdmissionFuzzSpec implements FuzzSpec {
   }
 
   static FuzzSpec typical(SeededRandom random) {
-    return new CacheAdmissionFuzzSpec(random, false);
+    return new CacheAdmissionFuzzSpec(random, false).build();
   }
 
   static FuzzSpec any(SeededRandom random) {
-    return new CacheAdmissionFuzzSpec(random, random.index(LONG_RUN_ODDS) == 0);
+    return new CacheAdmissionFuzzSpec(random, random.index(LONG_RUN_ODDS) == 0).build();
   }
 
-  @Override
-  public List<Integer> sizes() {
-    return List.of(1);
-  }
-
-  @Override
-  public List<Integer> bounds() {
-    return List.of(capacity);
-  }
-
-  @Override
-  public int usuallyAsked() {
-    return MIN_REQUESTS;
-  }
-
-  @Override
-  public int mostAsked() {
-    return MAX_REQUESTS;
-  }
-
-  @Override
-  public long patienceMicros() {
-    return 0;
-  }
-
-  @Override
-  public Operation ask(long atMicros) {
-    return new Operation(atMicros, CacheAdmissionRole.CACHE, nextRequest());
+  private FuzzSpec build() {
+    return new FuzzSpecBuilder(List.of(1))
+        .bounds(List.of(capacity))
+        .requests(
+            MAX_REQUESTS,
+            atMicros -> new Operation(atMicros, CacheAdmissionRole.CACHE, nextRequest()))
+        .typicalRequests(MIN_REQUESTS)
+        .build(0);
   }
 
   private String nextRequest() {

@@ -36,7 +36,7 @@ public final class CoordinatorRole implements RoleProvider {
                 plan, true, () -> (Coordinator) strategy.create(), PlainParticipant::new))
         .reference(() -> PlainCoordinator::new)
         .fuzzing(
-            random -> new TwoPhaseCommitFuzzSpec(random, TwoPhaseCommitFuzzSpec.COORDINATOR_LIMIT),
+            random -> TwoPhaseCommitFuzzSpec.of(random, TwoPhaseCommitFuzzSpec.COORDINATOR_LIMIT),
             TwoPhaseCommitFuzzSpec::limits)
         .exhaustiveSearch(CoordinatorModelCheckSpec.ALL)
         .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2))

@@ -28,7 +28,7 @@ final class ParticipantRole implements RoleProvider {
                 plan, false, PlainCoordinator::new, () -> (Participant) strategy.create()))
         .reference(() -> PlainParticipant::new)
         .fuzzing(
-            random -> new TwoPhaseCommitFuzzSpec(random, TwoPhaseCommitFuzzSpec.PARTICIPANT_LIMIT),
+            random -> TwoPhaseCommitFuzzSpec.of(random, TwoPhaseCommitFuzzSpec.PARTICIPANT_LIMIT),
             () -> TwoPhaseCommitFuzzSpec.limits().secondary())
         .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2))
         .presets(() -> TwoPhaseCommitPresets.ALL)

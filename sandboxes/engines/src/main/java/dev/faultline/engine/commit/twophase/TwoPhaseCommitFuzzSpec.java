@@ -2,7 +2,6 @@ package dev.faultline.engine.commit.twophase;
 
 import static dev.faultline.sim.kit.PlanBuilder.MILLI;
 
-import dev.faultline.sim.Operation;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
 import dev.faultline.sim.adversary.LimitScenarios;
@@ -11,7 +10,7 @@ import dev.faultline.sim.kit.WorkloadLimits;
 import java.util.List;
 
 /// The fuzzing workload: a sequence of transactions for a coordinator and its participants.
-final class TwoPhaseCommitFuzzSpec implements FuzzSpec {
+final class TwoPhaseCommitFuzzSpec {
 
   /// The transaction limit when the coordinator is under test. The limit for participants is lower:
   /// they share one step budget, and each may rewrite its whole state every time.
@@ -22,15 +21,22 @@ final class TwoPhaseCommitFuzzSpec implements FuzzSpec {
   /// In one transaction out of this many, a participant cannot commit.
   private static final int REFUSAL_ODDS = 4;
 
-  private final SeededRandom random;
-  private final TwoPhaseCommitTopology topology;
-  private final int maxRequests;
-  private int requests;
+  private TwoPhaseCommitFuzzSpec() {}
 
-  TwoPhaseCommitFuzzSpec(SeededRandom random, int maxRequests) {
-    this.maxRequests = maxRequests;
-    this.random = random;
-    topology = new TwoPhaseCommitTopology(TwoPhaseCommitScenarios.participants(random));
+  static FuzzSpec of(SeededRandom random, int maxRequests) {
+    int participants = TwoPhaseCommitScenarios.participants(random);
+    int[] last = {0};
+    return new FuzzSpecBuilder(new TwoPhaseCommitTopology(participants).sizes())
+        .requests(
+            maxRequests,
+            atMicros ->
+                random.index(REFUSAL_ODDS) == 0
+                    ? TwoPhaseCommitScenarios.request(
+                        atMicros, ++last[0], TwoPhaseCommitScenarios.victim(random, participants))
+                    : TwoPhaseCommitScenarios.request(atMicros, ++last[0]))
+        .requestsAfterRestart()
+        .allMayCrash()
+        .build(TwoPhaseCommitScenarios.LIVENESS_MICROS);
   }
 
   /// The long and wide runs, for a coordinator or its participants.
@@ -57,39 +63,5 @@ final class TwoPhaseCommitFuzzSpec implements FuzzSpec {
         .requests(1, atMicros -> TwoPhaseCommitScenarios.request(atMicros, ++last[0]))
         .allMayCrash()
         .build(TwoPhaseCommitScenarios.LIVENESS_MICROS);
-  }
-
-  @Override
-  public List<Integer> sizes() {
-    return topology.sizes();
-  }
-
-  @Override
-  public int mostAsked() {
-    return maxRequests;
-  }
-
-  @Override
-  public Operation ask(long atMicros) {
-    int transaction = ++requests;
-    return random.index(REFUSAL_ODDS) == 0
-        ? TwoPhaseCommitScenarios.request(
-            atMicros, transaction, TwoPhaseCommitScenarios.victim(random, topology.participants()))
-        : TwoPhaseCommitScenarios.request(atMicros, transaction);
-  }
-
-  @Override
-  public boolean isAskedAgain() {
-    return true;
-  }
-
-  @Override
-  public List<Integer> mortal() {
-    return FuzzSpec.nodes(TwoPhaseCommitTopology.COORDINATOR, topology.participants() + 1);
-  }
-
-  @Override
-  public long patienceMicros() {
-    return TwoPhaseCommitScenarios.LIVENESS_MICROS;
   }
 }

@@ -23,6 +23,7 @@ import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceFormatter;
 import dev.faultline.sim.TraceValue;
 import dev.faultline.sim.adversary.FuzzSpec;
+import dev.faultline.sim.kit.FuzzSpecBuilder;
 import dev.faultline.sim.kit.RoleDefinition;
 import dev.faultline.sim.kit.RoleProvider;
 import java.util.LinkedHashMap;
@@ -45,10 +46,13 @@ final class TwoPhaseShopRole implements RoleProvider {
     return RoleDefinition.builder(ID, Participant.class)
         .position(2)
         .properties(ShopProperty.values())
-        .scenarios(Stream.of(CommonShopScenario.values()).map(it -> it.in(Workload::new)).toList())
+        .scenarios(
+            Stream.of(CommonShopScenario.values())
+                .map(it -> it.in(TwoPhaseShopRole::workload))
+                .toList())
         .cluster(TwoPhaseShopRole::cluster)
         .reference(() -> PlainParticipant::new)
-        .fuzzing(Workload::new)
+        .fuzzing(TwoPhaseShopRole::workload)
         .validIf(PlanChecks.exactClocks(), PlanChecks.noTornWrites(), PlanChecks.maxDelayMillis(2))
         .requests(OrderParser::manualRequests)
         .presets(TwoPhaseShopRole::presets)
@@ -111,39 +115,17 @@ final class TwoPhaseShopRole implements RoleProvider {
   }
 
   /// Orders of which the balance covers only some, and the stock fewer.
-  private static final class Workload implements FuzzSpec {
-
-    private final SeededRandom random;
-    private int orders;
-
-    Workload(SeededRandom random) {
-      this.random = random;
-    }
-
-    @Override
-    public List<Integer> sizes() {
-      return SIZES;
-    }
-
-    @Override
-    public int mostAsked() {
-      return 12;
-    }
-
-    @Override
-    public Operation ask(long atMicros) {
-      Order order = new Order(++orders, random.between(10, 60), random.between(1, 2));
-      return new Operation(atMicros, TwoPhaseCommitTopology.COORDINATOR, OrderParser.format(order));
-    }
-
-    @Override
-    public List<Integer> mortal() {
-      return FuzzSpec.nodes(TwoPhaseCommitTopology.COORDINATOR, nodeCount());
-    }
-
-    @Override
-    public long patienceMicros() {
-      return TwoPhaseCommitScenarios.LIVENESS_MICROS;
-    }
+  private static FuzzSpec workload(SeededRandom random) {
+    int[] last = {0};
+    return new FuzzSpecBuilder(SIZES)
+        .requests(
+            12,
+            atMicros -> {
+              Order order = new Order(++last[0], random.between(10, 60), random.between(1, 2));
+              return new Operation(
+                  atMicros, TwoPhaseCommitTopology.COORDINATOR, OrderParser.format(order));
+            })
+        .allMayCrash()
+        .build(TwoPhaseCommitScenarios.LIVENESS_MICROS);
   }
 }

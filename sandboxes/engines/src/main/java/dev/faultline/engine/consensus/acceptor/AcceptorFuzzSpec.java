@@ -5,25 +5,37 @@ import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 
 import dev.faultline.engine.consensus.node.PaxosNodeScenarioFamily;
 import dev.faultline.engine.consensus.paxos.AcceptorTopology;
-import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.adversary.FuzzSpec;
 import dev.faultline.sim.adversary.LimitScenarios;
 import dev.faultline.sim.adversary.LimitScenarios.Unit;
+import dev.faultline.sim.kit.FuzzSpecBuilder;
 import dev.faultline.sim.kit.PlanBuilder;
-import java.util.List;
 import java.util.stream.IntStream;
 
 /// The fuzzing workload: acceptors, and proposers that each propose a different value. A majority
 /// of acceptors is enough for one to be chosen.
-final class AcceptorFuzzSpec implements FuzzSpec {
+final class AcceptorFuzzSpec {
 
-  private final AcceptorTopology topology;
-  private int requests;
+  /// If acceptors do not report higher ballots, a proposer catches up only one round per attempt.
+  private static final long GRACE_MICROS = 12 * PaxosNodeScenarioFamily.LIVENESS_MICROS;
 
-  AcceptorFuzzSpec(SeededRandom random) {
-    topology = new AcceptorTopology(2 + random.index(3), 3 + random.index(3));
+  private AcceptorFuzzSpec() {}
+
+  static FuzzSpec of(SeededRandom random) {
+    AcceptorTopology topology = new AcceptorTopology(2 + random.index(3), 3 + random.index(3));
+    int[] next = {0};
+    return new FuzzSpecBuilder(topology.sizes())
+        .requests(
+            topology.proposers(),
+            atMicros -> {
+              int proposer = next[0]++;
+              return PaxosNodeScenarioFamily.propose(proposer, atMicros, proposer);
+            })
+        .mayCrash(FuzzSpec.nodes(topology.proposers(), topology.acceptors()))
+        .mayStayDown(topology.acceptors() - topology.majority())
+        .build(GRACE_MICROS);
   }
 
   /// Hundreds of ballots, and a day between two. The built-in proposer retries within a second.
@@ -41,7 +53,7 @@ final class AcceptorFuzzSpec implements FuzzSpec {
     long end = atMicros + count * SECOND;
     int[] lost = IntStream.range(0, count).toArray();
     PlanBuilder plan =
-        new PlanBuilder(nodes.sizes(), DEFAULT_NETWORK)
+        new PlanBuilder(nodes.sizes(), FuzzSpec.DEFAULT_NETWORK)
             .request(PaxosNodeScenarioFamily.propose(0, 0, 0))
             .request(PaxosNodeScenarioFamily.propose(1, atMicros, 1))
             .delay("Accept", 0, nodes.acceptor(0), 0, end)
@@ -50,38 +62,6 @@ final class AcceptorFuzzSpec implements FuzzSpec {
     if (random.nextBoolean()) {
       plan.crash(nodes.acceptor(random.index(2)), end - 2 * MILLI, MILLI);
     }
-    return plan.build(end + SECOND, new AcceptorFuzzSpec(random).patienceMicros());
-  }
-
-  @Override
-  public List<Integer> sizes() {
-    return topology.sizes();
-  }
-
-  @Override
-  public int mostAsked() {
-    return topology.proposers();
-  }
-
-  @Override
-  public Operation ask(long atMicros) {
-    int proposer = requests++;
-    return PaxosNodeScenarioFamily.propose(proposer, atMicros, proposer);
-  }
-
-  @Override
-  public List<Integer> mortal() {
-    return FuzzSpec.nodes(topology.proposers(), topology.acceptors());
-  }
-
-  @Override
-  public int spare() {
-    return topology.acceptors() - topology.majority();
-  }
-
-  /// If acceptors do not report higher ballots, a proposer catches up only one round per attempt.
-  @Override
-  public long patienceMicros() {
-    return 12 * PaxosNodeScenarioFamily.LIVENESS_MICROS;
+    return plan.build(end + SECOND, of(random).patienceMicros());
   }
 }

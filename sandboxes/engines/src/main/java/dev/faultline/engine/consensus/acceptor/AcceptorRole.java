@@ -21,7 +21,7 @@ final class AcceptorRole implements RoleProvider {
         .scenarios(AcceptorScenarioFamily.values())
         .cluster(AcceptorCluster::new)
         .reference(() -> PlainAcceptor::new)
-        .fuzzing(AcceptorFuzzSpec::new, AcceptorFuzzSpec::limits)
+        .fuzzing(AcceptorFuzzSpec::of, AcceptorFuzzSpec::limits)
         .exhaustiveSearch(AcceptorModelCheckSpec.ALL)
         .validIf(
             PlanChecks.exactClocks(),
