@@ -38,10 +38,6 @@ final class VerdictText {
 
   private VerdictText() {}
 
-  static String of(Verdict verdict, VerdictLocalizedText texts, Language language) {
-    return of(verdict, List.of(), texts, language);
-  }
-
   static String of(
       Verdict verdict,
       List<Observation> observations,

@@ -32,11 +32,6 @@ final class NotableEventSelector {
     return selector;
   }
 
-  /// Whether Shift+arrow stops at `moment`.
-  boolean isNotable(int moment) {
-    return notable.get(moment);
-  }
-
   boolean isPinned(int moment) {
     return pinned.get(moment);
   }

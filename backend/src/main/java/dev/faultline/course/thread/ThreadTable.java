@@ -130,15 +130,6 @@ public final class ThreadTable {
     return true;
   }
 
-  /// Replaces a message's text. Returns false if it is neither `expected` nor the new text.
-  public boolean edit(UUID message, String expected, String typed) {
-    String text = ThreadMessage.checked(typed);
-    return jdbc.sql("update thread_message set body = ? where id = ? and body in (?, ?)")
-            .params(text, message, ThreadMessage.checked(expected), text)
-            .update()
-        == 1;
-  }
-
   public void delete(UUID thread) {
     jdbc.sql("delete from course_thread where id = ?").param(thread).update();
   }

@@ -39,11 +39,6 @@ public final class VerdictMessageRenderer {
     return grader.render(new Sentence(sentence.key(), arguments));
   }
 
-  /// The plain text of `key`, such as `property.agreement`; the key itself where no bundle has it.
-  public String text(String key) {
-    return grader.has(key) ? grader.render(Sentence.of(key)) : engine.text(key);
-  }
-
   /// An argument of the form `@key` is itself a key, perhaps of the engine's.
   private String argument(String argument) {
     boolean isKeyOfEngine = argument.startsWith("@") && !grader.has(argument.substring(1));

@@ -94,9 +94,4 @@ public record ContentFileText(String text, FileProblemCollector problems) {
     }
     return true;
   }
-
-  /// The number of lines; the last one needs no line ending.
-  int lineCount() {
-    return (int) text.lines().count();
-  }
 }

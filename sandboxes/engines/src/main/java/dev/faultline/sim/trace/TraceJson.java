@@ -4,10 +4,8 @@ import dev.faultline.sim.Evidence;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.replay.ReplayableRun;
-import dev.faultline.sim.replay.Shrinker;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
 
 /// Writes a trace as JSON of version {@link Trace#FORMAT}.
 ///
@@ -30,14 +28,6 @@ public final class TraceJson {
   /// `trace` as JSON.
   public static String write(Trace trace) {
     return openObject(trace).append('}').toString();
-  }
-
-  /// The trace of a shrunk run as JSON.
-  public static String write(Shrinker.ShrinkResult shrunk) {
-    return write(
-        Objects.requireNonNull(shrunk.result().trace(), "not recorded"),
-        shrunk.replay(),
-        shrunk.isMinimal());
   }
 
   /// `trace` as JSON, with the replay that reproduces it.

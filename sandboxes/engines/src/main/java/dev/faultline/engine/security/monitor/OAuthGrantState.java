@@ -15,15 +15,12 @@ final class OAuthGrantState {
   private static final long NEVER = Long.MAX_VALUE;
 
   private final AuthorizeRequest authorization;
-  private final long atSeconds;
   private boolean isSuspicious;
   private long reusedMicros = NEVER;
   private String newestAccess = "";
 
-  /// @param atSeconds the clock of the server that issued the code
-  OAuthGrantState(AuthorizeRequest authorization, long atSeconds) {
+  OAuthGrantState(AuthorizeRequest authorization) {
     this.authorization = authorization;
-    this.atSeconds = atSeconds;
   }
 
   /// Whether a request can be granted at all.
@@ -42,10 +39,6 @@ final class OAuthGrantState {
 
   List<String> scopes() {
     return authorization.scopes();
-  }
-
-  long ageSeconds(long nowSeconds) {
-    return nowSeconds - atSeconds;
   }
 
   boolean matches(CodeRequest request) {

@@ -69,13 +69,12 @@ final class OAuthRedirectChecker {
           issuer,
           OAuthClientRegistry.ISSUER);
     } else {
-      long now = exchange.request().nowSeconds();
       ledger
           .codes()
           .put(
               code,
               new IssuedCredential(
-                  new OAuthGrantState(request, now), request.scopes(), exchange.request(), ""));
+                  new OAuthGrantState(request), request.scopes(), exchange.request(), ""));
     }
   }
 }
