@@ -20,17 +20,4 @@
       <version>${project.version}</version>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- Beside the application's `lib` folder: only ./faultline bench puts it on the class path. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <outputDirectory>${project.basedir}/../backend/target/faultline/bench</outputDirectory>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -82,6 +82,23 @@ class LauncherTest {
   }
 
   @Test
+  void helpOnAnUnknownCommandIsTheOverview() throws Exception {
+    RunResult help = run(LAUNCHER, "help", "nonsense");
+
+    assertThat(help).isEqualTo(run(LAUNCHER, "help"));
+    assertThat(help.out).startsWith("Faultline: ").doesNotContain("== ");
+  }
+
+  @Test
+  void wrapperPinsTheSameMavenAsTheLauncher() throws Exception {
+    Path wrapper = Tree.root().resolve(".mvn/wrapper/maven-wrapper.properties");
+
+    String release = Files.readString(wrapper).replaceAll("(?s).*apache-maven-(.+)-bin.*", "$1");
+
+    assertThat(Files.readAllLines(LAUNCHER)).contains("maven_release=" + release);
+  }
+
+  @Test
   void unknownModuleErrorListsValidModules() throws Exception {
     RunResult result = run(LAUNCHER, "test", "nowhere");
 

@@ -21,7 +21,7 @@ class OnDemandBuildTest {
         '-B -v') echo 'Apache Maven 3.9.9' ;;
         *unpack@traces*) mkdir -p "${last#*=}"; echo >"${last#*=}/web12.trace.xz"; [ ! -e offline ] ;;
         *'!bench'*) mkdir -p backend/target/faultline/lib ;;
-        *) mkdir -p backend/target/faultline/bench ;;
+        *) mkdir -p backend/target/faultline/lib bench/target/app; echo >bench/target/app/b.jar ;;
       esac
       """;
 
@@ -45,6 +45,16 @@ class OnDemandBuildTest {
     assertThat(mavenCallsOf("serve")).isEmpty();
     assertThat(mavenCallsOf("bench")).contains(" package").doesNotContain("!bench");
     assertThat(mavenCallsOf("bench")).isEmpty();
+  }
+
+  @Test
+  void benchmarksAreRebuiltAlthoughTheApplicationIsCurrent() throws Exception {
+    mavenCallsOf("bench");
+    machine.write("pom.xml", "changed");
+    mavenCallsOf("serve");
+
+    assertThat(mavenCallsOf("bench")).contains(" package");
+    assertThat(machine.run("faultline bench").out()).contains("bench/target/app/b.jar");
   }
 
   @Test

@@ -63,7 +63,7 @@ class CustomExerciseTemplateTest {
   @ParameterizedTest
   @EnumSource
   void isNamedInTheHelpAndInTheBrowser(CustomExerciseTemplate template) throws Exception {
-    assertThat(Files.readString(HOME.resolve("faultline"))).contains(" " + template.id());
+    assertThat(Files.readString(HOME.resolve("docs/commands.txt"))).contains(" " + template.id());
     for (String language : List.of("en", "zh")) {
       Path labels =
           HOME.resolve("frontend/src/main/resources/i18n/authoring_" + language + ".properties");
