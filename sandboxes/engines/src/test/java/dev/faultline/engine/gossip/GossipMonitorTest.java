@@ -4,13 +4,12 @@ import static dev.faultline.engine.gossip.GossipNode.TICK_MICROS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.api.Payload;
+import dev.faultline.engine.fixture.StubMarks;
 import dev.faultline.sim.Broken;
 import dev.faultline.sim.FaultPlan;
-import dev.faultline.sim.Marks;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
-import dev.faultline.sim.TraceEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -231,18 +230,7 @@ class GossipMonitorTest {
     Plan plan =
         new Plan(List.of(3), shape.bounds(1), List.of(new Operation(0, 0, command)), faults);
     GossipMonitor result = new GossipMonitor(plan, new GossipTopology(plan));
-    result.begin(
-        new Marks() {
-          @Override
-          public int mark(TraceEvent.Kind kind, int node, String text) {
-            return 0;
-          }
-
-          @Override
-          public long nowMicros() {
-            return nowMicros;
-          }
-        });
+    result.begin(new StubMarks(() -> nowMicros));
     return result;
   }
 

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.cache.api.AsideRow;
 import dev.faultline.engine.cache.api.AsideWrite;
+import dev.faultline.engine.fixture.StubMarks;
 import dev.faultline.sim.Broken;
-import dev.faultline.sim.Marks;
-import dev.faultline.sim.TraceEvent;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -24,18 +23,7 @@ class CacheAsideMonitorTest {
   private long calls;
 
   CacheAsideMonitorTest() {
-    monitor.begin(
-        new Marks() {
-          @Override
-          public int mark(TraceEvent.Kind kind, int node, String what) {
-            return 0;
-          }
-
-          @Override
-          public long nowMicros() {
-            return millis * MILLI;
-          }
-        });
+    monitor.begin(new StubMarks(() -> millis * MILLI));
   }
 
   @Test

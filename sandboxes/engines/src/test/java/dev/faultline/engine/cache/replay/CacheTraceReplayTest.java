@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.faultline.engine.cache.api.Eviction;
 import dev.faultline.engine.cache.policy.BuiltInCachePolicy;
 import dev.faultline.engine.cache.policy.CacheAccessSequence;
-import java.util.LinkedHashSet;
+import dev.faultline.sim.Engines;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,8 @@ class CacheTraceReplayTest {
   @Test
   void learnerLruMatchesBuiltInLru() {
     for (int capacity : CacheTraceReplay.capacities(ACCESSES, 8)) {
-      var cache = new EvictionCache(ACCESSES, new SimpleLru(), capacity);
+      Eviction lru = (Eviction) Engines.named("cache").plain("lru").create();
+      var cache = new EvictionCache(ACCESSES, lru, capacity);
 
       assertThat(CacheTraceReplay.hits(ACCESSES, cache))
           .isEqualTo(CacheTraceReplay.hits(ACCESSES, BuiltInCachePolicy.LRU, capacity));
@@ -56,32 +57,6 @@ class CacheTraceReplayTest {
     assertThat(capacities).isSorted().doesNotHaveDuplicates().endsWith(ACCESSES.distinct());
     assertThat(CacheTraceReplay.hits(ACCESSES, BuiltInCachePolicy.LRU, ACCESSES.distinct()))
         .isEqualTo(ACCESSES.length() - ACCESSES.distinct());
-  }
-
-  private static final class SimpleLru implements Eviction {
-
-    private final LinkedHashSet<Long> keys = new LinkedHashSet<>();
-
-    @Override
-    public void onHit(long key) {
-      keys.remove(key);
-      keys.add(key);
-    }
-
-    @Override
-    public void onInsert(long key) {
-      keys.add(key);
-    }
-
-    @Override
-    public void onRemove(long key) {
-      keys.remove(key);
-    }
-
-    @Override
-    public long victim() {
-      return keys.getFirst();
-    }
   }
 
   /// Always returns the same victim.

@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.engine.commit.api.Order;
 import dev.faultline.engine.commit.api.Step;
 import dev.faultline.engine.commit.shop.ShopConstants;
+import dev.faultline.engine.fixture.StubMarks;
 import dev.faultline.sim.Broken;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.FaultPlan;
-import dev.faultline.sim.Marks;
 import dev.faultline.sim.Plan;
-import dev.faultline.sim.TraceEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -204,18 +203,7 @@ class OutboxMonitorTest {
         new OutboxMonitor(
             new Plan(
                 OutboxTopology.SIZES, ShopConstants.INITIAL_BALANCES.toBounds(), List.of(), plan));
-    result.begin(
-        new Marks() {
-          @Override
-          public int mark(TraceEvent.Kind kind, int node, String what) {
-            return 0;
-          }
-
-          @Override
-          public long nowMicros() {
-            return now;
-          }
-        });
+    result.begin(new StubMarks(() -> now));
     return result;
   }
 

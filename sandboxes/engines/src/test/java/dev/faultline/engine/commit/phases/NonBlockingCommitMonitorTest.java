@@ -12,13 +12,12 @@ import dev.faultline.engine.commit.api.Decision;
 import dev.faultline.engine.commit.api.Order;
 import dev.faultline.engine.commit.shop.ShopBalances;
 import dev.faultline.engine.commit.shop.ShopConstants;
+import dev.faultline.engine.fixture.StubMarks;
 import dev.faultline.sim.Broken;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.FaultPlan;
-import dev.faultline.sim.Marks;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SentenceRenderer;
-import dev.faultline.sim.TraceEvent;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -202,18 +201,7 @@ class NonBlockingCommitMonitorTest {
     NonBlockingCommitMonitor result =
         new NonBlockingCommitMonitor(
             new Plan(STRATEGY_SIZES, List.of(), plan), ShopConstants.INITIAL_BALANCES);
-    result.begin(
-        new Marks() {
-          @Override
-          public int mark(TraceEvent.Kind kind, int node, String what) {
-            return 0;
-          }
-
-          @Override
-          public long nowMicros() {
-            return nowMicros;
-          }
-        });
+    result.begin(new StubMarks(() -> nowMicros));
     return result;
   }
 

@@ -10,9 +10,8 @@ import dev.faultline.engine.commit.api.Step;
 import dev.faultline.engine.commit.shop.LedgerEntry;
 import dev.faultline.engine.commit.shop.ShopBalances;
 import dev.faultline.engine.commit.shop.ShopConstants;
+import dev.faultline.engine.fixture.StubMarks;
 import dev.faultline.sim.Broken;
-import dev.faultline.sim.Marks;
-import dev.faultline.sim.TraceEvent;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,18 +28,7 @@ class TransactionProxyMonitorTest {
   private long timeMicros;
 
   TransactionProxyMonitorTest() {
-    monitor.begin(
-        new Marks() {
-          @Override
-          public int mark(TraceEvent.Kind kind, int node, String what) {
-            return 0;
-          }
-
-          @Override
-          public long nowMicros() {
-            return timeMicros;
-          }
-        });
+    monitor.begin(new StubMarks(() -> timeMicros));
     monitor.recordOrder(SHOP, ONE);
     monitor.recordOrder(SHOP, TWO);
   }

@@ -10,9 +10,8 @@ import dev.faultline.engine.commit.api.SagaResult;
 import dev.faultline.engine.commit.api.Step;
 import dev.faultline.engine.commit.shop.ShopConstants;
 import dev.faultline.engine.commit.shop.ShopTopology;
+import dev.faultline.engine.fixture.StubMarks;
 import dev.faultline.sim.Broken;
-import dev.faultline.sim.Marks;
-import dev.faultline.sim.TraceEvent;
 import org.junit.jupiter.api.Test;
 
 /// Histories of one order that goes pay, credit, ship, and whose shipment is the pivot.
@@ -236,18 +235,7 @@ class SagaMonitorTest {
 
   private SagaMonitor newMonitor(SagaExpectations expectations) {
     SagaMonitor result = new SagaMonitor(ShopConstants.INITIAL_BALANCES, expectations);
-    result.begin(
-        new Marks() {
-          @Override
-          public int mark(TraceEvent.Kind kind, int node, String what) {
-            return 0;
-          }
-
-          @Override
-          public long nowMicros() {
-            return nowMicros;
-          }
-        });
+    result.begin(new StubMarks(() -> nowMicros));
     result.onOrder(SAGA);
     return result;
   }

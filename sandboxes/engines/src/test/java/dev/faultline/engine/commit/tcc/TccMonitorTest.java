@@ -11,10 +11,9 @@ import dev.faultline.engine.commit.api.Order;
 import dev.faultline.engine.commit.api.TccBranch;
 import dev.faultline.engine.commit.shop.ShopConstants;
 import dev.faultline.engine.commit.tcc.TccMonitor.Move;
+import dev.faultline.engine.fixture.StubMarks;
 import dev.faultline.sim.Broken;
-import dev.faultline.sim.Marks;
 import dev.faultline.sim.SentenceRenderer;
-import dev.faultline.sim.TraceEvent;
 import java.util.Locale;
 import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,18 +31,7 @@ class TccMonitorTest {
 
   @BeforeEach
   void begin() {
-    monitor.begin(
-        new Marks() {
-          @Override
-          public int mark(TraceEvent.Kind kind, int node, String what) {
-            return 0;
-          }
-
-          @Override
-          public long nowMicros() {
-            return now;
-          }
-        });
+    monitor.begin(new StubMarks(() -> now));
   }
 
   @Test

@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.consensus.api.Get;
 import dev.faultline.engine.consensus.api.Put;
+import dev.faultline.engine.fixture.StubMarks;
 import dev.faultline.sim.Broken;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.FaultPlan;
-import dev.faultline.sim.Marks;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.Sentence;
-import dev.faultline.sim.TraceEvent;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -253,18 +252,7 @@ class KvStoreMonitorTest {
     FaultPlan plan = new FaultPlan(network, List.of(faults), healMicros, END_MICROS);
     KvStoreMonitor result =
         new KvStoreMonitor(new Plan(List.of(KvStoreRole.NODES), bounds, List.of(), plan));
-    result.begin(
-        new Marks() {
-          @Override
-          public int mark(TraceEvent.Kind kind, int node, String what) {
-            return 0;
-          }
-
-          @Override
-          public long nowMicros() {
-            return nowMicros;
-          }
-        });
+    result.begin(new StubMarks(() -> nowMicros));
     IntStream.range(0, KvStoreRole.NODES).forEach(result::started);
     return result;
   }

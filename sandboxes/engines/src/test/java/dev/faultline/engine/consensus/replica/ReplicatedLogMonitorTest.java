@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.engine.consensus.api.Command;
 import dev.faultline.engine.consensus.api.Read;
 import dev.faultline.engine.consensus.api.Snapshot;
+import dev.faultline.engine.fixture.StubMarks;
 import dev.faultline.sim.Broken;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.FaultPlan;
@@ -12,7 +13,6 @@ import dev.faultline.sim.Marks;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
-import dev.faultline.sim.TraceEvent;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -133,18 +133,7 @@ class ReplicatedLogMonitorTest {
   @Test
   void floodEndsTheRunOnlyWithAViolation() {
     ReplicatedLogMonitor exempt = withPermanent(new Fault.Cut(0, 1, 0, Long.MAX_VALUE));
-    Marks afterFaults =
-        new Marks() {
-          @Override
-          public int mark(TraceEvent.Kind kind, int node, String text) {
-            return 0;
-          }
-
-          @Override
-          public long nowMicros() {
-            return HEAL_MICROS;
-          }
-        };
+    Marks afterFaults = new StubMarks(() -> HEAL_MICROS);
 
     for (ReplicatedLogMonitor flooded : List.of(monitor, exempt)) {
       flooded.begin(afterFaults);

@@ -3,12 +3,11 @@ package dev.faultline.engine.network.dns;
 import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.engine.fixture.StubMarks;
 import dev.faultline.engine.network.api.DnsQuery;
 import dev.faultline.engine.network.api.DnsRecord;
 import dev.faultline.engine.network.api.DnsResponse;
 import dev.faultline.sim.Broken;
-import dev.faultline.sim.Marks;
-import dev.faultline.sim.TraceEvent;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -27,18 +26,7 @@ class DnsMonitorTest {
   private long seconds;
 
   DnsMonitorTest() {
-    monitor.begin(
-        new Marks() {
-          @Override
-          public int mark(TraceEvent.Kind kind, int node, String text) {
-            return 0;
-          }
-
-          @Override
-          public long nowMicros() {
-            return seconds * SECOND;
-          }
-        });
+    monitor.begin(new StubMarks(() -> seconds * SECOND));
     monitor.queryStarted(new DnsQuery(1, NAME));
     monitor.queryHandled();
   }

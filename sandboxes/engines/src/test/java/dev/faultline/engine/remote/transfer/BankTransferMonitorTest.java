@@ -6,17 +6,16 @@ import static dev.faultline.engine.remote.transfer.BankTransferPlanBuilder.MILLI
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.api.Payload;
+import dev.faultline.engine.fixture.StubMarks;
 import dev.faultline.engine.remote.api.Receipt;
 import dev.faultline.engine.remote.api.Transfer;
 import dev.faultline.sim.Broken;
 import dev.faultline.sim.DiscardingDisk;
 import dev.faultline.sim.Fault;
 import dev.faultline.sim.FaultPlan;
-import dev.faultline.sim.Marks;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.SentenceRenderer;
-import dev.faultline.sim.TraceEvent.Kind;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -265,18 +264,7 @@ class BankTransferMonitorTest {
             HEAL + BankTransferDeadlineRule.GRACE_MICROS);
     BankTransferMonitor result =
         new BankTransferMonitor(new Plan(List.of(1, 2), List.of(), faultPlan), storage);
-    result.begin(
-        new Marks() {
-          @Override
-          public int mark(Kind kind, int node, String text) {
-            return 0;
-          }
-
-          @Override
-          public long nowMicros() {
-            return nowMicros;
-          }
-        });
+    result.begin(new StubMarks(() -> nowMicros));
     return result;
   }
 

@@ -7,7 +7,6 @@ import dev.faultline.check.isolation.IsolationLevel;
 import dev.faultline.check.isolation.IsolationReport;
 import dev.faultline.engine.store.api.Level;
 import dev.faultline.engine.store.api.Version;
-import dev.faultline.engine.store.api.Versioning;
 import dev.faultline.engine.store.database.DatabasePlanFactory;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
@@ -38,44 +37,8 @@ class MvccMonitorTest {
   private static final Engine ENGINE = Engines.named("store");
   private static final RunOptions RECORDED = new RunOptions(10_000_000, true);
 
-  /// Delegates to the reference; tests override single methods.
-  private static class Delegating implements Versioning {
-
-    private final Versioning delegate = new PlainVersions();
-
-    @Override
-    public void onBegin(int transaction, Level level) {
-      delegate.onBegin(transaction, level);
-    }
-
-    @Override
-    public int onRead(int transaction, int key, List<Version> versions) {
-      return delegate.onRead(transaction, key, versions);
-    }
-
-    @Override
-    public boolean onWrite(int transaction, int key, List<Version> versions) {
-      return delegate.onWrite(transaction, key, versions);
-    }
-
-    @Override
-    public boolean onCommit(int transaction) {
-      return delegate.onCommit(transaction);
-    }
-
-    @Override
-    public void onAbort(int transaction) {
-      delegate.onAbort(transaction);
-    }
-
-    @Override
-    public int onTidy(int key, List<Version> versions) {
-      return delegate.onTidy(key, versions);
-    }
-  }
-
   /// Reads the newest version of each row, and allows every write.
-  private static final class ReadsNewest extends Delegating {
+  private static final class ReadsNewest extends DelegatingVersioning {
 
     @Override
     public int onRead(int transaction, int key, List<Version> versions) {
@@ -89,7 +52,7 @@ class MvccMonitorTest {
   }
 
   /// Runs every transaction at snapshot isolation.
-  private static final class OnlySnapshots extends Delegating {
+  private static final class OnlySnapshots extends DelegatingVersioning {
 
     @Override
     public void onBegin(int transaction, Level level) {
@@ -98,7 +61,7 @@ class MvccMonitorTest {
   }
 
   /// Finds no row.
-  private static final class ReadsNothing extends Delegating {
+  private static final class ReadsNothing extends DelegatingVersioning {
 
     @Override
     public int onRead(int transaction, int key, List<Version> versions) {
@@ -162,7 +125,7 @@ class MvccMonitorTest {
   void abortRequiresAConflict(String expected, String requests) {
     Strategy strategy =
         () ->
-            new Delegating() {
+            new DelegatingVersioning() {
               @Override
               public boolean onWrite(int transaction, int key, List<Version> versions) {
                 return transaction != 1 && super.onWrite(transaction, key, versions);
@@ -188,7 +151,7 @@ class MvccMonitorTest {
   void purgeKeepsOnlyNeededVersions(String expected, int keepCount, String requests) {
     Strategy strategy =
         () ->
-            new Delegating() {
+            new DelegatingVersioning() {
               @Override
               public boolean onWrite(int transaction, int key, List<Version> versions) {
                 return true;
@@ -250,7 +213,7 @@ class MvccMonitorTest {
   void purgedTombstoneStillCountsAsDelete() {
     Strategy strategy =
         () ->
-            new Delegating() {
+            new DelegatingVersioning() {
               @Override
               public int onTidy(int key, List<Version> versions) {
                 return key == 0 ? 0 : super.onTidy(key, versions);
@@ -293,7 +256,7 @@ class MvccMonitorTest {
     List<Integer> begun = new ArrayList<>();
     Strategy strategy =
         () ->
-            new Delegating() {
+            new DelegatingVersioning() {
               @Override
               public void onBegin(int transaction, Level level) {
                 begun.add(transaction);

@@ -3,12 +3,9 @@ package dev.faultline.engine.store.versions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.store.api.Level;
-import dev.faultline.engine.store.api.Version;
-import dev.faultline.engine.store.api.Versioning;
 import dev.faultline.sim.Scenario;
 import dev.faultline.sim.trial.Trial;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -19,41 +16,15 @@ class ShrunkLevelsTest {
   private boolean sawMixedLevels;
 
   /// Runs serializable transactions at snapshot isolation, and so allows write skew.
-  private final class SnapshotOnly implements Versioning {
+  private final class SnapshotOnly extends DelegatingVersioning {
 
-    private final Versioning delegate = new PlainVersions();
     private final Set<Level> levels = EnumSet.noneOf(Level.class);
 
     @Override
     public void onBegin(int transaction, Level level) {
       levels.add(level);
       sawMixedLevels |= levels.contains(Level.SERIALIZABLE) && levels.size() > 1;
-      delegate.onBegin(transaction, level == Level.SERIALIZABLE ? Level.SNAPSHOT : level);
-    }
-
-    @Override
-    public int onRead(int transaction, int key, List<Version> versions) {
-      return delegate.onRead(transaction, key, versions);
-    }
-
-    @Override
-    public boolean onWrite(int transaction, int key, List<Version> versions) {
-      return delegate.onWrite(transaction, key, versions);
-    }
-
-    @Override
-    public boolean onCommit(int transaction) {
-      return delegate.onCommit(transaction);
-    }
-
-    @Override
-    public void onAbort(int transaction) {
-      delegate.onAbort(transaction);
-    }
-
-    @Override
-    public int onTidy(int key, List<Version> versions) {
-      return delegate.onTidy(key, versions);
+      super.onBegin(transaction, level == Level.SERIALIZABLE ? Level.SNAPSHOT : level);
     }
   }
 

@@ -2,13 +2,10 @@ package dev.faultline.engine.web.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.engine.web.WebRoleRunner;
 import dev.faultline.engine.web.api.AccessPolicy;
 import dev.faultline.engine.web.api.Invoice;
 import dev.faultline.engine.web.api.RbacModel;
-import dev.faultline.sim.Engines;
-import dev.faultline.sim.RunOptions;
-import dev.faultline.sim.RunOutcome;
-import dev.faultline.sim.Scenario;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,18 +38,8 @@ class AccessPolicyRoleTest {
   })
   void monitorRejectsAConstantPolicy(
       String family, boolean permits, boolean accepts, String property) {
-    RunOutcome outcome =
-        Engines.named("web")
-            .run(
-                new Scenario("access-policy", family, 1),
-                () -> new ConstantPolicy(permits, accepts),
-                new RunOptions(1 << 24, false))
-            .outcome();
-
-    assertThat(outcome)
-        .isInstanceOfSatisfying(
-            RunOutcome.Broken.class,
-            violation -> assertThat(violation.property()).isEqualTo(property));
+    new WebRoleRunner("access-policy")
+        .assertViolates(family, property, () -> new ConstantPolicy(permits, accepts));
   }
 
   @Test

@@ -2,15 +2,11 @@ package dev.faultline.engine.web.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.engine.web.WebRoleRunner;
 import dev.faultline.engine.web.api.Authenticator;
 import dev.faultline.engine.web.api.DigestCredentials;
 import dev.faultline.engine.web.api.HttpRequest;
 import dev.faultline.engine.web.api.HttpResponse;
-import dev.faultline.sim.Engines;
-import dev.faultline.sim.RunOptions;
-import dev.faultline.sim.RunOutcome;
-import dev.faultline.sim.RunResult;
-import dev.faultline.sim.Scenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,16 +48,6 @@ class AuthenticatorRoleTest {
           return response.explanation().equals(check) ? HttpResponse.of(status) : response;
         };
 
-    RunResult result =
-        Engines.named("web")
-            .run(
-                new Scenario("authenticator", family, 1),
-                () -> flawed,
-                new RunOptions(1 << 24, false));
-
-    assertThat(result.outcome())
-        .isInstanceOfSatisfying(
-            RunOutcome.Broken.class,
-            violation -> assertThat(violation.property()).isEqualTo(property));
+    new WebRoleRunner("authenticator").assertViolates(family, property, () -> flawed);
   }
 }

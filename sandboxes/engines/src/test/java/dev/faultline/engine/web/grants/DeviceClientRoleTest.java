@@ -1,18 +1,12 @@
 package dev.faultline.engine.web.grants;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.faultline.engine.web.WebRoleRunner;
 import dev.faultline.engine.web.api.HttpRequest;
 import dev.faultline.engine.web.api.HttpResponse;
 import dev.faultline.engine.web.api.HttpUrl;
 import dev.faultline.engine.web.api.OAuthClientContext;
 import dev.faultline.engine.web.api.OAuthDeviceClient;
 import dev.faultline.engine.web.api.OAuthTokenResult;
-import dev.faultline.sim.Engines;
-import dev.faultline.sim.RunOptions;
-import dev.faultline.sim.RunOutcome;
-import dev.faultline.sim.RunResult;
-import dev.faultline.sim.Scenario;
 import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,17 +41,7 @@ class DeviceClientRoleTest {
           }
         };
 
-    RunResult result =
-        Engines.named("web")
-            .run(
-                new Scenario("device-client", family, 1),
-                () -> flawed,
-                new RunOptions(1 << 24, false));
-
-    assertThat(result.outcome())
-        .isInstanceOfSatisfying(
-            RunOutcome.Broken.class,
-            violation -> assertThat(violation.property()).isEqualTo(property));
+    new WebRoleRunner("device-client").assertViolates(family, property, () -> flawed);
   }
 
   private record FlawedClientContext(String flaw, OAuthClientContext real)

@@ -3,16 +3,12 @@ package dev.faultline.engine.web.jwt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.engine.web.WebRoleRunner;
 import dev.faultline.engine.web.api.HttpRequest;
 import dev.faultline.engine.web.api.HttpResponse;
 import dev.faultline.engine.web.api.Jwt;
 import dev.faultline.engine.web.api.JwtKey;
 import dev.faultline.engine.web.api.JwtVerifier;
-import dev.faultline.sim.Engines;
-import dev.faultline.sim.RunOptions;
-import dev.faultline.sim.RunOutcome;
-import dev.faultline.sim.RunResult;
-import dev.faultline.sim.Scenario;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -123,16 +119,6 @@ class JwtVerifierRoleTest {
   }
 
   private static void assertViolates(String family, String property, JwtVerifier flawed) {
-    RunResult result =
-        Engines.named("web")
-            .run(
-                new Scenario("jwt-verifier", family, 1),
-                () -> flawed,
-                new RunOptions(1 << 24, false));
-
-    assertThat(result.outcome())
-        .isInstanceOfSatisfying(
-            RunOutcome.Broken.class,
-            violation -> assertThat(violation.property()).isEqualTo(property));
+    new WebRoleRunner("jwt-verifier").assertViolates(family, property, () -> flawed);
   }
 }

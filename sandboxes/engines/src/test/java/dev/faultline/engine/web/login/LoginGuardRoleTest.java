@@ -1,15 +1,9 @@
 package dev.faultline.engine.web.login;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import dev.faultline.engine.web.WebRoleRunner;
 import dev.faultline.engine.web.api.HttpResponse;
 import dev.faultline.engine.web.api.LoginAttempt;
 import dev.faultline.engine.web.api.LoginGuard;
-import dev.faultline.sim.Engines;
-import dev.faultline.sim.RunOptions;
-import dev.faultline.sim.RunOutcome;
-import dev.faultline.sim.RunResult;
-import dev.faultline.sim.Scenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,16 +95,6 @@ class LoginGuardRoleTest {
   }
 
   private static void assertViolates(String family, String property, LoginGuard guard) {
-    RunResult result =
-        Engines.named("web")
-            .run(
-                new Scenario("login-guard", family, 1),
-                () -> guard,
-                new RunOptions(1 << 24, false));
-
-    assertThat(result.outcome())
-        .isInstanceOfSatisfying(
-            RunOutcome.Broken.class,
-            violation -> assertThat(violation.property()).isEqualTo(property));
+    new WebRoleRunner("login-guard").assertViolates(family, property, () -> guard);
   }
 }

@@ -3,15 +3,11 @@ package dev.faultline.engine.web.password;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.faultline.engine.web.WebRoleRunner;
 import dev.faultline.engine.web.api.PasswordContext;
 import dev.faultline.engine.web.api.PasswordRow;
 import dev.faultline.engine.web.api.PasswordStore;
 import dev.faultline.engine.web.world.JdkCrypto;
-import dev.faultline.sim.Engines;
-import dev.faultline.sim.RunOptions;
-import dev.faultline.sim.RunOutcome;
-import dev.faultline.sim.RunResult;
-import dev.faultline.sim.Scenario;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,17 +69,8 @@ class PasswordStoreRoleTest {
     "password-probing, early-exit, password-timing"
   })
   void monitorRejectsAFlawedStore(String family, String flaw, String property) {
-    RunResult result =
-        Engines.named("web")
-            .run(
-                new Scenario("password-store", family, 1),
-                () -> new FlawedStore(flaw),
-                new RunOptions(1 << 24, false));
-
-    assertThat(result.outcome())
-        .isInstanceOfSatisfying(
-            RunOutcome.Broken.class,
-            violation -> assertThat(violation.property()).isEqualTo(property));
+    new WebRoleRunner("password-store")
+        .assertViolates(family, property, () -> new FlawedStore(flaw));
   }
 
   @Test

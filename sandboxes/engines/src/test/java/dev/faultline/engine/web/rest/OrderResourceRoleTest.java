@@ -2,6 +2,7 @@ package dev.faultline.engine.web.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.engine.web.WebRoleRunner;
 import dev.faultline.engine.web.api.HttpHeader;
 import dev.faultline.engine.web.api.HttpRequest;
 import dev.faultline.engine.web.api.HttpResponse;
@@ -144,16 +145,10 @@ class OrderResourceRoleTest {
   }
 
   private static RunOutcome run(String family, OrderResource resource) {
-    Scenario scenario = new Scenario("order-resource", family, 1);
-    return Engines.named("web")
-        .run(scenario, () -> resource, new RunOptions(1 << 24, false))
-        .outcome();
+    return new WebRoleRunner("order-resource").run(family, () -> resource);
   }
 
   private static void assertViolates(String family, OrderResource flawed, String property) {
-    assertThat(run(family, flawed))
-        .isInstanceOfSatisfying(
-            RunOutcome.Broken.class,
-            violation -> assertThat(violation.property()).isEqualTo(property));
+    new WebRoleRunner("order-resource").assertViolates(family, property, () -> flawed);
   }
 }

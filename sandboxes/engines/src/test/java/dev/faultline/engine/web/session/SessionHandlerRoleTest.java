@@ -3,6 +3,7 @@ package dev.faultline.engine.web.session;
 import static dev.faultline.sim.kit.PlanBuilder.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.engine.web.WebRoleRunner;
 import dev.faultline.engine.web.api.HttpRequest;
 import dev.faultline.engine.web.api.SessionHandler;
 import dev.faultline.engine.web.api.WebContext;
@@ -15,7 +16,6 @@ import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
-import dev.faultline.sim.Scenario;
 import dev.faultline.sim.kit.PlanBuilder;
 import java.util.List;
 import java.util.Objects;
@@ -94,14 +94,9 @@ class SessionHandlerRoleTest {
     "forged-form, no-origin, csrf, csrf"
   })
   void monitorNamesTheFlaw(String family, String flaw, String property, String message) {
-    RunResult result =
-        Engines.named("web")
-            .run(
-                new Scenario("session-handler", "session-" + family, 1),
-                () -> new FlawedHandler(flaw, new PlainSessionHandler()),
-                new RunOptions(1 << 24, false));
-
-    assertThat(result.outcome())
+    assertThat(
+            new WebRoleRunner("session-handler")
+                .run("session-" + family, () -> new FlawedHandler(flaw, new PlainSessionHandler())))
         .isInstanceOfSatisfying(
             RunOutcome.Broken.class,
             violation -> {

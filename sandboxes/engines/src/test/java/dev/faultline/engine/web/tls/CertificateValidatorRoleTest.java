@@ -3,14 +3,10 @@ package dev.faultline.engine.web.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.faultline.engine.web.WebRoleRunner;
 import dev.faultline.engine.web.api.CertificateStatus;
 import dev.faultline.engine.web.api.CertificateValidator;
 import dev.faultline.engine.web.world.WebCluster;
-import dev.faultline.sim.Engines;
-import dev.faultline.sim.RunOptions;
-import dev.faultline.sim.RunOutcome;
-import dev.faultline.sim.RunResult;
-import dev.faultline.sim.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,17 +40,7 @@ class CertificateValidatorRoleTest {
           return status == from ? to : status;
         };
 
-    RunResult result =
-        Engines.named("web")
-            .run(
-                new Scenario("certificate-validator", family, 1),
-                () -> flawed,
-                new RunOptions(1 << 24, false));
-
-    assertThat(result.outcome())
-        .isInstanceOfSatisfying(
-            RunOutcome.Broken.class,
-            violation -> assertThat(violation.property()).isEqualTo(property));
+    new WebRoleRunner("certificate-validator").assertViolates(family, property, () -> flawed);
   }
 
   /// Also writes the chains to a file, which `src/test/openssl/compare.py` gives to OpenSSL.
