@@ -190,7 +190,28 @@ wrong:
       if (tag instanceof Request request && waiting.contains(request.id())) {
       -   ask(request, context);
       +   context.send(context.server(), request);
-  GivesUpAfterFive: { breaks: answered, stage: 2 }
+  # Takes five lost requests for a server that is dead.
+  GivesUpAfterFive:
+    breaks: answered
+    stage: 2
+    edit: |
+      record Key(NodeId client, int id) {}
+      + record Retry(Request request, int tries) implements Payload {}
+
+      waiting.add(request.id());
+      - ask(request, context);
+      + ask(request, 1, context);
+
+      - if (tag instanceof Request request && waiting.contains(request.id())) {
+      -   ask(request, context);
+      + if (tag instanceof Retry retry && waiting.contains(retry.request().id()) && retry.tries() < 5) {
+      +   ask(retry.request(), retry.tries() + 1, context);
+
+      - private void ask(Request request, ClientContext context) {
+      + private void ask(Request request, int tries, ClientContext context) {
+          context.send(context.server(), request);
+      -   context.setTimer(10_000, request);
+      +   context.setTimer(10_000, new Retry(request, tries));
   # The client knows only the call that came last; those before it are not asked for again.
   RemembersOneCall:
     breaks: answered
@@ -302,7 +323,26 @@ wrong:
       }
       - context.send(client, replies.get(key));
       + context.send(client, reply);
-  ForgetsAfterFiftyMillis: { breaks: executed-once, stage: 3 }
+  # Keeps replies for 50 ms, and then takes a late copy for a new request.
+  ForgetsAfterFiftyMillis:
+    breaks: executed-once
+    stage: 3
+    edit: |
+      record Key(NodeId client, int id) {}
+      + record Kept(Reply reply, long sinceMicros) {}
+
+      - private final Map<Key, Reply> replies = new HashMap<>();
+      + private final Map<Key, Kept> kept = new HashMap<>();
+
+      + kept.values().removeIf(old -> context.nowMicros() - old.sinceMicros() > 50_000);
+        Key key = new Key(client, request.id());
+      - if (!replies.containsKey(key)) {
+      -   replies.put(key, context.execute(request));
+      + if (!kept.containsKey(key)) {
+      +   kept.put(key, new Kept(context.execute(request), context.nowMicros()));
+        }
+      - context.send(client, replies.get(key));
+      + context.send(client, kept.get(key).reply());
   # Knows that it has done it, and no longer what came of it.
   AnswersRepeatsWithoutTheResult:
     breaks: right-reply

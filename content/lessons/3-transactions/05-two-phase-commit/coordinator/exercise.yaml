@@ -259,7 +259,25 @@ wrong:
       +   context.disk().append(new Aborted(request.transaction()));
       +   context.disk().sync();
       + }
-  LateYesTurnsTheTide: { breaks: agreement, stage: 2 }
+  # Keeps counting after it has aborted, and commits when the last yes vote arrives.
+  LateYesTurnsTheTide:
+    breaks: agreement
+    stage: 2
+    edit: |
+      - if (request == null) {
+      -   return; // It is decided, or forgotten in a crash.
+      + if (request == null || committed.contains(vote.transaction())) {
+      +   return;
+
+      - if (tag instanceof TimeIsUp(int transaction) && open.containsKey(transaction)) {
+      + if (tag instanceof TimeIsUp(int transaction) && !committed.contains(transaction)) {
+
+      - if (!open.containsKey(transaction)) {
+          Decision decision = committed.contains(transaction) ? Decision.COMMIT : Decision.ABORT;
+          context.send(participant, new Decided(transaction, decision));
+      - }
+
+      - open.remove(request.transaction());
   # Answers an inquiry with ABORT before it has decided, and keeps counting votes.
   AnswersWhileVoting:
     breaks: agreement
