@@ -19,6 +19,7 @@
 
   <!-- In the order of their dependencies; ArchitectureTest and the enforcer hold the direction. -->
   <modules>
+    <module>sandboxes/simulator</module>
     <module>sandboxes/engines</module>
     <module>sandboxes/oauth2</module>
     <module>sandboxes/sql</module>
@@ -101,6 +102,11 @@
         <version>${spring-boot.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>faultline-simulator</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.faultline</groupId>

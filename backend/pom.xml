@@ -295,11 +295,31 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Parses the built-in lessons, so that a start need not (docs/adr/0037-cached-lessons.md). -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
+          <!-- The documentation of each engine's API, from its Javadoc, for the editor and the pages. -->
+          <execution>
+            <id>apidocs</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-cp</argument>
+                <argument>${project.build.outputDirectory}</argument>
+                <argument>dev.faultline.lesson.apidocs.generator.GenerateApiDocs</argument>
+                <argument>${project.basedir}/../sandboxes/simulator/src/main/java</argument>
+                <argument>${project.basedir}/../sandboxes/engines/src/main/java</argument>
+                <argument>${project.build.outputDirectory}/static/assets/api</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <!-- Parses the built-in lessons, so that a start need not (docs/adr/0037-cached-lessons.md). -->
           <execution>
             <id>lessons</id>
             <phase>package</phase>

@@ -60,13 +60,14 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>judge needs runner, engines and ASM; nothing else may sit beside the verifier.</message>
+                  <message>judge needs runner, engines, simulator and ASM; nothing else may sit beside the verifier.</message>
                   <excludes>
                     <exclude>*</exclude>
                   </excludes>
                   <includes>
                     <include>dev.faultline:faultline-runner</include>
                     <include>dev.faultline:faultline-engines</include>
+                    <include>dev.faultline:faultline-simulator</include>
                     <include>org.ow2.asm:asm</include>
                     <include>org.ow2.asm:asm-tree</include>
                     <include>org.ow2.asm:asm-analysis</include>

@@ -48,6 +48,7 @@
                     <include>dev.faultline:faultline-judge</include>
                     <include>dev.faultline:faultline-runner</include>
                     <include>dev.faultline:faultline-engines</include>
+                    <include>dev.faultline:faultline-simulator</include>
                     <include>org.ow2.asm:*</include>
                     <include>com.google.googlejavaformat:google-java-format</include>
                     <include>com.google.guava:*</include>

@@ -34,12 +34,13 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>runner needs engines alone: it is the class path of learner code.</message>
+                  <message>runner needs the engines and the simulator alone: it is the class path of learner code.</message>
                   <excludes>
                     <exclude>*</exclude>
                   </excludes>
                   <includes>
                     <include>dev.faultline:faultline-engines</include>
+                    <include>dev.faultline:faultline-simulator</include>
                     <include>org.jspecify:jspecify:*:*:provided</include>
                     <include>*:*:*:*:test</include>
                   </includes>

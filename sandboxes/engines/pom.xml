@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>faultline-engines</artifactId>
-  <description>Learner API, simulation kernel, checkers and engines; needs java.base alone</description>
+  <description>The engines of the topics; needs the simulator and java.base alone</description>
 
   <properties>
     <!-- Its tests only compute, each on one thread. -->
@@ -20,6 +20,13 @@
          checks our own code instead. -->
     <faultline.deprecationLint>-deprecation</faultline.deprecationLint>
   </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>faultline-simulator</artifactId>
+    </dependency>
+  </dependencies>
 
   <build>
     <resources>
@@ -31,8 +38,6 @@
         <directory>src/main/java</directory>
         <targetPath>api-sources</targetPath>
         <includes>
-          <include>dev/faultline/api/**</include>
-          <include>dev/faultline/custom/api/**</include>
           <include>dev/faultline/engine/*/api/**</include>
         </includes>
       </resource>
@@ -46,73 +51,6 @@
       </resource>
     </resources>
     <plugins>
-      <!-- The documentation of each engine's API, from its Javadoc, for the editor and the pages.
-           The generator is in the backend, which also runs it for custom exercises. -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>apidocs</id>
-            <phase>process-classes</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>-XX:TieredStopAtLevel=1</argument>
-                <argument>${project.basedir}/../../backend/src/main/java/dev/faultline/lesson/apidocs/generator/GenerateApiDocs.java</argument>
-                <argument>${project.basedir}/src/main/java</argument>
-                <argument>${project.build.outputDirectory}/static/assets/api</argument>
-              </arguments>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- What learners compile against: the interfaces and records that a strategy may see. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>api</id>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>api</classifier>
-              <includes>
-                <include>dev/faultline/api/**</include>
-                <include>dev/faultline/custom/api/**</include>
-                <include>dev/faultline/engine/*/api/**</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- The same files as sources, so that an editor shows their documentation. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-source-plugin</artifactId>
-        <version>3.4.0</version>
-        <executions>
-          <execution>
-            <id>api-sources</id>
-            <goals>
-              <goal>jar-no-fork</goal>
-            </goals>
-            <configuration>
-              <classifier>api-sources</classifier>
-              <includes>
-                <include>dev/faultline/api/**</include>
-                <include>dev/faultline/custom/api/**</include>
-                <include>dev/faultline/engine/*/api/**</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
@@ -125,11 +63,12 @@
             <configuration>
               <rules>
                 <bannedDependencies>
-                  <message>engines needs java.base alone: it is the class path of learner code.</message>
+                  <message>engines needs the simulator and java.base alone: it is the class path of learner code.</message>
                   <excludes>
                     <exclude>*</exclude>
                   </excludes>
                   <includes>
+                    <include>dev.faultline:faultline-simulator</include>
                     <include>org.jspecify:jspecify:*:*:provided</include>
                     <include>*:*:*:*:test</include>
                   </includes>

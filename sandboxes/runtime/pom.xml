@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.faultline</groupId>
-      <artifactId>faultline-engines</artifactId>
+      <artifactId>faultline-simulator</artifactId>
     </dependency>
   </dependencies>
 
@@ -39,7 +39,7 @@
                     <exclude>*</exclude>
                   </excludes>
                   <includes>
-                    <include>dev.faultline:faultline-engines</include>
+                    <include>dev.faultline:faultline-simulator</include>
                     <include>org.jspecify:jspecify</include>
                     <include>*:*:*:*:test</include>
                   </includes>

@@ -15,7 +15,7 @@ final class Bans {
   private static final Set<String> MAY_CATCH_THROWABLE =
       Set.of(
           "grader/runner/src/main/java/dev/faultline/runner/jail/LinuxSyscalls.java",
-          "sandboxes/engines/src/main/java/dev/faultline/sim/value/RecordAccessor.java");
+          "sandboxes/simulator/src/main/java/dev/faultline/sim/value/RecordAccessor.java");
 
   private static final Predicate<Source> JAVA = Source::isJava;
   private static final Predicate<Source> PROJECT_FILE =
@@ -125,7 +125,8 @@ final class Bans {
               sample("a.md", "see docs/home/ann")),
           new Ban(
               "host of a package registry",
-              source -> true,
+              // The wrapper downloads Maven, so it cannot use Maven's settings.
+              source -> !source.path().equals(".mvn/wrapper/maven-wrapper.properties"),
               Scope.ALL,
               Pattern.compile(
                   "\\b(?:repo1?\\.maven\\.(?:apache\\.)?org|registr[y]\\.npmjs\\.org|registr[y]-1\\.docker\\.io"

@@ -26,20 +26,30 @@ record BuildModule(
   private static final List<String> TESTING =
       List.of("org.junit", "org.assertj", "org.objectweb.asm");
 
-  /// Its cache policy tests compare against Caffeine's simulator.
-  static final BuildModule ENGINES =
+  static final BuildModule SIMULATOR =
       new BuildModule(
-          "sandboxes/engines",
+          "sandboxes/simulator",
           List.of(
               "dev.faultline.api",
               "dev.faultline.sim",
               "dev.faultline.check",
-              "dev.faultline.custom",
-              "dev.faultline.engine"),
+              "dev.faultline.custom"),
           List.of(),
           // The records of a spec must be in the package `api`, also in tests.
-          concat(TESTING, List.of("api", "com.github.benmanes", "com.typesafe.config"), List.of()),
+          concat(TESTING, List.of("api"), List.of()),
           Jdk.BASE);
+
+  /// Its cache policy tests compare against Caffeine's simulator.
+  static final BuildModule ENGINES =
+      new BuildModule(
+          "sandboxes/engines",
+          List.of("dev.faultline.engine"),
+          SIMULATOR.packages,
+          concat(TESTING, List.of("com.github.benmanes", "com.typesafe.config"), List.of()),
+          Jdk.BASE);
+
+  private static final List<String> SIMULATION =
+      concat(SIMULATOR.packages, ENGINES.packages, List.of());
 
   static final BuildModule OAUTH2 =
       new BuildModule(
@@ -57,19 +67,19 @@ record BuildModule(
       new BuildModule(
           "sandboxes/runtime",
           List.of("dev.faultline.runtime"),
-          ENGINES.packages,
+          SIMULATOR.packages,
           TESTING,
           Jdk.ALL);
 
   static final BuildModule RUNNER =
       new BuildModule(
-          "grader/runner", List.of("dev.faultline.runner"), ENGINES.packages, TESTING, Jdk.BASE);
+          "grader/runner", List.of("dev.faultline.runner"), SIMULATION, TESTING, Jdk.BASE);
 
   static final BuildModule JUDGE =
       new BuildModule(
           "grader/judge",
           List.of("dev.faultline.grader"),
-          concat(ENGINES.packages, RUNNER.packages, List.of("org.objectweb.asm")),
+          concat(SIMULATION, RUNNER.packages, List.of("org.objectweb.asm")),
           TESTING,
           Jdk.ALL);
 
@@ -89,7 +99,7 @@ record BuildModule(
           "content",
           List.of("dev.faultline.content", "dev.faultline.diagram"),
           concat(
-              ENGINES.packages,
+              SIMULATION,
               JUDGE.packages,
               List.of(
                   "dev.faultline.sql",
@@ -116,7 +126,9 @@ record BuildModule(
       new BuildModule("backend", List.of("dev.faultline"), List.of(""), List.of(), Jdk.ALL);
 
   static final List<BuildModule> ALL =
-      List.of(ENGINES, OAUTH2, SQL, RUNTIME, RUNNER, JUDGE, LAYOUT, CONTENT, FRONTEND, BACKEND);
+      List.of(
+          SIMULATOR, ENGINES, OAUTH2, SQL, RUNTIME, RUNNER, JUDGE, LAYOUT, CONTENT, FRONTEND,
+          BACKEND);
 
   /// The allowed part of the JDK.
   enum Jdk {

@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// The engines' module is compiled without deprecation warnings, for the sake of existing engines.
+/// The simulator and the engines are compiled without deprecation warnings, for the sake of
+/// existing engines.
 class DeprecatedUseTest {
 
   /// These translate between former and current names.
@@ -29,8 +30,8 @@ class DeprecatedUseTest {
     assertThat(
             new ClassFileImporter()
                     .importPaths(
-                        Stream.of("classes", "test-classes")
-                            .map(BuildModule.ENGINES.target()::resolve)
+                        Stream.of(BuildModule.SIMULATOR.target(), BuildModule.ENGINES.target())
+                            .flatMap(it -> Stream.of("classes", "test-classes").map(it::resolve))
                             .toList())
                     .stream()
                     .filter(it -> !isDeprecated(it))

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -36,8 +37,10 @@ class DeterminismTest {
   private final JavaClasses simulation =
       new ClassFileImporter()
           .importPaths(
-              PACKAGES.stream()
-                  .map(BuildModule.ENGINES.target().resolve("classes/dev/faultline")::resolve)
+              Stream.of(BuildModule.SIMULATOR, BuildModule.ENGINES)
+                  .map(module -> module.target().resolve("classes/dev/faultline"))
+                  .flatMap(root -> PACKAGES.stream().map(root::resolve))
+                  .filter(Files::isDirectory)
                   .toList());
 
   private final JavaClasses samples =

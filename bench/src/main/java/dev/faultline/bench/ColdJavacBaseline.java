@@ -1,12 +1,13 @@
 package dev.faultline.bench;
 
+import dev.faultline.engine.BuiltInEngines;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.ScenarioFamilySpec;
 import dev.faultline.grader.SourceFile;
+import dev.faultline.grader.process.ChildProcessClassPath;
 import dev.faultline.sim.Engines;
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +30,9 @@ final class ColdJavacBaseline implements AutoCloseable {
     this.runs = runs;
     this.spec = spec;
     folder = Files.createTempDirectory("faultline-bench");
-    classPath = locationOf(Engines.class) + File.pathSeparator + locationOf(ColdBaselineMain.class);
+    classPath =
+        ChildProcessClassPath.of(Engines.class, BuiltInEngines.class, ColdBaselineMain.class)
+            .toString();
     Files.writeString(folder.resolve(spec.className() + ".java"), source.text());
   }
 
@@ -84,14 +87,6 @@ final class ColdJavacBaseline implements AutoCloseable {
     int exit = new ProcessBuilder(command).inheritIO().start().waitFor();
     if (exit != 0) {
       throw new IllegalStateException(command.getFirst() + " ended with " + exit);
-    }
-  }
-
-  private static String locationOf(Class<?> type) {
-    try {
-      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException("the location of " + type + " is not a file", e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.bench;
 
+import dev.faultline.engine.BuiltInEngines;
 import dev.faultline.grader.JudgeOptions;
 import dev.faultline.grader.compile.CompilePipeline;
 import dev.faultline.grader.compile.CompileReply;
@@ -137,7 +138,8 @@ final class MeteringOverheadBenchmark {
       List<String> command = new ArrayList<>(List.of(tool("java")));
       command.addAll(RunnerPool.options());
       ChildProcessClassPath own =
-          ChildProcessClassPath.of(Engines.class, RunnerMain.class, MeteringBenchMain.class);
+          ChildProcessClassPath.of(
+              Engines.class, BuiltInEngines.class, RunnerMain.class, MeteringBenchMain.class);
       command.addAll(
           List.of(
               "-cp",

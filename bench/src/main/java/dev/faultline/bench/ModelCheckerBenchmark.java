@@ -17,7 +17,7 @@ import java.util.Map;
 final class ModelCheckerBenchmark {
 
   private static final String FOLDER =
-      "sandboxes/engines/src/test/java/dev/faultline/sim/search/checker";
+      "sandboxes/simulator/src/test/java/dev/faultline/sim/search/checker";
   private static final String MAIN = "dev.faultline.sim.search.checker.ModelCheckerBenchmark";
   private static final int FIELDS = 4;
   private static final int MIN_PARTICIPANTS = 3;

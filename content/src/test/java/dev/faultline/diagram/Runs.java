@@ -40,7 +40,11 @@ final class Runs {
   /// The names of all engines, read from their source folders.
   static List<String> engineNames() {
     try (Stream<Path> folders = Files.list(ENGINE_SOURCES)) {
-      return folders.map(folder -> folder.getFileName().toString()).sorted().toList();
+      return folders
+          .filter(Files::isDirectory)
+          .map(folder -> folder.getFileName().toString())
+          .sorted()
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -1,9 +1,8 @@
 package dev.faultline.exercise.project;
 
+import dev.faultline.grader.process.ChildProcessClassPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -22,7 +21,7 @@ final class ClasspathEntryReader {
   ///
   /// @param isWanted selects the paths to read
   static Map<String, byte[]> of(Class<?> type, Predicate<String> isWanted) {
-    Path location = locationOf(type);
+    Path location = ChildProcessClassPath.of(type).entries().getFirst();
     try {
       if (Files.isDirectory(location)) {
         return read(location, isWanted);
@@ -47,14 +46,5 @@ final class ClasspathEntryReader {
       }
     }
     return files;
-  }
-
-  private static Path locationOf(Class<?> type) {
-    try {
-      URI location = type.getProtectionDomain().getCodeSource().getLocation().toURI();
-      return Path.of(location);
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException("the location of " + type.getName() + " is not a path", e);
-    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.exercise.project;
 
+import dev.faultline.engine.BuiltInEngines;
 import dev.faultline.runtime.api.CommandMapping;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
@@ -12,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The engine jars for a learner's project, extracted from the jar that this server runs.
+/// The engine jars for a learner's project, extracted from the jars that this server runs.
 ///
 /// @param api the interfaces and records that a strategy may see
 /// @param apiSources the same as sources, from which an editor shows their documentation
@@ -40,9 +41,8 @@ record EngineJars(byte[] api, byte[] apiSources, byte[] simulator) {
   /// @param role the role that the learner implements
   static EngineJars of(String engine, String role) {
     String enginePath = ENGINES + engine + "/";
-    Map<String, byte[]> files =
-        ClasspathEntryReader.of(
-            Engine.class, path -> path.contains(enginePath) || !path.contains(ENGINES));
+    Map<String, byte[]> files = ClasspathEntryReader.of(Engine.class, _ -> true);
+    files.putAll(ClasspathEntryReader.of(BuiltInEngines.class, path -> path.contains(enginePath)));
     List<String> api = List.of("dev/faultline/api/", enginePath + "api/");
     List<String> simulator = List.of("dev/faultline/sim/", "dev/faultline/check/", enginePath);
     Set<String> solutions = new HashSet<>(solutions(engine, files));
@@ -60,8 +60,7 @@ record EngineJars(byte[] api, byte[] apiSources, byte[] simulator) {
   /// The jars that all custom exercises share, including the real runtime. They contain no author's
   /// code.
   static EngineJars custom() {
-    Map<String, byte[]> files =
-        ClasspathEntryReader.of(Engine.class, path -> !path.contains(ENGINES));
+    Map<String, byte[]> files = ClasspathEntryReader.of(Engine.class, _ -> true);
     files.putAll(ClasspathEntryReader.of(CommandMapping.class, _ -> true));
     List<String> api = List.of("dev/faultline/api/", "dev/faultline/custom/api/");
     return new EngineJars(

@@ -14,7 +14,11 @@ public final class EngineNames {
 
   public static List<String> all() {
     try (Stream<Path> folders = Files.list(Path.of("src/main/java/dev/faultline/engine"))) {
-      return folders.map(folder -> folder.getFileName().toString()).sorted().toList();
+      return folders
+          .filter(Files::isDirectory)
+          .map(folder -> folder.getFileName().toString())
+          .sorted()
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /// Run by the build: makes the documentation of the learner API from its sources, one file in JSON
 /// for each engine, so that what an editor and a page say of the API is what its Javadoc says.
 ///
-/// Arguments: the folder of the sources, and the folder to write to.
+/// Arguments: the source folders of the simulator and of the engines, and the folder to write to.
 final class GenerateApiDocs {
 
   private static final String COMMON = "dev/faultline/api";
@@ -22,19 +22,19 @@ final class GenerateApiDocs {
   private GenerateApiDocs() {}
 
   public static void main(String[] arguments) throws IOException {
-    Path sources = Path.of(arguments[0]);
-    Path output = Path.of(arguments[1]);
+    Path simulator = Path.of(arguments[0]);
+    Path output = Path.of(arguments[2]);
     Files.createDirectories(output);
-    Path common = sources.resolve(COMMON);
+    Path common = simulator.resolve(COMMON);
     List<Path> engines;
-    try (Stream<Path> folders = Files.list(sources.resolve(ENGINES))) {
+    try (Stream<Path> folders = Files.list(Path.of(arguments[1], ENGINES))) {
       engines =
           folders.filter(folder -> Files.isDirectory(folder.resolve("api"))).sorted().toList();
     }
     for (Path engine : engines) {
       write(output, engine.getFileName().toString(), engine.resolve("api"), common);
     }
-    Path custom = sources.resolve(CUSTOM);
+    Path custom = simulator.resolve(CUSTOM);
     write(output, ApiDocs.CUSTOM, custom.resolve("api"), common);
     write(output, ApiDocs.SPEC, custom.resolve("spec"), custom.resolve("api"), common);
   }

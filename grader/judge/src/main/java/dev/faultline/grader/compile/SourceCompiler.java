@@ -6,6 +6,7 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
 import dev.faultline.api.Payload;
+import dev.faultline.engine.BuiltInEngines;
 import dev.faultline.runner.GradingJob;
 import dev.faultline.sim.Sentence;
 import java.io.IOException;
@@ -55,15 +56,19 @@ final class SourceCompiler {
     StandardJavaFileManager standard =
         javac.getStandardFileManager(null, Locale.ROOT, StandardCharsets.UTF_8);
     try {
-      var location = Payload.class.getProtectionDomain().getCodeSource().getLocation();
       standard.setLocationFromPaths(
-          StandardLocation.CLASS_PATH, List.of(Path.of(location.toURI())));
+          StandardLocation.CLASS_PATH,
+          List.of(locationOf(Payload.class), locationOf(BuiltInEngines.class)));
     } catch (IOException e) {
       throw new UncheckedIOException("the learner API cannot be read", e);
     } catch (URISyntaxException e) {
       throw new IllegalStateException("the learner API cannot be located", e);
     }
     listings = new ClassListingCache(standard);
+  }
+
+  private static Path locationOf(Class<?> type) throws URISyntaxException {
+    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
   }
 
   /// Preloads classes for the next compilation, without affecting its result.

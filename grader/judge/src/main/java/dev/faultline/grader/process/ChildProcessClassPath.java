@@ -1,6 +1,7 @@
 package dev.faultline.grader.process;
 
 import dev.faultline.api.Payload;
+import dev.faultline.engine.BuiltInEngines;
 import dev.faultline.grader.compile.CompilerMain;
 import dev.faultline.grader.shadow.MeteredJdkJar;
 import dev.faultline.runner.RunnerMain;
@@ -28,9 +29,9 @@ public record ChildProcessClassPath(List<Path> entries) {
     entries = List.copyOf(entries);
   }
 
-  /// A runner's class path: only the engines, the runner and the metered JDK.
+  /// A runner's class path: only the simulator, the engines, the runner and the metered JDK.
   static ChildProcessClassPath ofRunner(Path meteredJdk) {
-    return of(Payload.class, RunnerMain.class).with(meteredJdk);
+    return of(Payload.class, BuiltInEngines.class, RunnerMain.class).with(meteredJdk);
   }
 
   /// The jar of the metered JDK, built if it is missing.
@@ -40,15 +41,16 @@ public record ChildProcessClassPath(List<Path> entries) {
     return MeteredJdkJar.file(folder, ofGrader().entries());
   }
 
-  /// The engines, the runner and the grader itself.
+  /// The simulator, the engines, the runner and the grader itself.
   public static ChildProcessClassPath ofGrader() {
-    return of(Payload.class, RunnerMain.class, MeteredJdkJar.class);
+    return of(Payload.class, BuiltInEngines.class, RunnerMain.class, MeteredJdkJar.class);
   }
 
   /// A compiler's class path.
   static ChildProcessClassPath ofCompiler(Path meteredJdk) {
     return of(
             Payload.class,
+            BuiltInEngines.class,
             RunnerMain.class,
             CompilerMain.class,
             ClassReader.class,

@@ -1,6 +1,7 @@
 package dev.faultline.grader.shadow;
 
 import dev.faultline.api.Payload;
+import dev.faultline.engine.BuiltInEngines;
 import dev.faultline.grader.meter.MeteredJdkIndex;
 import dev.faultline.runner.RunnerMain;
 import java.io.File;
@@ -41,7 +42,7 @@ public final class MeteredJdkFixture {
   }
 
   private static List<Path> inputs() {
-    return Stream.of(Payload.class, RunnerMain.class, MeteredJdkJar.class)
+    return Stream.of(Payload.class, BuiltInEngines.class, RunnerMain.class, MeteredJdkJar.class)
         .map(MeteredJdkFixture::locationOf)
         .toList();
   }

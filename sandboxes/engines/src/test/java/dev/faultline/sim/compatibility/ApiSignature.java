@@ -50,12 +50,15 @@ final class ApiSignature {
 
   private ApiSignature() {}
 
-  /// Prints the signature of the stable types. The arguments are the engines' folder of classes,
-  /// which is on the class path, the project's root, and an empty folder for more classes.
+  /// Prints the signature of the stable types. The arguments are the root of a built project, whose
+  /// simulator and engines are on the class path, and an empty folder for more classes.
   public static void main(String[] arguments) throws IOException, ClassNotFoundException {
-    Deque<String> pending = new ArrayDeque<>(stableClasses(Path.of(arguments[0])));
-    try (URLClassLoader loader = ApiSources.compile(Path.of(arguments[1]), Path.of(arguments[2]))) {
-      pending.addAll(stableClasses(Path.of(arguments[2])));
+    Deque<String> pending = new ArrayDeque<>();
+    for (String module : List.of("simulator", "engines")) {
+      pending.addAll(stableClasses(Path.of(arguments[0], "sandboxes", module, "target/classes")));
+    }
+    try (URLClassLoader loader = ApiSources.compile(Path.of(arguments[0]), Path.of(arguments[1]))) {
+      pending.addAll(stableClasses(Path.of(arguments[1])));
       print(pending, loader);
     }
   }

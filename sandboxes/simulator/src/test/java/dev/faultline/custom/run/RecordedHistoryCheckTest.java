@@ -3,13 +3,13 @@ package dev.faultline.custom.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.faultline.check.HistoryCounts;
 import dev.faultline.check.linear.RegisterAccess;
 import dev.faultline.check.linear.RegisterAccess.Append;
 import dev.faultline.check.linear.RegisterAccess.Read;
 import dev.faultline.check.linear.RegisterAccess.Write;
 import dev.faultline.check.linear.TimedHistoryOperation;
 import dev.faultline.custom.run.RecordedHistoryCheck.Result;
-import dev.faultline.sim.SeedCounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class RecordedHistoryCheckTest {
 
-  private static final int HISTORIES = SeedCounts.of(4_000, 20_000);
+  private static final int HISTORIES = HistoryCounts.of(4_000, 20_000);
 
   @Test
   void agreesWithBruteForce() {

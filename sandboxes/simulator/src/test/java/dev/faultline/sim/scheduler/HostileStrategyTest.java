@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.api.Context;
 import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
+import dev.faultline.sim.Engines;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.scheduler.KernelTestCluster.Ping;
@@ -166,7 +167,7 @@ class HostileStrategyTest {
   private record Blob(byte[] bytes) implements Payload {}
 
   private static String message(StrategyFailure failure) {
-    return SentenceRenderer.of("consensus", Locale.ENGLISH).render(failure.message());
+    return SentenceRenderer.of(Engines.CUSTOM_PREFIX, Locale.ENGLISH).render(failure.message());
   }
 
   private static StrategyFailure failureOf(Consumer<Context> action) {

@@ -16,11 +16,11 @@ import static dev.faultline.check.isolation.IsolationPhenomenon.P4;
 import static dev.faultline.check.isolation.IsolationPhenomenon.PMP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.check.HistoryCounts;
 import dev.faultline.check.isolation.TransactionHistory.Condition;
 import dev.faultline.check.isolation.TransactionHistory.Order;
 import dev.faultline.check.isolation.TransactionOperation.Abort;
 import dev.faultline.check.isolation.TransactionOperation.Write;
-import dev.faultline.sim.SeedCounts;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /// Tests relations between phenomena that hold for every history.
 class PhenomenonRelationsTest {
 
-  private static final int HISTORIES = SeedCounts.of(1_000, 5_000);
+  private static final int HISTORIES = HistoryCounts.of(1_000, 5_000);
 
   @Test
   void specificPhenomenaImplyGeneralOnes() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.api.Context;
 import dev.faultline.api.NodeId;
 import dev.faultline.api.Payload;
+import dev.faultline.sim.Engines;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.search.GlobalState;
@@ -220,7 +221,7 @@ class FairSearchTest {
             "at-risk")) {
       for (Locale locale : List.of(Locale.CHINESE, Locale.ENGLISH)) {
         Sentence sentence = Sentence.of("search." + key, "1,234", "first", "second");
-        String text = SentenceRenderer.of("consensus", locale).render(sentence);
+        String text = SentenceRenderer.of(Engines.CUSTOM_PREFIX, locale).render(sentence);
         if (!text.contains("1,234") || text.contains("{")) {
           missing.add(locale + " " + text);
         }

@@ -2,7 +2,7 @@ package dev.faultline.check.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.sim.SeedCounts;
+import dev.faultline.check.HistoryCounts;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /// Compares the checker with brute-force oracles on random histories.
 class RandomHistoriesTest {
 
-  private static final int HISTORIES = SeedCounts.of(500, 2_500);
+  private static final int HISTORIES = HistoryCounts.of(500, 2_500);
 
   @Test
   void everyCycleIsFoundAndNoneIsShorter() {
