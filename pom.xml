@@ -39,9 +39,9 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <spring-boot.version>4.1.2</spring-boot.version>
-    <!-- The version that Boot manages has no native jars in the public repository. -->
-    <netty.version>4.2.18.Final</netty.version>
+    <spring-boot.version>4.1.3</spring-boot.version>
+    <!-- Newer than the 1.5 that Boot manages, for its security fixes. -->
+    <logback.version>1.6.8</logback.version>
     <!-- The version that Boot manages, 2.4.240, gives wrong answers: see SqlScriptRunnerTest. -->
     <h2.version>2.5.252</h2.version>
     <!-- Those that the managed Spring Security, whose client the tests use, is built with. -->
@@ -90,13 +90,6 @@
   <dependencyManagement>
     <dependencies>
       <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-bom</artifactId>
-        <version>${netty.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-      <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
         <version>${spring-boot.version}</version>
@@ -127,6 +120,16 @@
         <groupId>dev.faultline</groupId>
         <artifactId>faultline-runtime</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>ch.qos.logback</groupId>
+        <artifactId>logback-classic</artifactId>
+        <version>${logback.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>ch.qos.logback</groupId>
+        <artifactId>logback-core</artifactId>
+        <version>${logback.version}</version>
       </dependency>
       <dependency>
         <groupId>com.h2database</groupId>
