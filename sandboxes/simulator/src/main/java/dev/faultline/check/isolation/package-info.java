@@ -7,8 +7,7 @@
 /// report.find(IsolationPhenomenon.P4).map(AnomalyFinding::describe); // T2 read x=0; …
 /// ```
 ///
-/// A simulated engine, which knows every version, fills in a [TransactionHistory] itself. Responses
-/// of a real database go through a [TransactionHistoryRecorder].
+/// A simulated engine, which knows every version, fills in a [TransactionHistory].
 ///
 /// # Definitions
 ///
