@@ -1,6 +1,5 @@
 package dev.faultline.authoring.edit;
 
-import dev.faultline.authoring.store.ContentTree;
 import dev.faultline.authoring.store.CourseContentStore;
 import dev.faultline.authoring.store.DraftFolder;
 import dev.faultline.content.markdown.MarkdownEscaper;
@@ -160,7 +159,7 @@ public final class LessonEditService {
   /// `exercise.yaml`.
   ///
   /// @param base the hash of the file that the author saw
-  /// @param siblingsHash the [ContentTree#siblingsHash] that the author's page showed
+  /// @param siblingsHash the `ContentTree.siblingsHash` that the author's page showed
   /// @return the path of the text of its lesson; empty if none is left
   /// @throws RequestRefusedException with 409 if either has changed
   public Optional<String> delete(
