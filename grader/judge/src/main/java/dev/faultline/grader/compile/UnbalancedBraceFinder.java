@@ -19,6 +19,7 @@ final class UnbalancedBraceFinder {
 
   private static final int MAX_TRIES = 60;
   private static final Pattern UNCLOSED_EMPTY_BLOCK = Pattern.compile("\\{(?=[),;])");
+  private static final Pattern CONTINUATION = Pattern.compile("(else|catch|finally)\\b");
 
   private final CompilerSource source;
   private final String text;
@@ -113,7 +114,9 @@ final class UnbalancedBraceFinder {
     }
     int head = headerIndent(opener);
     boolean isEnd = code.charAt(line.begin()) == '}';
-    return isEnd ? line.indent() < head : line.indent() <= head;
+    // Deleting the brace of `} else` leaves its space.
+    int slack = CONTINUATION.matcher(code).region(line.begin(), line.end()).lookingAt() ? 1 : 0;
+    return isEnd ? line.indent() < head : line.indent() <= head + slack;
   }
 
   /// The indentation of the header of the block at `opener`, which may span several lines.

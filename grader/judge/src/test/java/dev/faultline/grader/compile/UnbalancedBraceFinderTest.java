@@ -68,6 +68,26 @@ class UnbalancedBraceFinderTest {
   }
 
   @Test
+  void reportsBraceDeletedBeforeAnElseThatFitsAnInnerIf() {
+    String source =
+        """
+        class Sample {
+          void a(int n) {
+            if (n == 0) {
+              if (n < 1) {}
+             else if (n == 1) {
+              n--;
+            } else {
+              n = 0;
+            }
+          }
+        }
+        """;
+
+    assertThat(diagnostics(source)).extracting(SourceDiagnostic::line).containsExactly(4);
+  }
+
+  @Test
   void reportsUnclosedEmptyLambda() {
     assertThat(diagnostics("class Sample {\n  Thread a = new Thread(() -> {);\n}\n"))
         .singleElement()
