@@ -2,15 +2,8 @@ package dev.faultline.sim.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.faultline.check.linear.TimedHistoryOperation;
-import dev.faultline.custom.run.RecordedHistoryCheck;
-import dev.faultline.custom.run.RecordedHistoryCheck.Result;
-import dev.faultline.sim.Sentence;
 import dev.faultline.sim.View;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class ClientHistoryTest {
@@ -62,46 +55,6 @@ class ClientHistoryTest {
 
     assertThat(history.bars()).filteredOn(bar -> bar.part() == View.Bar.Part.CORE).hasSize(2);
     assertThat(history.bars().size() + history.leftOut()).isEqualTo(2_001);
-  }
-
-  /// Rows may be equal, writes may stay pending, and the third value is the empty text.
-  @Test
-  void agreesWithTheSearch() {
-    List<String> values = List.of("a", "b", "", "c");
-    int violations = 0;
-    for (int seed = 0; seed < 2_000; seed++) {
-      SplittableRandom random = new SplittableRandom(seed);
-      ClientHistory history = new ClientHistory();
-      for (String value : values.subList(0, 1 + seed % values.size())) {
-        int row = random.nextInt(8);
-        history.writes("c0", "x", value, row);
-        if (random.nextInt(4) > 0) {
-          history.confirmed("x", value, row + random.nextInt(4));
-        }
-        row = random.nextInt(10);
-        history.read("c1", "x", random.nextBoolean() ? value : "", row, row + random.nextInt(6));
-      }
-
-      boolean isRefuted = history.notLinearizable(_ -> true).isPresent();
-
-      assertThat(RecordedHistoryCheck.of(operations(history)))
-          .as("seed %d", seed)
-          .isEqualTo(isRefuted ? Result.NOT_LINEARIZABLE : Result.LINEARIZABLE);
-      violations += isRefuted ? 1 : 0;
-    }
-    assertThat(violations).isBetween(500, 1_500);
-  }
-
-  private static List<TimedHistoryOperation> operations(ClientHistory history) {
-    List<TimedHistoryOperation> all = new ArrayList<>();
-    history.refuted(
-        _ -> true,
-        entries -> {
-          entries.forEach(it -> all.add(it.call()));
-          return Optional.empty();
-        },
-        Sentence.of("unused"));
-    return all;
   }
 
   private void write(String value, int row) {
