@@ -40,6 +40,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <spring-boot.version>4.1.3</spring-boot.version>
+    <!-- The version that Boot manages, 7.0.11, fails some uploads: see MultipartChunksTest. -->
+    <spring-framework.version>7.0.10</spring-framework.version>
     <!-- Newer than the 1.5 that Boot manages, for its security fixes. -->
     <logback.version>1.6.8</logback.version>
     <!-- The version that Boot manages, 2.4.240, gives wrong answers: see SqlScriptRunnerTest. -->
@@ -89,6 +91,13 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>org.springframework</groupId>
+        <artifactId>spring-framework-bom</artifactId>
+        <version>${spring-framework.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-dependencies</artifactId>
