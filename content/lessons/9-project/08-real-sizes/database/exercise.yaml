@@ -41,8 +41,8 @@ stages:
       - { id: large-batches, visible: 1, hidden: 1, points: 8 }
   - title: { zh: "流量控制", en: "Flow control" }
     task:
-      zh: "通往一个跟随者的链路每秒只能传输 10,000 字节，客户端的写入比这更快。消息在各自的链路上按顺序排队。最后另一台服务器失效，多数派需要这个跟随者。"
-      en: "The links to one follower carry only 10,000 bytes a second, and clients write faster than that. Messages queue in order on their link. In the end another server fails, so the majority needs this follower."
+      zh: "通往一个跟随者的链路每秒只能传输 10,000 字节，客户端的写入比这更快。消息在各自的链路上按顺序排队。最后另一台服务器失效，多数派需要这个跟随者。随后，一次网络分区将它隔离 50 毫秒。"
+      en: "The links to one follower carry only 10,000 bytes a second, and clients write faster than that. Messages queue in order on their link. In the end another server fails, so the majority needs this follower. A partition then isolates the follower for 50 ms."
     rules:
       - property: flow-control
         zh: "在本阶段和第 5 阶段名称含“慢速链路”的运行中，一条链路上排队的数据最多 3,000 字节。"
@@ -241,6 +241,9 @@ wrong:
       + if (partial != null && partial != snapshot && partial.items().size() < piece.total()) {
       +   partial = piece.part().with(partial.items());
       + }
+
+      - partial = piece.offset() == 0 ? piece.part().with(new ArrayList<>()) : partial;
+      + partial = piece.part().with(piece.offset() == 0 ? new ArrayList<>() : partial.items());
   CompactsAtFixedSize:
     breaks: steady-writes
     stage: 6

@@ -100,6 +100,9 @@ record SizeSpec(Lab lab, NodeId leader, Workload operator, ShardSpec shards) {
     lab.load(script, random, FILLED, 1, 150);
     script.failPermanently(lab.servers.get(random.nextInt(2)), FILLED + 700);
     lab.load(script, random, FILLED + 710, 1, 3);
+    // A new leader must lose a request too. The partition is too short to cause an election.
+    script.partition(FILLED + 2_000, 50, lab.servers.get(2));
+    lab.load(script, random, FILLED + 2_010, 1, 3);
   }
 
   private void move(Script script, RandomGenerator random, boolean restarts) {
