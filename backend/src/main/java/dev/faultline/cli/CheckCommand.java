@@ -33,7 +33,6 @@ final class CheckCommand {
       new CommandArguments.Options(
           Set.of("--secrets", "--content"), Set.of("--json", "--mutants", "--quick", "--fast"));
 
-  private static final int FIXED_SECRETS = 20;
   private static final int MAX_SECRETS = 100_000;
   private static final int SECRET_BYTES = 32;
 
@@ -150,7 +149,9 @@ final class CheckCommand {
 
   private static ExerciseValidator validator(CommandArguments arguments) {
     ExerciseValidator thorough = new ExerciseValidator().withExtendedCheck();
-    return arguments.has("--quick") ? thorough.quickAfter(FIXED_SECRETS) : thorough;
+    return arguments.has("--quick")
+        ? thorough.quickAfter(ExerciseValidator.FIXED_SECRETS)
+        : thorough;
   }
 
   private static void requireExclusive(CommandArguments arguments, String one, String other)
@@ -182,7 +183,8 @@ final class CheckCommand {
   /// The fixed secrets plus `count` random ones.
   private static List<GradingSecret> secrets(int count) {
     SecureRandom random = new SecureRandom();
-    List<GradingSecret> secrets = new ArrayList<>(ExerciseValidator.fixedSecrets(FIXED_SECRETS));
+    List<GradingSecret> secrets =
+        new ArrayList<>(ExerciseValidator.fixedSecrets(ExerciseValidator.FIXED_SECRETS));
     for (int i = 0; i < count; i++) {
       byte[] bytes = new byte[SECRET_BYTES];
       random.nextBytes(bytes);

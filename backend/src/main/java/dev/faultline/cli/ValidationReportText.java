@@ -64,7 +64,7 @@ final class ValidationReportText {
 
   /// Equal for the same problem under different secrets, whose counts of steps and runs differ.
   static String problemKey(ExerciseValidationReport.Row row) {
-    return row.strategy() + "\n" + row.message().replaceAll("\\b[0-9]+\\b", "");
+    return row.strategy() + "\n" + row.message().replaceAll(" --secret \\w+|\\b[0-9]+\\b", "");
   }
 
   private String text() {

@@ -8,6 +8,7 @@ import dev.faultline.content.validation.ExerciseValidationReport.StrategyKind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ValidationReportTextTest {
@@ -85,6 +86,17 @@ class ValidationReportTextTest {
             "  Slow.java, secret f: must fail",
             "  Lucky.java, secret f: two differ",
             "");
+  }
+
+  @Test
+  void repeatedProblemIsPrintedWithTheCommandOfItsFirstSecret() {
+    List<Row> rows =
+        Stream.of("'grade --secret 0a'", "'grade --secret 1b'", "'grade'")
+            .map(it -> row(StrategyKind.RIGHT, "Slow.java", "passed", "failed: threw", "", it))
+            .toList();
+
+    assertThat(ValidationReportText.of(new ExerciseValidationReport("a/b", "v", rows)))
+        .contains("Slow.java, secret f and 2 more: 'grade --secret 0a'");
   }
 
   private static Row row(

@@ -9,6 +9,7 @@ import dev.faultline.grader.Verdict;
 import dev.faultline.grader.hash.Sha256;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -17,11 +18,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Validates an exercise before learners see it: correct strategies pass and wrong ones fail on
 /// their named property and in their named stage, under every secret, with the same result twice,
 /// and within half of the step budget.
 public final class ExerciseValidator {
+
+  /// The number of fixed secrets in a complete check.
+  public static final int FIXED_SECRETS = 20;
 
   /// Patches make many long solutions, which differ little from each other and from the reference.
   private static final int PATCH_SECRETS = 2;
@@ -184,10 +189,17 @@ public final class ExerciseValidator {
 
   /// The first `count` validation secrets, the same on every machine: SHA-256 of their numbers.
   public static List<GradingSecret> fixedSecrets(int count) {
-    return IntStream.range(0, count).mapToObj(ExerciseValidator::fixedSecret).toList();
+    return fixedSecretsInHex(count).map(GradingSecret::ofHex).toList();
   }
 
-  private static GradingSecret fixedSecret(int number) {
-    return GradingSecret.ofHex(Sha256.hex("faultline gate secret " + number));
+  /// The fixed secret with this fingerprint, in hexadecimal; empty for any other secret.
+  static Optional<String> findFixedSecret(String fingerprint) {
+    return fixedSecretsInHex(FIXED_SECRETS)
+        .filter(hex -> GradingSecret.ofHex(hex).fingerprint().equals(fingerprint))
+        .findFirst();
+  }
+
+  private static Stream<String> fixedSecretsInHex(int count) {
+    return IntStream.range(0, count).mapToObj(it -> Sha256.hex("faultline gate secret " + it));
   }
 }

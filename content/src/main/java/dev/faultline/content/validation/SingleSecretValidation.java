@@ -169,8 +169,10 @@ final class SingleSecretValidation {
       return "; if its bug can violate either property, write 'breaks: [%s, %s]' in exercise.yaml"
           .formatted(String.join(", ", row.properties()), row.actual().substring(Row.ON.length()));
     }
-    return "; './faultline grade %s %s --reveal' shows where"
-        .formatted(exercise.spec().id(), row.strategy().replace(".java", ""));
+    String secretOption =
+        ExerciseValidator.findFixedSecret(row.secret()).map(hex -> " --secret " + hex).orElse("");
+    return "; './faultline grade %s %s --reveal%s' shows where"
+        .formatted(exercise.spec().id(), row.strategy().replace(".java", ""), secretOption);
   }
 
   /// The violated property of each family; empty if none.

@@ -7,6 +7,7 @@ import dev.faultline.content.ContentFolder;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.validation.ExerciseValidationReport.Row;
 import dev.faultline.content.validation.ExerciseValidationReport.StrategyKind;
+import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.FamilyResult;
@@ -106,6 +107,18 @@ class SingleSecretValidationTest {
     assertThat(message(report, "Starter.java"))
         .startsWith("must be 'failed' and is 'rejected: compile'")
         .endsWith("; './faultline grade first/game Starter --reveal' shows where");
+  }
+
+  @Test
+  void suggestedCommandUsesTheSecretThatFailed() {
+    String fingerprint =
+        ExerciseValidator.fixedSecrets(ExerciseValidator.FIXED_SECRETS).getLast().fingerprint();
+
+    ExerciseValidationReport report =
+        report(_ -> verdict(Kind.FAILED, Reason.PROPERTY, "ends", 10, "d", fingerprint));
+
+    String hex = message(report, "Reference.java").replaceAll(".* --secret (\\w+)'.*", "$1");
+    assertThat(GradingSecret.ofHex(hex).fingerprint()).isEqualTo(fingerprint);
   }
 
   @Test
@@ -273,6 +286,16 @@ class SingleSecretValidationTest {
 
   static Verdict verdict(
       Kind kind, Reason reason, @Nullable String property, long steps, String digest) {
+    return verdict(kind, reason, property, steps, digest, /* secret= */ "f");
+  }
+
+  private static Verdict verdict(
+      Kind kind,
+      Reason reason,
+      @Nullable String property,
+      long steps,
+      String digest,
+      String secret) {
     Sentence message = Sentence.of("k");
     Property.Kind violated = property == null ? null : Property.Kind.SAFETY;
     FamilyResult calm = new FamilyResult("calm", false, true, 10, null, null, null, 3, 3);
@@ -285,7 +308,7 @@ class SingleSecretValidationTest {
         1,
         "25",
         "",
-        "f",
+        secret,
         kind,
         reason,
         0,
