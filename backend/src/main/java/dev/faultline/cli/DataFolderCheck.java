@@ -1,11 +1,13 @@
 package dev.faultline.cli;
 
+import dev.faultline.storage.BackupStore;
 import dev.faultline.storage.EmbeddedDatabase;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /// Checks the data folder, which holds the database and secrets, before it is used.
@@ -47,16 +49,36 @@ final class DataFolderCheck {
     }
   }
 
+  /// Refuses a folder that has backups but no database. A new database would soon be backed up too,
+  /// and `restore` would then choose that empty backup.
+  static void requireDatabaseBesideBackups(Path folder) throws ServerStartException {
+    try {
+      List<Path> backups = new BackupStore(folder).all();
+      if (!hasDatabase(folder) && !backups.isEmpty()) {
+        throw new ServerStartException(
+            ("'%1$s' has backups but no database. Run `./faultline restore --data %1$s` to restore %2$s."
+                    + " To start with an empty site, move the folder 'copies' away")
+                .formatted(folder, backups.getFirst().getFileName()));
+      }
+    } catch (IOException e) {
+      throw new ServerStartException(
+          "the backups in '%s' cannot be listed (%s); make this user their owner"
+              .formatted(folder, reason(e)));
+    }
+  }
+
   /// A warning if `folder` has a previous server's keys but no database.
   static Optional<String> dataLossWarning(Path folder) {
-    Path database = EmbeddedDatabase.file(folder);
-    boolean isNew = !Files.exists(database) || database.toFile().length() == 0;
-    return isNew && Files.exists(folder.resolve("server.key"))
+    return !hasDatabase(folder) && Files.exists(folder.resolve("server.key"))
         ? Optional.of(
             "there is no database in '%s' beside its keys, so a new one is created; if one existed, stop and"
                     .formatted(folder)
                 + " restore its last backup with `./faultline restore`")
         : Optional.empty();
+  }
+
+  private static boolean hasDatabase(Path folder) {
+    return EmbeddedDatabase.file(folder).toFile().length() > 0;
   }
 
   private static String reason(IOException e) {

@@ -112,6 +112,7 @@ final class ServeCommand {
     if (postgres.isEmpty()) {
       DataFolderCheck.requireNameForDatabase(options.data());
       DataFolderCheck.ensureWritable(options.data());
+      DataFolderCheck.requireDatabaseBesideBackups(options.data());
       DataFolderCheck.dataLossWarning(options.data()).ifPresent(console::report);
     }
     GracefulShutdown shutdown = GracefulShutdown.install(console);

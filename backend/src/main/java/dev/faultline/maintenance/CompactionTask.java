@@ -1,21 +1,16 @@
 package dev.faultline.maintenance;
 
 import dev.faultline.cluster.NodeOptions;
-import java.sql.Connection;
-import java.sql.SQLException;
+import dev.faultline.storage.EmbeddedDatabase;
 import javax.sql.DataSource;
-import org.h2.engine.SessionLocal;
-import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.FileStore;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.RandomAccessStore;
 import org.springframework.context.annotation.Profile;
-import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.stereotype.Component;
 
 /// Compacts the embedded database's file. Each commit writes a chunk, most of which the next commit
-/// makes obsolete. H2 normally compacts on a background thread, but `WRITE_DELAY=0` disables that
-/// thread.
+/// makes obsolete. H2 normally compacts on a background thread, which we do not start.
 @Component
 @Profile("!" + NodeOptions.CLUSTER_PROFILE)
 final class CompactionTask implements MaintenanceTask {
@@ -40,13 +35,9 @@ final class CompactionTask implements MaintenanceTask {
 
   @Override
   public boolean step() {
-    try (Connection connection = database.getConnection()) {
-      return connection.isWrapperFor(JdbcConnection.class)
-          && connection.unwrap(JdbcConnection.class).getSession() instanceof SessionLocal session
-          && compact(session.getDatabase().getStore().getMvStore());
-    } catch (SQLException e) {
-      throw new DataAccessResourceFailureException("no connection for compaction", e);
-    }
+    return EmbeddedDatabase.behind(database)
+        .map(it -> it.maintain(CompactionTask::compact))
+        .orElse(false);
   }
 
   /// Does one step of compaction, and returns whether it made progress. It rewrites sparse chunks,

@@ -54,6 +54,7 @@ final class NeededActions {
       case DISK_FULL -> "account.status.diskFull";
       case UNRESPONSIVE -> "account.status.unresponsive";
       case READ_ONLY -> "account.status.readOnly";
+      case ROWS_LOCKED -> "account.status.rowsLocked";
       case QUEUE_STUCK -> "account.status.queueStuck";
       case JOBS_SET_ASIDE -> "account.status.jobsSetAside";
       case DISK_LOW -> "account.status.diskLow";

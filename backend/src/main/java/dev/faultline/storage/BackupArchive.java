@@ -1,6 +1,7 @@
 package dev.faultline.storage;
 
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,7 +23,9 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 import javax.sql.DataSource;
+import org.h2.mvstore.MVStoreException;
 
 /// The format of a backup: a zip file with the database and the secrets.
 final class BackupArchive {
@@ -33,9 +36,13 @@ final class BackupArchive {
 
   /// Writes `database`, which may be in use, and the secrets in the folder `data` to `zip`.
   static void write(DataSource database, Path data, Path zip) throws IOException, SQLException {
+    // Every commit is already in the file. H2's statement BACKUP would keep writers waiting.
     try (Connection connection = database.getConnection();
-        Statement statement = connection.createStatement()) {
-      statement.execute("backup to '" + zip.toString().replace("'", "''") + "'");
+        ZipOutputStream out =
+            new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(zip)))) {
+      EmbeddedDatabase.store(connection).getFileStore().backup(out);
+    } catch (MVStoreException e) {
+      throw new SQLException("the database cannot be read: " + e.getMessage(), e);
     }
     try (FileSystem entries = FileSystems.newFileSystem(zip)) {
       for (String secret : SECRETS) {
@@ -47,13 +54,18 @@ final class BackupArchive {
     Files.setPosixFilePermissions(zip, DataFileOperations.PRIVATE_FILE);
   }
 
-  /// Extracts `zip` into `folder`, and then reads every row of the database.
+  /// Extracts `zip` into `folder`, reads every row of the database, and checks that
+  /// no row is locked.
   ///
   /// @return the files that were extracted
   static List<Path> extractAndRead(Path zip, Path folder) throws IOException, SQLException {
     List<Path> files = extract(zip, folder);
     try (Connection connection = EmbeddedDatabase.openReadOnly(folder)) {
       readAllRows(connection);
+      if (EmbeddedDatabase.hasAbandonedTransaction(connection)) {
+        throw new SQLException(
+            "the database has a transaction that cannot be finished, so some rows cannot be written");
+      }
     }
     return files;
   }

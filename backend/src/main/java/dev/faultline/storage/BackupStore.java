@@ -108,12 +108,7 @@ public final class BackupStore {
 
   /// Makes a backup, and deletes the oldest of its kind when there are too many.
   Path create(DataSource database, Instant now, Kind kind) throws IOException, SQLException {
-    long freeBytes = new FreeDiskSpaceCheck(data).freeBytes();
-    if (freeBytes < neededBytes()) {
-      throw new IOException(
-          "a backup needs %d free bytes on the disk, which has %d; free some space"
-              .formatted(neededBytes(), freeBytes));
-    }
+    requireSpace();
     Files.createDirectories(folder, DataFileOperations.PRIVATE_FOLDER);
     DataFileOperations.copyOwner(databaseFile, folder);
     deleteUnfinished();
@@ -159,6 +154,16 @@ public final class BackupStore {
       return before;
     } finally {
       DataFileOperations.deleteTree(work);
+    }
+  }
+
+  /// @throws IOException if the disk has no room for a backup
+  void requireSpace() throws IOException {
+    long freeBytes = new FreeDiskSpaceCheck(data).freeBytes();
+    if (freeBytes < neededBytes()) {
+      throw new IOException(
+          "the disk is full: a backup needs %d free bytes, and it has %d; free some space"
+              .formatted(neededBytes(), freeBytes));
     }
   }
 

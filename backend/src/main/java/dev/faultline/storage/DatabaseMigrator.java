@@ -122,6 +122,9 @@ final class DatabaseMigrator {
     if (!repair.isNeededFor(tables)) {
       if (backup.isPresent()) {
         BackupArchive.extract(backup.get(), staging);
+        DatabaseFile.in(staging).recover();
+        // An earlier release may have left locked rows, even in a file that it closed properly.
+        UnfinishedTransactionRecovery.recover(DatabaseFile.in(staging));
       }
       try (EmbeddedDatabase copy = new EmbeddedDatabase(staging)) {
         migrations.apply(copy).load().migrate();

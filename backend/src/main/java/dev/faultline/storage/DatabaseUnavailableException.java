@@ -9,9 +9,12 @@ import org.h2.api.ErrorCode;
 import org.h2.mvstore.MVStoreException;
 import org.springframework.transaction.TransactionSystemException;
 
-/// The database is temporarily unavailable, because its disk is full or its server cannot be
-/// reached. The application recovers without a restart.
+/// The database is temporarily unavailable, because its disk is full, its server cannot be
+/// reached, or a lock was not granted in time. The application recovers without a restart.
 public final class DatabaseUnavailableException extends RuntimeException {
+
+  /// The SQLSTATE of a lock that was not granted in time.
+  static final String LOCK_NOT_AVAILABLE = "55P03";
 
   private static final int MAX_CAUSES = 20;
 
@@ -24,9 +27,9 @@ public final class DatabaseUnavailableException extends RuntimeException {
           ErrorCode.IO_EXCEPTION_2);
 
   /// PostgreSQL's SQLSTATEs for a failed connection, lack of resources, a shutdown, a read-only
-  /// standby, a session that timed out, and a deadlock.
+  /// standby, a session that timed out, a deadlock, and a lock that was not granted.
   private static final Pattern TRANSIENT_STATES =
-      Pattern.compile("08...|53...|57P0.|25006|25P03|40P01");
+      Pattern.compile("08...|53...|57P0.|25006|25P03|40P01|" + LOCK_NOT_AVAILABLE);
 
   DatabaseUnavailableException(String message) {
     super(message, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);

@@ -3,33 +3,28 @@ package dev.faultline.storage;
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
+import org.h2.engine.SessionLocal;
+import org.h2.jdbc.JdbcConnection;
+import org.h2.mvstore.MVStore;
+import org.h2.mvstore.tx.Transaction;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 
-/// The embedded database: an H2 file in PostgreSQL mode, migrated to the current schema.
+/// The embedded database: an H2 file in PostgreSQL mode, migrated to the current schema. A commit
+/// returns when it is on the disk.
 public final class EmbeddedDatabase extends AbstractDataSource implements AutoCloseable {
-
-  /// Without `WRITE_DELAY=0` a kill loses the commits of the last half second. H2's shutdown hook
-  /// is off because requests are still served during shutdown; we close the database last. A
-  /// submission may wait for the import of a large team list, which can outlast the default lock
-  /// timeout.
-  private static final String OPTIONS =
-      ";MODE=PostgreSQL;CASE_INSENSITIVE_IDENTIFIERS=TRUE;DEFAULT_NULL_ORDERING=HIGH;WRITE_DELAY=0"
-          + ";DB_CLOSE_ON_EXIT=FALSE;LOCK_TIMEOUT=15000";
-
-  /// With H2's other file systems, an interrupt during a statement closes the file and the
-  /// database.
-  private static final String FILE_SYSTEM = "async:";
 
   private static final int MAX_CONNECTIONS = 10;
 
@@ -39,9 +34,13 @@ public final class EmbeddedDatabase extends AbstractDataSource implements AutoCl
   private volatile HikariDataSource pool;
   private volatile boolean isBroken;
 
-  /// Does not migrate.
+  /// Does not recover or migrate.
   EmbeddedDatabase(Path data) {
-    this.connections = new RecoveringConnections(data);
+    this(DatabaseFile.in(data), NamedLocks.TIMEOUT);
+  }
+
+  EmbeddedDatabase(DatabaseFile file, Duration lockTimeout) {
+    this.connections = new RecoveringConnections(file, lockTimeout);
     this.pool = newPool();
   }
 
@@ -57,9 +56,20 @@ public final class EmbeddedDatabase extends AbstractDataSource implements AutoCl
   ///
   /// @throws SQLException if it does not exist or another process has locked it
   public static Connection openReadOnly(Path data) throws SQLException {
-    recover(data);
-    return DriverManager.getConnection(
-        url(data) + ";IFEXISTS=TRUE;ACCESS_MODE_DATA=r;TRACE_LEVEL_FILE=0", "faultline", "");
+    DatabaseFile file = DatabaseFile.in(data);
+    file.recover();
+    return file.connect(";IFEXISTS=TRUE;ACCESS_MODE_DATA=r");
+  }
+
+  /// The embedded database behind `database`; empty in a cluster.
+  public static Optional<EmbeddedDatabase> behind(DataSource database) {
+    try {
+      return database.isWrapperFor(EmbeddedDatabase.class)
+          ? Optional.of(database.unwrap(EmbeddedDatabase.class))
+          : Optional.empty();
+    } catch (SQLException e) {
+      throw new DataAccessResourceFailureException("the database cannot be unwrapped", e);
+    }
   }
 
   /// Whether `thrown` means that another process has locked the database.
@@ -80,6 +90,26 @@ public final class EmbeddedDatabase extends AbstractDataSource implements AutoCl
   @Override
   public Connection getConnection(String username, String password) throws SQLException {
     return healthyPool().getConnection(username, password);
+  }
+
+  /// Applies `work` to the store while no statement changes it. It may save the store.
+  public <T> T maintain(Function<MVStore, T> work) {
+    // The connection keeps the store open.
+    try (Connection _ = getConnection()) {
+      GroupCommit commits = connections.commits();
+      return commits.inTurn(() -> work.apply(commits.store()));
+    } catch (SQLException e) {
+      throw new DataAccessResourceFailureException("no connection for maintenance", e);
+    }
+  }
+
+  /// Whether a transaction that nobody can end keeps rows locked.
+  public boolean hasAbandonedTransaction() {
+    try (Connection connection = getConnection()) {
+      return connections.commits().inTurn(() -> hasAbandonedTransaction(connection));
+    } catch (SQLException e) {
+      throw new DataAccessResourceFailureException("the transactions cannot be listed", e);
+    }
   }
 
   /// Waits up to ten seconds for active connections. The file closes with the last one.
@@ -118,14 +148,11 @@ public final class EmbeddedDatabase extends AbstractDataSource implements AutoCl
     return created;
   }
 
-  static String url(Path data) {
-    return "jdbc:h2:" + FILE_SYSTEM + data.toAbsolutePath().resolve("faultline") + OPTIONS;
-  }
 
   static EmbeddedDatabase open(Path data) {
     EmbeddedDatabase database = new EmbeddedDatabase(data);
     try {
-      recover(data);
+      DatabaseFile.in(data).recover();
       if (new DatabaseMigrator(data, EmbeddedDatabase::migrations).migrate(database)) {
         database.close();
         database = new EmbeddedDatabase(data);
@@ -143,9 +170,24 @@ public final class EmbeddedDatabase extends AbstractDataSource implements AutoCl
     }
   }
 
-  private static void recover(Path data) throws SQLException {
-    LastCommitRecovery.recoverIfNeeded(file(data));
-    LegacyH2Recovery.recoverIfNeeded(data);
+  static SessionLocal session(Connection connection) throws SQLException {
+    return (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
+  }
+
+  static MVStore store(Connection connection) throws SQLException {
+    return session(connection).getDatabase().getStore().getMvStore();
+  }
+
+  /// The transactions of all sessions, and those that the file had left.
+  static List<Transaction> transactions(Connection connection) throws SQLException {
+    return session(connection).getDatabase().getStore().getTransactionStore().getOpenTransactions();
+  }
+
+  /// Between statements, every transaction of a session is open. One in any other state came from
+  /// the file, and was not ended when that was opened.
+  static boolean hasAbandonedTransaction(Connection connection) throws SQLException {
+    return transactions(connection).stream()
+        .anyMatch(it -> it.getStatus() != Transaction.STATUS_OPEN && it.hasChanges());
   }
 
   /// The names of the application's tables and of Flyway's.

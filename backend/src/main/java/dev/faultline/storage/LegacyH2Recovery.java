@@ -12,11 +12,7 @@ import java.sql.Driver;
 import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Properties;
-import org.h2.engine.SessionLocal;
-import org.h2.jdbc.JdbcConnection;
 import org.h2.mvstore.MVStore;
-import org.h2.mvstore.MVStoreException;
-import org.h2.mvstore.tx.TransactionStore;
 
 /// Crash recovery for a database file that H2 2.4 wrote.
 ///
@@ -38,17 +34,19 @@ final class LegacyH2Recovery {
 
   private LegacyH2Recovery() {}
 
-  /// Must be called before the current H2 opens the database in the folder `data`.
-  static void recoverIfNeeded(Path data) throws SQLException {
-    if (isNeeded(EmbeddedDatabase.file(data))) {
-      withLegacyH2(data, _ -> {});
+  /// Must be called before the current H2 opens `file`. The test reads only the store's metadata,
+  /// which both versions encode alike.
+  static void recoverIfNeeded(DatabaseFile file) throws SQLException {
+    if (file.matches(store ->
+        store.getStoreVersion() < WRITTEN_BY_H2_2_5
+            && UnfinishedTransactionRecovery.hasUndoRecords(store))) {
+      withLegacyH2(file.data(), _ -> {});
     }
   }
 
   /// Records that the current H2 writes this file. Must be called before the first write.
   static void markAsCurrent(Connection connection) throws SQLException {
-    SessionLocal session = (SessionLocal) connection.unwrap(JdbcConnection.class).getSession();
-    MVStore store = session.getDatabase().getStore().getMvStore();
+    MVStore store = EmbeddedDatabase.store(connection);
     if (store.getStoreVersion() < WRITTEN_BY_H2_2_5) {
       store.setStoreVersion(WRITTEN_BY_H2_2_5);
       store.commit();
@@ -81,7 +79,7 @@ final class LegacyH2Recovery {
         new URLClassLoader(classPath, ClassLoader.getPlatformClassLoader())) {
       Class<? extends Driver> driver = loader.loadClass("org.h2.Driver").asSubclass(Driver.class);
       try (Connection connection =
-          driver.getConstructor().newInstance().connect(EmbeddedDatabase.url(data), login)) {
+          driver.getConstructor().newInstance().connect(DatabaseFile.in(data).plainUrl(), login)) {
         work.run(connection);
       } finally {
         driver.getMethod("unload").invoke(null);
@@ -89,19 +87,4 @@ final class LegacyH2Recovery {
     }
   }
 
-  /// Reads only the store's metadata, which both versions encode alike.
-  private static boolean isNeeded(Path file) {
-    if (file.toFile().length() == 0) {
-      return false;
-    }
-    try (MVStore store = new MVStore.Builder().fileName(file.toString()).readOnly().open()) {
-      return store.getStoreVersion() < WRITTEN_BY_H2_2_5
-          && store.getMapNames().stream()
-              .filter(name -> name.startsWith(TransactionStore.UNDO_LOG_NAME_PREFIX))
-              .anyMatch(store::hasData);
-    } catch (MVStoreException _) {
-      // The file is locked or damaged. Opening the database reports which.
-      return false;
-    }
-  }
 }

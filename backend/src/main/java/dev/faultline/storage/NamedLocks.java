@@ -4,8 +4,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -16,8 +18,11 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Mutual exclusion among threads and, by PostgreSQL's advisory locks, among nodes.
-
 public final class NamedLocks {
+
+  /// How long any lock is awaited, also one on a row. A submission may have to wait for the import
+  /// of a large team list.
+  static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   private static final int STRIPES = 64;
 
@@ -36,7 +41,7 @@ public final class NamedLocks {
   /// Runs `work` in a transaction, after all others with this name have committed. Do not nest it.
   public <T> T inTransaction(String name, Supplier<T> work) {
     ReentrantLock stripe = stripes.get(Math.floorMod(name.hashCode(), STRIPES));
-    stripe.lock();
+    acquire(stripe);
     try {
       return Objects.requireNonNull(
           transactions.execute(_ -> {
@@ -75,5 +80,17 @@ public final class NamedLocks {
     } catch (SQLException e) {
       throw new DataAccessResourceFailureException("cannot take the lock '" + name + "'", e);
     }
+  }
+
+  private static void acquire(ReentrantLock stripe) {
+    try {
+      if (stripe.tryLock(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        return;
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    throw new DatabaseUnavailableException(
+        "a lock was not granted within " + TIMEOUT.toSeconds() + " s");
   }
 }

@@ -50,6 +50,8 @@ public final class OnDemandBackupCreator {
     if (backup.isPresent()) {
       return backup.get();
     }
+    // On a full disk, neither the request nor the server's reason could be written.
+    new BackupStore(data).requireSpace();
     String id = "backup-" + UUID.randomUUID();
     Files.createFile(data.resolve(id + REQUEST));
     try {
@@ -120,7 +122,11 @@ public final class OnDemandBackupCreator {
 
   private Optional<Path> outcome(String id) throws IOException {
     if (Files.exists(data.resolve(id + FAILED))) {
-      throw new IOException("the server reports: " + Files.readString(data.resolve(id + FAILED)));
+      String reason = Files.readString(data.resolve(id + FAILED));
+      throw new IOException(
+          reason.isEmpty()
+              ? "the disk is full, so the server could not even write its reason; free some space"
+              : "the server reports: " + reason);
     }
     return Files.exists(data.resolve(id + DONE))
         ? Optional.of(data.resolve("copies").resolve(Files.readString(data.resolve(id + DONE))))

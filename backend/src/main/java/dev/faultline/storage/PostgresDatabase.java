@@ -38,7 +38,10 @@ public final class PostgresDatabase {
     pool.setConnectionTimeout(CONNECTION_WAIT.toMillis());
     pool.setValidationTimeout(CONNECTION_WAIT.toMillis() / 2);
     pool.setConnectionInitSql(
-        "set idle_in_transaction_session_timeout = " + IDLE_TIMEOUT.toMillis());
+        "set idle_in_transaction_session_timeout = "
+            + IDLE_TIMEOUT.toMillis()
+            + "; set lock_timeout = "
+            + NamedLocks.TIMEOUT.toMillis());
     pool.setExceptionOverride(new ReadOnlyConnectionEvictor(pool));
     return pool;
   }

@@ -65,6 +65,6 @@ public final class CookieSigningKey {
     byte[] bytes = new byte[KEY_BYTES];
     new SecureRandom().nextBytes(bytes);
     Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
-    Files.write(file, bytes, StandardOpenOption.TRUNCATE_EXISTING);
+    Files.write(file, bytes, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
   }
 }

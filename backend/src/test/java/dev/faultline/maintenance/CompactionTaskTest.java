@@ -62,7 +62,7 @@ class CompactionTaskTest {
 
       assertThat(store.getRetentionTime())
           .isEqualTo(store.getFileStore().getDefaultRetentionTime());
-      assertThat(store.getAutoCommitDelay()).isZero();
+      assertThat(store.getAutoCommitDelay()).isNegative();
     }
   }
 

@@ -1,12 +1,12 @@
 package dev.faultline.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
@@ -42,9 +42,9 @@ class LastCommitRecoveryTest {
     }
   }
 
-  /// `shutdown immediately` closes the file as H2 does after a failed write.
+  /// `shutdownImmediately` closes the file as H2 does after a failed write.
   @Test
-  void databaseThatReopensItselfHasEveryCommittedRow() {
+  void databaseThatReopensItselfHasEveryCommittedRow() throws SQLException {
     Random random = new Random(1);
     try (EmbeddedDatabase database = new EmbeddedDatabase(data)) {
       JdbcClient jdbc = JdbcClient.create(database);
@@ -53,7 +53,11 @@ class LastCommitRecoveryTest {
       for (int rows = 1; rows <= COMMITS; rows++) {
         jdbc.sql("set retention_time 0").update();
         jdbc.sql("insert into note values (?)").param("x".repeat(random.nextInt(9_000))).update();
-        jdbc.sql("shutdown immediately").update();
+        try (Connection connection = database.getConnection()) {
+          EmbeddedDatabase.session(connection).getDatabase().shutdownImmediately();
+          assertThatThrownBy(() -> connection.createStatement().execute("select 1"))
+              .isInstanceOf(SQLException.class);
+        }
 
         assertThat(jdbc.sql("select body from note").query(String.class).list()).hasSize(rows);
       }
@@ -62,7 +66,7 @@ class LastCommitRecoveryTest {
 
   @Test
   void poolSetsHowLongItsCloseWaitsForANewConnection() throws SQLException {
-    RecoveringConnections connections = new RecoveringConnections(data);
+    RecoveringConnections connections = new RecoveringConnections(DatabaseFile.in(data), NamedLocks.TIMEOUT);
     try (HikariDataSource pool = new HikariDataSource()) {
       pool.setDataSource(connections);
 
@@ -74,8 +78,7 @@ class LastCommitRecoveryTest {
 
   /// H2 normally reuses free space only after 45 seconds.
   private Connection connect() throws SQLException {
-    return DriverManager.getConnection(
-        EmbeddedDatabase.url(data) + ";RETENTION_TIME=0", "faultline", "");
+    return DatabaseFile.in(data).connect(";RETENTION_TIME=0");
   }
 
   private int rowsInACopy() throws Exception {

@@ -48,7 +48,7 @@ class LegacyH2RecoveryTest {
         live,
         connection -> {
           beginTransaction(connection);
-          BackupArchive.write(new SingleConnectionDataSource(connection, true), live, zip);
+          connection.createStatement().execute("backup to '" + zip + "'");
         });
 
     new BackupStore(data).restore(zip, Instant.EPOCH);

@@ -1,6 +1,7 @@
 package dev.faultline.submission.queue;
 
 import dev.faultline.storage.DatabaseUnavailableException;
+import dev.faultline.storage.EmbeddedDatabase;
 import dev.faultline.storage.FreeDiskSpaceCheck;
 import dev.faultline.submission.job.GradingJobKind;
 import dev.faultline.submission.job.GradingQueueReader;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.dao.DataAccessException;
@@ -33,21 +35,25 @@ public final class StorageHealthIndicator implements HealthIndicator {
   /// Nothing waits that long unless something hangs, or the machine is much too small.
   private static final Duration STUCK = Duration.ofMinutes(10);
 
+  private final DataSource database;
   private final JdbcClient jdbc;
   private final FreeDiskSpaceCheck diskSpace;
   private final GradingQueueReader queue;
   private final WorkerRegistry registry;
   private CompletableFuture<Boolean> probe = CompletableFuture.completedFuture(true);
   private volatile boolean isWritable = true;
+  private volatile boolean hasLockedRows;
   private volatile Map<GradingJobKind, GradingQueueReader.QueueCounts> counts = Map.of();
   private volatile List<WorkerRegistry.LiveWorker> workers = List.of();
 
   StorageHealthIndicator(
+      DataSource database,
       JdbcClient jdbc,
       FreeDiskSpaceCheck diskSpace,
       GradingQueueReader queue,
       WorkerRegistry registry) {
     this.registry = registry;
+    this.database = database;
     this.jdbc = jdbc;
     this.diskSpace = diskSpace;
     this.queue = queue;
@@ -65,7 +71,7 @@ public final class StorageHealthIndicator implements HealthIndicator {
 
   /// Whether the database accepted writes when it last responded, and the disk has space.
   boolean hasRoomForWrites() {
-    return isWritable && diskSpace.isEnough();
+    return isWritable && !hasLockedRows && diskSpace.isEnough();
   }
 
   @Override
@@ -98,6 +104,7 @@ public final class StorageHealthIndicator implements HealthIndicator {
               case DISK_FULL -> !diskSpace.isEnough();
               case UNRESPONSIVE -> !isResponsive;
               case READ_ONLY -> !isWritable && diskSpace.isEnough();
+              case ROWS_LOCKED -> hasLockedRows;
               case QUEUE_STUCK -> counts(GradingJobKind.VERDICT).oldest().compareTo(STUCK) > 0;
               case JOBS_SET_ASIDE -> counts.values().stream().anyMatch(it -> it.setAside() > 0);
               case DISK_LOW -> diskSpace.isEnough() && diskSpace.freeBytes() < LOW_BYTES;
@@ -129,6 +136,8 @@ public final class StorageHealthIndicator implements HealthIndicator {
                         .collect(Collectors.toMap(it -> it, queue::counts));
                 workers = registry.live();
                 isWritable = acceptsWrites();
+                hasLockedRows =
+                    EmbeddedDatabase.behind(database).filter(EmbeddedDatabase::hasAbandonedTransaction).isPresent();
                 // The count does not matter, only that the database can read a table.
                 return jdbc.sql("select count(*) from draft").query(Long.class).single() >= 0;
               },

@@ -5,6 +5,8 @@ public enum StorageProblem {
   DISK_FULL("the disk is full: free some space; saving then resumes automatically"),
   UNRESPONSIVE("the database does not respond: check the log, then restart"),
   READ_ONLY("the database is read-only: allow writes, or name the primary in --db"),
+  ROWS_LOCKED(
+      "an unfinished transaction keeps rows locked: restart, and restore a backup if this remains"),
   QUEUE_STUCK(
       "a submission has been waiting too long: see 'Submissions hang' in docs/operating.md"),
   JOBS_SET_ASIDE("grading jobs were set aside: see /en/admin/queue"),

@@ -1,5 +1,6 @@
 package dev.faultline.grader;
 
+import dev.faultline.grader.UnusableFileException;
 import dev.faultline.sim.metering.CanarySeeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -118,7 +120,7 @@ public final class GradingSecret {
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY));
     Path temporary = Files.createTempFile(folder, "secret", ".part", mode);
     try {
-      Files.writeString(temporary, HexFormat.of().formatHex(generated) + "\n");
+      Files.writeString(temporary, HexFormat.of().formatHex(generated) + "\n", StandardOpenOption.SYNC);
       Files.createLink(file, temporary);
     } catch (FileAlreadyExistsException e) {
       // Another process was first.
