@@ -179,7 +179,7 @@ final class HttpErrorHandler implements WebExceptionHandler {
       return refusal;
     }
     if (isTooLarge(thrown)) {
-      return RequestRefusedException.of(HttpStatus.CONTENT_TOO_LARGE, "too-large");
+      return RequestBodyLimitFilter.tooLarge(exchange.getRequest());
     }
     if (thrown instanceof ErrorResponse response && response.getStatusCode().is4xxClientError()) {
       return ofStatus(HttpStatus.valueOf(response.getStatusCode().value()), exchange);
@@ -194,12 +194,14 @@ final class HttpErrorHandler implements WebExceptionHandler {
   }
 
   private static RequestRefusedException ofStatus(HttpStatus status, ServerWebExchange exchange) {
+    if (status == HttpStatus.CONTENT_TOO_LARGE) {
+      return RequestBodyLimitFilter.tooLarge(exchange.getRequest());
+    }
     String key =
         switch (status) {
           case NOT_FOUND -> "not-found";
           case METHOD_NOT_ALLOWED -> "method";
           case NOT_ACCEPTABLE -> "not-acceptable";
-          case CONTENT_TOO_LARGE -> "too-large";
           case UNSUPPORTED_MEDIA_TYPE -> "media-type";
           default -> "malformed";
         };

@@ -9,6 +9,7 @@ import dev.faultline.content.model.Glossary;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Lesson;
 import dev.faultline.content.model.LessonBlock;
+import dev.faultline.content.model.LessonHeading;
 import dev.faultline.content.model.LessonSelection;
 import dev.faultline.content.model.LessonText;
 import dev.faultline.content.model.Syllabus;
@@ -28,6 +29,7 @@ import dev.faultline.content.parsing.SyllabusReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -248,21 +251,30 @@ final class CourseCatalogueReader {
                         !(each.root().equals(roots.getFirst())
                             && site.replaced().containsKey(it.lessonId()))))
             .toList();
+    IdentityHashMap<LessonText, Set<String>> headingIds = new IdentityHashMap<>();
+    IdentityHashMap<LessonText, Set<String>> allIds = new IdentityHashMap<>();
     for (LessonAnchorLink anchor : anchors) {
       Lesson target = byId.get(anchor.lessonId());
       // A lesson that could not be read has problems of its own.
+      if (target == null) {
+        continue;
+      }
+      LessonText text = target.text(anchor.language());
       // Most links lead to a heading, which is found without loading the lesson's body.
-      if (target != null
-          && target.text(anchor.language()).headings().stream()
-              .noneMatch(it -> it.id().equals(anchor.id()))) {
-        anchor.check(anchorIds(target.text(anchor.language())));
+      if (!headingIds
+          .computeIfAbsent(text, CourseCatalogueReader::headingIds)
+          .contains(anchor.id())) {
+        anchor.check(allIds.computeIfAbsent(text, CourseCatalogueReader::anchorIds));
       }
     }
   }
 
+  private static Set<String> headingIds(LessonText text) {
+    return text.headings().stream().map(LessonHeading::id).collect(Collectors.toSet());
+  }
+
   private static Set<String> anchorIds(LessonText text) {
-    Set<String> ids = new TreeSet<>();
-    text.headings().forEach(heading -> ids.add(heading.id()));
+    Set<String> ids = new TreeSet<>(headingIds(text));
     for (LessonBlock block : text.blocks()) {
       if (block instanceof LessonBlock.Figure figure) {
         ids.add(figure.id());

@@ -36,7 +36,7 @@ final class ManualItemFields {
       String[] kind = CourseFields.at(form, "manualKind", i).split(":", 2);
       AssignmentItemForm row =
           new AssignmentItemForm(
-              kind[0],
+              RequestRefusedException.abbreviate(kind[0]),
               CourseFields.at(form, "manualId", i),
               CourseFields.at(form, "manualPoints", i),
               CourseFields.at(form, "manualTitle", i),

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.server.fixture.Browser;
 import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestServer;
+import dev.faultline.server.fixture.TestTerm;
 import dev.faultline.web.SubmittedSourceLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -242,6 +245,42 @@ class HostileInputTest {
 
     assertThat(result.getStatus().value()).isEqualTo(413);
     assertThat(result.getResponseBody()).contains("more than 1000 fields");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"answer%5B99999%5D", "answer%5B3%5D", "answer%5B-1%5D", "answer%5Bx"})
+  void indexedFieldIsIgnored(String name) {
+    Browser visitor = server.browser();
+
+    assertThat(visitor.body("/en/review?question=a&version=b&" + name + "=1")).isNotEmpty();
+    assertThat(
+            visitor
+                .post(
+                    "/en/quizzes/" + TestTerm.QUIZ,
+                    URLDecoder.decode(name, StandardCharsets.UTF_8),
+                    "1")
+                .getStatus()
+                .is5xxServerError())
+        .isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/items/1/import, multipart/form-data; boundary=a, The marks file is larger than 1 MiB",
+    "/members, multipart/form-data; boundary=a, The list is larger than 1 MiB",
+    "/items/1/answer, application/x-www-form-urlencoded, larger than 1 MiB"
+  })
+  void oversizedBodyIsNamedForWhatItIs(String route, String type, String message) {
+    Browser visitor = server.browser();
+
+    EntityExchangeResult<String> response =
+        visitor.send(
+            visitor
+                .to("POST", "/en/courses/" + UUID.randomUUID() + route)
+                .header("Content-Type", type)
+                .bodyValue(new byte[(1 << 20) + 1]));
+
+    assertThat(response.getResponseBody()).contains(message).doesNotContain("source is too long");
   }
 
   private static void assertLeaksNoInternals(EntityExchangeResult<String> result) {

@@ -96,4 +96,9 @@ record CopiedLesson(TestAuthor author) {
         .withAccount(author.id(), author.course().instructor().account().id())
         .orElseThrow();
   }
+
+  /// Stores a file without reading the content.
+  static void write(TestAuthor author, String path, String text) {
+    new CopiedLesson(author).edit(draft -> draft.write(path, text));
+  }
 }

@@ -27,12 +27,16 @@ import dev.faultline.content.markdown.syntax.MarkdownTableRowSplitter;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.StreamSupport;
 
 /// Writes paragraphs, lists, tables, code and quotations.
 final class BlockHtmlWriter {
 
   /// Lets a wide table scroll, also by keyboard.
   static final String TABLE_WRAPPER = "<div class=\"table\" tabindex=\"0\">\n";
+
+  /// A table of up to this many cells may have rows of any length.
+  private static final int SMALL_TABLE_CELLS = 100;
 
   private static final Pattern TABLE_OF_CONTENTS =
       Pattern.compile("(?i)(?:\\[toc]|\\[\\[_?toc_?]])\\s*");
@@ -231,6 +235,13 @@ final class BlockHtmlWriter {
   }
 
   private void table(MarkdownTable table, StringBuilder out) {
+    // Short rows are filled up, so the HTML could grow with the square of the text. A table in
+    // which every cell is written has more characters than cells.
+    long rowCount = StreamSupport.stream(table.getChildren().spliterator(), false).count();
+    if (rowCount * table.columns().size() > Math.max(SMALL_TABLE_CELLS, table.getTextLength())) {
+      context.problem(lineOf(table), "table.sparse", table.columns().size(), rowCount);
+      return;
+    }
     out.append(TABLE_WRAPPER).append("<table>\n<thead>\n");
     row(table.getFirstChild(), table, out);
     out.append("</thead>\n");

@@ -34,6 +34,7 @@ final class HeadingIndex {
   private static final Pattern NOT_IN_ID = Pattern.compile("[^" + ID_CHARACTERS + "]");
   private static final Pattern RESERVED_ID =
       Pattern.compile("(fn|fnref|figure|exercise|lesson|page)-.*|main|sources");
+  private static final int MAX_ID_CHARACTERS = 1_000;
   private static final int MAX_STRICT_LEVEL = 4;
   private static final int MAX_LEVEL = 6;
 
@@ -145,7 +146,7 @@ final class HeadingIndex {
         context.isStrict()
             ? STRICT_ID.matcher(id).matches()
             : !id.isEmpty() && !NOT_IN_ID.matcher(id).find();
-    if (!isWellFormed || RESERVED_ID.matcher(id).matches()) {
+    if (!isWellFormed || id.length() > MAX_ID_CHARACTERS || RESERVED_ID.matcher(id).matches()) {
       context.warning(line, "heading.id.refused", id);
       return false;
     }
@@ -168,7 +169,7 @@ final class HeadingIndex {
 
   private static String slug(String text) {
     String slug = NOT_IN_ID.matcher(text.toLowerCase(Locale.ROOT).replace(' ', '-')).replaceAll("");
-    return slug.isEmpty() ? "section" : slug;
+    return slug.isEmpty() || slug.length() > MAX_ID_CHARACTERS ? "section" : slug;
   }
 
   /// Returns `id`, with a prefix if the page's own elements use such ids.

@@ -36,6 +36,8 @@ final class InlineHtmlWriter {
   private static final Pattern IMAGE_FILE =
       Pattern.compile("(?i).*\\.(?:png|jpe?g|gif|webp|svg|bmp|avif)");
 
+  private static final int MAX_EXPANDED_CHARACTERS = 1_000_000;
+
   private final MarkdownContext context;
   private final LineNumberIndex lines;
   private final FootnoteNumbering footnotes;
@@ -50,6 +52,8 @@ final class InlineHtmlWriter {
 
   /// Whether a link is open, inside which a URL is only text.
   private boolean inLink;
+
+  private long expandedCharacters;
 
   InlineHtmlWriter(
       MarkdownContext context,
@@ -191,7 +195,9 @@ final class InlineHtmlWriter {
   /// as the text that the author typed.
   private void reference(RefNode link, StringBuilder out) {
     Reference definition = link.getReferenceNode(document);
-    if (definition != null && link instanceof ImageRef) {
+    if (definition != null && !mayExpand(definition, link)) {
+      HtmlEscaper.text(link.getChars(), out);
+    } else if (definition != null && link instanceof ImageRef) {
       image(definition.getUrl(), definition.getTitle(), link, out);
     } else if (definition != null) {
       link(definition.getUrl(), definition.getTitle(), link, out);
@@ -208,6 +214,16 @@ final class InlineHtmlWriter {
             .append(']');
       }
     }
+  }
+
+  /// Each use of a definition repeats its address and title, so their total needs a limit.
+  private boolean mayExpand(Reference definition, RefNode link) {
+    boolean wasWithinLimit = expandedCharacters <= MAX_EXPANDED_CHARACTERS;
+    expandedCharacters += definition.getTextLength();
+    if (wasWithinLimit && expandedCharacters > MAX_EXPANDED_CHARACTERS) {
+      context.problem(lineOf(link), "link.expansion", link.getReference(), MAX_EXPANDED_CHARACTERS);
+    }
+    return expandedCharacters <= MAX_EXPANDED_CHARACTERS;
   }
 
   /// Writes the first pair of brackets of a reference that has no definition.

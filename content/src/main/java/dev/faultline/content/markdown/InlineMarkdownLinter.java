@@ -37,7 +37,8 @@ final class InlineMarkdownLinter {
   static final List<MarkdownMistake> OF_HEADING =
       List.of(
           MarkdownMistake.each(
-              "(?=.*[｛＃｝])[{｛]\\s*[#＃]([^{}｛｝]*)[}｝]\\s*$", it -> "{#" + it.group(1) + "}"));
+              "(?=｛|\\{[^{}｛｝]*[＃｝])[{｛]\\s*+[#＃]([^{}｛｝]*+)[}｝]\\s*+$",
+              it -> "{#" + it.group(1) + "}"));
 
   private InlineMarkdownLinter() {}
 }

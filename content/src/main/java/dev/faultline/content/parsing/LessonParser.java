@@ -21,9 +21,12 @@ import dev.faultline.engine.gossip.epidemic.EpidemicPreset;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Preset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,6 +42,11 @@ final class LessonParser {
   private static final Pattern LENIENT_FIGURE =
       Pattern.compile("([^\"]*[^\\s\"])(?:\\s+\"(.*)\")?");
 
+  /// The page runs each of these panels when it is rendered.
+  private static final Set<String> REPEATABLE_PANELS = Set.of("sandbox", "race", "sql");
+
+  private static final int MAX_PANELS = 100;
+
   private final LinkResolver links;
   private final LessonCustomExercises custom;
   private final FigureReader figures;
@@ -47,6 +55,11 @@ final class LessonParser {
   private final List<LessonBlock> blocks = new ArrayList<>();
   private final List<ReviewQuestion> reviewQuestions = new ArrayList<>();
   private final List<Placeholder> placeholders = new ArrayList<>();
+
+  /// Where each placeholder first appears, by its kind and id.
+  private final Map<List<String>, Integer> firstLines = new HashMap<>();
+
+  private int panelCount;
 
   LessonParser(LinkResolver links, LessonCustomExercises custom) {
     this.custom = custom;
@@ -105,6 +118,10 @@ final class LessonParser {
   }
 
   private void directive(MarkdownBlock.Directive directive) {
+    if (REPEATABLE_PANELS.contains(directive.name()) && ++panelCount > MAX_PANELS) {
+      problems.at(directive.line(), "directive.too-many", directive.name(), MAX_PANELS);
+      return;
+    }
     switch (directive.name()) {
       case "exercise" -> exercise(directive);
       case "sandbox" -> sandbox(directive);
@@ -299,11 +316,9 @@ final class LessonParser {
 
   /// Records that the text embeds the `kind` of element called `name`, and reports a duplicate.
   private void addPlaceholder(String kind, String name, int line) {
-    for (Placeholder earlier : placeholders) {
-      if (earlier.kind().equals(kind)
-          && FigureReader.idOf(earlier.name()).equals(FigureReader.idOf(name))) {
-        problems.at(line, "place." + kind, name, earlier.line());
-      }
+    Integer firstLine = firstLines.putIfAbsent(List.of(kind, FigureReader.idOf(name)), line);
+    if (firstLine != null) {
+      problems.at(line, "place." + kind, name, firstLine);
     }
     placeholders.add(new Placeholder(kind, name, line));
   }

@@ -2,9 +2,11 @@ package dev.faultline.content.wording;
 
 import java.text.MessageFormat;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
+import java.util.stream.Stream;
 
 /// An author's error and its fix, as a key of the bundle `messages_LANGUAGE` with its arguments. It
 /// is formatted as late as possible, in the author's language.
@@ -19,6 +21,10 @@ public record AuthoringError(String key, List<Object> arguments) {
   /// English text.
   private static final String TRANSLATED = "";
 
+  /// Many errors list the valid choices. Without a limit, a text with many choices and many errors
+  /// would need memory for their product.
+  private static final int MAX_LISTED = 60;
+
   public AuthoringError {
     arguments = List.copyOf(arguments);
   }
@@ -28,7 +34,7 @@ public record AuthoringError(String key, List<Object> arguments) {
     return new AuthoringError(
         key,
         Arrays.stream(arguments)
-            .<Object>map(each -> each instanceof AuthoringError ? each : String.valueOf(each))
+            .<Object>map(each -> each instanceof AuthoringError ? each : text(each))
             .toList());
   }
 
@@ -49,6 +55,12 @@ public record AuthoringError(String key, List<Object> arguments) {
     String pattern = pattern(language);
     int end = pattern.indexOf(SEPARATOR);
     return end < 0 ? "" : fill(pattern.substring(end + SEPARATOR.length()), language);
+  }
+
+  private static String text(Object argument) {
+    return argument instanceof Collection<?> all && all.size() > MAX_LISTED
+        ? Stream.concat(all.stream().limit(MAX_LISTED), Stream.of("…")).toList().toString()
+        : String.valueOf(argument);
   }
 
   private String pattern(Locale language) {

@@ -15,6 +15,8 @@ public final class BoundedBlockParsing extends HeadingParser.Factory {
   /// Each level scans the rest of the line again. The sanitiser has the same limit.
   private static final int MAX_DEPTH = 256;
 
+  private static final Pattern TOO_MANY_QUOTATIONS =
+      Pattern.compile("(?:> ?+){" + 2 * MAX_DEPTH + "}");
   private static final Pattern HEADING_OR_UNDERLINE = Pattern.compile("#|[-=]++\\s*+$");
   private static final Pattern HEADING_LINE = Pattern.compile("[-+*>.)\\d\\s]*+#");
   private static final Pattern LONG_GAP = Pattern.compile("(?<![ \\t])[ \\t]{200,}+");
@@ -30,10 +32,11 @@ public final class BoundedBlockParsing extends HeadingParser.Factory {
   public BlockParserFactory apply(DataHolder options) {
     BlockParserFactory headings = super.apply(options);
     return (state, matched) -> {
-      if (state.getActiveBlockParsers().size() > MAX_DEPTH) {
+      CharSequence rest = state.getLine().subSequence(state.getNextNonSpaceIndex());
+      if (state.getActiveBlockParsers().size() > MAX_DEPTH
+          || TOO_MANY_QUOTATIONS.matcher(rest).lookingAt()) {
         throw new TooDeepException();
       }
-      CharSequence rest = state.getLine().subSequence(state.getNextNonSpaceIndex());
       return HEADING_OR_UNDERLINE.matcher(rest).lookingAt()
           ? headings.tryStart(state, matched)
           : BlockStart.none();
