@@ -9,6 +9,8 @@ x-restricted: &restricted
   security_opt: ["no-new-privileges:true"]
   pids_limit: 4096
   restart: unless-stopped
+  # Docker's default log never rotates.
+  logging: {driver: local}
 
 x-node: &node
   <<: *restricted

@@ -61,6 +61,8 @@ services:
     # Collects the runners that end.
     init: true
     restart: unless-stopped
+    # Docker's default log never rotates.
+    logging: {driver: local}
     stop_grace_period: 30s
     depends_on:
       jail-check: {condition: service_completed_successfully}

@@ -11,6 +11,9 @@ import jakarta.mail.Transport;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
 import java.io.UnsupportedEncodingException;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,6 +104,10 @@ public final class SmtpSender {
         if (retries == RETRY_DELAYS.size() || !isTemporary(e)) {
           throw e;
         }
+        if (isUnreachable(e)) {
+          // A wrong address in the settings looks the same, and should show without delay.
+          recordFailure(e, email);
+        }
       } finally {
         connection.release();
       }
@@ -133,11 +140,25 @@ public final class SmtpSender {
 
   private static boolean isTemporary(MessagingException failure) {
     Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
-    return TEMPORARY_REPLY.matcher(String.valueOf(cause.getMessage())).find();
+    return isUnreachable(failure)
+        || TEMPORARY_REPLY.matcher(String.valueOf(cause.getMessage())).find();
+  }
+
+  /// Whether the connection was refused, broke or timed out, as while the mail server restarts.
+  private static boolean isUnreachable(MessagingException failure) {
+    Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+    return cause instanceof SocketException
+        || cause instanceof SocketTimeoutException
+        || cause instanceof UnknownHostException;
+  }
+
+  /// Whether the latest attempt to send a mail failed.
+  public boolean isFailing() {
+    return latestFailure().filter(it -> !it.hasLaterSuccess()).isPresent();
   }
 
   private void recordFailure(Exception failure, String email) {
-    LOG.error("A mail was not sent. Check FAULTLINE_SMTP_URL: {}", failure.toString());
+    LOG.error("A mail was not sent. Check FAULTLINE_SMTP_URL: {}", cause(failure, email));
     var _ = outcomes.take(SENT);
     outcomes.put(FAILED, clock.instant() + " " + cause(failure, email));
   }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///   [CaseLink#packed]. If the page shows results, it is the current design. Otherwise the link's
 ///   own comparison is carried forward, and it is empty if the link has none.
 /// @param results null if the link does not ask for results
+/// @param waitingUrl the page with the results, if the design is waiting to be graded
 record CaseDesignView(
     String taskHtml,
     List<Requirement> requirements,
@@ -31,6 +32,7 @@ record CaseDesignView(
     String previous,
     List<String> hints,
     @Nullable CaseResultsView results,
+    @Nullable String waitingUrl,
     List<Attempt> attempts) {
 
   record Requirement(String text, String about) {}
@@ -41,7 +43,7 @@ record CaseDesignView(
 
   /// A design that the learner has submitted.
   ///
-  /// @param outcome `passed`, `failed`, or `withheld` while an assessment hides the result
+  /// @param outcome the id of a [CaseAttempt.Result]
   /// @param changes how it differs from the starting design
   /// @param compareUrl null unless the page shows the results of another design
   record Attempt(
@@ -70,9 +72,19 @@ record CaseDesignView(
         (results == null ? link.previous() : Optional.of(design)).map(CaseLink::packed).orElse(""),
         study.hints().stream().map(texts::of).toList(),
         results,
+        isWaiting(visit, link) ? visit.designUrl(link) : null,
         visit.standing().attempts().stream()
             .flatMap(it -> attempt(visit, link, it).stream())
             .toList());
+  }
+
+  /// Whether the link asks for the result of a submitted design that has not been graded yet.
+  static boolean isWaiting(CaseVisit visit, CaseLink link) {
+    return link.results() == CaseLink.Results.ALL
+        && visit.standing().attempts().stream()
+            .anyMatch(it ->
+                it.result() == CaseAttempt.Result.WAITING
+                    && it.query().equals(link.design().query()));
   }
 
   private static Menu menu(CaseStudy.Choice choice, CaseDesign design, CaseTexts texts) {
@@ -97,7 +109,7 @@ record CaseDesignView(
     return CaseLink.stored(visit.rules(), attempt.query())
         .map(design ->
             new Attempt(
-                attempt.isPassed().map(it -> it ? "passed" : "failed").orElse("withheld"),
+                attempt.result().id(),
                 attempt.cost(),
                 visit.texts().changes(visit.rules(), design),
                 visit.designUrl(new CaseLink(design, CaseLink.Results.ALL, Optional.empty())),

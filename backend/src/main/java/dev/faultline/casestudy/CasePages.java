@@ -1,6 +1,7 @@
 package dev.faultline.casestudy;
 
 import dev.faultline.access.ContentAction;
+import dev.faultline.casestudy.attempt.CaseAttempt;
 import dev.faultline.casestudy.attempt.CaseAttemptService;
 import dev.faultline.content.casestudy.CaseVerdict;
 import dev.faultline.content.model.CaseDesign;
@@ -10,7 +11,10 @@ import dev.faultline.content.model.Language;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.StoresWork;
+import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.springframework.http.HttpStatus;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -22,17 +26,26 @@ import org.springframework.web.bind.annotation.RestController;
 /// Serves the three steps of a case study, an exercise about a simulated shop. The learner
 /// diagnoses an outage (the *incident*), picks a configuration (the *design*), and reads the
 /// author's explanation (the *debrief*). *Run* tries a design in the visible scenarios. *Submit*
-/// adds the hidden scenarios, and stores an attempt. A [CaseLink] keeps the design in the URL.
+/// stores an attempt, which is then graded in the hidden scenarios too. A [CaseLink] keeps the
+/// design in the URL.
 @RestController
 @RequestMapping(CaseVisit.ROUTE)
 final class CasePages {
 
+  /// How long *Submit* waits, so that its page normally shows the result.
+  private static final Duration GRADING_WAIT = Duration.ofSeconds(5);
+
   private final CaseVisitFactory visits;
   private final CaseSimulationService simulations;
   private final CaseAttemptService attempts;
+  private final DesignGradingService grading;
 
   CasePages(
-      CaseVisitFactory visits, CaseSimulationService simulations, CaseAttemptService attempts) {
+      CaseVisitFactory visits,
+      CaseSimulationService simulations,
+      CaseAttemptService attempts,
+      DesignGradingService grading) {
+    this.grading = grading;
     this.visits = visits;
     this.simulations = simulations;
     this.attempts = attempts;
@@ -77,19 +90,25 @@ final class CasePages {
     return toResults(visit, linkInForm(visit).showing(CaseLink.Results.VISIBLE));
   }
 
+  @StoresWork
   @PostMapping("/submissions")
   Page submit(
       Language language,
       @PathVariable String lesson,
       @PathVariable String name,
-      Requester requester) {
+      Requester requester)
+      throws InterruptedException {
     CaseVisit visit = visits.open(requester, language, lesson + "/" + name, ContentAction.VIEW);
     CaseLink link = linkInForm(visit).showing(CaseLink.Results.NONE);
-    CaseVerdict verdict = simulations.verdict(visit, link.design(), /* includesHidden= */ true);
+    CaseAttempt.Result result = simulations.knownResult(visit.rules(), link.design());
+    UUID visitor;
     try {
-      attempts.submit(requester, visit.study(), verdict);
+      visitor = attempts.submit(requester, visit.study(), link.design(), result);
     } catch (RequestRefusedException refusal) {
       return designPage(visit, link).refused(refusal).at(visit.designUrl(link));
+    }
+    if (result == CaseAttempt.Result.WAITING) {
+      grading.start(requester.party(), visitor, visit.study(), link.design()).join(GRADING_WAIT);
     }
     return toResults(visit, link.showing(CaseLink.Results.ALL));
   }
@@ -139,16 +158,21 @@ final class CasePages {
     return Page.redirect(visit.path() + "/debrief");
   }
 
+  /// Without results while the design waits to be graded, or if the server is too busy for them.
   private Page designPage(CaseVisit visit, CaseLink link) {
-    CaseResultsView results = null;
-    if (link.results() != CaseLink.Results.NONE) {
-      results =
+    if (link.results() == CaseLink.Results.NONE || CaseDesignView.isWaiting(visit, link)) {
+      return visit.page("design", CaseDesignView.of(visit, link, null));
+    }
+    try {
+      CaseResultsView results =
           new CaseResultsViewFactory(visit, link)
               .view(
                   verdict(visit, link, link.design()),
                   link.other().map(it -> verdict(visit, link, it)));
+      return visit.page("design", CaseDesignView.of(visit, link, results));
+    } catch (RequestRefusedException refusal) {
+      return visit.page("design", CaseDesignView.of(visit, link, null)).refused(refusal);
     }
-    return visit.page("design", CaseDesignView.of(visit, link, results));
   }
 
   /// Leaves out the hidden scenarios if an assessment keeps them from the requester.

@@ -160,7 +160,7 @@ public final class WorkRecorder {
             select 'EXERCISE' as kind, exercise as item, created_at, id as submission, 0 as score, '' as answer, false as is_withheld
             from submission where visitor = :visitor and mode = 'submit'
             union all select 'PUZZLE', exercise, created_at, null, 100, '', false from solution where visitor = :visitor
-            union all select 'CASE', exercise, created_at, null, case when is_passed then 100 else 0 end, design, is_withheld
+            union all select 'CASE', exercise, created_at, null, case when is_passed then 100 when not is_passed then 0 end, design, is_withheld
               from case_attempt where visitor = :visitor
             union all select 'QUIZ', quiz, created_at, null, 100, '', false from solved_quiz where visitor = :visitor
             """)
@@ -172,7 +172,8 @@ public final class WorkRecorder {
                 Optional.ofNullable(row.getObject("submission", UUID.class)),
                 row.getInt("score"),
                 row.getString("answer"),
-                row.getBoolean("is_withheld")))
+                row.getBoolean("is_withheld"),
+                /* awaitsResult= */ row.getObject("score") == null))
         .list()
         .stream()
         .collect(Collectors.groupingBy(NewAttempt::item));
@@ -191,11 +192,9 @@ public final class WorkRecorder {
             values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
             """)
         .params(cell.columns())
-        .params(
-            attempt.receivedAt().atOffset(ZoneOffset.UTC),
-            isAssessed,
-            attempt.score(),
-            attempt.answer())
+        .params(attempt.receivedAt().atOffset(ZoneOffset.UTC), isAssessed)
+        .param(attempt.awaitsResult() ? null : attempt.score())
+        .param(attempt.answer())
         .param(attempt.submission().orElse(null))
         .params(isWaived, attempt.isWithheld())
         .update();

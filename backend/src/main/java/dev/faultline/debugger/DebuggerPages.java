@@ -5,8 +5,8 @@ import dev.faultline.access.ContentAction;
 import dev.faultline.content.model.Language;
 import dev.faultline.coursework.AssignmentRules;
 import dev.faultline.grader.ExerciseSpec;
-import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.snapshot.PanelSnapshotTable.CodeSnapshot;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -26,14 +26,14 @@ final class DebuggerPages {
 
   private final OwnCodeReader ownCode;
   private final DebuggerService debugger;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final ContentAccess access;
   private final AssignmentRules rules;
 
   DebuggerPages(
       OwnCodeReader ownCode,
       DebuggerService debugger,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       ContentAccess access,
       AssignmentRules rules) {
     this.ownCode = ownCode;

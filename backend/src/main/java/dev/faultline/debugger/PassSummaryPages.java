@@ -3,9 +3,9 @@ package dev.faultline.debugger;
 import dev.faultline.access.ContentAccess;
 import dev.faultline.access.ContentAction;
 import dev.faultline.content.model.Exercise;
-import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTable;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -24,13 +24,13 @@ final class PassSummaryPages {
 
   private final SubmissionTable submissions;
   private final PassSummaryService summaries;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final ContentAccess access;
 
   PassSummaryPages(
       SubmissionTable submissions,
       PassSummaryService summaries,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       ContentAccess access) {
     this.submissions = submissions;
     this.summaries = summaries;

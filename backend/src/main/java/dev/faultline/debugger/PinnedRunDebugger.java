@@ -5,9 +5,9 @@ import dev.faultline.access.ContentAction;
 import dev.faultline.content.model.Language;
 import dev.faultline.failingrun.FailingRunTable;
 import dev.faultline.grader.ExerciseSpec;
-import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.runner.SingleRunRequest;
 import dev.faultline.snapshot.PanelSnapshotTable.CodeSnapshot;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -25,13 +25,13 @@ import org.springframework.stereotype.Service;
 public final class PinnedRunDebugger {
   private final DebuggerService debugger;
   private final FailingRunTable runs;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final ContentAccess access;
 
   PinnedRunDebugger(
       DebuggerService debugger,
       FailingRunTable runs,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       ContentAccess access) {
     this.debugger = debugger;
     this.runs = runs;

@@ -12,7 +12,6 @@ import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.compile.SourceDiagnostic;
 import dev.faultline.mytests.SavedTestTable.SavedTest;
-import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.runner.DebugRequest;
 import dev.faultline.runner.RunnerReport;
 import dev.faultline.runner.SingleRunRequest;
@@ -27,6 +26,7 @@ import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.sim.replay.ShareLinkToken;
 import dev.faultline.snapshot.PanelSnapshotTable;
 import dev.faultline.snapshot.PanelSnapshotTable.CodeSnapshot;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -53,7 +53,7 @@ final class PlayPages {
 
   private final SavedTestService tests;
   private final PanelSnapshotTable snapshots;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final ContentAccess access;
 
   /// @param source the editor's unsubmitted text, with all its files
@@ -71,7 +71,7 @@ final class PlayPages {
   PlayPages(
       SavedTestService tests,
       PanelSnapshotTable snapshots,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       ContentAccess access) {
     this.tests = tests;
     this.snapshots = snapshots;

@@ -10,10 +10,10 @@ import dev.faultline.debugger.OwnCodeReader;
 import dev.faultline.grader.DebugResult;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.mytests.SavedTestTable.SavedTest;
-import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.runner.savedtest.SavedTestResult;
 import dev.faultline.snapshot.PanelSnapshotTable;
 import dev.faultline.snapshot.PanelSnapshotTable.CodeSnapshot;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -39,7 +39,7 @@ final class SavedTestPages {
   private final SavedTestService tests;
   private final OwnCodeReader ownCode;
   private final PanelSnapshotTable snapshots;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final ContentAccess access;
 
   record TestNameForm(@Nullable String name) {}
@@ -48,13 +48,12 @@ final class SavedTestPages {
       SavedTestService tests,
       OwnCodeReader ownCode,
       PanelSnapshotTable snapshots,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       ContentAccess access) {
     this.tests = tests;
     this.ownCode = ownCode;
     this.snapshots = snapshots;
-    // Tests use at most half of the processors, so that they do not delay grading.
-    this.limiter = limiter.forBackgroundWork();
+    this.limiter = limiter;
     this.access = access;
   }
 
@@ -73,7 +72,7 @@ final class SavedTestPages {
             .orElseThrow(() -> RequestRefusedException.of(HttpStatus.NOT_FOUND, "test-owner"));
     ExerciseSpec exercise =
         access.exercise(requester, code.exercise(), ContentAction.INSPECT).spec();
-    return limiter.run(
+    return limiter.runInBackground(
         requester.exchange(),
         () -> {
           tests.save(exercise, code, run, Objects.requireNonNullElse(form.name(), ""));
@@ -101,7 +100,8 @@ final class SavedTestPages {
       return Page.noContent();
     }
     CodeSnapshot code = form.code(requester, found);
-    DebugResult reply = limiter.run(requester.exchange(), () -> tests.run(found.spec(), code, all));
+    DebugResult reply =
+        limiter.runInBackground(requester.exchange(), () -> tests.run(found.spec(), code, all));
     if (!(reply instanceof DebugResult.Tested(List<SavedTestResult> results))) {
       // The code does not compile. The page also requests a verdict, which shows the errors.
       return fragment(found, all, List.of(), "");

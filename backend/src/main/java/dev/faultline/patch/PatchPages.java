@@ -86,7 +86,7 @@ final class PatchPages {
             query.containsKey("all"));
     PatchTrialView trial =
         PatchTrialView.of(
-            chosen, trials.attempt(solved, chosen, requester.exchange()), cursor, language);
+            chosen, trials.attempt(solved, chosen, requester.party()), cursor, language);
     return Page.of("fix", Map.of("puzzle", puzzle, "chosen", view, "trial", trial))
         .cached(Page.PRIVATE);
   }

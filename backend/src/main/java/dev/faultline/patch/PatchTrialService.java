@@ -3,17 +3,18 @@ package dev.faultline.patch;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.faultline.content.model.PuzzlePatch;
-import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.panel.simulation.SolvedPuzzleLoader.SolvedPuzzle;
 import dev.faultline.submission.grading.GraderGateway;
 import dev.faultline.submission.grading.InteractiveRunnerPool;
+import dev.faultline.visitor.ComputeLimiter;
+import dev.faultline.visitor.ComputeLimiter.Pool;
+import dev.faultline.visitor.Party;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Service;
-import org.springframework.web.server.ServerWebExchange;
 
 /// Tests the patch that a learner chose for a puzzle's bug. It first replays the learner's own
 /// solution to the puzzle, the [Attack]. Unless that makes the patch fail, it then grades the patch
@@ -27,11 +28,7 @@ final class PatchTrialService {
 
   private final InteractiveRunnerPool runners;
   private final GraderGateway grader;
-  private final PanelRunLimiter attackLimiter;
-
-  /// Grading takes seconds, so it has its own limiter and does not delay interactive panels.
-  private final PanelRunLimiter gradingLimiter;
-
+  private final ComputeLimiter limiter;
   private final Cache<Object, CompletableFuture<PatchOutcome>> outcomes =
       Caffeine.newBuilder().maximumSize(MAX_OUTCOMES).expireAfterAccess(Duration.ofDays(1)).build();
 
@@ -45,18 +42,17 @@ final class PatchTrialService {
     }
   }
 
-  PatchTrialService(InteractiveRunnerPool runners, GraderGateway grader, PanelRunLimiter limiter) {
+  PatchTrialService(InteractiveRunnerPool runners, GraderGateway grader, ComputeLimiter limiter) {
     this.runners = runners;
     this.grader = grader;
-    this.attackLimiter = limiter;
-    this.gradingLimiter = limiter.forBackgroundWork();
+    this.limiter = limiter;
   }
 
-  Trial attempt(SolvedPuzzle solved, PuzzlePatch patch, ServerWebExchange exchange) {
+  Trial attempt(SolvedPuzzle solved, PuzzlePatch patch, Party party) {
     PatchOutcome attack =
         cached(
             List.of(patch.strategy(), solved.actions()),
-            () -> attackLimiter.run(exchange, () -> replay(solved, patch)));
+            () -> limiter.run(Pool.INTERACTIVE, party, () -> replay(solved, patch)));
     if (!(attack instanceof PatchOutcome.Survived
         || attack instanceof PatchOutcome.NotApplicable)) {
       return new Trial(attack, Optional.empty());
@@ -64,7 +60,7 @@ final class PatchTrialService {
     Supplier<PatchOutcome> grading = () -> PatchOutcome.of(grader.gradeExample(patch.submission()));
     return new Trial(
         attack,
-        Optional.of(cached(patch.submission(), () -> gradingLimiter.run(exchange, grading))));
+        Optional.of(cached(patch.submission(), () -> limiter.run(Pool.GRADING, party, grading))));
   }
 
   private PatchOutcome replay(SolvedPuzzle solved, PuzzlePatch patch) {

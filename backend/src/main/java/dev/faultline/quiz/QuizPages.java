@@ -13,6 +13,7 @@ import dev.faultline.quiz.QuizAnswer.Result;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.StoresWork;
 import dev.faultline.web.content.CourseOfRequest;
 import java.util.HashMap;
 import java.util.List;
@@ -100,6 +101,7 @@ final class QuizPages {
 
   /// Checks the answer again, since the client may have changed it, and records the quiz as solved
   /// or as a mistake.
+  @StoresWork
   @PostMapping(path = PATH, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
   Page save(
       Language language,

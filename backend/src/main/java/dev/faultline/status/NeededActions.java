@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.springframework.stereotype.Component;
 
-/// Lists what the operator has to do, by the same rules as the health page.
+/// Lists what the operator has to do: what the health page reports, and the [SiteFaults].
 @Component
 final class NeededActions {
 
@@ -17,12 +17,15 @@ final class NeededActions {
   private final StorageUsage usage;
   private final WorkerRegistry workers;
   private final GraderGateway grader;
+  private final SiteFaults site;
 
   NeededActions(
       StorageHealthIndicator storage,
       StorageUsage usage,
       WorkerRegistry workers,
-      GraderGateway grader) {
+      GraderGateway grader,
+      SiteFaults site) {
+    this.site = site;
     this.storage = storage;
     this.usage = usage;
     this.workers = workers;
@@ -46,6 +49,7 @@ final class NeededActions {
       keys.add(
           usage.lastBackup().isPresent() ? "account.status.oldBackup" : "account.status.noBackup");
     }
+    keys.addAll(site.messageKeys());
     return keys;
   }
 

@@ -54,8 +54,8 @@ final class BackupArchive {
     Files.setPosixFilePermissions(zip, DataFileOperations.PRIVATE_FILE);
   }
 
-  /// Extracts `zip` into `folder`, reads every row of the database, and checks that
-  /// no row is locked.
+  /// Extracts `zip` into `folder`, reads every row of the database, and checks that no row is
+  /// locked.
   ///
   /// @return the files that were extracted
   static List<Path> extractAndRead(Path zip, Path folder) throws IOException, SQLException {

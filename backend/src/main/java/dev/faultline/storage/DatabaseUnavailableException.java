@@ -9,8 +9,8 @@ import org.h2.api.ErrorCode;
 import org.h2.mvstore.MVStoreException;
 import org.springframework.transaction.TransactionSystemException;
 
-/// The database is temporarily unavailable, because its disk is full, its server cannot be
-/// reached, or a lock was not granted in time. The application recovers without a restart.
+/// The database is temporarily unavailable, because its disk is full, its server cannot be reached,
+/// or a lock was not granted in time. The application recovers without a restart.
 public final class DatabaseUnavailableException extends RuntimeException {
 
   /// The SQLSTATE of a lock that was not granted in time.

@@ -1,21 +1,35 @@
 package dev.faultline.storage;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.h2.engine.SessionLocal;
+import org.h2.mvstore.tx.Transaction;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
 
 /// Wraps a connection to the embedded database, so that its writes go through a [GroupCommit], and
 /// a commit returns only when it is on the disk.
 final class DurableConnection {
 
   private static final Pattern LOCKING_QUERY = Pattern.compile("(?i)\\bfor\\s+update\\b");
+
+  /// The private state of an H2 transaction, and its bit for a partial rollback.
+  private static final Field STATE =
+      Objects.requireNonNull(ReflectionUtils.findField(Transaction.class, "statusAndLogId"));
+
+  private static final long ROLLBACK_MARK = 1L << 45;
+
+  static {
+    ReflectionUtils.makeAccessible(STATE);
+  }
 
   private final Connection connection;
   private final SessionLocal session;
@@ -29,7 +43,8 @@ final class DurableConnection {
 
   static Connection of(Connection connection, GroupCommit commits) throws SQLException {
     DurableConnection durable = new DurableConnection(connection, commits);
-    return proxy(Connection.class, (_, method, arguments) -> durable.onConnection(method, arguments));
+    return proxy(
+        Connection.class, (_, method, arguments) -> durable.onConnection(method, arguments));
   }
 
   private @Nullable Object onConnection(Method method, Object @Nullable [] arguments)
@@ -39,7 +54,7 @@ final class DurableConnection {
       case "commit" -> commit(call);
       // Changing the mode commits what is pending.
       case "setAutoCommit" -> session.hasPendingTransaction() ? commit(call) : call.run();
-      case "rollback", "close" -> commits.endTransaction(call);
+      case "rollback", "close" -> commits.endTransaction(() -> clearingRollbackMark(call));
       case "createStatement", "prepareStatement", "prepareCall" -> {
         Object statement = Objects.requireNonNull(call.run());
         yield proxy(
@@ -64,7 +79,7 @@ final class DurableConnection {
     if (!writes) {
       return call.run();
     }
-    Object result = commits.execute(call);
+    Object result = commits.execute(() -> clearingRollbackMark(call));
     if (connection.getAutoCommit()) {
       commits.awaitDurable();
     }
@@ -75,6 +90,21 @@ final class DurableConnection {
     Object result = commits.endTransaction(call);
     commits.awaitDurable();
     return result;
+  }
+
+  /// When H2 undoes one statement, as for `on conflict`, it marks the transaction to wake those who
+  /// wait for its locks. It never removes that mark, so later waiters spin without a time limit,
+  /// and would never give up their turn. Nobody waits inside H2 now, so the mark is removed.
+  private @Nullable Object clearingRollbackMark(GroupCommit.Work<@Nullable Object> call)
+      throws SQLException {
+    try {
+      return call.run();
+    } finally {
+      if (session.hasPendingTransaction()) {
+        AtomicLong state = (AtomicLong) ReflectionUtils.getField(STATE, session.getTransaction());
+        Objects.requireNonNull(state).updateAndGet(bits -> bits & ~ROLLBACK_MARK);
+      }
+    }
   }
 
   /// JDBC passes SQL as the first argument, either to prepare a statement or to execute it.
@@ -88,8 +118,8 @@ final class DurableConnection {
             DurableConnection.class.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
-  private static @Nullable Object invoke(Object target, Method method, Object @Nullable [] arguments)
-      throws SQLException {
+  private static @Nullable Object invoke(
+      Object target, Method method, Object @Nullable [] arguments) throws SQLException {
     try {
       return method.invoke(target, arguments);
     } catch (ReflectiveOperationException e) {

@@ -148,7 +148,6 @@ public final class EmbeddedDatabase extends AbstractDataSource implements AutoCl
     return created;
   }
 
-
   static EmbeddedDatabase open(Path data) {
     EmbeddedDatabase database = new EmbeddedDatabase(data);
     try {

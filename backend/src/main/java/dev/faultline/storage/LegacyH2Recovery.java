@@ -37,9 +37,10 @@ final class LegacyH2Recovery {
   /// Must be called before the current H2 opens `file`. The test reads only the store's metadata,
   /// which both versions encode alike.
   static void recoverIfNeeded(DatabaseFile file) throws SQLException {
-    if (file.matches(store ->
-        store.getStoreVersion() < WRITTEN_BY_H2_2_5
-            && UnfinishedTransactionRecovery.hasUndoRecords(store))) {
+    if (file.matches(
+        store ->
+            store.getStoreVersion() < WRITTEN_BY_H2_2_5
+                && UnfinishedTransactionRecovery.hasUndoRecords(store))) {
       withLegacyH2(file.data(), _ -> {});
     }
   }
@@ -86,5 +87,4 @@ final class LegacyH2Recovery {
       }
     }
   }
-
 }

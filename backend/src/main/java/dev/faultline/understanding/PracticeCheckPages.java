@@ -10,9 +10,9 @@ import dev.faultline.debugger.DebuggerForm;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
-import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionLookup;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -46,7 +46,7 @@ final class PracticeCheckPages {
 
   private final SubmissionLookup submissions;
   private final UnderstandingCheckService checks;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final ContentAccess access;
   private final PractisedQuestionTable practised;
   private final Cache<List<Object>, UnderstandingCheck> cache =
@@ -73,7 +73,7 @@ final class PracticeCheckPages {
   PracticeCheckPages(
       SubmissionLookup submissions,
       UnderstandingCheckService checks,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       ContentAccess access,
       PractisedQuestionTable practised) {
     this.practised = practised;

@@ -88,6 +88,23 @@ public final class Requester {
     return idOf(sessionAccount()).map(UUID::toString).orElseGet(this::address);
   }
 
+  /// With whom the requester shares the limits on computing.
+  public Party party() {
+    return PersonalToken.of(exchange)
+        .map(PersonalToken::visitor)
+        .or(() -> sessionAccount().map(Account::id))
+        .map(Party::of)
+        .orElseGet(() -> new Party(visitors.browserOf(exchange), address()));
+  }
+
+  /// Identifies the sender without the database, and so without checking a session.
+  String client() {
+    return PersonalToken.of(exchange)
+        .map(token -> token.visitor().toString())
+        .or(() -> SESSION_COOKIE.read(exchange).filter(token -> !token.isEmpty()))
+        .orElseGet(() -> visitors.browserOf(exchange));
+  }
+
   /// The network address; for IPv6, its prefix.
   public String address() {
     return VisitorService.addressOf(exchange.getRequest());

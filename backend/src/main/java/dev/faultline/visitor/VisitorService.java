@@ -45,6 +45,15 @@ public final class VisitorService {
     return VISITOR.read(exchange).flatMap(token -> VisitorToken.read(token, key));
   }
 
+  /// What distinguishes this browser: its visitor, or else its address and its CSRF cookie. The
+  /// readers of a class behind one address thus do not count as one visitor.
+  String browserOf(ServerWebExchange exchange) {
+    ServerHttpRequest request = exchange.getRequest();
+    return anonymous(exchange)
+        .map(UUID::toString)
+        .orElseGet(() -> addressOf(request) + " " + request.getCookies().getFirst(CSRF_COOKIE));
+  }
+
   /// The client address of `request`. IPv6 addresses are reduced to their prefix, since one client
   /// controls a whole network.
   public static String addressOf(ServerHttpRequest request) {

@@ -37,13 +37,7 @@ public final class HttpMetrics implements WebFilter {
     this.registry = registry;
     List.of(200, 300, 400, 500).forEach(this::responses);
     List.of("submission", "draft", "other").forEach(this::failedSaves);
-    List.of(
-            "busy",
-            "address-busy",
-            "uploads-busy",
-            "updating",
-            "exercise-closed",
-            "grader-starting")
+    List.of("busy", "address-busy", "server-busy", "updating", "exercise-closed", "grader-starting")
         .forEach(this::refusals);
   }
 

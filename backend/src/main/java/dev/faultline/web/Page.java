@@ -164,6 +164,9 @@ public final class Page {
   /// Shows `refusal` on the page, with its status, so that the form keeps its input.
   public Page refused(RequestRefusedException refusal) {
     this.refusal = refusal;
+    if (refusal.retryAfter().isPositive()) {
+      header(HttpHeaders.RETRY_AFTER, String.valueOf(refusal.retryAfter().toSeconds()));
+    }
     return status(refusal.status());
   }
 

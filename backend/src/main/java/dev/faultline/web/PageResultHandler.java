@@ -55,7 +55,13 @@ final class PageResultHandler implements HandlerResultHandler, Ordered {
 
   private Mono<Void> write(Page page, ServerWebExchange exchange) {
     Language language = RequestLanguageResolver.of(exchange.getRequest());
-    ResponseEntity<byte[]> entity = entity(page, language, exchange);
+    ResponseEntity<byte[]> entity;
+    try {
+      entity = entity(page, language, exchange);
+    } catch (OutOfMemoryError | StackOverflowError e) {
+      // Reactor treats these as fatal, and would leave the request without a response.
+      throw new IllegalStateException("the page cannot be rendered", e);
+    }
     ServerHttpResponse response = exchange.getResponse();
     response.setStatusCode(page.status);
     response.getHeaders().putAll(entity.getHeaders());

@@ -7,7 +7,10 @@ import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.http.server.reactive.ServerHttpRequest;
+import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.stereotype.Component;
+import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.ServerWebExchangeDecorator;
@@ -31,12 +34,31 @@ final class RequestBodyLimitFilter implements WebFilter {
       Pattern.compile(
           "/(zh|en)/courses/[0-9a-f-]{36}/(content/(upload|file|image)|items/[0-9a-f-]{36}/file)");
 
+  private static final Pattern SOURCE_ROUTE =
+      Pattern.compile("^(/zh|/en|/api)?/(exercises|drafts|submissions|java|layout)\\b");
+
   @Override
   public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
     return exchange.getRequest().getHeaders().getContentLength() > WebConfiguration.MAX_BODY_BYTES
             && !isCourseUpload(exchange)
-        ? Mono.error(RequestRefusedException.of(HttpStatus.CONTENT_TOO_LARGE, "too-large"))
+        ? Mono.error(tooLarge(exchange.getRequest()))
         : chain.filter(new FormDecoding(exchange));
+  }
+
+  /// The refusal of a body over the limit, which names what the route takes.
+  static RequestRefusedException tooLarge(ServerHttpRequest request) {
+    String path = request.getPath().value();
+    String key;
+    if (SOURCE_ROUTE.matcher(path).find()) {
+      key = "too-large";
+    } else if (!String.valueOf(request.getHeaders().getFirst(HttpHeaders.CONTENT_TYPE))
+        .startsWith("multipart/")) {
+      key = "too-large-form";
+    } else {
+      key = path.endsWith("/import") ? "too-large-marks" : "too-large-list";
+    }
+    return RequestRefusedException.of(
+        HttpStatus.CONTENT_TOO_LARGE, key, WebConfiguration.MAX_BODY_BYTES >> 20);
   }
 
   /// Whether the request uploads a file to a course. That is exempt here: its handler applies a
@@ -56,6 +78,16 @@ final class RequestBodyLimitFilter implements WebFilter {
     }
 
     @Override
+    public ServerHttpRequest getRequest() {
+      return new ServerHttpRequestDecorator(super.getRequest()) {
+        @Override
+        public MultiValueMap<String, String> getQueryParams() {
+          return withoutIndexes(super.getQueryParams());
+        }
+      };
+    }
+
+    @Override
     public Mono<MultiValueMap<String, String>> getFormData() {
       return super.getFormData()
           .onErrorMap(
@@ -68,7 +100,16 @@ final class RequestBodyLimitFilter implements WebFilter {
         throw RequestRefusedException.of(
             HttpStatus.CONTENT_TOO_LARGE, "too-many-fields", MAX_FORM_FIELDS);
       }
-      return form;
+      return withoutIndexes(form);
+    }
+
+    /// Spring would bind `answer[99999]` to a position in a list. No form of ours has such a name,
+    /// so it is ignored like any other unknown one.
+    private static MultiValueMap<String, String> withoutIndexes(
+        MultiValueMap<String, String> fields) {
+      MultiValueMap<String, String> plain = new LinkedMultiValueMap<>(fields);
+      plain.keySet().removeIf(name -> name.contains("["));
+      return plain;
     }
   }
 }

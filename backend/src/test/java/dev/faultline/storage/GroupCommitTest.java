@@ -101,7 +101,8 @@ public class GroupCommitTest {
         spare.close();
       }
       Future<?> statement =
-          threads.submit(() -> jdbc.sql("update account set balance = pause() where id = 1").update());
+          threads.submit(
+              () -> jdbc.sql("update account set balance = pause() where id = 1").update());
       PAUSED.acquire();
       int writes = history.count(DiskHistory.Write.class);
 
@@ -130,9 +131,17 @@ public class GroupCommitTest {
     try (EmbeddedDatabase database = open(Duration.ofMillis(200));
         Connection holder = lockAccount(database, 0)) {
       holder.createStatement().execute("insert into posting values (0, 0)");
+      // After an undone statement, H2 itself lets waiters spin without a limit.
+      holder.createStatement().execute("insert into posting values (0, 0) on conflict do nothing");
+      assertThatThrownBy(
+              () -> holder.createStatement().execute("insert into posting values (0, 0)"))
+          .isInstanceOf(SQLException.class);
+      holder.rollback(holder.setSavepoint());
       JdbcClient jdbc = JdbcClient.create(database);
       Runnable waiter =
-          sql.startsWith("select") ? () -> jdbc.sql(sql).query().listOfRows() : jdbc.sql(sql)::update;
+          sql.startsWith("select")
+              ? () -> jdbc.sql(sql).query().listOfRows()
+              : jdbc.sql(sql)::update;
 
       Future<?> waiting = threads.submit(waiter);
       new Ledger(database).post(1, 1);

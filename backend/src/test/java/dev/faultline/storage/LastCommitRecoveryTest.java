@@ -66,7 +66,8 @@ class LastCommitRecoveryTest {
 
   @Test
   void poolSetsHowLongItsCloseWaitsForANewConnection() throws SQLException {
-    RecoveringConnections connections = new RecoveringConnections(DatabaseFile.in(data), NamedLocks.TIMEOUT);
+    RecoveringConnections connections =
+        new RecoveringConnections(DatabaseFile.in(data), NamedLocks.TIMEOUT);
     try (HikariDataSource pool = new HikariDataSource()) {
       pool.setDataSource(connections);
 

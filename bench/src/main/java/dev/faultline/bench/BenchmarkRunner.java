@@ -58,6 +58,7 @@ final class BenchmarkRunner {
           "paired",
           "alternating",
           "lab",
+          "flood",
           "panel",
           "flow",
           "preview");
@@ -109,7 +110,7 @@ final class BenchmarkRunner {
               + ClusterBenchmark.REDIS
               + " to their URLs");
     }
-    if (List.of("paired", "alternating", "lab", "start").contains(name)
+    if (List.of("paired", "alternating", "lab", "flood", "start").contains(name)
         && !Files.exists(PairedGradingBenchmark.PROCESS_STATUS)) {
       return Optional.of("Linux, which reports the processor time of child processes");
     }
@@ -159,6 +160,7 @@ final class BenchmarkRunner {
           results.addAll(
               new AlternatingVerdictBenchmark().run(home, baseline.orElseThrow(), chosen));
       case "lab" -> results.addAll(new LabBenchmark(home, exercise(RAFT), learners).run());
+      case "flood" -> results.addAll(new FloodBenchmark(home, exercise(RAFT)).run());
       case "gradebook" -> results.addAll(new GradebookBenchmark(home, catalogue).run());
       case "cluster" ->
           results.addAll(new ClusterBenchmark(home, exercise("paxos/acceptor")).run());

@@ -57,12 +57,12 @@ public final class ContentCheckout implements AutoCloseable {
     }
     try {
       return Optional.of(written.isEmpty() ? CourseContent.empty(List.of()) : reader.apply(root));
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
       return Optional.of(unreadable(course, e));
     }
   }
 
-  private CourseContent unreadable(UUID course, RuntimeException cause) {
+  private CourseContent unreadable(UUID course, Throwable cause) {
     LOG.error("the lessons of course {} cannot be read", course, cause);
     return CourseContent.empty(
         List.of(

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -34,16 +33,21 @@ record CaseAttemptHistory(List<StoredCaseAttempt> attempts) {
         .mapToObj(attempts::get);
   }
 
+  /// How many designs for this `version` of the case have not been graded.
+  long waitingCount(String version) {
+    return attempts.stream()
+        .filter(it -> it.result() == CaseAttempt.Result.WAITING && it.version().equals(version))
+        .count();
+  }
+
   static CaseAttempt shown(StoredCaseAttempt it, boolean isWithheld) {
     return new CaseAttempt(
-        it.query(),
-        it.cost(),
-        it.at(),
-        isWithheld && it.wasWithheld() ? Optional.empty() : Optional.of(it.isPassed()));
+        it.query(), it.cost(), it.at(), it.result().shown(isWithheld && it.wasWithheld()));
   }
 
   /// The attempts that can be deleted. All can, except the newest [#RECENT] and these:
   ///
+  /// - those that have not been graded;
   /// - the first pass that was not withheld, on which a practice grade depends;
   /// - the cheapest pass of each version of the case, which gives the best cost. Withheld passes
   ///   are compared separately, because the learner may not see them yet;
@@ -66,6 +70,9 @@ record CaseAttemptHistory(List<StoredCaseAttempt> attempts) {
           .findFirst()
           .ifPresent(needed::add);
     }
-    return attempts.stream().skip(RECENT).filter(it -> !needed.contains(it)).toList();
+    return attempts.stream()
+        .skip(RECENT)
+        .filter(it -> it.result() != CaseAttempt.Result.WAITING && !needed.contains(it))
+        .toList();
   }
 }

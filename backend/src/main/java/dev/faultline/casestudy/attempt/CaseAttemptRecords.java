@@ -34,8 +34,7 @@ final class CaseAttemptRecords implements UserRecords, StepActivitySource {
     List<StepActivity> activities = new ArrayList<>();
     shown(visitor)
         .forEach((id, attempts) ->
-            attempts.forEach(
-                it -> activities.add(new StepActivity(id, it.isPassed().orElse(false), it.at()))));
+            attempts.forEach(it -> activities.add(new StepActivity(id, it.isPassed(), it.at()))));
     return activities;
   }
 
@@ -51,10 +50,8 @@ final class CaseAttemptRecords implements UserRecords, StepActivitySource {
     shown(visitor)
         .forEach((id, attempts) -> {
           for (CaseAttempt it : attempts.reversed()) {
-            String result =
-                it.isPassed().map(isPassed -> isPassed ? "passed" : "failed").orElse("withheld");
             String link = "/" + export.language().code() + "/cases/" + id + "/design?" + it.query();
-            rows.add(List.of(id, it.at(), it.cost(), result, link));
+            rows.add(List.of(id, it.at(), it.cost(), it.result().id(), link));
           }
         });
     export.addTable("cases.csv", rows);

@@ -1,6 +1,5 @@
 package dev.faultline.casestudy.attempt;
 
-import dev.faultline.content.casestudy.CaseVerdict;
 import dev.faultline.content.model.CaseDesign;
 import dev.faultline.content.model.CaseStudy;
 import dev.faultline.coursework.AssignmentRules;
@@ -10,6 +9,7 @@ import dev.faultline.coursework.ItemRules;
 import dev.faultline.coursework.NewAttempt;
 import dev.faultline.coursework.SolutionRevealTable;
 import dev.faultline.visitor.Requester;
+import dev.faultline.web.RequestRefusedException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -52,31 +53,42 @@ public final class CaseAttemptService {
     this.clock = clock;
   }
 
-  /// Stores the design of `verdict`, unless it repeats the last one. It also deletes the visitor's
-  /// old attempts on which no grade depends.
+  /// Stores `design`, unless it repeats the last one. It also deletes the visitor's old attempts on
+  /// which no grade depends.
   ///
-  /// @param verdict on all scenarios
-  /// @throws dev.faultline.web.RequestRefusedException if an assignment forbids the attempt
-  public void submit(Requester requester, CaseStudy study, CaseVerdict verdict) {
+  /// @param result in all scenarios, or `WAITING`; see [UngradedDesignTable]
+  /// @return the visitor
+  /// @throws RequestRefusedException if an assignment forbids the attempt, or too many of the
+  ///   visitor's designs for this case are waiting
+  public UUID submit(
+      Requester requester, CaseStudy study, CaseDesign design, CaseAttempt.Result result) {
+    Instant receivedAt = clock.instant().truncatedTo(ChronoUnit.MICROS);
     UUID visitor = requester.idOrNew();
     ItemKey item = ItemKey.caseStudy(study.id());
     NewAttempt attempt =
         new NewAttempt(
             item,
-            clock.instant().truncatedTo(ChronoUnit.MICROS),
+            receivedAt,
             Optional.empty(),
-            verdict.isPassed() ? 100 : 0,
-            verdict.design().query(),
-            rules.isWithheld(visitor, item));
+            result == CaseAttempt.Result.PASSED ? 100 : 0,
+            design.query(),
+            rules.isWithheld(visitor, item),
+            /* awaitsResult= */ result == CaseAttempt.Result.WAITING);
     List<Instant> deadlines =
         rules.of(visitor, item).notices().stream()
             .flatMap(it -> Stream.of(it.due().at(), it.closes().at()))
             .toList();
     transactions.executeWithoutResult(_ -> {
       rules.record(visitor, attempt);
-      store(visitor, study, verdict, attempt);
-      table.of(visitor, study.id()).dispensable(deadlines).forEach(it -> table.delete(visitor, it));
+      store(visitor, study, design, attempt);
+      CaseAttemptHistory history = table.of(visitor, study.id());
+      if (history.waitingCount(study.version()) > CaseAttemptHistory.RECENT) {
+        throw RequestRefusedException.of(
+            HttpStatus.TOO_MANY_REQUESTS, "case-waiting", CaseAttemptHistory.RECENT);
+      }
+      history.dispensable(deadlines).forEach(it -> table.delete(visitor, it));
     });
+    return visitor;
   }
 
   /// The requester's attempts at `study`, and what their assignments let them see.
@@ -116,7 +128,7 @@ public final class CaseAttemptService {
     return new CaseStanding(
         attempts,
         attempts.stream()
-            .filter(it -> it.isPassed().orElse(false))
+            .filter(CaseAttempt::isPassed)
             .map(CaseAttempt::cost)
             .min(Integer::compare),
         isWithheld,
@@ -145,7 +157,7 @@ public final class CaseAttemptService {
   }
 
   /// Appends `attempt` to the visitor's own history, unless it repeats the last one.
-  private void store(UUID visitor, CaseStudy study, CaseVerdict verdict, NewAttempt attempt) {
+  private void store(UUID visitor, CaseStudy study, CaseDesign design, NewAttempt attempt) {
     for (int i = 0; i < MAX_INSERTS; i++) {
       Optional<StoredCaseAttempt> last =
           table.of(visitor, study.id()).attempts().stream().findFirst();
@@ -164,8 +176,8 @@ public final class CaseAttemptService {
               last.map(StoredCaseAttempt::ordinal).orElse(0) + 1,
               study.version(),
               attempt.answer(),
-              verdict.design().cost(),
-              verdict.isPassed(),
+              design.cost(),
+              resultOf(attempt),
               attempt.isWithheld(),
               at);
       if (isRepeat || table.add(visitor, next)) {
@@ -191,8 +203,12 @@ public final class CaseAttemptService {
         recorded.answer(),
         cost,
         recorded.receivedAt(),
-        isWithheld && recorded.isWithheld()
-            ? Optional.empty()
-            : Optional.of(recorded.score() == 100));
+        resultOf(recorded).shown(isWithheld && recorded.isWithheld()));
+  }
+
+  private static CaseAttempt.Result resultOf(NewAttempt attempt) {
+    return attempt.awaitsResult()
+        ? CaseAttempt.Result.WAITING
+        : CaseAttempt.Result.of(attempt.score() == 100);
   }
 }

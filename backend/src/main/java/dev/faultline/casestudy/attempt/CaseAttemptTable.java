@@ -45,7 +45,8 @@ final class CaseAttemptTable {
                 values (?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
                 """)
             .params(visitor, it.caseId(), it.ordinal(), it.version(), it.query(), it.cost())
-            .params(it.isPassed(), it.wasWithheld(), it.at().atOffset(ZoneOffset.UTC))
+            .param(it.result() == CaseAttempt.Result.WAITING ? null : it.isPassed())
+            .params(it.wasWithheld(), it.at().atOffset(ZoneOffset.UTC))
             .update()
         == 1;
   }
@@ -67,7 +68,9 @@ final class CaseAttemptTable {
         row.getString("exercise_version"),
         row.getString("design"),
         row.getInt("cost"),
-        row.getBoolean("is_passed"),
+        row.getObject("is_passed") == null
+            ? CaseAttempt.Result.WAITING
+            : CaseAttempt.Result.of(row.getBoolean("is_passed")),
         row.getBoolean("is_withheld"),
         row.getObject("created_at", OffsetDateTime.class).toInstant());
   }

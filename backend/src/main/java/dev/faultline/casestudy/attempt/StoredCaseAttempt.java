@@ -5,6 +5,7 @@ import java.time.Instant;
 /// A submitted design with its result, which its learner may not be allowed to see yet.
 ///
 /// @param ordinal from 1, among the visitor's attempts at the case
+/// @param result never `WITHHELD`
 /// @param wasWithheld whether an assignment withheld results when it arrived
 record StoredCaseAttempt(
     String caseId,
@@ -12,11 +13,15 @@ record StoredCaseAttempt(
     String version,
     String query,
     int cost,
-    boolean isPassed,
+    CaseAttempt.Result result,
     boolean wasWithheld,
     Instant at) {
 
   StoredCaseAttempt withOrdinal(int other) {
-    return new StoredCaseAttempt(caseId, other, version, query, cost, isPassed, wasWithheld, at);
+    return new StoredCaseAttempt(caseId, other, version, query, cost, result, wasWithheld, at);
+  }
+
+  boolean isPassed() {
+    return result == CaseAttempt.Result.PASSED;
   }
 }

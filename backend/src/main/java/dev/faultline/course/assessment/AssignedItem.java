@@ -6,6 +6,7 @@ import dev.faultline.course.Course;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.MemberItem;
 import dev.faultline.course.grade.AssignmentGrade;
+import dev.faultline.course.grade.ItemAttempt;
 import dev.faultline.course.grade.ItemGrade;
 import dev.faultline.course.grade.RecordedAttempt;
 import dev.faultline.coursework.AssignmentNotice;
@@ -103,7 +104,8 @@ record AssignedItem(
                 it.result().submission(),
                 it.result().score(),
                 it.answer(),
-                it.result().isPending()));
+                it.result().isWithheld(),
+                it.result().awaitsResult()));
   }
 
   /// Whether `attempt` submits a design that has already used an attempt.
@@ -118,8 +120,12 @@ record AssignedItem(
     return grade.state(now).acceptsWork()
         && !attempt.answer().isEmpty()
         && attempt.answer().equals(item.lastAnswer())
-        && (key().kind() != ItemKind.CASE
-            || attempt.score() == item.assessed().getLast().result().score());
+        && (key().kind() != ItemKind.CASE || hasLastResult(attempt));
+  }
+
+  private boolean hasLastResult(NewAttempt design) {
+    ItemAttempt last = item.assessed().getLast().result();
+    return last.awaitsResult() || (!design.awaitsResult() && design.score() == last.score());
   }
 
   /// Moves `attempt` by a microsecond if its time is taken. The time identifies a recorded attempt,
@@ -137,7 +143,8 @@ record AssignedItem(
         attempt.submission(),
         attempt.score(),
         attempt.answer(),
-        attempt.isWithheld());
+        attempt.isWithheld(),
+        attempt.awaitsResult());
   }
 
   /// Why this assessment forbids an attempt, if it does.

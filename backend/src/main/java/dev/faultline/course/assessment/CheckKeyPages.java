@@ -1,10 +1,10 @@
 package dev.faultline.course.assessment;
 
 import dev.faultline.content.model.Language;
-import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.understanding.UnderstandingCheck;
 import dev.faultline.understanding.UnderstandingCheckView;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -29,14 +29,14 @@ final class CheckKeyPages {
   private final CheckAttemptTable attempts;
   private final AssignedItemReader items;
   private final MarkedCheckGenerator generator;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
 
   CheckKeyPages(
       MarkedCheckAccess access,
       CheckAttemptTable attempts,
       AssignedItemReader items,
       MarkedCheckGenerator generator,
-      PanelRunLimiter limiter) {
+      ComputeLimiter limiter) {
     this.access = access;
     this.attempts = attempts;
     this.items = items;

@@ -3,8 +3,8 @@ package dev.faultline.course.assessment;
 import dev.faultline.content.model.Language;
 import dev.faultline.debugger.DebuggerForm;
 import dev.faultline.grader.ExerciseSpec;
-import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.understanding.UnderstandingCheckService;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -21,13 +21,13 @@ final class MarkedCheckDebugPages {
   private final MarkedCheckAccess access;
   private final MarkedCheckService checks;
   private final UnderstandingCheckService questions;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
 
   MarkedCheckDebugPages(
       MarkedCheckAccess access,
       MarkedCheckService checks,
       UnderstandingCheckService questions,
-      PanelRunLimiter limiter) {
+      ComputeLimiter limiter) {
     this.access = access;
     this.checks = checks;
     this.questions = questions;

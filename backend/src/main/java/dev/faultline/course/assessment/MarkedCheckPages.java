@@ -7,6 +7,7 @@ import dev.faultline.understanding.UnderstandingCheckView;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.StoresWork;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -105,12 +106,14 @@ final class MarkedCheckPages {
     }
   }
 
+  @StoresWork
   @PostMapping(CheckPath.ROUTE + "/choices")
   Page save(@ModelAttribute CheckPath path, Requester requester) {
     checks.save(access.own(path, requester), requester.form().toSingleValueMap());
     return Page.noContent();
   }
 
+  @StoresWork
   @PostMapping(CheckPath.ROUTE + "/answers")
   Page answer(Language language, @ModelAttribute CheckPath path, Requester requester) {
     AssignedItem check = access.own(path, requester);

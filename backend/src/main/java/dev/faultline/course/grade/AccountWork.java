@@ -21,7 +21,8 @@ record AccountWork(
   static final AccountWork NONE = new AccountWork(AttemptSummary.EMPTY, List.of(), List.of());
 
   /// A solved puzzle or quiz, or a design for a case.
-  record GradedAnswer(ItemKey item, Instant at, boolean isPassed, boolean wasWithheld) {}
+  record GradedAnswer(
+      ItemKey item, Instant at, boolean isPassed, boolean awaitsResult, boolean wasWithheld) {}
 
   Map<ItemKey, List<ItemAttempt>> byItem() {
     Map<ItemKey, List<ItemAttempt>> attempts = new HashMap<>();
@@ -35,7 +36,11 @@ record AccountWork(
           .computeIfAbsent(it.item(), _ -> new ArrayList<>())
           .add(
               new ItemAttempt(
-                  Optional.empty(), it.at(), it.isPassed() ? 100 : 0, it.wasWithheld()));
+                  Optional.empty(),
+                  it.at(),
+                  it.isPassed() ? 100 : 0,
+                  it.awaitsResult(),
+                  it.wasWithheld()));
     }
     return attempts;
   }

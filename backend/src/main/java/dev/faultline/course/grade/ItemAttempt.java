@@ -8,8 +8,23 @@ import java.util.UUID;
 ///
 /// @param submission empty unless it is an exercise
 /// @param score from 0 to 100; 0 while there is no verdict
-/// @param isPending whether the verdict or its extended check is still to come. An inconclusive
-///   verdict is our failure, and waits for a regrade. An attempt at a case that arrived while
-///   results were withheld is read as pending, with its score; [WithheldDesigns] settles it.
+/// @param awaitsResult whether the verdict or its extended check is still to come. An inconclusive
+///   verdict is our failure, and waits for a regrade.
+/// @param isWithheld whether it is a design that arrived while results were withheld. It is read
+///   with its score, and [WithheldDesigns] settles it.
 public record ItemAttempt(
-    Optional<UUID> submission, Instant receivedAt, int score, boolean isPending) {}
+    Optional<UUID> submission,
+    Instant receivedAt,
+    int score,
+    boolean awaitsResult,
+    boolean isWithheld) {
+
+  public ItemAttempt(Optional<UUID> submission, Instant receivedAt, int score, boolean isPending) {
+    this(submission, receivedAt, score, /* awaitsResult= */ isPending, /* isWithheld= */ false);
+  }
+
+  /// Whether its score is not final, or may not be shown yet.
+  public boolean isPending() {
+    return awaitsResult || isWithheld;
+  }
+}

@@ -114,7 +114,10 @@ final class ItemAttemptReader {
                   submission,
                   Timestamps.read(row, "received_at"),
                   submission.map(scores::get).orElse(row.getInt("result")),
-                  row.getBoolean(submission.isPresent() ? "is_pending" : "is_withheld"));
+                  submission.isPresent()
+                      ? row.getBoolean("is_pending")
+                      : row.getObject("score") == null,
+                  row.getBoolean("is_withheld"));
           MemberItem cell = MemberItem.read(row);
           if (!row.getBoolean("is_shared")) {
             authors.add(new MemberAssignment(cell.member(), cell.assignment()));
@@ -188,6 +191,7 @@ final class ItemAttemptReader {
                       new ItemKey(kind, row.getString("item")),
                       Timestamps.read(row, "created_at"),
                       row.getBoolean("is_passed"),
+                      /* awaitsResult= */ row.getObject("is_passed") == null,
                       row.getBoolean("is_withheld")));
         });
   }

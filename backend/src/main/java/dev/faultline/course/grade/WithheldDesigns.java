@@ -19,12 +19,12 @@ import java.util.stream.Stream;
 record WithheldDesigns(
     CourseSchedule schedule, CourseMember learner, LearnerSchedule times, Instant now) {
 
-  /// Returns the attempts that may count. A design that arrived while results were withheld is
-  /// *pending* in `attempts`. At most two pending designs are kept: the last before the deadline,
-  /// and the last before the assignment closed. While the course withholds the results of `item`,
-  /// these stay pending and score 0. Afterwards they get their real scores.
+  /// Returns the attempts that may count. Of the designs that arrived while results were withheld,
+  /// at most two are kept: the last before the deadline, and the last before the assignment closed.
+  /// While the course withholds the results of `item`, these stay pending and score 0. Afterwards
+  /// they get their real scores.
   List<ItemAttempt> settle(ItemKey item, List<ItemAttempt> attempts) {
-    if (item.kind() != ItemKind.CASE || attempts.stream().noneMatch(ItemAttempt::isPending)) {
+    if (item.kind() != ItemKind.CASE || attempts.stream().noneMatch(ItemAttempt::isWithheld)) {
       return attempts;
     }
     Stream<ItemAttempt> last =
@@ -32,19 +32,23 @@ record WithheldDesigns(
             .flatMap(deadline -> lastWithheld(attempts, deadline).stream())
             .distinct()
             .map(it -> asShown(item, it));
-    return Stream.concat(attempts.stream().filter(it -> !it.isPending()), last).toList();
+    return Stream.concat(attempts.stream().filter(it -> !it.isWithheld()), last).toList();
   }
 
   private static Optional<ItemAttempt> lastWithheld(List<ItemAttempt> attempts, Instant deadline) {
     return attempts.stream()
-        .filter(it -> it.isPending() && !it.receivedAt().isAfter(deadline))
+        .filter(it -> it.isWithheld() && !it.receivedAt().isAfter(deadline))
         .max(Comparator.comparing(ItemAttempt::receivedAt));
   }
 
   private ItemAttempt asShown(ItemKey item, ItemAttempt attempt) {
     boolean isWithheld = isWithheld(item, attempt.receivedAt());
     return new ItemAttempt(
-        Optional.empty(), attempt.receivedAt(), isWithheld ? 0 : attempt.score(), isWithheld);
+        Optional.empty(),
+        attempt.receivedAt(),
+        isWithheld ? 0 : attempt.score(),
+        attempt.awaitsResult(),
+        isWithheld);
   }
 
   /// Whether an assignment that was open at `receivedAt` still withholds the results of `item`. One

@@ -6,6 +6,7 @@ import dev.faultline.visitor.Requester;
 import dev.faultline.web.ContentSecurityPolicy;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.StoresWork;
 import dev.faultline.web.UploadBody;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -70,6 +71,7 @@ final class AnswerFilePages {
   /// makes it late.
   ///
   /// @param member the learner for whom staff upload it, at any time
+  @StoresWork
   @PostMapping(MarkedItem.ROUTE + "/file")
   Page upload(
       @PathVariable UUID course,

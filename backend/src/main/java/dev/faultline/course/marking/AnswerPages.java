@@ -10,6 +10,7 @@ import dev.faultline.coursework.ItemKind;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.StoresWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -79,6 +80,7 @@ final class AnswerPages {
         : page(access.own(task), version);
   }
 
+  @StoresWork
   @PostMapping(MarkedItem.ROUTE + "/answer")
   Page submit(@PathVariable UUID course, @PathVariable UUID item, Requester requester) {
     LearnerWork own = access.own(access.member(course, item, requester));

@@ -83,7 +83,7 @@ public final class ClassSubmissionReader {
                     Optional.empty(),
                     Timestamps.read(row, "created_at"),
                     row.getBoolean("is_passed") ? 100 : 0,
-                    /* isPending= */ false),
+                    /* isPending= */ row.getObject("is_passed") == null),
                 row.getString("design")))
         .list();
   }

@@ -9,10 +9,10 @@ import dev.faultline.failingrun.FailingRunTable;
 import dev.faultline.failingrun.StoredFailingRun;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.Submission;
-import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTable;
 import dev.faultline.submission.grading.GraderGateway;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -44,7 +44,7 @@ final class ObservationPages {
   private final SubmissionTable submissions;
   private final FailingRunTable runs;
   private final GraderGateway grader;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final ContentAccess access;
   private final Cache<Key, List<Observation>> cache =
       Caffeine.newBuilder().maximumSize(MAX_CACHED).expireAfterWrite(TTL).build();
@@ -55,12 +55,12 @@ final class ObservationPages {
       SubmissionTable submissions,
       FailingRunTable runs,
       GraderGateway grader,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       ContentAccess access) {
     this.submissions = submissions;
     this.runs = runs;
     this.grader = grader;
-    this.limiter = limiter.forBackgroundWork();
+    this.limiter = limiter;
     this.access = access;
   }
 
@@ -88,7 +88,7 @@ final class ObservationPages {
               language);
       found =
           Objects.requireNonNullElseGet(
-              cache.getIfPresent(key), () -> limiter.run(exchange, () -> observe(key)));
+              cache.getIfPresent(key), () -> limiter.runInBackground(exchange, () -> observe(key)));
     } catch (RequestRefusedException _) {
       // The learner did not ask for them, so a busy server or a closed exercise shows no error.
       found = List.of();

@@ -4,6 +4,7 @@ import dev.faultline.access.LessonListings;
 import dev.faultline.content.LessonListing;
 import dev.faultline.content.model.Language;
 import dev.faultline.visitor.Account;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import java.net.URLEncoder;
@@ -23,8 +24,14 @@ final class SiteSearchPages {
   private final SiteSearchIndexCache indexes;
   private final LessonListings listings;
   private final ManualSearch manual;
+  private final ComputeLimiter limiter;
 
-  SiteSearchPages(SiteSearchIndexCache indexes, LessonListings listings, ManualSearch manual) {
+  SiteSearchPages(
+      SiteSearchIndexCache indexes,
+      LessonListings listings,
+      ManualSearch manual,
+      ComputeLimiter limiter) {
+    this.limiter = limiter;
     this.manual = manual;
     this.listings = listings;
     this.indexes = indexes;
@@ -53,6 +60,11 @@ final class SiteSearchPages {
     if (query.words().isEmpty()) {
       return Map.of("query", query.text(), "found", List.of());
     }
+    return limiter.run(requester.exchange(), () -> search(query, language, requester));
+  }
+
+  private Map<String, Object> search(
+      SiteSearchQuery query, Language language, Requester requester) {
     LessonListing listing = listings.of(requester);
     SiteSearchIndex index =
         indexes.forReader(requester.account().map(Account::id), listing, language);

@@ -3,7 +3,7 @@ package dev.faultline.panel.protocols;
 import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.model.Language;
 import dev.faultline.engine.commit.compare.ProtocolComparisonFault;
-import dev.faultline.panel.simulation.PanelRunLimiter;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.content.ContentSnapshotHolder;
@@ -23,9 +23,9 @@ import org.springframework.web.server.ServerWebExchange;
 final class ProtocolComparisonPages {
 
   private final ContentSnapshotHolder contentHolder;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
 
-  ProtocolComparisonPages(ContentSnapshotHolder contentHolder, PanelRunLimiter limiter) {
+  ProtocolComparisonPages(ContentSnapshotHolder contentHolder, ComputeLimiter limiter) {
     this.contentHolder = contentHolder;
     this.limiter = limiter;
   }

@@ -4,7 +4,7 @@ import dev.faultline.access.CodeExecutionPolicy;
 import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.LessonBlock;
-import dev.faultline.panel.simulation.PanelRunLimiter;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.content.ContentSnapshotHolder;
@@ -23,13 +23,13 @@ import org.springframework.web.bind.annotation.RestController;
 final class CacheComparisonPages {
 
   private final PolicyComparisonResultCache comparisons;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final ContentSnapshotHolder contentHolder;
   private final CodeExecutionPolicy execution;
 
   CacheComparisonPages(
       PolicyComparisonResultCache comparisons,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       ContentSnapshotHolder contentHolder,
       CodeExecutionPolicy execution) {
     this.comparisons = comparisons;

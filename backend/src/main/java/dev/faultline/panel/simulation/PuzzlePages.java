@@ -5,9 +5,13 @@ import dev.faultline.access.ContentAction;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Puzzle;
 import dev.faultline.sim.replay.ShareLinkToken;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.StoresWork;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,25 +28,29 @@ import org.springframework.web.bind.annotation.RestController;
 final class PuzzlePages {
 
   private final SimulationPanelService panels;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final PuzzleSolutionService solutions;
   private final ContentAccess access;
+  private final Clock clock;
 
   PuzzlePages(
       SimulationPanelService panels,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       PuzzleSolutionService solutions,
-      ContentAccess access) {
+      ContentAccess access,
+      Clock clock) {
     this.panels = panels;
     this.limiter = limiter;
     this.solutions = solutions;
     this.access = access;
+    this.clock = clock;
   }
 
   /// The form posted for a solved puzzle.
   record Form(@Nullable String token) {}
 
   /// Stores a solution after replaying it, since the client is not trusted.
+  @StoresWork
   @PostMapping(
       path = "/{language:zh|en}/exercises/{lesson}/{exercise}/solutions",
       consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)
@@ -55,14 +63,16 @@ final class PuzzlePages {
     Puzzle puzzle = access.puzzle(requester, lesson + "/" + exercise, ContentAction.VIEW);
     ShareLinkToken.Panel panel =
         access.panel(requester, PanelUrl.read(form.token() == null ? "" : form.token()));
-    SimulationPanelRun run = limiter.run(requester.exchange(), () -> panels.run(panel));
+    Instant receivedAt = clock.instant();
+    SimulationPanelRun run =
+        limiter.run(ComputeLimiter.Pool.ADMISSION, requester.party(), () -> panels.run(panel));
     if (!run.setup().puzzle().equals(Optional.of(puzzle))) {
       throw RequestRefusedException.of(HttpStatus.BAD_REQUEST, "panel-link");
     }
     if (!run.isSolved()) {
       throw RequestRefusedException.of(HttpStatus.UNPROCESSABLE_CONTENT, "puzzle-unsolved");
     }
-    solutions.save(requester, puzzle, panel);
+    solutions.save(requester, puzzle, panel, receivedAt);
     return Page.redirect(PanelUrl.of(panel, run.initialCursor(), language));
   }
 

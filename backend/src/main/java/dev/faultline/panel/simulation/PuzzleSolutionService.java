@@ -10,7 +10,7 @@ import dev.faultline.coursework.NewAttempt;
 import dev.faultline.coursework.SolutionRevealTable;
 import dev.faultline.sim.replay.ShareLinkToken;
 import dev.faultline.visitor.Requester;
-import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -23,19 +23,16 @@ final class PuzzleSolutionService {
   private final PuzzleSolutionTable table;
   private final AssignmentRules rules;
   private final SolutionRevealTable reveals;
-  private final Clock clock;
   private final ContentAccess access;
 
   PuzzleSolutionService(
       PuzzleSolutionTable table,
       AssignmentRules rules,
       SolutionRevealTable reveals,
-      Clock clock,
       ContentAccess access) {
     this.table = table;
     this.rules = rules;
     this.reveals = reveals;
-    this.clock = clock;
     this.access = access;
   }
 
@@ -68,16 +65,16 @@ final class PuzzleSolutionService {
   }
 
   /// Records that the requester solved `puzzle` with the actions of `panel`.
-  void save(Requester requester, Puzzle puzzle, ShareLinkToken.Panel panel) {
+  void save(Requester requester, Puzzle puzzle, ShareLinkToken.Panel panel, Instant receivedAt) {
     UUID visitor = requester.idOrNew();
     rules.record(
         visitor,
         new NewAttempt(
             ItemKey.puzzle(puzzle.id()),
-            clock.instant(),
+            receivedAt,
             Optional.empty(),
             /* score= */ 100,
             /* answer= */ ""));
-    table.save(visitor, puzzle, panel.actions().size(), panel.encode());
+    table.save(visitor, puzzle, panel.actions().size(), panel.encode(), receivedAt);
   }
 }

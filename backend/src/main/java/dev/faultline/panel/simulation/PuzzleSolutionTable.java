@@ -3,9 +3,9 @@ package dev.faultline.panel.simulation;
 import dev.faultline.content.model.Puzzle;
 import dev.faultline.visitor.UserDataExportZip;
 import dev.faultline.visitor.UserRecords;
-import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +20,9 @@ import org.springframework.stereotype.Repository;
 public final class PuzzleSolutionTable implements UserRecords {
 
   private final JdbcClient jdbc;
-  private final Clock clock;
 
-  PuzzleSolutionTable(JdbcClient jdbc, Clock clock) {
+  PuzzleSolutionTable(JdbcClient jdbc) {
     this.jdbc = jdbc;
-    this.clock = clock;
   }
 
   /// The fewest actions in which `visitor` solved the current version of `puzzle`.
@@ -60,8 +58,8 @@ public final class PuzzleSolutionTable implements UserRecords {
   /// Stores a solution, unless a shorter one exists. The time of the first stays, for deadlines.
   ///
   /// @param token of the panel in which `actions` actions solve `puzzle`
-  void save(UUID visitor, Puzzle puzzle, int actions, String token) {
-    if (insert(visitor, puzzle, actions, token) == 0) {
+  void save(UUID visitor, Puzzle puzzle, int actions, String token, Instant receivedAt) {
+    if (insert(visitor, puzzle, actions, token, receivedAt) == 0) {
       update(visitor, puzzle, actions, token);
     }
   }
@@ -138,7 +136,7 @@ public final class PuzzleSolutionTable implements UserRecords {
     jdbc.sql("delete from solution where visitor = :visitor").param("visitor", visitor).update();
   }
 
-  private int insert(UUID visitor, Puzzle puzzle, int actions, String token) {
+  private int insert(UUID visitor, Puzzle puzzle, int actions, String token, Instant receivedAt) {
     return jdbc.sql(
             """
             insert into solution
@@ -151,7 +149,7 @@ public final class PuzzleSolutionTable implements UserRecords {
         .param("version", puzzle.version())
         .param("actions", actions)
         .param("token", token)
-        .param("now", OffsetDateTime.now(clock))
+        .param("now", receivedAt.atOffset(ZoneOffset.UTC))
         .update();
   }
 

@@ -11,6 +11,7 @@ import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.flow.FlowEngine;
 import dev.faultline.sim.replay.ShareLinkToken;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ final class SimulationPanelPages {
 
   private final SimulationPanelService panels;
   private final TrafficPanelService flows;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final PuzzleSolutionService solutions;
   private final ContentAccess access;
 
@@ -63,7 +64,7 @@ final class SimulationPanelPages {
   SimulationPanelPages(
       SimulationPanelService panels,
       TrafficPanelService flows,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       PuzzleSolutionService solutions,
       ContentAccess access) {
     this.panels = panels;

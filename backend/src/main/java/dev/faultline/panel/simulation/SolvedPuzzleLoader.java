@@ -5,6 +5,7 @@ import dev.faultline.content.model.Puzzle;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.replay.ShareLinkToken;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.RequestRefusedException;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.springframework.stereotype.Service;
 public final class SolvedPuzzleLoader {
 
   private final SimulationPanelService panels;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final PuzzleSolutionService solutions;
   private final ContentAccess access;
 
@@ -30,7 +31,7 @@ public final class SolvedPuzzleLoader {
 
   SolvedPuzzleLoader(
       SimulationPanelService panels,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       PuzzleSolutionService solutions,
       ContentAccess access) {
     this.panels = panels;

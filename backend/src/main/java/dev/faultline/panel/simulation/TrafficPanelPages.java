@@ -6,6 +6,7 @@ import dev.faultline.content.model.Language;
 import dev.faultline.panel.flow.TrafficPanelQueryParser;
 import dev.faultline.panel.flow.TrafficPanelSettings;
 import dev.faultline.panel.flow.TrafficPanelView;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.content.ContentSnapshotHolder;
@@ -22,13 +23,13 @@ import org.springframework.web.bind.annotation.RestController;
 final class TrafficPanelPages {
 
   private final TrafficPanelService flows;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final ContentSnapshotHolder contentHolder;
   private final CodeExecutionPolicy execution;
 
   TrafficPanelPages(
       TrafficPanelService flows,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       ContentSnapshotHolder contentHolder,
       CodeExecutionPolicy execution) {
     this.flows = flows;

@@ -3,13 +3,13 @@ package dev.faultline.panel.sql;
 import dev.faultline.access.CodeExecutionPolicy;
 import dev.faultline.content.LessonBacklinks;
 import dev.faultline.content.model.Language;
-import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.sql.BadLinkException;
 import dev.faultline.sql.BadScriptException;
 import dev.faultline.sql.H2IsolationLevel;
 import dev.faultline.sql.SqlScript;
 import dev.faultline.sql.SqlScriptPresets;
 import dev.faultline.sql.SqlScriptResult;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -36,13 +36,13 @@ final class SqlConsolePages {
   private static final String DEFAULT_PRESET = "lost-update";
 
   private final SqlScriptResultCache transcripts;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final ContentSnapshotHolder contentHolder;
   private final CodeExecutionPolicy execution;
 
   SqlConsolePages(
       SqlScriptResultCache transcripts,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       ContentSnapshotHolder contentHolder,
       CodeExecutionPolicy execution) {
     this.transcripts = transcripts;

@@ -5,10 +5,10 @@ import dev.faultline.access.ContentAction;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.grader.Verdict;
-import dev.faultline.panel.simulation.PanelRunLimiter;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.submission.queue.SubmissionStatusService;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
@@ -27,14 +27,14 @@ final class FailedScenarioPages {
   private final FailedScenarioService scenarios;
   private final SubmissionStatusService statusService;
   private final SubmissionHtmlRenderer renderer;
-  private final PanelRunLimiter limiter;
+  private final ComputeLimiter limiter;
   private final ContentAccess access;
 
   FailedScenarioPages(
       FailedScenarioService scenarios,
       SubmissionStatusService statusService,
       SubmissionHtmlRenderer renderer,
-      PanelRunLimiter limiter,
+      ComputeLimiter limiter,
       ContentAccess access) {
     this.scenarios = scenarios;
     this.statusService = statusService;

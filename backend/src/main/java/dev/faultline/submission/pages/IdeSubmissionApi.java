@@ -4,7 +4,6 @@ import dev.faultline.access.ContentAccess;
 import dev.faultline.access.ContentAction;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
-import dev.faultline.exercise.upload.FilesToGrade;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionStatus;
 import dev.faultline.submission.queue.SubmissionStatusService;
@@ -13,6 +12,7 @@ import dev.faultline.visitor.PersonalToken;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.PersonalTokenRoutes;
 import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.StoresWork;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -55,6 +55,7 @@ final class IdeSubmissionApi {
     this.key = key;
   }
 
+  @StoresWork
   @PostMapping(
       path = PersonalTokenRoutes.SUBMIT,
       consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
@@ -68,7 +69,7 @@ final class IdeSubmissionApi {
       Requester requester,
       ServerWebExchange exchange) {
     Exercise found = access.exercise(requester, lesson + "/" + exercise, ContentAction.RUN);
-    FilesToGrade.Found upload = uploads.read(requester, found, name, bytes);
+    SourceUploadService.Upload upload = uploads.read(requester, found, name, bytes);
     StoredSubmission submission =
         uploads.submit(requester, found, upload, SubmissionApi.mode(mode));
     uploads.archiveAsDraft(submission, found);
@@ -76,7 +77,7 @@ final class IdeSubmissionApi {
     return ResponseEntity.accepted()
         .location(URI.create(path + "?receipt=" + receipt(submission.id(), exchange)))
         .contentType(TEXT)
-        .body(renderer.selection(upload, language));
+        .body(renderer.selection(upload.found(), language));
   }
 
   /// Responds with 202 and the progress until there is a verdict.

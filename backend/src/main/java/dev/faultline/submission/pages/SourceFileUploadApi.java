@@ -11,6 +11,7 @@ import dev.faultline.grader.SourceFile;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.queue.SubmissionStatusService;
 import dev.faultline.visitor.Requester;
+import dev.faultline.web.StoresWork;
 import java.net.URI;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +67,7 @@ final class SourceFileUploadApi {
       @RequestBody(required = false) byte @Nullable [] bytes,
       Requester requester) {
     Exercise found = access.exercise(requester, lesson + "/" + exercise, ContentAction.VIEW);
-    FilesToGrade.Found upload = uploads.read(requester, found, name, bytes);
+    FilesToGrade.Found upload = uploads.read(requester, found, name, bytes).found();
     SourceFile solution = upload.answer();
     String draft = DraftFiles.join(found.spec(), SourceUploadService.storable(upload, found));
     return new SourceResponse(
@@ -79,6 +80,7 @@ final class SourceFileUploadApi {
         upload.files().size() == 1 ? List.of() : DraftFiles.split(found.spec(), draft));
   }
 
+  @StoresWork
   @PostMapping(
       path = "/api/exercises/{lesson}/{exercise}/submissions",
       consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
@@ -91,7 +93,7 @@ final class SourceFileUploadApi {
       @RequestBody(required = false) byte @Nullable [] bytes,
       Requester requester) {
     Exercise found = access.exercise(requester, lesson + "/" + exercise, ContentAction.RUN);
-    FilesToGrade.Found upload = uploads.read(requester, found, name, bytes);
+    SourceUploadService.Upload upload = uploads.read(requester, found, name, bytes);
     StoredSubmission submission =
         uploads.submit(requester, found, upload, SubmissionApi.mode(mode));
     return ResponseEntity.accepted()

@@ -1,7 +1,6 @@
 package dev.faultline.submission.pages;
 
 import dev.faultline.content.model.Exercise;
-import dev.faultline.coursework.AssignmentRules;
 import dev.faultline.exercise.draft.DraftFiles;
 import dev.faultline.exercise.draft.DraftService;
 import dev.faultline.exercise.upload.FilesToGrade;
@@ -11,11 +10,14 @@ import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.queue.SubmissionService;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.SubmittedSourceLimits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,33 +31,42 @@ import org.springframework.stereotype.Component;
 final class SourceUploadService {
 
   private final SubmissionService submissionService;
-  private final AssignmentRules rules;
   private final DraftService drafts;
-  private final UploadLimiter guests = new UploadLimiter();
+  private final ComputeLimiter limiter;
+  private final Clock clock;
 
-  /// Separate, so that guests' uploads cannot keep out work that counts for a grade.
-  private final UploadLimiter members = new UploadLimiter();
+  /// The solution in an uploaded file.
+  ///
+  /// @param receivedAt before the file waited to be unpacked
+  record Upload(FilesToGrade.Found found, Instant receivedAt) {}
 
   SourceUploadService(
-      SubmissionService submissionService, AssignmentRules rules, DraftService drafts) {
-    this.rules = rules;
+      SubmissionService submissionService,
+      DraftService drafts,
+      ComputeLimiter limiter,
+      Clock clock) {
     this.drafts = drafts;
     this.submissionService = submissionService;
+    this.limiter = limiter;
+    this.clock = clock;
   }
 
   /// Selects the solution to `exercise` from the file `name`.
-  FilesToGrade.Found read(
-      Requester requester, Exercise exercise, String name, byte @Nullable [] bytes) {
-    boolean isMember = requester.id().filter(it -> !rules.courses(it).isEmpty()).isPresent();
-    return (isMember ? members : guests)
-        .run(requester.limitKey(), () -> readUpload(exercise, name, bytes));
+  Upload read(Requester requester, Exercise exercise, String name, byte @Nullable [] bytes) {
+    Instant receivedAt = clock.instant();
+    return new Upload(
+        limiter.run(
+            ComputeLimiter.Pool.ADMISSION,
+            requester.party(),
+            () -> readUpload(exercise, name, bytes)),
+        receivedAt);
   }
 
   StoredSubmission submit(
-      Requester requester, Exercise exercise, FilesToGrade.Found upload, Submission.Mode mode) {
-    List<SourceFile> files = storable(upload, exercise);
+      Requester requester, Exercise exercise, Upload upload, Submission.Mode mode) {
+    List<SourceFile> files = storable(upload.found(), exercise);
     return submissionService.submit(
-        requester.idOrNew(), requester.address(), exercise, files, mode);
+        requester.idOrNew(), requester.address(), exercise, files, mode, upload.receivedAt());
   }
 
   /// Adds the submitted code to the earlier drafts, where the learner can restore it in the editor.

@@ -15,6 +15,7 @@ import dev.faultline.submission.queue.SubmissionStatusService;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.CsrfTokens;
 import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.StoresWork;
 import dev.faultline.web.SubmittedSourceLimits;
 import java.net.URI;
 import java.util.List;
@@ -71,6 +72,7 @@ final class SubmissionApi {
   /// One of several files.
   record File(@Nullable String name, @Nullable String text) {}
 
+  @StoresWork
   @PostMapping(
       path = "/api/exercises/{lesson}/{exercise}/submissions",
       consumes = MediaType.APPLICATION_JSON_VALUE)

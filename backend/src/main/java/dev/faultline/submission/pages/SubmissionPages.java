@@ -17,6 +17,7 @@ import dev.faultline.submission.queue.SubmissionStatusService;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
+import dev.faultline.web.StoresWork;
 import dev.faultline.web.SubmittedSourceLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,6 +89,7 @@ final class SubmissionPages {
     }
   }
 
+  @StoresWork
   @PostMapping(
       path = "/{language:zh|en}/exercises/{lesson}/{exercise}/submissions",
       consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)

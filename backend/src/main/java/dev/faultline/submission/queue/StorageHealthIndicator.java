@@ -137,7 +137,9 @@ public final class StorageHealthIndicator implements HealthIndicator {
                 workers = registry.live();
                 isWritable = acceptsWrites();
                 hasLockedRows =
-                    EmbeddedDatabase.behind(database).filter(EmbeddedDatabase::hasAbandonedTransaction).isPresent();
+                    EmbeddedDatabase.behind(database)
+                        .filter(EmbeddedDatabase::hasAbandonedTransaction)
+                        .isPresent();
                 // The count does not matter, only that the database can read a table.
                 return jdbc.sql("select count(*) from draft").query(Long.class).single() >= 0;
               },

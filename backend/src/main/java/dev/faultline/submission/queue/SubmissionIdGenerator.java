@@ -26,11 +26,18 @@ final class SubmissionIdGenerator {
     this.clock = clock;
   }
 
-  /// Creates a submission with the current time.
+  Instant now() {
+    return clock.instant();
+  }
+
   StoredSubmission newSubmission(
-      UUID visitor, String exercise, List<SourceFile> files, Submission.Mode mode) {
-    Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
-    return new StoredSubmission(idAt(now), visitor, exercise, mode, files, now, null);
+      UUID visitor,
+      String exercise,
+      List<SourceFile> files,
+      Submission.Mode mode,
+      Instant receivedAt) {
+    Instant at = receivedAt.truncatedTo(ChronoUnit.MICROS);
+    return new StoredSubmission(idAt(at), visitor, exercise, mode, files, at, null);
   }
 
   UUID idAt(Instant time) {

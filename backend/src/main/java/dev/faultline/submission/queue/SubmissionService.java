@@ -6,6 +6,7 @@ import dev.faultline.grader.Submission;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.content.ContentSnapshotHolder;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.springframework.http.HttpStatus;
@@ -31,6 +32,16 @@ public final class SubmissionService {
     this.admission = admission;
   }
 
+  /// Submits `files` as the solution of `visitor` to an exercise, received now.
+  public StoredSubmission submit(
+      UUID visitor,
+      String address,
+      Exercise exercise,
+      List<SourceFile> files,
+      Submission.Mode mode) {
+    return submit(visitor, address, exercise, files, mode, ids.now());
+  }
+
   /// Submits `files` as the solution of `visitor` to an exercise.
   ///
   /// @param address the visitor's network address
@@ -42,14 +53,16 @@ public final class SubmissionService {
       String address,
       Exercise exercise,
       List<SourceFile> files,
-      Submission.Mode mode) {
+      Submission.Mode mode,
+      Instant receivedAt) {
     if (!contentHolder.current().isOpen(exercise)
         && admission.assignmentCount(visitor, exercise.id(), mode) == 0) {
       throw RequestRefusedException.of(HttpStatus.SERVICE_UNAVAILABLE, "exercise-closed");
     }
     String fileName = exercise.spec().className() + ".java";
     List<SourceFile> named = files.stream().map(file -> named(file, fileName)).toList();
-    StoredSubmission submission = ids.newSubmission(visitor, exercise.id(), named, mode);
+    StoredSubmission submission =
+        ids.newSubmission(visitor, exercise.id(), named, mode, receivedAt);
     // If it has replaced a waiting submission, that one's open status streams must be told.
     admission.admit(submission, address).ifPresent(tracker::finish);
     return submission;

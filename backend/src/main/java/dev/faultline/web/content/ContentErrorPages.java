@@ -44,18 +44,19 @@ final class ContentErrorPages {
     policy.require(exchange.getRequest());
     ContentSnapshot snapshot = contentHolder.current();
     return Page.of(
-        "problems",
-        Map.of(
-            "snapshotNumber",
-            snapshot.number(),
-            "count",
-            snapshot.problems().size(),
-            "fingerprint",
-            fingerprint(snapshot),
-            "lessonCount",
-            snapshot.catalogue().lessons().size(),
             "problems",
-            views(snapshot, language)));
+            Map.of(
+                "snapshotNumber",
+                snapshot.number(),
+                "count",
+                snapshot.problems().size(),
+                "fingerprint",
+                fingerprint(snapshot),
+                "lessonCount",
+                snapshot.catalogue().lessons().size(),
+                "problems",
+                views(snapshot, language)))
+        .with("leavesOutLessons", contentHolder.leavesOutLessons());
   }
 
   /// Answers an open page's poll: with a request to reload if its content is stale, with a new
@@ -87,17 +88,18 @@ final class ContentErrorPages {
         "/%s/problems/news?edition=%d&shown=%s"
             .formatted(language.code(), snapshot.number(), fingerprint);
     return Page.fragment(
-        "fragments/problems",
-        "banner",
-        Map.of(
-            "pollUrl",
-            pollUrl,
-            "count",
-            snapshot.problems().size(),
-            "edited",
-            String.join(", ", snapshot.edited()),
-            "problems",
-            views(snapshot, language)));
+            "fragments/problems",
+            "banner",
+            Map.of(
+                "pollUrl",
+                pollUrl,
+                "count",
+                snapshot.problems().size(),
+                "edited",
+                String.join(", ", snapshot.edited()),
+                "problems",
+                views(snapshot, language)))
+        .with("leavesOutLessons", contentHolder.leavesOutLessons());
   }
 
   private static String fingerprint(ContentSnapshot snapshot) {

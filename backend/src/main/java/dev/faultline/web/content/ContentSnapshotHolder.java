@@ -37,6 +37,7 @@ public final class ContentSnapshotHolder {
   private Map<String, Exercise> fallbacks;
 
   private List<ContentProblem> loadProblems;
+  private volatile boolean leavesOutLessons;
   private volatile ContentSnapshot current;
   private List<ContentProblem> figureProblems = List.of();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
@@ -48,6 +49,7 @@ public final class ContentSnapshotHolder {
     this.folders = loader.folders();
     this.loaded = loader.catalogue();
     this.loadProblems = loader.problems();
+    this.leavesOutLessons = !loadProblems.isEmpty();
     loaded.exercises().stream()
         .filter(exercise -> !folders.isOwn(loaded.folderOf(exercise)))
         .forEach(validations::pass);
@@ -108,6 +110,7 @@ public final class ContentSnapshotHolder {
     boolean isSame = loaded == catalogue;
     loaded = catalogue;
     loadProblems = List.copyOf(problems);
+    leavesOutLessons &= !problems.isEmpty();
     publish(isSame);
   }
 
@@ -134,6 +137,12 @@ public final class ContentSnapshotHolder {
       figureProblems = List.copyOf(problems);
       publish(/* isSame= */ true);
     }
+  }
+
+  /// Whether the content has had errors since the start, so that there is no valid version to
+  /// serve.
+  public boolean leavesOutLessons() {
+    return leavesOutLessons;
   }
 
   /// Where the lessons are read from.

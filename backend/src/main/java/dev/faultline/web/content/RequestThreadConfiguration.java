@@ -1,12 +1,16 @@
 package dev.faultline.web.content;
 
 import java.util.concurrent.Executor;
+import org.reactivestreams.Publisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.task.AsyncTaskExecutor;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 import org.springframework.web.reactive.config.BlockingExecutionConfigurer;
 import org.springframework.web.reactive.config.WebFluxConfigurer;
+import reactor.core.Fuseable;
+import reactor.core.publisher.Hooks;
+import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
@@ -19,6 +23,7 @@ class RequestThreadConfiguration implements WebFluxConfigurer {
 
   RequestThreadConfiguration(ContentSnapshotHolder content) {
     this.content = content;
+    Hooks.onEachOperator("fatal-errors", RequestThreadConfiguration::withoutFatalError);
   }
 
   @Override
@@ -35,5 +40,20 @@ class RequestThreadConfiguration implements WebFluxConfigurer {
   private AsyncTaskExecutor threads(String namePrefix) {
     Executor threads = new VirtualThreadTaskExecutor(namePrefix);
     return task -> threads.execute(() -> content.runPinned(task));
+  }
+
+  /// Spring passes on what a handler has thrown as `Mono.error`. Reactor rethrows an exhausted heap
+  /// or stack from there, which ends the thread and leaves the request without a response.
+  private static Publisher<Object> withoutFatalError(Publisher<Object> publisher) {
+    try {
+      if (publisher instanceof Mono && publisher instanceof Fuseable.ScalarCallable<?> constant) {
+        var _ = constant.call();
+      }
+    } catch (VirtualMachineError e) {
+      return Mono.error(new IllegalStateException(e));
+    } catch (Exception _) {
+      // Any other error reaches the error handler as it is.
+    }
+    return publisher;
   }
 }

@@ -35,7 +35,7 @@ class CaseAttemptHistoryTest {
                 "v",
                 "n=" + i,
                 random.nextInt(9),
-                random.nextInt(8) == 0,
+                CaseAttempt.Result.of(random.nextInt(8) == 0),
                 wasWithheld,
                 at);
         all.addFirst(next);

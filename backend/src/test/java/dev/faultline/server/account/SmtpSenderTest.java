@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.account.SmtpSender;
+import dev.faultline.server.fixture.Browser;
+import dev.faultline.server.fixture.TestAccounts;
 import dev.faultline.server.fixture.TestServer;
+import dev.faultline.visitor.AccountRole;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -50,6 +53,34 @@ class SmtpSenderTest {
           .contains("From: =?UTF-8?B?6K++56iL?= <course@example.edu>")
           .contains("Auto-Submitted: auto-generated")
           .anyMatch(it -> it.matches("Message-ID: <.*@example.edu>"));
+    }
+  }
+
+  @Test
+  void mailOutlastsARestartOfTheMailServerAndTheStatusPageFollows(@TempDir Path data)
+      throws IOException {
+    try (ServerSocket smtp = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        TestServer server =
+            TestServer.configured(
+                data,
+                Map.of(
+                    "faultline.public.url", "https://faultline.example.edu",
+                    "faultline.smtp.url", "smtp://127.0.0.1:" + smtp.getLocalPort(),
+                    "faultline.smtp.from", "course@example.edu"))) {
+      smtp.setSoTimeout((int) TestServer.TIMEOUT.toMillis());
+      Browser admin = TestAccounts.signedIn(server, "Ada", AccountRole.ADMINISTRATOR).browser();
+      server.context().getBean(SmtpSender.class).send("a@example.edu", "Reply", "Hello");
+
+      try (Socket connection = smtp.accept()) {
+        // Closing then resets the connection.
+        connection.setSoLinger(true, 0);
+      }
+      TestServer.await(() -> admin.body("/en/admin").contains("The last mail could not be sent"));
+
+      try (Socket connection = smtp.accept()) {
+        assertThat(converse(connection, "none")).contains("To: a@example.edu");
+      }
+      TestServer.await(() -> !admin.body("/en/admin").contains("The last mail could not be sent"));
     }
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.faultline.cluster.NodeOptions;
 import dev.faultline.server.fixture.Browser;
+import dev.faultline.server.fixture.ScriptedGrader;
 import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestAccounts;
 import dev.faultline.server.fixture.TestServer;
@@ -18,6 +19,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The administrator's status page. `StorageUsageTest` covers the age of backups.
 @Tag("slow")
@@ -70,5 +72,33 @@ class StatusPageTest {
                 .body("/en/admin"))
         .containsAnyOf("There is no backup yet", "The last backup is over a day old")
         .doesNotContain("No action is needed");
+  }
+
+  @Test
+  void lessonThatIsLeftOutIsReportedUntilItIsFixed(@TempDir Path data, @TempDir Path content)
+      throws IOException {
+    Files.writeString(
+        content.resolve("outline.yaml"),
+        "parts:\n- {id: own, en: Own, lessons: [{id: mine, en: Mine}]}\n");
+    Path lesson =
+        Files.createDirectories(content.resolve("lessons/own/mine")).resolve("lesson.en.md");
+    Files.writeString(lesson, ":::unknown\n");
+
+    try (TestServer server = TestServer.watching(data, content, ScriptedGrader.immediate())) {
+      Browser admin = TestAccounts.signedIn(server, "Ada", AccountRole.ADMINISTRATOR).browser();
+      assertThat(admin.body("/en/admin"))
+          .contains("are left out")
+          .doesNotContain("No action is needed");
+      assertThat(admin.body("/en/problems"))
+          .contains("are left out")
+          .doesNotContain("last valid version");
+
+      Files.writeString(lesson, "Text.\n");
+      TestServer.await(() -> !admin.body("/en/admin").contains("content folder"));
+
+      Files.writeString(lesson, ":::unknown again\n");
+      TestServer.await(() -> admin.body("/en/admin").contains("latest changes are not served"));
+      assertThat(admin.body("/en/problems")).contains("last valid version");
+    }
   }
 }

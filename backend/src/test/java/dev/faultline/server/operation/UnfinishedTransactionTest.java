@@ -54,7 +54,11 @@ class UnfinishedTransactionTest {
       Browser teacher =
           TestAccounts.browser(
               server,
-              server.context().getBean(AccountTable.class).withEmail("teacher@example.org").orElseThrow());
+              server
+                  .context()
+                  .getBean(AccountTable.class)
+                  .withEmail("teacher@example.org")
+                  .orElseThrow());
       JdbcClient jdbc = server.context().getBean(JdbcClient.class);
       List<UUID> courses = jdbc.sql("select id from course").query(UUID.class).list();
 
@@ -64,11 +68,17 @@ class UnfinishedTransactionTest {
                 teacher
                     .post(
                         "/en/courses/" + course + "/assignments",
-                        "title", "After the kill",
-                        "due", "2099-01-01T00:00",
-                        "item", "EXERCISE:paxos/acceptor",
-                        "EXERCISE:paxos/acceptor", "10",
-                        "_revision", TestMarking.field(teacher.body("/en/courses/" + course + "/categories"), "_revision"))
+                        "title",
+                        "After the kill",
+                        "due",
+                        "2099-01-01T00:00",
+                        "item",
+                        "EXERCISE:paxos/acceptor",
+                        "EXERCISE:paxos/acceptor",
+                        "10",
+                        "_revision",
+                        TestMarking.field(
+                            teacher.body("/en/courses/" + course + "/categories"), "_revision"))
                     .getStatus()
                     .value())
             .isEqualTo(303);

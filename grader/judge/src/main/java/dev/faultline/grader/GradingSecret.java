@@ -1,6 +1,5 @@
 package dev.faultline.grader;
 
-import dev.faultline.grader.UnusableFileException;
 import dev.faultline.sim.metering.CanarySeeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -120,7 +119,8 @@ public final class GradingSecret {
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY));
     Path temporary = Files.createTempFile(folder, "secret", ".part", mode);
     try {
-      Files.writeString(temporary, HexFormat.of().formatHex(generated) + "\n", StandardOpenOption.SYNC);
+      Files.writeString(
+          temporary, HexFormat.of().formatHex(generated) + "\n", StandardOpenOption.SYNC);
       Files.createLink(file, temporary);
     } catch (FileAlreadyExistsException e) {
       // Another process was first.
