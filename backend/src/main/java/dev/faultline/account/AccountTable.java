@@ -4,6 +4,7 @@ import dev.faultline.visitor.Account;
 import dev.faultline.visitor.AccountRole;
 import dev.faultline.visitor.UserDataExportZip;
 import dev.faultline.visitor.UserRecords;
+import dev.faultline.web.RequestRefusedException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Clock;
@@ -11,6 +12,7 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.http.HttpStatus;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -129,11 +131,26 @@ public final class AccountTable implements UserRecords {
 
   @Override
   public void delete(UUID visitor) {
+    if (find(visitor).filter(it -> it.role() == AccountRole.ADMINISTRATOR).isPresent()) {
+      requireAnotherAdministrator();
+    }
     jdbc.sql(
             "delete from password_link where email in (select email from account where visitor = ?)")
         .param(visitor)
         .update();
     jdbc.sql("delete from account where visitor = ?").param(visitor).update();
+  }
+
+  /// The lock keeps two administrators from leaving at the same time.
+  private void requireAnotherAdministrator() {
+    List<UUID> administrators =
+        jdbc.sql(
+                "select visitor from account where site_role = 'ADMINISTRATOR' order by visitor for update")
+            .query(UUID.class)
+            .list();
+    if (administrators.size() < 2) {
+      throw RequestRefusedException.of(HttpStatus.CONFLICT, "only-administrator");
+    }
   }
 
   static Account read(ResultSet row, int number) throws SQLException {

@@ -5,6 +5,7 @@ import dev.faultline.visitor.AccountRole;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
@@ -17,7 +18,7 @@ final class PasswordLinkTable {
   private final Clock clock;
 
   /// @param email empty for the first administrator's link
-  /// @param role for the account, if the link creates it
+  /// @param role the least that the account has once the link is used
   record PasswordLink(String email, AccountRole role) {}
 
   PasswordLinkTable(JdbcClient jdbc, Clock clock) {
@@ -45,6 +46,14 @@ final class PasswordLinkTable {
             new PasswordLink(
                 row.getString("email"), AccountRole.valueOf(row.getString("site_role"))))
         .optional();
+  }
+
+  /// The roles of the valid links for `email`.
+  List<AccountRole> roles(String email) {
+    return jdbc.sql("select site_role from password_link where email = ? and expires_at > ?")
+        .params(email, OffsetDateTime.now(clock))
+        .query((row, _) -> AccountRole.valueOf(row.getString("site_role")))
+        .list();
   }
 
   /// Deletes the link. Of several concurrent callers, one gets true.

@@ -7,6 +7,7 @@ import dev.faultline.web.RequestRefusedException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.support.TransactionOperations;
@@ -88,8 +89,13 @@ public final class PasswordService {
                   .withEmail(email)
                   .or(() -> accounts.create(email, AccountFields.name(name), link.role()))
                   .orElseThrow(PasswordService::expired);
+          // An invited person may have signed up first. Using any link revokes the invitation, so
+          // its role is granted now.
+          Stream.concat(Stream.of(link.role()), links.roles(email).stream())
+              .filter(role -> !account.role().includes(role))
+              .reduce((one, other) -> one.includes(other) ? one : other)
+              .ifPresent(role -> accounts.setRole(account.id(), role));
           if (isSetup) {
-            accounts.setRole(account.id(), link.role());
             links.revokeAll("");
           }
           replace(account, hash);

@@ -1,5 +1,6 @@
 package dev.faultline.course;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -109,25 +110,48 @@ public final class CourseSchedule {
     Instant lateUntil = assignment.latePolicy().closesAt(dueAt);
     Instant endsAt = later(lateUntil, classEnds.get(assignment.id()));
     AssignmentTimer timer = timer(learner, assignment);
-    int timePercent =
-        timer.startedAt().isPresent()
-            ? timer.timePercent()
-            : individual.accommodations().getOrDefault(learner, 100);
     AssessmentLimits limits = assignment.limits();
+    int addedMinutes = accommodationMinutes(learner, assignment);
+    Instant accommodated = section.dueAt(assignment).plus(Duration.ofMinutes(addedMinutes));
     // A limit of 0 minutes or attempts means no limit, which an extension leaves unchanged.
     return new LearnerSchedule(
         section.opensAt(assignment),
         dueAt,
         lateUntil,
+        timer.startedAt().isPresent()
+            ? lateUntil
+            : later(lateUntil, assignment.latePolicy().closesAt(accommodated)),
         endsAt,
         withReleasedResults.contains(assignment.id()) ? lateUntil : endsAt,
-        limits.minutes() == 0
-            ? 0
-            : Math.ceilDiv(limits.minutes() * timePercent, 100) + extension.minutes(),
+        limits.minutes() == 0 ? 0 : limits.minutes() + addedMinutes + extension.minutes(),
         limits.attempts() == 0 ? 0 : limits.attempts() + extension.attempts(),
         timer.startedAt(),
         limits.isSupervised() && !timer.isAdmitted(),
         dueAt.isAfter(section.dueAt(assignment)));
+  }
+
+  /// The deadline that a learner with a started timer needs for the extra minutes of their
+  /// accommodation; empty if their present one leaves time for them. It is stored as an extension,
+  /// so that the class's results and solutions wait for it.
+  public Optional<Instant> accommodatedDeadline(UUID learner, Assignment assignment) {
+    LearnerSchedule times = of(learner, assignment);
+    Instant classDueAt = sections().followedBy(learner, assignment).dueAt(assignment);
+    return times
+        .startedAt()
+        .map(start -> Duration.between(classDueAt, start.plus(Duration.ofMinutes(times.minutes()))))
+        .filter(Duration::isPositive)
+        .map(beyond -> Math.min(beyond.toMinutes() + 1, accommodationMinutes(learner, assignment)))
+        .map(minutes -> classDueAt.plus(Duration.ofMinutes(minutes)))
+        .filter(times.dueAt()::isBefore);
+  }
+
+  private int accommodationMinutes(UUID learner, Assignment assignment) {
+    AssignmentTimer timer = timer(learner, assignment);
+    int percent =
+        timer.startedAt().isPresent()
+            ? timer.timePercent()
+            : individual.accommodations().getOrDefault(learner, 100);
+    return Math.ceilDiv(assignment.limits().minutes() * (percent - 100), 100);
   }
 
   public Extension extension(CourseMember learner, Assignment assignment) {

@@ -8,6 +8,8 @@ import java.util.Optional;
 /// accommodation.
 ///
 /// @param lateUntil the end of their last late day
+/// @param workUntil the same, but before the start it includes the minutes by which their
+///   accommodation can then move their deadline
 /// @param endsAt the end of the last late day of the whole class, extensions included
 /// @param resultsAt when their quiz results appear
 /// @param minutes their time limit; 0 if there is none
@@ -19,6 +21,7 @@ public record LearnerSchedule(
     Instant opensAt,
     Instant dueAt,
     Instant lateUntil,
+    Instant workUntil,
     Instant endsAt,
     Instant resultsAt,
     int minutes,
@@ -43,13 +46,13 @@ public record LearnerSchedule(
 
   /// The latest start that leaves them all their minutes.
   public Instant latestFullStart() {
-    return lateUntil.minus(Duration.ofMinutes(minutes));
+    return workUntil.minus(Duration.ofMinutes(minutes));
   }
 
   /// The whole minutes from their start, or from the earliest possible one, until work closes.
   public long usableMinutes(Instant now) {
     Instant start = startedAt.orElse(now.isAfter(opensAt) ? now : opensAt);
-    return Math.clamp(Duration.between(start, lateUntil).toMinutes(), 0, minutes);
+    return Math.clamp(Duration.between(start, workUntil).toMinutes(), 0, minutes);
   }
 
   /// Whether the assignment has not closed yet, but will close before the learner has had their

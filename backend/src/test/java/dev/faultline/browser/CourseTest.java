@@ -72,7 +72,10 @@ class CourseTest {
     }
     overrideBobsGrade(teacher);
     follow(teacher, "Grades");
-    Path csv = teacher.page().waitForDownload(() -> follow(teacher, "CSV for Moodle")).path();
+    teacher.page().getByText("Not final, and left out").click();
+    checkPage(teacher, "unfinished");
+    Path csv =
+        teacher.page().waitForDownload(() -> follow(teacher, "All grades for Moodle")).path();
     Assertions.assertThat(Files.readAllLines(csv))
         .endsWith(
             "ann@example.edu,,Ann,100.00,100.00",
@@ -192,6 +195,7 @@ class CourseTest {
     page.getByLabel("Percentage").last().fill("25");
     page.getByLabel("Reason").last().fill("Explained the idea in class");
     press(teacher, "Save grade");
+    press(teacher, "Apply this change");
     assertThat(page.locator("h3")).containsText("25%");
     checkPage(teacher, "learner");
   }

@@ -68,7 +68,7 @@ class LtiScoreTest {
         new AssignmentGrade(
             assignment,
             new LearnerSchedule(
-                Instant.EPOCH, DUE, DUE, DUE, DUE, 0, 0, Optional.empty(), false, false),
+                Instant.EPOCH, DUE, DUE, DUE, DUE, DUE, 0, 0, Optional.empty(), false, false),
             0,
             List.of(item(first), item(second)),
             Optional.empty(),

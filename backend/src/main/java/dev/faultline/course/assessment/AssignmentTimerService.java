@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
@@ -72,7 +73,20 @@ public final class AssignmentTimerService {
           new MemberAssignment(learner.id(), assignment.id()),
           clock.instant(),
           assignment.limits().isSupervised());
+      accommodate(learner, assignment);
     }
+  }
+
+  /// Moves the deadline of a started timer as far as the learner's accommodation needs.
+  public void accommodate(CourseMember learner, Assignment assignment) {
+    assignments
+        .schedule(MemberScope.only(learner))
+        .accommodatedDeadline(learner.id(), assignment)
+        .ifPresent(dueAt ->
+            individual.postpone(
+                new MemberAssignment(learner.id(), assignment.id()),
+                Optional.empty(),
+                Optional.of(dueAt)));
   }
 
   /// The present timers and schedules of `account`.

@@ -109,6 +109,13 @@ public record LearnerGrades(
             && grade.items().stream().noneMatch(it -> it.isPending() && it.percent() == 0));
   }
 
+  /// Whether only staff can still change `grade`.
+  public boolean isFinal(AssignmentGrade grade) {
+    return grade.isExcused()
+        || grade.override().isPresent()
+        || (grade.computedAt().isAfter(grade.closesAt()) && isKnown(grade) && !grade.isPending());
+  }
+
   /// The grades that make up the total: opened, gradable, and in a category with a weight.
   private Stream<AssignmentGrade> inTotal(Instant now) {
     return assignments.stream()

@@ -10,7 +10,6 @@ import dev.faultline.course.grade.AssignmentGrade;
 import dev.faultline.course.grade.GradeOverride;
 import dev.faultline.course.grade.GradeOverrideTable;
 import dev.faultline.course.grade.GradeService;
-import dev.faultline.course.grade.ItemGrade;
 import dev.faultline.course.grade.LearnerGrades;
 import dev.faultline.web.FormErrors;
 import dev.faultline.web.RequestRefusedException;
@@ -87,14 +86,13 @@ public final class GradeOverrideService {
     return new GradeOverride(percent.orElseThrow(), reason.orElseThrow());
   }
 
-  /// Whether `typed` only gives one learner a grade that is at least their present one. A lower one
-  /// may be a slip, such as points typed in place of a percentage.
+  /// Whether `typed` only gives one learner a grade that hides no higher one. A lower one may be a
+  /// slip, such as points typed in place of a percentage. A mark that is missing or unreleased, and
+  /// work that is still to come, may be worth anything.
   public boolean isPlainRaise(CourseMember learner, TypedOverride typed) {
     try {
       OverrideTarget own = OverrideTarget.in(grades.of(learner), typed.assignment(), typed.item());
-      return !typed.isForTeam()
-          && percent(typed.percent())
-              >= own.item().map(ItemGrade::percent).orElseGet(own.grade()::percent);
+      return !typed.isForTeam() && percent(typed.percent()) >= own.highestHiddenPercent();
     } catch (RequestRefusedException _) {
       return false;
     }

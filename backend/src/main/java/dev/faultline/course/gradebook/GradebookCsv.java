@@ -34,22 +34,32 @@ final class GradebookCsv {
 
   /// The layout for Moodle, in percentages, for the learners whom Moodle can match. A last column
   /// has each member's status, if one has left or was removed.
-  static String moodle(List<Assignment> assignments, List<LearnerGrades> rows, Instant now) {
+  static String moodle(GradebookExport export, MoodleCsvMatching matching, Instant now) {
+    List<Assignment> assignments = export.assignments();
+    List<LearnerGrades> rows = export.rows();
     boolean hasStatus = rows.stream().anyMatch(it -> hasDeparted(it.member()));
-    List<String> last = hasStatus ? List.of(TOTAL, STATUS) : List.of(TOTAL);
+    List<String> last =
+        Stream.concat(
+                Stream.of(TOTAL).filter(_ -> export.hasTotal()),
+                Stream.of(STATUS).filter(_ -> hasStatus))
+            .toList();
     List<List<?>> table = new ArrayList<>();
     table.add(
         row(
             MOODLE_COLUMNS,
             Stream.concat(titles(assignments, row(MOODLE_COLUMNS, last.stream())), last.stream())));
-    for (LearnerGrades it : MoodleCsvMatching.of(rows).included()) {
+    Set<CourseMember> exported =
+        rows.stream().map(LearnerGrades::member).collect(Collectors.toSet());
+    for (LearnerGrades it :
+        matching.included().stream().filter(row -> exported.contains(row.member())).toList()) {
       CourseMember member = it.member();
       Stream<Object> percents =
           grades(it, assignments)
               .map(grade -> cell(isExported(it, grade), GradeNumbers.plain(grade.percent())));
       Object total = cell(it.isTotalKnown(now), GradeNumbers.plain(it.total(now)));
       Stream<Object> grades =
-          Stream.concat(percents, hasStatus ? Stream.of(total, status(member)) : Stream.of(total));
+          Stream.concat(
+              percents, last.stream().map(column -> column.equals(TOTAL) ? total : status(member)));
       // If the column that it matches by is empty, Moodle can grade the previous row's user.
       String email = member.hasEmail() ? member.email() : "none";
       table.add(row(List.of(email, member.rosterIds().studentId(), member.name()), grades));

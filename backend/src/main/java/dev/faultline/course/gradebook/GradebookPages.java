@@ -53,6 +53,7 @@ final class GradebookPages {
   ///
   /// @param pending how many grades still wait for a verdict
   /// @param toReview how many marks staff must decide
+  /// @param unfinished the titles of the assignments that an export leaves out by default
   record ExportWarningsView(
       MoodleCsvMatching moodle, long pending, int toReview, List<String> unfinished) {}
 
@@ -90,31 +91,23 @@ final class GradebookPages {
         warnings(rows));
   }
 
-  /// Exports the grades of the assignments that have opened for at least one learner.
+  /// @param unfinished whether to export the assignments whose grades are not all final, too
   @GetMapping(COURSE + "/gradebook.csv")
   ResponseEntity<byte[]> csv(
       @PathVariable UUID course,
       @RequestParam(defaultValue = "moodle") String format,
+      @RequestParam(defaultValue = "false") boolean unfinished,
       Requester requester) {
     SectionFilter filter = access.staffFilter(course, requester);
     Instant now = clock.instant();
     List<LearnerGrades> rows = grades.gradebook(filter);
-    // Every row has all assignments, so the first row serves as their list.
-    List<Assignment> opened =
-        rows.stream()
-            .limit(1)
-            .flatMap(it -> it.assignments().stream())
-            .map(AssignmentGrade::assignment)
-            .filter(it ->
-                rows.stream()
-                    .flatMap(row -> row.find(it.id()).stream())
-                    .anyMatch(grade -> !grade.schedule().opensAt().isAfter(now)))
-            .toList();
+    GradebookExport export =
+        unfinished ? GradebookExport.all(rows, now) : GradebookExport.finalGrades(rows, now);
     String csv =
         switch (format) {
-          case "moodle" -> GradebookCsv.moodle(opened, rows, now);
-          case "canvas" -> GradebookCsv.canvas(opened, rows);
-          case "blackboard" -> GradebookCsv.blackboard(opened, rows);
+          case "moodle" -> GradebookCsv.moodle(export, MoodleCsvMatching.of(rows), now);
+          case "canvas" -> GradebookCsv.canvas(export.assignments(), export.rows());
+          case "blackboard" -> GradebookCsv.blackboard(export.assignments(), export.rows());
           default ->
               throw RequestRefusedException.choice(
                   "format", format, List.of("moodle", "canvas", "blackboard"));
@@ -145,27 +138,18 @@ final class GradebookPages {
     return viewer.page("course/audit", new AuditView(entries, older));
   }
 
-  private static ExportWarningsView warnings(List<LearnerGrades> rows) {
+  private ExportWarningsView warnings(List<LearnerGrades> rows) {
     long pending =
         rows.stream()
             .flatMap(it -> it.assignments().stream())
             .filter(AssignmentGrade::isPending)
             .count();
     return new ExportWarningsView(
-        MoodleCsvMatching.of(rows), pending, FlaggedMark.undecided(rows).size(), unfinished(rows));
-  }
-
-  /// The titles of the assignments for which an export has 0 for an item that a learner still has
-  /// time to do.
-  private static List<String> unfinished(List<LearnerGrades> rows) {
-    return rows.stream()
-        .flatMap(row -> row.assignments().stream().filter(it -> !it.isDue() && row.isKnown(it)))
-        .filter(it -> it.override().isEmpty() && !it.schedule().opensAt().isAfter(it.computedAt()))
-        .filter(it ->
-            it.items().stream()
-                .anyMatch(item -> item.counted().isEmpty() && item.override().isEmpty()))
-        .map(it -> it.assignment().title())
-        .distinct()
-        .toList();
+        MoodleCsvMatching.of(rows),
+        pending,
+        FlaggedMark.undecided(rows).size(),
+        GradebookExport.finalGrades(rows, clock.instant()).leftOut().stream()
+            .map(Assignment::title)
+            .toList());
   }
 }

@@ -10,6 +10,7 @@ import dev.faultline.course.grade.ItemGrade;
 import dev.faultline.course.grade.LearnerGrades;
 import dev.faultline.course.grade.ReviewReason;
 import dev.faultline.web.RequestRefusedException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -30,6 +31,15 @@ record OverrideTarget(CourseMember learner, AssignmentGrade grade, Optional<Item
 
   Optional<GradeOverride> override() {
     return item.map(ItemGrade::override).orElseGet(grade::override);
+  }
+
+  /// The most that the learner has, or may still get, without a new override.
+  double highestHiddenPercent() {
+    boolean mayRise =
+        !grade.computedAt().isAfter(grade.closesAt())
+            || item.map(List::of).orElseGet(grade::items).stream()
+                .anyMatch(it -> it.isPending() || it.needsOverride());
+    return mayRise ? 100 : item.map(ItemGrade::percent).orElseGet(grade::percent);
   }
 
   /// Whether the learner has missed their team's supervised work.

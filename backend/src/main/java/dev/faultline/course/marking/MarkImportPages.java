@@ -67,6 +67,7 @@ final class MarkImportPages {
             queue
                 .page(task, requester)
                 .with("rowProblems", sheet.problems().stream().limit(MAX_SHOWN_PROBLEMS).toList())
+                .with("importSources", sheet.sources())
                 .at(path);
     try {
       sheet.read(file);

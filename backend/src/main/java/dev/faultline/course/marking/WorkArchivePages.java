@@ -78,7 +78,10 @@ final class WorkArchivePages {
   /// else.
   static String fileName(String text) {
     int[] kept =
-        text.replaceAll("[^\\p{L}\\p{N}]+", "-").codePoints().limit(MAX_NAME_CHARACTERS).toArray();
+        text.replaceAll("[^\\p{L}\\p{M}\\p{N}]+", "-")
+            .codePoints()
+            .limit(MAX_NAME_CHARACTERS)
+            .toArray();
     // Leading and trailing hyphens are removed, unless the name is only a hyphen.
     return new String(kept, 0, kept.length).replaceAll("(?<=.)-$|^-(?=.)", "");
   }

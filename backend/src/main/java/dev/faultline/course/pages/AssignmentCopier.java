@@ -15,6 +15,7 @@ import dev.faultline.course.grade.GradeRulesTable;
 import dev.faultline.course.grade.GradingScheme;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAdjusters;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -36,10 +37,10 @@ final class AssignmentCopier {
   }
 
   /// Copies all assignments of the teacher's course into `target`. Every date moves by the same
-  /// number of days, and keeps its local time. The original course closes its assessed solutions,
-  /// since they are also the copy's. Call it in a transaction.
+  /// number of weeks, and so keeps its weekday and local time. The original course closes its
+  /// assessed solutions, since they are also the copy's. Call it in a transaction.
   ///
-  /// @param firstDay on which the earliest copy opens
+  /// @param firstDay the earliest copy opens within a week from this day
   /// @return the number of days by which the dates have moved
   long copyAll(CourseMember teacher, Course target, LocalDate firstDay) {
     List<Assignment> originals = assignments.of(teacher.course());
@@ -47,7 +48,10 @@ final class AssignmentCopier {
         originals.stream()
             .map(Assignment::opensAt)
             .min(Comparator.naturalOrder())
-            .map(it -> ChronoUnit.DAYS.between(LocalDate.ofInstant(it, target.zone()), firstDay))
+            .map(it -> LocalDate.ofInstant(it, target.zone()))
+            .map(day ->
+                ChronoUnit.DAYS.between(
+                    day, firstDay.with(TemporalAdjusters.nextOrSame(day.getDayOfWeek()))))
             .orElse(0L);
     DateShift shift = new DateShift(days, target.zone());
     GradingScheme scheme = rules.scheme(teacher.course());

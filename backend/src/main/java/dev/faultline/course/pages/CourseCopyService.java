@@ -38,7 +38,7 @@ final class CourseCopyService {
     this.transactions = transactions;
   }
 
-  /// @param firstDay on which the earliest assignment opens, such as `2027-09-06`
+  /// @param firstDay of the new term, such as `2027-09-06`
   record CopyForm(@Nullable String title, @Nullable String firstDay) {}
 
   /// Creates the copy, with `account` as its owner.

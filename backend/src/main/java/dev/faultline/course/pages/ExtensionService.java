@@ -11,6 +11,7 @@ import dev.faultline.course.GradeNumbers;
 import dev.faultline.course.IndividualRulesTable;
 import dev.faultline.course.MemberAssignment;
 import dev.faultline.course.MemberScope;
+import dev.faultline.course.assessment.AssignmentTimerService;
 import java.time.Clock;
 import java.util.UUID;
 import org.springframework.stereotype.Service;
@@ -22,16 +23,19 @@ final class ExtensionService {
 
   private final AssignmentTable assignments;
   private final IndividualRulesTable individual;
+  private final AssignmentTimerService timers;
   private final CourseAuditLog audit;
   private final Clock clock;
 
   ExtensionService(
       AssignmentTable assignments,
       IndividualRulesTable individual,
+      AssignmentTimerService timers,
       CourseAuditLog audit,
       Clock clock) {
     this.assignments = assignments;
     this.individual = individual;
+    this.timers = timers;
     this.audit = audit;
     this.clock = clock;
   }
@@ -65,8 +69,10 @@ final class ExtensionService {
     individual.setAccommodation(learner.id(), timePercent);
     schedule.assignments().stream()
         .filter(it -> !clock.instant().isAfter(schedule.of(learner, it).lateUntil()))
-        .forEach(it ->
-            individual.lengthenTimer(new MemberAssignment(learner.id(), it.id()), timePercent));
+        .forEach(it -> {
+          individual.lengthenTimer(new MemberAssignment(learner.id(), it.id()), timePercent);
+          timers.accommodate(learner, it);
+        });
     audit.appendAbout(
         teacher.member(),
         learner.id(),

@@ -23,7 +23,7 @@ public final class TestWorkbook {
   private String format = "General";
 
   /// Sets the format of all numbers.
-  TestWorkbook format(String code) {
+  public TestWorkbook format(String code) {
     format = code;
     return this;
   }

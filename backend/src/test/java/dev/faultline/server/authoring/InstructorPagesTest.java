@@ -81,13 +81,14 @@ class InstructorPagesTest {
             .send(teacher.to("POST", page + "/members").bodyValue(form.build()))
             .getResponseBody();
     submit(jo.browser(), "class A {}");
-    String beforeJoining = teacher.body(page + "/gradebook.csv");
+    String beforeJoining = teacher.body(page + "/gradebook.csv?unfinished=true");
     jo.browser().post("/en/join/" + course.course().joinCode());
 
     assertThat(imported).contains("1 added", "Row 3");
     assertThat(beforeJoining).contains(",007,'=SUM(1),,\r\n");
-    assertThat(teacher.body(page + "/gradebook.csv")).contains(",007,'=SUM(1),100.00,100.00");
-    assertThat(teacher.body(page + "/gradebook.csv?format=canvas"))
+    assertThat(teacher.body(page + "/gradebook.csv?unfinished=true"))
+        .contains(",007,'=SUM(1),100.00,100.00");
+    assertThat(teacher.body(page + "/gradebook.csv?unfinished=true&format=canvas"))
         .contains(
             "Points Possible\",,,,,100", "'=SUM(1),,007," + jo.account().email() + ",,100.00");
   }

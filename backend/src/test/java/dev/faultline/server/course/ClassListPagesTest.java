@@ -144,8 +144,8 @@ class ClassListPagesTest {
             "/members",
             "/members/" + rosterEntry().id(),
             "/assignments/" + course.assignment().id(),
-            "/gradebook.csv",
-            "/gradebook.csv?format=canvas")) {
+            "/gradebook.csv?unfinished=true",
+            "/gradebook.csv?unfinished=true&format=canvas")) {
       assertThat(teacher.body(page + path)).as(path).contains("林小禾").doesNotContain(".invalid");
     }
   }
@@ -284,7 +284,8 @@ class ClassListPagesTest {
     override(course.member(), "Was ill");
 
     assertThat(upload("Student ID,Email\n00123,new@x.org")).contains("0 added");
-    assertThat(teacher.body(page + "/gradebook.csv")).contains("new@x.org,00123,Lea,70.00");
+    assertThat(teacher.body(page + "/gradebook.csv?unfinished=true"))
+        .contains("new@x.org,00123,Lea,70.00");
     assertThat(learner.body(page)).contains("Was ill");
     assertThat(teacher.body(page + "/audit"))
         .contains("Changed the email")

@@ -109,7 +109,7 @@ class CourseStaffTest {
   }
 
   @Test
-  void copyHasShiftedDatesAndItsOwnLessons() {
+  void copyKeepsWeekdaysAndHasItsOwnLessons() {
     TestAuthor author = TestAuthor.withLesson(server);
     author.publish();
     TestTerm old = new TestTerm(server, author.course());
@@ -126,7 +126,7 @@ class CourseStaffTest {
     String copy =
         String.valueOf(
             old.teacher()
-                .post(old.page() + "/copy", "title", "Summer", "firstDay", "2020-07-06")
+                .post(old.page() + "/copy", "title", "Summer", "firstDay", "2020-07-01")
                 .getResponseHeaders()
                 .getLocation());
     old.teacher().post(old.page() + "/deletion", "title", "Winter");

@@ -10,6 +10,8 @@ import dev.faultline.server.fixture.Browser;
 import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestServer;
 import dev.faultline.server.fixture.TestTerm;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -153,6 +155,44 @@ class ExtensionTest {
         .contains("from 1 to 1.5 times", "from 1.5 to 1 times");
     assertThat(accommodate("0.5").getResponseBody())
         .contains("1 for none)” cannot be “0.5”", "from 1 to 10");
+  }
+
+  @Test
+  void accommodationMovesADeadlineThatWouldCutItOff() {
+    accommodate("1.5");
+    String exam = exam(60, 60);
+    assertThat(learner.body(term.page())).doesNotContain("leaves only 60", "leaves only 59");
+
+    term.start(exam);
+    term.waitMinutes(85);
+    term.submit(learner, COFFEE, RIGHT);
+
+    assertThat(term.grade(exam)).isEqualTo(100);
+  }
+
+  @Test
+  void accommodationMovesTheDeadlineOnlyByItsOwnMinutes() {
+    String exam = exam(60, 60);
+    Instant classDueAt = term.record(exam).assignment().dueAt();
+    term.waitMinutes(40);
+    term.start(exam);
+
+    accommodate("1.5");
+    accommodate("1.5");
+
+    assertThat(term.record(exam).schedule().closesAt())
+        .isEqualTo(classDueAt.plus(Duration.ofMinutes(30)));
+  }
+
+  @Test
+  void accommodationLeavesADeadlineThatCutsNothingOff() {
+    accommodate("1.5");
+    String exam = exam(20, 120);
+
+    term.start(exam);
+
+    assertThat(term.record(exam).schedule().dueAt())
+        .isEqualTo(term.record(exam).assignment().dueAt());
   }
 
   private EntityExchangeResult<String> accommodate(String factor) {

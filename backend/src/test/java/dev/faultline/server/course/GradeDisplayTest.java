@@ -138,6 +138,6 @@ class GradeDisplayTest {
   }
 
   private String csv(String format) {
-    return teacher.body(term.page() + "/gradebook.csv?format=" + format);
+    return teacher.body(term.page() + "/gradebook.csv?unfinished=true&format=" + format);
   }
 }

@@ -87,8 +87,10 @@ class GradeRulesTest {
     term.saveForLearner("/excusals/" + id, "excused", "yes", "reason", "Conference");
 
     assertThat(term.learner().body(term.page())).contains("Conference", "No grade counts");
-    assertThat(term.teacher().body(term.page() + "/gradebook.csv")).doesNotContain(".00");
-    assertThat(term.teacher().body(term.page() + "/gradebook.csv?format=canvas")).contains("EX");
+    assertThat(term.teacher().body(term.page() + "/gradebook.csv?unfinished=true"))
+        .doesNotContain(".00");
+    assertThat(term.teacher().body(term.page() + "/gradebook.csv?unfinished=true&format=canvas"))
+        .contains("EX");
     assertThat(term.teacher().body(term.page() + "/audit")).containsOnlyOnce("Conference");
     term.saveForLearner("/excusals/" + id, "excused", "no");
     assertThat(term.grade(id)).isEqualTo(37);

@@ -55,7 +55,7 @@ class MarkingTest {
     assertThat(ida.body(lea.page())).contains("1 to mark or release");
     assertThat(ida.body(lea.learnerPage())).contains(report.markPage(lea));
     assertThat(lea.json("/grades").get(0).path("total").isNull()).isTrue();
-    assertThat(ida.body(lea.page() + "/gradebook.csv")).contains("Lea,,,");
+    assertThat(ida.body(lea.page() + "/gradebook.csv?unfinished=true")).contains("Lea,,,");
 
     report.release();
 

@@ -2,6 +2,7 @@ package dev.faultline.server.course;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.faultline.course.roster.TestWorkbook;
 import dev.faultline.server.fixture.Browser;
 import dev.faultline.server.fixture.DownloadedProject;
 import dev.faultline.server.fixture.SharedServers;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.http.MediaType;
 import org.springframework.http.client.MultipartBodyBuilder;
 
@@ -113,6 +116,72 @@ class OfflineMarkingTest {
   }
 
   @Test
+  void rowWithMoreCellsThanTitlesIsRefused() {
+    TestMarking exam = TestMarking.assign(lea, "OFFLINE");
+
+    assertThat(upload(exam, "Name,Points,Feedback\nLea,7,5,Well argued\n"))
+        .contains("Row 2", "more cells than the 3 titles", "quotation marks");
+    assertThat(ida.body(exam.path())).contains("Held back: 0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Points (out of 20)", "Report [0-20]", "成绩（满分２０）", "Score (%)"})
+  void columnOnAnotherScaleIsRefused(String title) {
+    TestMarking exam = TestMarking.assign(lea, "OFFLINE");
+
+    assertThat(upload(exam, "Name," + title + "\nLea,7\n"))
+        .contains(title, "this item is marked out of 10");
+    assertThat(ida.body(exam.path())).contains("Held back: 0");
+  }
+
+  @Test
+  void columnWithTheItemsNameIsPreferredToATotal() {
+    TestMarking exam = TestMarking.assign(lea, "OFFLINE");
+
+    assertThat(upload(exam, "Name,Labs (10),Talk (10),Total\nLea,9,4,7\n"))
+        .contains("columns B, C, D");
+    upload(exam, "Name,Labs (10),Report (10),Total\nLea,9,4,7\n");
+    exam.release();
+
+    assertThat(lea.grade(exam.assignment())).isEqualTo(40);
+  }
+
+  @Test
+  void onlyTheSheetWithTheItemsNameIsRead() throws IOException {
+    TestMarking exam = TestMarking.assign(lea, "OFFLINE");
+    lea.withNewLearner("Max");
+    String bonus = "Name,Score/Lea,3/Max,2";
+
+    assertThat(upload(exam, new TestWorkbook().sheet("Spring", bonus).sheet("Bonus", bonus)))
+        .contains("The sheets Spring, Bonus could each have the points");
+    assertThat(
+            upload(
+                exam,
+                new TestWorkbook().sheet("Bonus", bonus).sheet("Report", "Name,Score/Max,11")))
+        .contains("Sheet “Report”, row 2");
+    upload(exam, new TestWorkbook().sheet("Bonus", bonus).sheet("Report", "Name,Score/Lea,/Max,8"));
+
+    assertThat(ida.body(exam.path())).contains("Unmarked: 1 · Held back: 1");
+  }
+
+  @Test
+  void percentCellsAreRefused() throws IOException {
+    TestMarking exam = TestMarking.assign(lea, "OFFLINE");
+
+    assertThat(upload(exam, new TestWorkbook().format("0%").sheet("Marks", "Name,Score/Lea,1")))
+        .contains("row 2", "100%", "without the percent format");
+    assertThat(ida.body(exam.path())).contains("Held back: 0");
+  }
+
+  @Test
+  void zipKeepsTheVowelSignsOfNames() throws IOException {
+    TestMarking report = TestMarking.assign(lea, "WRITTEN");
+    report.answer(lea.withNewLearner("नीलिमा जोशी"), "Mine");
+
+    assertThat(zip(report, "").keySet()).singleElement().asString().startsWith("नीलिमा-जोशी-");
+  }
+
+  @Test
   void studentNumbersTellNamesakesApartWhoHaveNoAccountYet() {
     TestMarking exam = TestMarking.assign(lea, "OFFLINE");
     upload(lea.page() + "/members", "学号,姓名\n2026001,王伟\n2026002,王伟\n");
@@ -122,7 +191,7 @@ class OfflineMarkingTest {
     upload(exam, "学号,姓名,成绩\n2026001,王伟,6\n2026002,王伟,8\n");
     exam.release();
 
-    assertThat(ida.body(lea.page() + "/gradebook.csv").lines())
+    assertThat(ida.body(lea.page() + "/gradebook.csv?unfinished=true").lines())
         .anyMatch(it -> it.contains("2026001") && it.contains(",60"))
         .anyMatch(it -> it.contains("2026002") && it.contains(",80"));
   }
@@ -177,9 +246,17 @@ class OfflineMarkingTest {
     return upload(item.path() + "/import", csv);
   }
 
+  private String upload(TestMarking item, TestWorkbook workbook) throws IOException {
+    return upload(item.path() + "/import", workbook.bytes());
+  }
+
   private String upload(String path, String csv) {
+    return upload(path, csv.getBytes(StandardCharsets.UTF_8));
+  }
+
+  private String upload(String path, byte[] file) {
     MultipartBodyBuilder form = new MultipartBodyBuilder();
-    form.part("file", csv.getBytes(StandardCharsets.UTF_8)).filename("marks.csv");
+    form.part("file", file).filename("marks.csv");
     return Objects.toString(
         ida.send(
                 ida.to("POST", path)

@@ -177,14 +177,15 @@ class SectionsTest {
     for (String list :
         List.of(
             lea.page() + "/gradebook",
-            lea.page() + "/gradebook.csv",
+            lea.page() + "/gradebook.csv?unfinished=true",
             lea.page() + "/progress",
             lea.teamsPage(id),
             lea.teamsPage(id) + "/export",
             lea.page().replace("/en/", "/api/") + "/grades")) {
       assertThat(tom.body(list)).as(list).containsPattern("\\bLea\\b").doesNotContain("Maxim");
-      assertThat(tom.body(list + "?section=Thu")).as(list).doesNotContain("Maxim");
-      assertThat(lea.teacher().body(list + "?section=Thu"))
+      String filtered = list + (list.contains("?") ? "&" : "?") + "section=Thu";
+      assertThat(tom.body(filtered)).as(list).doesNotContain("Maxim");
+      assertThat(lea.teacher().body(filtered))
           .as(list)
           .contains("Maxim")
           .doesNotContain(">Lea<", ",Lea", "\"Lea\"");

@@ -237,16 +237,37 @@ class StaffChangeTest {
   }
 
   @Test
-  void anOverrideAsksOnlyIfItLowersOrRemovesAGrade() {
+  void anOverrideAsksIfItHidesAnUnreleasedMark() {
+    TestMarking report = TestMarking.assign(term, "WRITTEN");
+    report.answer(term, "Because.");
+    report.mark(term, "adjustment", "9");
+    term.waitMinutes(120);
+    String path = "/members/" + term.course().member().id() + "/overrides/" + report.assignment();
+
+    assertThat(TestChange.send(term, path, "percent", "19", "reason", "Oral").effects())
+        .contains("Lab 1 · Grade (already closed): 90% (not released) → 19% Lea");
+  }
+
+  @Test
+  void anOverrideAsksWhileWorkCanStillEarnMore() {
+    String path = "/members/" + term.course().member().id() + "/overrides/" + term.assign(COFFEE);
+
+    assertThat(TestChange.send(term, path, "percent", "50", "reason", "Oral").effects())
+        .contains("Lab 1 · Grade: none → 50% Lea");
+  }
+
+  @Test
+  void anOverrideOfAFinalGradeAsksOnlyIfItLowersOrRemovesIt() {
     String lab = term.assign(COFFEE);
+    term.waitMinutes(120);
     String path = "/members/" + term.course().member().id() + "/overrides/" + lab;
 
     assertThat(TestChange.send(term, path, "percent", "55", "reason", "Oral").status())
         .isEqualTo(303);
     assertThat(TestChange.send(term, path, "percent", "8.5", "reason", "Oral").effects())
-        .contains("Lab 1 · Grade: 55% → 8.5% Lea");
+        .contains("Lab 1 · Grade (already closed): 55% → 8.5% Lea");
     assertThat(TestChange.send(term, path, "percent", "").effects())
-        .contains("Lab 1 · Grade: 55% → none Lea");
+        .contains("Lab 1 · Grade (already closed): 55% → 0% Lea");
   }
 
   @Test
@@ -313,7 +334,7 @@ class StaffChangeTest {
 
     assertThat(term.teacher().body(term.page() + "/gradebook")).contains("<b>?</b>", "held=true");
     assertThat(term.teacher().body(term.page() + "/gradebook?held=true")).contains("<b>77</b>");
-    assertThat(term.teacher().body(term.page() + "/gradebook.csv?held=true"))
+    assertThat(term.teacher().body(term.page() + "/gradebook.csv?unfinished=true&held=true"))
         .doesNotContain(",77", ",7.7");
   }
 

@@ -160,7 +160,7 @@ class WaitingMarksTest {
     assertThat(csv("moodle")).contains("Lea,100.00,100.00,0.00,0.00,50.00");
     assertThat(teacher.body(list)).contains("gave 100% automatically", "gave 0% automatically");
     assertThat(teacher.body(term.page() + "/gradebook"))
-        .contains("wait for staff: 3", "exported as 0");
+        .contains("wait for staff: 3", "left out of these files");
   }
 
   @Test
@@ -250,7 +250,7 @@ class WaitingMarksTest {
   }
 
   private String csv(String format) {
-    return teacher.body(term.page() + "/gradebook.csv?format=" + format);
+    return teacher.body(term.page() + "/gradebook.csv?unfinished=true&format=" + format);
   }
 
   private static String field(TestTerm who, String id) {

@@ -257,7 +257,12 @@ class LtiCanvasTest extends WithLtiPlatform {
     assertThat(platform.gradebook.scores).isEmpty();
     assertThat(teacher.body(coursePage())).contains("Submitted: 0 of 0");
     for (String page :
-        List.of("/members", "/progress", "/gradebook", "/gradebook.csv?format=canvas", "/lti")) {
+        List.of(
+            "/members",
+            "/progress",
+            "/gradebook",
+            "/gradebook.csv?unfinished=true&format=canvas",
+            "/lti")) {
       assertThat(teacher.body(coursePage() + page)).doesNotContain("Test Student");
     }
   }

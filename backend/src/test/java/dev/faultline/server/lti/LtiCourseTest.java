@@ -325,7 +325,8 @@ class LtiCourseTest extends WithLtiPlatform {
         "yes");
     assertThat(member("ann").isActive()).isFalse();
     send(later);
-    assertThat(teacher.body("/en/courses/" + course + "/gradebook.csv?format=canvas"))
+    assertThat(
+            teacher.body("/en/courses/" + course + "/gradebook.csv?unfinished=true&format=canvas"))
         .contains(",5.00");
     if (action.endsWith("join")) {
       bean(EnrolmentService.class)

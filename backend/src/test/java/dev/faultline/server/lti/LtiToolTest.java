@@ -288,7 +288,8 @@ class LtiToolTest extends WithLtiPlatform {
             launch(server.browser(), from("canvas", platform.selection("ida", "Instructor")))
                 .getResponseBody());
 
-    assertThat(teacher.body("/en/courses/" + course + "/gradebook.csv?format=canvas"))
+    assertThat(
+            teacher.body("/en/courses/" + course + "/gradebook.csv?unfinished=true&format=canvas"))
         .contains(
             ",,,,,"
                 + platform.selected(button(page, "Week 1")).at("/lineItem/scoreMaximum")

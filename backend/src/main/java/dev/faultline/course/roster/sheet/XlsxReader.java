@@ -39,6 +39,9 @@ final class XlsxReader {
   /// A digit or a literal in a format such as `00000000`, `000\-0000` or `"S"00000`.
   private static final Pattern FORMAT_PART = Pattern.compile("[0#]|\"([^\"]*)\"|\\\\(.)|([- ])|_.");
 
+  /// A percent sign that is not quoted or escaped. It shows the number times 100.
+  private static final Pattern PERCENT = Pattern.compile("^(?:[^\"\\\\%]|\"[^\"]*+\"|\\\\.)*+%");
+
   private long characters;
 
   private XlsxReader() {}
@@ -98,6 +101,11 @@ final class XlsxReader {
       return number.toString();
     }
     String format = Objects.requireNonNullElse(cell.getDataFormatString(), "").split(";", 2)[0];
+    // The formats 9 and 10 are built in, so a file need not spell them out.
+    if (PERCENT.matcher(format).find()
+        || List.of(9, 10).contains(Objects.requireNonNullElse(cell.getDataFormatId(), 0))) {
+      return number.movePointRight(2).toPlainString() + "%";
+    }
     boolean isMask =
         format.length() <= MAX_FORMAT_CHARACTERS
             && format.contains("0")
