@@ -7,6 +7,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -44,33 +45,36 @@ final class DurableConnection {
   static Connection of(Connection connection, GroupCommit commits) throws SQLException {
     DurableConnection durable = new DurableConnection(connection, commits);
     return proxy(
-        Connection.class, (_, method, arguments) -> durable.onConnection(method, arguments));
+        Connection.class,
+        (_, method, arguments) -> durable.onConnection(method, arguments).orElse(null));
   }
 
-  private @Nullable Object onConnection(Method method, Object @Nullable [] arguments)
+  private Optional<Object> onConnection(Method method, Object @Nullable [] arguments)
       throws SQLException {
-    GroupCommit.Work<@Nullable Object> call = () -> invoke(connection, method, arguments);
+    GroupCommit.Work<Optional<Object>> call = () -> invoke(connection, method, arguments);
     return switch (method.getName()) {
       case "commit" -> commit(call);
       // Changing the mode commits what is pending.
       case "setAutoCommit" -> session.hasPendingTransaction() ? commit(call) : call.run();
       case "rollback", "close" -> commits.endTransaction(() -> clearingRollbackMark(call));
       case "createStatement", "prepareStatement", "prepareCall" -> {
-        Object statement = Objects.requireNonNull(call.run());
-        yield proxy(
-            method.getReturnType(),
-            (_, called, values) ->
-                onStatement(
-                    called.getName(),
-                    () -> sqlIn(arguments) + sqlIn(values),
-                    () -> invoke(statement, called, values)));
+        Object statement = call.run().orElseThrow();
+        yield Optional.of(
+            proxy(
+                method.getReturnType(),
+                (_, called, values) ->
+                    onStatement(
+                            called.getName(),
+                            () -> sqlIn(arguments) + sqlIn(values),
+                            () -> invoke(statement, called, values))
+                        .orElse(null)));
       }
       default -> call.run();
     };
   }
 
-  private @Nullable Object onStatement(
-      String method, Supplier<String> sql, GroupCommit.Work<@Nullable Object> call)
+  private Optional<Object> onStatement(
+      String method, Supplier<String> sql, GroupCommit.Work<Optional<Object>> call)
       throws SQLException {
     boolean writes =
         method.equals("executeQuery")
@@ -79,15 +83,15 @@ final class DurableConnection {
     if (!writes) {
       return call.run();
     }
-    Object result = commits.execute(() -> clearingRollbackMark(call));
+    Optional<Object> result = commits.execute(() -> clearingRollbackMark(call));
     if (connection.getAutoCommit()) {
       commits.awaitDurable();
     }
     return result;
   }
 
-  private @Nullable Object commit(GroupCommit.Work<@Nullable Object> call) throws SQLException {
-    Object result = commits.endTransaction(call);
+  private Optional<Object> commit(GroupCommit.Work<Optional<Object>> call) throws SQLException {
+    Optional<Object> result = commits.endTransaction(call);
     commits.awaitDurable();
     return result;
   }
@@ -95,7 +99,7 @@ final class DurableConnection {
   /// When H2 undoes one statement, as for `on conflict`, it marks the transaction to wake those who
   /// wait for its locks. It never removes that mark, so later waiters spin without a time limit,
   /// and would never give up their turn. Nobody waits inside H2 now, so the mark is removed.
-  private @Nullable Object clearingRollbackMark(GroupCommit.Work<@Nullable Object> call)
+  private Optional<Object> clearingRollbackMark(GroupCommit.Work<Optional<Object>> call)
       throws SQLException {
     try {
       return call.run();
@@ -118,10 +122,10 @@ final class DurableConnection {
             DurableConnection.class.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
-  private static @Nullable Object invoke(
+  private static Optional<Object> invoke(
       Object target, Method method, Object @Nullable [] arguments) throws SQLException {
     try {
-      return method.invoke(target, arguments);
+      return Optional.ofNullable(method.invoke(target, arguments));
     } catch (ReflectiveOperationException e) {
       if (e.getCause() instanceof SQLException cause) {
         throw cause;

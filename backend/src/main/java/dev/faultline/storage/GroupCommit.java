@@ -10,7 +10,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.h2.api.ErrorCode;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
-import org.jspecify.annotations.Nullable;
 
 /// Decides when the changes to one open H2 store reach the disk. Commits that arrive while the disk
 /// is busy share the next write and sync.
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class GroupCommit {
 
   /// Work on the database.
-  interface Work<T extends @Nullable Object> {
+  interface Work<T> {
     T run() throws SQLException;
   }
 
@@ -50,7 +49,7 @@ final class GroupCommit {
   }
 
   /// Runs `work` while nothing else changes or saves the store.
-  <T extends @Nullable Object> T inTurn(Work<T> work) throws SQLException {
+  <T> T inTurn(Work<T> work) throws SQLException {
     turn.lock();
     try {
       return work.run();
@@ -61,25 +60,22 @@ final class GroupCommit {
 
   /// Runs a statement that may lock rows. H2 undoes it if a row is already locked. It then gives up
   /// its turn, and runs again whenever a transaction has ended.
-  <T extends @Nullable Object> T execute(Work<T> statement) throws SQLException {
+  <T> T execute(Work<T> statement) throws SQLException {
     return inTurn(() -> {
-      long deadlineNanos = System.nanoTime() + lockTimeout.toNanos();
-      while (true) {
-        try {
-          return statement.run();
-        } catch (SQLException e) {
-          // Of a batch, H2 undoes only the entries that failed, so it cannot be repeated.
-          if (e.getErrorCode() != ErrorCode.LOCK_TIMEOUT_1 || e instanceof BatchUpdateException) {
-            throw e;
-          }
-          awaitTransactionEnd(deadlineNanos, e);
-        }
+      try {
+        return repeatWhileLocked(statement);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new SQLTransientException(
+            "the wait for a locked row was interrupted",
+            DatabaseUnavailableException.LOCK_NOT_AVAILABLE,
+            e);
       }
     });
   }
 
   /// Runs a commit or a rollback, which releases row locks.
-  <T extends @Nullable Object> T endTransaction(Work<T> end) throws SQLException {
+  <T> T endTransaction(Work<T> end) throws SQLException {
     return inTurn(() -> {
       transactionEnded.signalAll();
       return end.run();
@@ -110,17 +106,23 @@ final class GroupCommit {
     }
   }
 
-  private void awaitTransactionEnd(long deadlineNanos, SQLException conflict) throws SQLException {
-    try {
-      if (transactionEnded.awaitNanos(deadlineNanos - System.nanoTime()) > 0) {
-        return;
+  private <T> T repeatWhileLocked(Work<T> statement) throws SQLException, InterruptedException {
+    long deadlineNanos = System.nanoTime() + lockTimeout.toNanos();
+    while (true) {
+      try {
+        return statement.run();
+      } catch (SQLException e) {
+        // Of a batch, H2 undoes only the entries that failed, so it cannot be repeated.
+        if (e.getErrorCode() != ErrorCode.LOCK_TIMEOUT_1 || e instanceof BatchUpdateException) {
+          throw e;
+        }
+        if (transactionEnded.awaitNanos(deadlineNanos - System.nanoTime()) <= 0) {
+          throw new SQLTransientException(
+              "a row was still locked after " + lockTimeout.toSeconds() + " s",
+              DatabaseUnavailableException.LOCK_NOT_AVAILABLE,
+              e);
+        }
       }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
     }
-    throw new SQLTransientException(
-        "a row was still locked after " + lockTimeout.toSeconds() + " s",
-        DatabaseUnavailableException.LOCK_NOT_AVAILABLE,
-        conflict);
   }
 }

@@ -76,6 +76,8 @@ public final class OrderedFileSystem extends FilePathWrapper {
       }
     }
 
+    // A read at a position needs no lock, and must not wait for a sync.
+    @SuppressWarnings("UnsynchronizedOverridesSynchronized")
     @Override
     public int read(ByteBuffer bytes, long position) throws IOException {
       return file.read(bytes, position);

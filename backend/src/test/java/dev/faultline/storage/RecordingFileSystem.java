@@ -45,7 +45,7 @@ public final class RecordingFileSystem extends FilePathWrapper {
     DiskHistory history = Objects.requireNonNull(HISTORIES.get(getBase().toString()));
     return new FileBaseDefault() {
       @Override
-      public int write(ByteBuffer bytes, long position) throws IOException {
+      public synchronized int write(ByteBuffer bytes, long position) throws IOException {
         byte[] copy = new byte[bytes.remaining()];
         bytes.duplicate().get(copy);
         history.add(new DiskHistory.Write((int) position, copy));
@@ -64,7 +64,7 @@ public final class RecordingFileSystem extends FilePathWrapper {
       }
 
       @Override
-      public int read(ByteBuffer bytes, long position) throws IOException {
+      public synchronized int read(ByteBuffer bytes, long position) throws IOException {
         return file.read(bytes, position);
       }
 

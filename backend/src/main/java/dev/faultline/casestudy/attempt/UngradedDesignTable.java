@@ -13,6 +13,8 @@ public final class UngradedDesignTable {
 
   private final JdbcClient jdbc;
 
+  /// A design in the queue.
+  ///
   /// @param owner the visitor, or the member of a course who has no account any more
   /// @param design the query of its link
   public record UngradedDesign(UUID owner, String caseId, String design) {}
