@@ -123,7 +123,7 @@ public final class ComputeLimiter {
   }
 
   /// Waits until the earlier requests of `client` have ended their turns.
-  void takeTurn(String client, ServerWebExchange exchange) {
+  public void takeTurn(String client, ServerWebExchange exchange) {
     acquire(turns, client, MAX_WAIT);
     CompletableFuture<Boolean> turn = new CompletableFuture<>();
     exchange.getAttributes().put(TURN, turn);

@@ -3,7 +3,6 @@ package dev.faultline.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.server.fixture.TestServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -19,6 +18,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
+import org.awaitility.Awaitility;
 import org.h2.mvstore.MVStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,8 +75,8 @@ public class GroupCommitTest {
       for (Connection connection : connections) {
         committers.add(Thread.ofPlatform().start(new FutureTask<>(() -> commit(connection))));
       }
-      TestServer.await(
-          () -> committers.stream().allMatch(it -> it.getState() == Thread.State.WAITING));
+      Awaitility.await()
+          .until(() -> committers.stream().allMatch(it -> it.getState() == Thread.State.WAITING));
       long versionBefore = EmbeddedDatabase.store(connections.getFirst()).getCurrentVersion();
 
       diskIsFree.countDown();
@@ -107,7 +107,7 @@ public class GroupCommitTest {
       int writes = history.count(DiskHistory.Write.class);
 
       Thread committer = Thread.ofPlatform().start(new FutureTask<>(() -> commit(other)));
-      TestServer.await(() -> committer.getState() != Thread.State.RUNNABLE);
+      Awaitility.await().until(() -> committer.getState() != Thread.State.RUNNABLE);
       int writesMeanwhile = history.count(DiskHistory.Write.class) - writes;
       int balanceMeanwhile = balance(database);
       RESUMED.release();
@@ -160,7 +160,7 @@ public class GroupCommitTest {
           new FutureTask<>(
               JdbcClient.create(database).sql("update account set balance = balance + 10")::update);
       Thread waiter = Thread.ofPlatform().start(update);
-      TestServer.await(() -> waiter.getState() == Thread.State.TIMED_WAITING);
+      Awaitility.await().until(() -> waiter.getState() == Thread.State.TIMED_WAITING);
 
       commit(holder);
 

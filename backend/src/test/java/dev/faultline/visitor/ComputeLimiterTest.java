@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.faultline.server.fixture.TestServer;
 import dev.faultline.visitor.ComputeLimiter.Pool;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +13,7 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -69,7 +69,7 @@ class ComputeLimiterTest {
 
     finish.release();
 
-    TestServer.await(() -> started.size() == 3);
+    Awaitility.await().until(() -> started.size() == 3);
     assertThat(started).containsExactly("guest", "guest", "bob");
   }
 
@@ -104,7 +104,7 @@ class ComputeLimiterTest {
     assertThatCode(() -> limiter.takeTurn("ada", exchange())).doesNotThrowAnyException();
   }
 
-  static ServerWebExchange exchange() {
+  private static ServerWebExchange exchange() {
     return MockServerWebExchange.from(MockServerHttpRequest.get("/"));
   }
 

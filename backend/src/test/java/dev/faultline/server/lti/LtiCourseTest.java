@@ -232,7 +232,7 @@ class LtiCourseTest extends WithLtiPlatform {
     ann.put("email", "ann@example.edu");
     launch(server.browser(), ann);
     launch(server.browser(), graded("bob"));
-    assertThat(teacher.body(gradebook + ".csv"))
+    assertThat(teacher.body(gradebook + ".csv?unfinished=true"))
         .hasLineCount(2)
         .matches(csv -> TestLtiGradebook.acceptsCsv(csv, 0, Set.of("ann@example.edu")));
     assertThat(teacher.body(gradebook)).contains("whole file: bob", "Do not import");
@@ -243,7 +243,7 @@ class LtiCourseTest extends WithLtiPlatform {
       launch(server.browser(), claims);
     }
 
-    assertThat(teacher.body(gradebook + ".csv"))
+    assertThat(teacher.body(gradebook + ".csv?unfinished=true"))
         .hasLineCount(3)
         .matches(csv -> TestLtiGradebook.acceptsCsv(csv, 1, Set.of("s-ann", "s-bob")));
     assertThat(teacher.body(gradebook)).contains("“ID number”").doesNotContain("whole file");

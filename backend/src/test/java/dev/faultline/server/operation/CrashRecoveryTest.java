@@ -7,12 +7,16 @@ import dev.faultline.server.fixture.ScriptedGrader;
 import dev.faultline.server.fixture.TestServer;
 import dev.faultline.storage.EmbeddedDatabase;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.h2.jdbc.JdbcConnection;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @Tag("slow")
@@ -88,9 +92,16 @@ class CrashRecoveryTest {
     assertThat(verdictsAfterClosing(List.of(id))).containsExactly(1);
   }
 
-  /// Stops the database without flushing.
+  /// Stops the database without flushing. It uses H2's own connection, since ours would sync.
   private static void crash(TestServer server) {
-    server.context().getBean(JdbcClient.class).sql("shutdown immediately").update();
+    server
+        .context()
+        .getBean(JdbcOperations.class)
+        .execute((Connection connection) -> {
+          try (Statement statement = connection.unwrap(JdbcConnection.class).createStatement()) {
+            return statement.execute("shutdown immediately");
+          }
+        });
   }
 
   private List<Integer> verdictsAfterClosing(List<UUID> ids) {

@@ -1,4 +1,4 @@
-package dev.faultline.web;
+package dev.faultline.server.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.faultline.visitor;
+package dev.faultline.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,18 +7,21 @@ import dev.faultline.server.fixture.TestCase;
 import dev.faultline.server.fixture.TestCourse;
 import dev.faultline.server.fixture.TestServer;
 import dev.faultline.server.fixture.WithServer;
+import dev.faultline.visitor.ComputeLimiter;
 import dev.faultline.web.StoresWork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.springframework.core.annotation.AnnotationAwareOrderComparator;
+import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
+import org.springframework.mock.web.server.MockServerWebExchange;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.reactive.HandlerAdapter;
 import org.springframework.web.reactive.result.method.annotation.RequestMappingHandlerMapping;
 
 /// Walks all routes, so that none can escape the limiter.
-class TurnTakingHandlerAdapterTest extends WithServer {
+class TurnTakingTest extends WithServer {
 
   @Test
   void everyRouteIsCalledThroughTheLimiter() {
@@ -30,7 +33,8 @@ class TurnTakingHandlerAdapterTest extends WithServer {
         .hasSizeGreaterThan(200)
         .allSatisfy(handler ->
             assertThat(adapters.stream().filter(it -> it.supports(handler)).findFirst())
-                .containsInstanceOf(TurnTakingHandlerAdapter.class));
+                .map(it -> it.getClass().getSimpleName())
+                .contains("TurnTakingHandlerAdapter"));
   }
 
   @Test
@@ -64,7 +68,8 @@ class TurnTakingHandlerAdapterTest extends WithServer {
                   new FutureTask<>(
                       () ->
                           limiter.takeTurn(
-                              flooder.cookie("session"), ComputeLimiterTest.exchange()),
+                              flooder.cookie("session"),
+                              MockServerWebExchange.from(MockServerHttpRequest.get("/"))),
                       true)));
     }
     TestServer.await(() -> flood.stream().noneMatch(it -> it.getState() == Thread.State.RUNNABLE));
