@@ -1,6 +1,6 @@
 package dev.faultline.course.pages;
 
-import dev.faultline.account.ExternalIdentityTable;
+import dev.faultline.account.AddressVerification;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
@@ -27,23 +27,25 @@ final class CourseJoinPages {
   private final CourseTable courses;
   private final CourseMemberTable members;
   private final RosterMatchService matches;
-  private final ExternalIdentityTable identities;
+
+  private final AddressVerification addresses;
   private final EnrolmentService enrolments;
 
-  /// @param claim the student number that the member gave and that staff have yet to confirm; see
-  ///   [RosterMatchService#openClaim]
+  /// @param claim the student number or address that the member gave and that staff have yet to
+  ///   confirm; see [RosterMatchService#openClaim]
   record JoinView(Course course, Account account, Optional<String> claim) {}
 
   CourseJoinPages(
       CourseTable courses,
       CourseMemberTable members,
       RosterMatchService matches,
-      ExternalIdentityTable identities,
+      AddressVerification addresses,
       EnrolmentService enrolments) {
     this.courses = courses;
     this.members = members;
     this.matches = matches;
-    this.identities = identities;
+
+    this.addresses = addresses;
     this.enrolments = enrolments;
   }
 
@@ -55,30 +57,45 @@ final class CourseJoinPages {
     if (member.isPresent() && claim.isEmpty()) {
       return Page.redirect("courses/" + course.id());
     }
-    Account account = identities.withoutUnverifiedEmail(requester.signedIn());
+    Account account = addresses.asKnownToCourses(requester.signedIn());
     return Page.form("course/join", new JoinView(course, account, claim));
   }
 
   @PostMapping("/{language:zh|en}/join/{code}")
   Page join(@PathVariable String code, Requester requester) {
     Course course = course(code);
-    Account account = identities.withoutUnverifiedEmail(requester.signedIn());
+    Account account = addresses.asKnownToCourses(requester.signedIn());
     String email = account.email();
     String typed = requester.form().getFirst("studentId");
     String identifier = RosterMatchService.identifier(Objects.toString(typed, ""));
+    Optional<CourseMember> listed =
+        members.of(course.id()).stream().filter(it -> it.email().equals(email)).findFirst();
     // A join link must not give away a staff role that is waiting for this email address.
-    boolean isStaffEntry =
-        members.of(course.id()).stream()
-            .anyMatch(it -> it.isUnclaimed() && it.isStaff() && it.email().equals(email));
-    Optional<CourseMember> member =
-        isStaffEntry
-            ? Optional.empty()
-            : enrolments.enrol(course.id(), account, CourseMember.CourseRole.LEARNER);
-    matches.claim(
-        member.orElseThrow(
-            () -> RequestRefusedException.of(HttpStatus.CONFLICT, "roster-entry-taken", email)),
-        identifier);
+    if (listed.filter(it -> it.isUnclaimed() && it.isStaff()).isPresent()) {
+      throw entryTaken(email);
+    }
+    // An unverified address only claims its entry, as a student number does.
+    boolean needsConfirmation =
+        listed.filter(RosterMatchService::isEntry).isPresent() && !addresses.isVerified(account);
+    boolean isNew = members.withAccount(course.id(), account.id()).isEmpty();
+    CourseMember member =
+        enrolments
+            .enrol(
+                course.id(),
+                needsConfirmation ? withoutAddress(account) : account,
+                CourseMember.CourseRole.LEARNER)
+            .orElseThrow(() -> entryTaken(email));
+    matches.claim(member, needsConfirmation && isNew ? email : identifier);
     return Page.redirect("courses/" + course.id());
+  }
+
+  private static Account withoutAddress(Account account) {
+    return new Account(
+        account.id(), account.id() + "@unverified.invalid", account.name(), account.role());
+  }
+
+  private static RequestRefusedException entryTaken(String email) {
+    return RequestRefusedException.of(HttpStatus.CONFLICT, "roster-entry-taken", email);
   }
 
   private Course course(String code) {

@@ -12,8 +12,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Repository;
 
 /// The SQL with which [MemberMerger] merges two rows of a course's roster that are the same person.
-/// The `entry` is *unclaimed*: it was listed, but has no account. Its records move to the `member`.
-/// Call it in a transaction.
+/// The `entry` is *unclaimed*: it was listed, or its account was deleted. Its records move to the
+/// `member`. Call it in a transaction.
 @Repository
 final class MemberMergeTable {
 
@@ -26,8 +26,20 @@ final class MemberMergeTable {
   /// Locks the entry's row, and returns false if it is no longer unclaimed.
   boolean lockUnclaimed(CourseMember entry) {
     return !jdbc.queryForList(
-            "select id from course_member where id = ? and visitor is null and status = 'ACTIVE' for update",
+            "select id from course_member where id = ? and visitor is null and status in ('ACTIVE', 'DELETED') for update",
             entry.id())
+        .isEmpty();
+  }
+
+  /// Whether both have started or answered the same assessment.
+  boolean haveSatTheSame(CourseMember entry, CourseMember member) {
+    String sat =
+        """
+        (select assignment from recorded_attempt where member = ? and is_assessed
+         union select assignment from assignment_timer where member = ? and started_at is not null)
+        """;
+    return !jdbc.queryForList(
+            sat + " intersect " + sat, entry.id(), entry.id(), member.id(), member.id())
         .isEmpty();
   }
 
@@ -63,16 +75,19 @@ final class MemberMergeTable {
   }
 
   /// Where both have a timer row for an assignment, keeps the member's, with the larger of each
-  /// extension. The row also holds the timer's start, which an entry cannot have.
+  /// extension and the earlier start.
   private void mergeTimers(CourseMember entry, CourseMember member) {
     jdbc.update(
         """
         update assignment_timer t set extra_minutes = (
           select max(extra_minutes) from assignment_timer where assignment = t.assignment and member in (t.member, ?)),
           extra_attempts = (
-          select max(extra_attempts) from assignment_timer where assignment = t.assignment and member in (t.member, ?))
+          select max(extra_attempts) from assignment_timer where assignment = t.assignment and member in (t.member, ?)),
+          started_at = (
+          select min(started_at) from assignment_timer where assignment = t.assignment and member in (t.member, ?))
         where member = ?
         """,
+        entry.id(),
         entry.id(),
         entry.id(),
         member.id());

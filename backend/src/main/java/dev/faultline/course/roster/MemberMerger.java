@@ -50,6 +50,11 @@ final class MemberMerger {
     if (table.hasPlatformUser(entry)) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "match-platform", entry.name());
     }
+    // Deleting an account must not give its holder a second try at an assessment.
+    if (!entry.isActive() && table.haveSatTheSame(entry, member)) {
+      throw RequestRefusedException.of(
+          HttpStatus.CONFLICT, "match-sat-twice", member.name(), entry.name());
+    }
     try {
       table.merge(entry, member);
     } catch (DuplicateKeyException _) {

@@ -17,8 +17,9 @@ import java.util.function.Predicate;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 
-/// Matches learners who have joined a course to their entries on its class list. A student number
-/// is no secret, so a learner only claims one, and an instructor confirms the claim.
+/// Matches learners who have joined a course to their entries on its class list. Anyone can type a
+/// student number or an unverified address, so a learner only claims one, and an instructor
+/// confirms the claim.
 @Service
 public final class RosterMatchService {
 
@@ -30,10 +31,21 @@ public final class RosterMatchService {
   private final CourseAuditLog audit;
   private final SectionMoveGuard moves;
 
-  /// @param listed the members who have the claimed number or login name
+  /// @param listed the members who have the claimed number, login name or address
   /// @param isContested whether another learner claims one of them too
   record PendingClaim(
-      CourseMember member, String identifier, List<CourseMember> listed, boolean isContested) {}
+      CourseMember member, String identifier, List<CourseMember> listed, boolean isContested) {
+
+    /// Whether the address is that of `entry`, and nothing speaks against the claim. The form
+    /// preselects such a match, so that a whole class is confirmed in one step.
+    public boolean isPlausible(CourseMember entry) {
+      return !isContested
+          && entry.isActive()
+          && entry.email().equals(identifier)
+          && (!RosterPlanner.isNamed(entry)
+              || RosterValues.isSameName(entry.name(), member.name()));
+    }
+  }
 
   /// The claims to decide, and the learners and entries that an instructor can match by hand.
   record MatchOverview(
@@ -78,7 +90,7 @@ public final class RosterMatchService {
     return Optional.ofNullable(claims.of(member.course()).get(member.id()))
         .or(() ->
             members.of(member.course()).stream()
-                .filter(it -> isEntry(it) && isIdentified(it))
+                .filter(it -> it.isActive() && isEntry(it) && isIdentified(it))
                 .findAny()
                 .map(_ -> ""));
   }
@@ -89,12 +101,17 @@ public final class RosterMatchService {
         RosterPlanner.index(all, it -> RosterValues.key(it.rosterIds().studentId()));
     Map<String, List<CourseMember>> byLogin =
         RosterPlanner.index(all, it -> RosterValues.key(it.rosterIds().lmsLogin()));
+    Map<String, List<CourseMember>> byEmail = RosterPlanner.index(all, CourseMember::email);
     Map<CourseMember, List<CourseMember>> listed = new LinkedHashMap<>();
     Map<CourseMember, Integer> claimants = new HashMap<>();
     for (CourseMember member : all) {
       if (claimed.containsKey(member.id()) && isUnmatched(member)) {
         String key = RosterValues.key(claimed.get(member.id()));
-        List<CourseMember> found = byNumber.getOrDefault(key, byLogin.getOrDefault(key, List.of()));
+        List<CourseMember> addressed = byEmail.getOrDefault(claimed.get(member.id()), List.of());
+        List<CourseMember> found =
+            addressed.stream().anyMatch(RosterMatchService::isEntry)
+                ? addressed
+                : byNumber.getOrDefault(key, byLogin.getOrDefault(key, List.of()));
         listed.put(member, found);
         found.forEach(it -> claimants.merge(it, 1, Integer::sum));
       }
@@ -161,9 +178,11 @@ public final class RosterMatchService {
         .orElseThrow(() -> RequestRefusedException.of(HttpStatus.CONFLICT, "match-stale"));
   }
 
-  /// Whether `member` is a learner on the class list who has no account yet.
-  private static boolean isEntry(CourseMember member) {
-    return member.isUnclaimed() && !member.isStaff();
+  /// Whether `member` is a learner on the class list who has no account yet, or a former member who
+  /// has deleted theirs.
+  public static boolean isEntry(CourseMember member) {
+    return (member.isUnclaimed() && !member.isStaff())
+        || member.status() == CourseMember.MemberStatus.DELETED;
   }
 
   private static boolean isJoined(CourseMember member) {

@@ -211,7 +211,7 @@ class ClassListPagesTest {
 
     teacher.post(page + "/matches", "reject", rob.toString());
 
-    assertThat(teacher.body(page + "/members")).doesNotContain("numbers to confirm");
+    assertThat(teacher.body(page + "/members")).doesNotContain("Learners to confirm");
   }
 
   @Test
