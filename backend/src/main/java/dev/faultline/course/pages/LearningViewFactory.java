@@ -18,8 +18,6 @@ import dev.faultline.coursework.AssignmentState;
 import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTable;
 import dev.faultline.web.Page;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -55,6 +53,7 @@ final class LearningViewFactory {
 
   record LearningView(
       List<LearnerAssignmentView> assignments,
+      Optional<Instant> firstOpening,
       int freeDaysLeft,
       List<SubmissionCommentTable.SubmissionComment> comments,
       List<LessonBacklinks.Backlink> ownLessons) {}
@@ -65,7 +64,6 @@ final class LearningViewFactory {
       LearnerGrades own,
       CourseTotal breakdown,
       double total,
-      String roughTotal,
       boolean totalWaits,
       boolean isPending) {}
 
@@ -93,11 +91,7 @@ final class LearningViewFactory {
             course.id(), CourseMember.CourseRole.LEARNER, "", "", CourseMember.RosterIds.NONE);
     Instant time =
         day.map(it -> it.atTime(LocalTime.NOON).atZone(course.zone()).toInstant())
-            .or(() ->
-                grades.of(learner).assignments().stream()
-                    .map(it -> it.schedule().opensAt())
-                    .min(Comparator.naturalOrder())
-                    .filter(clock.instant()::isBefore))
+            .or(() -> firstOpening(grades.of(learner)).filter(clock.instant()::isBefore))
             .orElseGet(clock::instant);
     LearnerGrades own = grades.outlook(learner, time).released();
     return page(new CourseAccess.Membership(course, learner, Set.of()), own, time, language)
@@ -120,19 +114,21 @@ final class LearningViewFactory {
     LearningView view =
         new LearningView(
             opened,
+            firstOpening(own),
             own.freeDays() - own.freeDaysUsed(),
             comments.of(learner.member()),
             items.ownLessonLinks(learner.course().id(), language));
     boolean isPending = opened.stream().anyMatch(it -> it.grade().isPending());
     TotalView total =
-        new TotalView(
-            own,
-            own.breakdown(now),
-            own.total(now),
-            rough(own.total(now)),
-            own.totalWaits(now),
-            isPending);
+        new TotalView(own, own.breakdown(now), own.total(now), own.totalWaits(now), isPending);
+
     return learner.page("course/learning", view, total);
+  }
+
+  private static Optional<Instant> firstOpening(LearnerGrades own) {
+    return own.assignments().stream()
+        .map(it -> it.schedule().opensAt())
+        .min(Comparator.naturalOrder());
   }
 
   private List<LearnerItemView> itemViews(
@@ -156,14 +152,5 @@ final class LearningViewFactory {
         .flatMap(submissions::find)
         .map(StoredSubmission::visitor)
         .equals(learner.account());
-  }
-
-  /// The total rounded to one decimal. It is empty if rounding changes nothing, or gives a whole
-  /// number.
-  private static String rough(double total) {
-    BigDecimal rough = BigDecimal.valueOf(total).setScale(1, RoundingMode.HALF_UP);
-    return rough.doubleValue() == total || rough.stripTrailingZeros().scale() <= 0
-        ? ""
-        : rough.toString();
   }
 }
