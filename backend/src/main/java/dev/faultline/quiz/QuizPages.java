@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -65,7 +66,12 @@ final class QuizPages {
   /// The fields of the form that saves an answer.
   ///
   /// @param mistake present if the answer was shown as wrong
-  record Form(@Nullable List<String> answer, @Nullable String version, @Nullable String mistake) {}
+  /// @param options the [version][Quiz#optionsVersion] of the options that were shown for practice
+  record Form(
+      @Nullable List<String> answer,
+      @Nullable String version,
+      @Nullable String mistake,
+      @Nullable String options) {}
 
   @GetMapping(PATH)
   Page check(
@@ -76,7 +82,9 @@ final class QuizPages {
       ServerWebExchange exchange) {
     Lesson found = access.lessonOfQuiz(requester, lesson, name);
     Quiz quiz = quiz(found, name, language, exchange);
-    List<String> fields = exchange.getRequest().getQueryParams().getOrDefault("answer", List.of());
+    MultiValueMap<String, String> query = exchange.getRequest().getQueryParams();
+    boolean isOutdated = isOutdated(query.getFirst("options"), quiz);
+    List<String> fields = isOutdated ? List.of() : query.getOrDefault("answer", List.of());
     ItemRules rules = access.rulesOf(requester, ItemKey.quiz(quiz.id()));
     Map<String, Object> model = new HashMap<>(Map.of("quizRules", rules));
     if (rules.isAssessed()) {
@@ -88,11 +96,12 @@ final class QuizPages {
               : assessed.view(assessed.parse(fields), "unsent"));
       return respond(found, quiz, language, model, assessed.parse(fields).values());
     }
-    if (exchange.getRequest().getQueryParams().containsKey("ifAssessed")) {
+    if (query.containsKey("ifAssessed")) {
       return Page.noContent();
     }
     QuizAnswer answer = QuizAnswer.parse(quiz, fields);
-    model.put("quiz", QuizView.checked(answer, language));
+    model.put(
+        "quiz", isOutdated ? QuizView.changed(quiz, language) : QuizView.checked(answer, language));
     if (answer.result() != Result.INCOMPLETE) {
       quiz.run().ifPresent(run -> model.putAll(figures.model(run, language)));
     }
@@ -135,6 +144,9 @@ final class QuizPages {
     if (form.version() != null) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "assessment-over");
     }
+    if (isOutdated(form.options(), quiz)) {
+      throw RequestRefusedException.of(HttpStatus.CONFLICT, "quiz-changed");
+    }
     Result result = QuizAnswer.parse(quiz, fields).result();
     if (result == Result.CORRECT) {
       solved.add(requester.idOrNew(), quiz.id());
@@ -148,6 +160,11 @@ final class QuizPages {
           .header("HX-Trigger", "progress-changed");
     }
     return Page.redirect(anchorUrl(quiz, language));
+  }
+
+  /// A link that was written by hand names no version, and so means the present options.
+  private static boolean isOutdated(@Nullable String shownOptions, Quiz quiz) {
+    return shownOptions != null && !shownOptions.equals(quiz.optionsVersion());
   }
 
   private static Page respond(

@@ -11,8 +11,9 @@ import java.util.Locale;
 ///
 /// @param kind `single`, `multiple` or `order`
 /// @param url where answers are checked and saved
-/// @param result `incomplete`, `partial`, `wrong` or `correct`; empty before the first answer. An
-///   assessed quiz has `recorded`, `unsent` or `changed` in place of the last three.
+/// @param result `incomplete`, `partial`, `wrong` or `correct`; empty before the first answer, and
+///   `changed` after an answer to other options. An assessed quiz has `recorded` or `unsent` in
+///   place of `partial`, `wrong` and `correct`.
 /// @param answer the values of the form field `answer`
 public record QuizView(
     String id,
@@ -22,6 +23,7 @@ public record QuizView(
     boolean revealsFlow,
     String questionHtml,
     List<OptionRow> options,
+    String optionsVersion,
     String url,
     String result,
     List<Integer> answer) {
@@ -45,6 +47,11 @@ public record QuizView(
     return of(new QuizAnswer(quiz, List.of()), "", language);
   }
 
+  /// A quiz whose options have changed since the learner's page was loaded.
+  static QuizView changed(Quiz quiz, Language language) {
+    return of(new QuizAnswer(quiz, List.of()), "changed", language);
+  }
+
   public static QuizView checked(QuizAnswer answer, Language language) {
     return of(answer, answer.result().name().toLowerCase(Locale.ROOT), language);
   }
@@ -64,6 +71,7 @@ public record QuizView(
         /* revealsFlow= */ false,
         full.questionHtml,
         unmarked,
+        full.optionsVersion,
         full.url + "?version=" + version,
         result,
         full.answer);
@@ -81,6 +89,7 @@ public record QuizView(
         quiz.displayOrder().stream()
             .map(i -> quiz.kind() == Quiz.Kind.ORDER ? step(answer, i) : choice(answer, i))
             .toList(),
+        quiz.optionsVersion(),
         "/" + language.code() + "/quizzes/" + quiz.id(),
         result,
         answer.values());

@@ -84,13 +84,6 @@ record PracticeQuestion(
     return !isTransfer() && PAGE_REFERENCE.matcher(plainText()).find();
   }
 
-  /// A hash of the options. Answers refer to options by number, so an answer to another version is
-  /// not accepted.
-  String version() {
-    List<String> options = quiz.options().stream().map(Quiz.Option::html).toList();
-    return Integer.toHexString(options.hashCode());
-  }
-
   private static Optional<LessonHeading> lastHeadingIn(String html, LessonText text) {
     return text.headings().reversed().stream()
         .filter(it -> html.contains("<h" + it.level() + " id=\"" + it.id() + "\""))

@@ -34,8 +34,7 @@ final class ReviewPages {
   /// The fields of the form, and of the link to its result.
   ///
   /// @param question null for today's next one
-  /// @param version the [version][PracticeQuestion#version] of the options that the learner saw;
-  ///   null before an answer
+  /// @param version the hash of the options that the learner saw; null before an answer
   /// @param seen the [revision][ReviewService#revisionOf] of the question's card at that time
   record Form(
       @Nullable String question,
@@ -58,7 +57,7 @@ final class ReviewPages {
     ReviewSchedule schedule = reviews.today(requester, language);
     PracticeQuestion question =
         schedule.find(Objects.requireNonNullElse(form.question(), "")).orElse(null);
-    if (question == null || !question.version().equals(form.version())) {
+    if (question == null || !question.quiz().optionsVersion().equals(form.version())) {
       return page(schedule, form, language);
     }
     QuizAnswer answer = form.answerTo(question);
@@ -71,7 +70,7 @@ final class ReviewPages {
     return Page.redirect(
         UriComponentsBuilder.fromPath("review")
             .queryParam("question", question.id())
-            .queryParam("version", question.version())
+            .queryParam("version", question.quiz().optionsVersion())
             .queryParam("answer", answer.values())
             .toUriString());
   }
@@ -84,7 +83,7 @@ final class ReviewPages {
         new HashMap<>(Map.of("review", ReviewSummary.of(schedule, language)));
     Optional<PracticeQuestion> named = Optional.ofNullable(form.question()).flatMap(schedule::find);
     Optional<QuizAnswer> answer =
-        named.filter(it -> it.version().equals(form.version())).map(form::answerTo);
+        named.filter(it -> it.quiz().optionsVersion().equals(form.version())).map(form::answerTo);
     if (answer.filter(it -> it.result() != Result.INCOMPLETE).isPresent()) {
       model.put(
           "result",

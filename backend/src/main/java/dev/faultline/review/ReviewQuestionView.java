@@ -41,7 +41,7 @@ public record ReviewQuestionView(
         form,
         schedule.reasonFor(question).name().toLowerCase(Locale.ROOT),
         question.isTransfer() ? null : SectionLink.of(question, language),
-        question.version(),
+        question.quiz().optionsVersion(),
         ReviewService.revisionOf(schedule.cardOf(question)));
   }
 }

@@ -6,6 +6,7 @@ import dev.faultline.course.CourseAuditLog;
 import dev.faultline.course.CourseMember;
 import dev.faultline.submission.job.GradingQueue;
 import dev.faultline.web.RequestRefusedException;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.http.HttpStatus;
@@ -18,20 +19,20 @@ public final class PublishService {
   private final CourseContentStore store;
   private final ContentCheckTable checks;
   private final CourseAuditLog audit;
-  private final GradePreview preview;
+  private final PublishGuard guard;
   private final GradingQueue queue;
 
   PublishService(
       CourseContentStore store,
       ContentCheckTable checks,
       CourseAuditLog audit,
-      GradePreview preview,
+      PublishGuard guard,
       GradingQueue queue) {
     this.queue = queue;
     this.store = store;
     this.checks = checks;
     this.audit = audit;
-    this.preview = preview;
+    this.guard = guard;
   }
 
   /// The check of the present draft, if there is one.
@@ -39,12 +40,18 @@ public final class PublishService {
     return checks.latest(course).filter(it -> it.treeHash().equals(store.draft(course).hash()));
   }
 
+  /// The course's own items that are assigned, but are not in its draft.
+  public List<PublishGuard.MissingItem> missingItems(UUID course) {
+    return guard.missingItems(course);
+  }
+
   /// Publishes the draft.
   ///
   /// @param check the id of the check whose result the instructor has seen
   /// @param acceptsLate whether the instructor has seen that the grade preview omits new
   ///   submissions
-  /// @throws RequestRefusedException with 409 unless that check has passed the present draft
+  /// @throws RequestRefusedException with 409 unless that check has passed the present draft, or if
+  ///   the draft drops an item that learners still need
   public void publish(CourseMember instructor, String check, boolean acceptsLate) {
     ContentCheck passed =
         checks
@@ -56,9 +63,7 @@ public final class PublishService {
     if (passed.predatesUpgrade()) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-unchecked");
     }
-    if (!acceptsLate && preview.lateSubmissions(instructor.course(), passed) > 0) {
-      throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-late");
-    }
+    guard.require(instructor.course(), passed, acceptsLate);
     store.publish(
         instructor, passed.treeHash(), () -> audit.append(instructor, "content-published"));
     // The new content may fix what kept the course's submissions from getting a verdict.

@@ -1,6 +1,7 @@
 package dev.faultline.authoring.edit;
 
 import dev.faultline.authoring.store.CourseContentStore;
+import dev.faultline.authoring.store.CourseVersionTable;
 import dev.faultline.authoring.store.DraftFolder;
 import dev.faultline.content.markdown.MarkdownEscaper;
 import dev.faultline.content.model.CustomExercise;
@@ -15,6 +16,9 @@ import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.context.MessageSource;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
@@ -39,11 +43,17 @@ public final class LessonEditService {
           "svg");
 
   private final CourseContentStore store;
+  private final CourseVersionTable versions;
   private final BuiltInContent builtIn;
   private final MessageSource messages;
 
-  LessonEditService(CourseContentStore store, BuiltInContent builtIn, MessageSource messages) {
+  LessonEditService(
+      CourseContentStore store,
+      CourseVersionTable versions,
+      BuiltInContent builtIn,
+      MessageSource messages) {
     this.store = store;
+    this.versions = versions;
     this.builtIn = builtIn;
     this.messages = messages;
   }
@@ -59,7 +69,8 @@ public final class LessonEditService {
         author,
         draft -> {
           LessonLocation lesson =
-              CourseOutlineEditor.add(draft, idFor(title), title, language, builtIn.site());
+              CourseOutlineEditor.add(
+                  draft, unpublishedId(author, title, draft), title, language, builtIn.site());
           String exercise =
               builtIn.exercises().stream()
                   .findFirst()
@@ -175,6 +186,21 @@ public final class LessonEditService {
           lesson.ifPresent(it -> ExerciseEditService.removeReferences(path, it, draft));
           return lesson.map(it -> it.text(draft.tree(), language));
         });
+  }
+
+  /// Learners' work is stored under a lesson's id, so a new lesson never gets the id of a deleted
+  /// one.
+  private String unpublishedId(CourseMember author, String title, DraftFolder draft) {
+    Set<String> taken =
+        Stream.concat(
+                Stream.of(draft.tree()),
+                versions.of(author.course()).stream()
+                    .filter(CourseVersionTable.ContentVersion::isPublished)
+                    .map(CourseVersionTable.ContentVersion::tree))
+            .flatMap(tree -> LessonLocation.all(tree).stream())
+            .map(LessonLocation::id)
+            .collect(Collectors.toSet());
+    return LessonLocation.unique(idFor(title), taken::contains);
   }
 
   /// The course's copy of the exercise that `original` follows.

@@ -16,8 +16,6 @@ import dev.faultline.course.AssignmentItem;
 import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.Course;
 import dev.faultline.course.ItemCatalogue;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -33,6 +31,7 @@ final class PublishViewFactory {
   private final CourseContentCache contents;
   private final PublishService publishing;
   private final GradePreview preview;
+
   private final AssignmentTable assignments;
 
   PublishViewFactory(
@@ -45,6 +44,7 @@ final class PublishViewFactory {
     this.contents = contents;
     this.publishing = publishing;
     this.preview = preview;
+
     this.assignments = assignments;
   }
 
@@ -77,7 +77,7 @@ final class PublishViewFactory {
                     .stream()
                     .filter(it -> it.state().equals("new"))
                     .toList());
-            model.put("removed", removed(course.id(), draft.catalogue()));
+            model.put("removed", publishing.missingItems(course.id()));
             model.put(
                 "quizChanges",
                 QuizKeyChange.between(
@@ -103,25 +103,5 @@ final class PublishViewFactory {
             it -> !it.showsReference() || assessed.contains(ItemCatalogue.movedTo(course, it.id())))
         .flatMap(it -> ReferenceDisclosure.warnings(draft, it).stream())
         .map(it -> ContentProblemView.of(CheckFinding.of(it, urls.language()), urls));
-  }
-
-  /// The course's own items that are assigned but missing from the draft. Each result has the
-  /// item's id and its assignment's title.
-  private List<ChoiceView> removed(UUID course, CourseCatalogue draft) {
-    Set<String> draftIds =
-        draft.lessons().stream()
-            .flatMap(it -> Stream.concat(it.steps().stream(), it.quizIds().stream()))
-            .map(ContentNamespace::local)
-            .collect(Collectors.toSet());
-    List<ChoiceView> removed = new ArrayList<>();
-    for (Assignment assignment : assignments.of(course)) {
-      assignment.items().stream()
-          .map(AssignmentItem::id)
-          .filter(id -> ContentNamespace.of(id).isPresent())
-          .map(ContentNamespace::local)
-          .filter(id -> !draftIds.contains(id))
-          .forEach(id -> removed.add(new ChoiceView(id, assignment.title())));
-    }
-    return removed;
   }
 }

@@ -79,7 +79,7 @@ class CourseContentPublishTest {
     author.delete(TASK);
     author.check();
     assertThat(author.browser().body(author.base() + "/publish"))
-        .contains("my-retries/call is assigned in “Own”");
+        .contains("my-retries/call, which is assigned in “Own”");
   }
 
   @Test

@@ -61,6 +61,12 @@ public record Quiz(
     return order;
   }
 
+  /// A hash of the options. An answer refers to options by number, so it fits only the version that
+  /// was shown.
+  public String optionsVersion() {
+    return Integer.toHexString(options.stream().map(Option::html).toList().hashCode());
+  }
+
   public Quiz withRun(LessonBlock figure) {
     return new Quiz(
         lessonId, name, kind, questionHtml, options, isShuffled, solution, Optional.of(figure));
