@@ -49,7 +49,6 @@ export class Tools {
 
   /** Opens the list of keys; closing it leads back into the editor. */
   openKeys(): void {
-    this.keys?.addEventListener("close", () => this.view().focus(), { once: true });
     this.keys?.showModal();
   }
 
