@@ -12,7 +12,6 @@ import dev.faultline.coursework.AssignmentRules;
 import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.ItemRules;
 import dev.faultline.coursework.TeamCode;
-import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.sim.replay.ShareLinkToken;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
@@ -23,6 +22,7 @@ import dev.faultline.web.content.ContentSnapshotHolder;
 import dev.faultline.web.content.CourseOfRequest;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -154,7 +154,7 @@ public final class ContentAccess {
   /// Checks access without loading `item`, which may have been removed.
   public void require(Requester requester, ItemKey item, ContentAction action) {
     requireMembership(requester, item.id());
-    if (ContentNamespace.of(item.id()).isPresent() && rulesOf(requester, item).isLocked()) {
+    if (item.isOfCourse() && rulesOf(requester, item).isLocked()) {
       throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "item-locked");
     }
     if (action != ContentAction.VIEW && signIn.isRequired() && requester.account().isEmpty()) {
@@ -168,8 +168,23 @@ public final class ContentAccess {
           .exercise(item.id())
           .ifPresent(it -> requireNoCheck(requester, it.spec().engine()));
     }
-    if (action == ContentAction.REVEAL && hidesSolutions(requester, item)) {
-      throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "solution-withheld");
+    if (action == ContentAction.REVEAL) {
+      if (hidesSolutions(requester, item)) {
+        throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "solution-withheld");
+      }
+      handOut(requester, item);
+    }
+  }
+
+  /// Records that the requester is getting the key of `item`, and of the milestones that it solves.
+  public void handOut(Requester requester, ItemKey item) {
+    if (item.isOfCourse()) {
+      Stream<ItemKey> solved =
+          catalogue().exercise(item.id()).stream()
+              .flatMap(it -> milestones().alsoSolvedBy(it).stream())
+              .map(it -> ItemKey.exercise(it.id()));
+      Stream.concat(Stream.of(item), solved)
+          .forEach(key -> requester.account().ifPresent(it -> rules.handOut(it.id(), key)));
     }
   }
 
@@ -182,6 +197,13 @@ public final class ContentAccess {
   /// the item, or they also solve a milestone whose solutions are hidden, locked or private.
   public boolean hidesSolutions(Requester requester, ItemKey item) {
     return hidesSolutions(item, it -> rulesOf(requester, it));
+  }
+
+  /// The same for the site's exercises of a role, as `ENGINE/ROLE`, and so for their copies.
+  public boolean hidesSolutionsOfRole(Requester requester, String role) {
+    return catalogue().exercises().stream()
+        .filter(it -> it.interfaceName().equals(role))
+        .anyMatch(it -> hidesSolutions(requester, ItemKey.exercise(it.id())));
   }
 
   /// The same for the owner of a submission.
@@ -214,26 +236,20 @@ public final class ContentAccess {
     return puzzle.patches();
   }
 
-  /// Whether `puzzle` has patches, and they reveal no closed solution. Any assigned exercise of the
-  /// same role counts, because a course's copy has another id but the same code.
+  /// Whether `puzzle` has patches, and they reveal no closed solution.
   public boolean offersPatches(Requester requester, Puzzle puzzle) {
     if (puzzle.patches().isEmpty() || hidesSolutions(requester, ItemKey.puzzle(puzzle.id()))) {
       return false;
     }
-    ExerciseSpec source = puzzle.patches().getFirst().exercise();
-    Stream<String> assigned =
-        requester.account().stream()
-            .flatMap(it -> rules.all(it.id()).keySet().stream())
-            .map(ItemKey::id);
-    return Stream.concat(Stream.of(source.id()), assigned)
-        .flatMap(id -> catalogue().exercise(id).stream())
-        .filter(it -> roleOf(it.spec()).equals(roleOf(source)))
-        .allMatch(
-            it -> it.showsReference() && !hidesSolutions(requester, ItemKey.exercise(it.id())));
-  }
-
-  private static String roleOf(ExerciseSpec spec) {
-    return ContentNamespace.local(spec.engine()) + "/" + spec.role();
+    ItemKey source = ItemKey.exercise(puzzle.patches().getFirst().exercise().id());
+    return !hidesSolutions(requester, source)
+        && requester
+            .account()
+            .map(it -> rules.twins(it.id(), source))
+            .orElse(Set.of(source))
+            .stream()
+            .flatMap(it -> catalogue().exercise(it.id()).stream())
+            .allMatch(Exercise::showsReference);
   }
 
   /// Whether the requester may start the next milestone from the reference of `previous`.
@@ -257,6 +273,7 @@ public final class ContentAccess {
     if (!offersReference(requester, previous)) {
       throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "solution-withheld");
     }
+    handOut(requester, ItemKey.exercise(previous.id()));
   }
 
   /// The latest code that the requester's team has submitted for `exercise`, if they may see it.

@@ -56,21 +56,12 @@ public record MilestoneChain(CourseCatalogue catalogue) {
     Stream<Exercise> alike =
         Stream.of(catalogue.containing(exercise.id()), catalogue)
             .flatMap(it -> it.exercises().stream())
-            .filter(it -> interfaceOf(it).equals(interfaceOf(exercise)));
+            .filter(it -> it.interfaceName().equals(exercise.interfaceName()));
     Set<String> seen = new HashSet<>();
     return Stream.of(Stream.of(exercise), project(exercise), alike)
         .flatMap(it -> it)
         .filter(it -> seen.add(it.id()))
         .toList();
-  }
-
-  /// Identifies the interface that a solution implements. For a custom exercise this is the name of
-  /// the Java interface, because each copy of it has an engine of its own.
-  private static String interfaceOf(Exercise exercise) {
-    return exercise
-        .custom()
-        .map(it -> it.sources().interfaceName())
-        .orElseGet(() -> exercise.spec().engine() + "/" + exercise.spec().role());
   }
 
   private Stream<Exercise> withLaterMilestones(Exercise exercise) {

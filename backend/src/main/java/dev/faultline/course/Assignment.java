@@ -1,6 +1,5 @@
 package dev.faultline.course;
 
-import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.coursework.ItemKey;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -61,6 +60,16 @@ public record Assignment(
         id, course, title, opens, due, latePolicy, weight, withholds, items, assessment);
   }
 
+  public Assignment withItems(List<AssignmentItem> others) {
+    return new Assignment(
+        id, course, title, opensAt, dueAt, latePolicy, weight, withholds, others, assessment);
+  }
+
+  /// Whether it assesses items whose key learners could have had.
+  public boolean hasPublicItems() {
+    return items.stream().anyMatch(AssignmentItem::isPublic);
+  }
+
   public boolean isAssessed() {
     return assessment.isPresent();
   }
@@ -70,9 +79,9 @@ public record Assignment(
   }
 
   /// Whether the solutions of `item` stay hidden after the assignment has ended. This applies only
-  /// to items that the course wrote itself, which are those with a [ContentNamespace].
+  /// to items that the course wrote itself.
   public boolean keepsClosed(ItemKey item) {
-    return limits().keepsSolutionsClosed() && ContentNamespace.of(item.id()).isPresent();
+    return limits().keepsSolutionsClosed() && item.isOfCourse();
   }
 
   public boolean hasTeams() {

@@ -1,5 +1,6 @@
 package dev.faultline.course;
 
+import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.ItemKind;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 import org.springframework.transaction.support.TransactionOperations;
@@ -71,8 +73,9 @@ public final class AssignmentTable {
       for (int i = 0; i < assignment.items().size(); i++) {
         AssignmentItem item = assignment.items().get(i);
         jdbc.sql(
-                "insert into assignment_item (assignment, position, kind, item, points) values (?, ?, ?, ?, ?)")
-            .params(assignment.id(), i, item.kind().name(), item.id(), item.points())
+                "insert into assignment_item (assignment, position, kind, item, points, is_public) values (?, ?, ?, ?, ?, ?)")
+            .params(
+                assignment.id(), i, item.kind().name(), item.id(), item.points(), item.isPublic())
             .update();
       }
     });
@@ -100,9 +103,11 @@ public final class AssignmentTable {
   /// The assignments of `course`, by due date.
   public List<Assignment> of(UUID course) {
     Map<UUID, List<AssignmentItem>> items = new HashMap<>();
+    Map<ItemKey, List<String>> copies = copies(course);
     jdbc.sql(
             """
-            select i.* from assignment a join assignment_item i on i.assignment = a.id
+            select i.*, a.is_assessed or a.withholds as is_guarded
+            from assignment a join assignment_item i on i.assignment = a.id
             where a.course = ? order by i.position
             """)
         .param(course)
@@ -113,7 +118,14 @@ public final class AssignmentTable {
                   new AssignmentItem(
                       ItemKind.valueOf(row.getString("kind")),
                       row.getString("item"),
-                      row.getDouble("points")));
+                      row.getDouble("points"),
+                      Optional.empty(),
+                      row.getBoolean("is_public"),
+                      // A copy has neither the limits nor the withheld results of the assigned
+                      // item.
+                      row.getBoolean("is_guarded")
+                          ? List.of()
+                          : copies.getOrDefault(ItemKey.read(row), List.of())));
         });
     if (items.values().stream().flatMap(List::stream).anyMatch(it -> it.kind().isManual())) {
       Map<String, ManualItem> manual = manualItems.of(course);
@@ -121,8 +133,10 @@ public final class AssignmentTable {
         // Another transaction may have removed an item between the two queries.
         list.removeIf(it -> it.kind().isManual() && !manual.containsKey(it.id()));
         list.replaceAll(it ->
-            new AssignmentItem(
-                it.kind(), it.id(), it.points(), Optional.ofNullable(manual.get(it.id()))));
+            it.kind().isManual()
+                ? new AssignmentItem(
+                    it.kind(), it.id(), it.points(), Optional.ofNullable(manual.get(it.id())))
+                : it);
       }
     }
     return jdbc.sql("select * from assignment where course = ? order by due_at, title, id")
@@ -224,6 +238,20 @@ public final class AssignmentTable {
   /// Deletes the assignment with its extensions, overrides and recorded attempts.
   public void delete(UUID id) {
     jdbc.sql("delete from assignment where id = ?").param(id).update();
+  }
+
+  /// The ids of the course's unchanged copies of the site's items, by original.
+  private Map<ItemKey, List<String>> copies(UUID course) {
+    return jdbc
+        .sql(
+            "select kind, original as item, item as copy_id from course_item where course = ? and original is not null")
+        .param(course)
+        .query((row, _) -> Map.entry(ItemKey.read(row), row.getString("copy_id")))
+        .list()
+        .stream()
+        .collect(
+            Collectors.groupingBy(
+                Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
   }
 
   private JdbcClient.StatementSpec bind(String sql, Assignment assignment) {

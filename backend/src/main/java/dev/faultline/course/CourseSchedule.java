@@ -46,11 +46,13 @@ public final class CourseSchedule {
   ///
   /// @param deadlines the extended deadlines
   /// @param accommodations the percentage of every time limit that a member gets, by member
+  /// @param unlisted the members who wait for admission; see [AdmissionTable]
   record IndividualRules(
       Map<MemberAssignment, Instant> deadlines,
       Map<MemberAssignment, AssignmentTimer> timers,
       Map<UUID, Integer> accommodations,
-      SectionRules sections) {}
+      SectionRules sections,
+      Set<UUID> unlisted) {}
 
   CourseSchedule(
       List<Assignment> assignments,
@@ -77,6 +79,23 @@ public final class CourseSchedule {
   /// The course's assignments, by due date.
   public List<Assignment> assignments() {
     return assignments;
+  }
+
+  /// When the learner sees the score of an assessed quiz. That of a course's own quiz waits until
+  /// every assessment with it has ended, unless it has been shown already.
+  public Instant resultAt(MemberItem cell) {
+    Instant at = Instant.MIN;
+    for (Assignment it : assignments) {
+      if (it.id().equals(cell.assignment())) {
+        at = later(at, of(cell.member(), it).resultsAt());
+      } else if (cell.item().isOfCourse()
+          && it.isAssessed()
+          && !withReleasedResults.contains(cell.assignment())
+          && it.has(cell.item())) {
+        at = later(at, endsAt(it));
+      }
+    }
+    return at;
   }
 
   public SectionRules sections() {
@@ -127,7 +146,8 @@ public final class CourseSchedule {
         limits.attempts() == 0 ? 0 : limits.attempts() + extension.attempts(),
         timer.startedAt(),
         limits.isSupervised() && !timer.isAdmitted(),
-        dueAt.isAfter(section.dueAt(assignment)));
+        dueAt.isAfter(section.dueAt(assignment)),
+        assignment.isAssessed() && individual.unlisted().contains(learner));
   }
 
   /// The deadline that a learner with a started timer needs for the extra minutes of their

@@ -24,13 +24,19 @@ public final class IndividualRulesTable {
   private final JdbcClient jdbc;
   private final TeamTable teams;
   private final TransactionOperations transactions;
+  private final AdmissionTable admissions;
 
   IndividualRulesTable(
-      JdbcClient jdbc, TeamTable teams, TransactionOperations transactions, SectionTable sections) {
+      JdbcClient jdbc,
+      TeamTable teams,
+      TransactionOperations transactions,
+      SectionTable sections,
+      AdmissionTable admissions) {
     this.sections = sections;
     this.teams = teams;
     this.transactions = transactions;
     this.jdbc = jdbc;
+    this.admissions = admissions;
   }
 
   /// Sets the extension of a learner and their team, and returns these members. Call it in a
@@ -171,7 +177,7 @@ public final class IndividualRulesTable {
           accommodations.put(row.getObject("member", UUID.class), row.getInt("time_percent"));
         });
     return new CourseSchedule.IndividualRules(
-        deadlines, timers, accommodations, sections.rules(scope));
+        deadlines, timers, accommodations, sections.rules(scope), admissions.waiting(scope));
   }
 
   private void insertTimer(MemberAssignment cell) {

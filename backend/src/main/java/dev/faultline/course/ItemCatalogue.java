@@ -29,6 +29,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 import org.springframework.web.util.HtmlUtils;
 
@@ -41,6 +42,8 @@ public final class ItemCatalogue {
   private static final int MAX_QUESTION = 70;
 
   private final ContentSnapshotHolder content;
+  private final CourseItemTable own;
+  private final MessageSource messages;
 
   /// An item as people see it.
   ///
@@ -63,8 +66,10 @@ public final class ItemCatalogue {
   ///   `hidden`, or empty
   public record ChapterLesson(List<ItemLabel> items, String note) {}
 
-  ItemCatalogue(ContentSnapshotHolder content) {
+  ItemCatalogue(ContentSnapshotHolder content, CourseItemTable own, MessageSource messages) {
+    this.own = own;
     this.content = content;
+    this.messages = messages;
   }
 
   /// The lessons that `course` has published, in the order of its outline.
@@ -99,6 +104,11 @@ public final class ItemCatalogue {
     boolean isPublished = !label(item, Language.EN).url().isEmpty();
     return isPublished
         || unpublished(course, Language.EN).stream().anyMatch(it -> it.key().equals(item.key()));
+  }
+
+  /// Whether `assignment` has an item that learners see only through an assignment.
+  public boolean hasPrivate(Assignment assignment) {
+    return own.privateItems(assignment.course()).stream().anyMatch(assignment::has);
   }
 
   /// The lessons as `course` has published them.
@@ -160,8 +170,7 @@ public final class ItemCatalogue {
     return listing.originalOf(lesson).equals(lesson) ? "" : "version";
   }
 
-  /// The items that only the draft has, under the ids that publishing will give them. An assessed
-  /// item must be assigned before it is published, or learners could practise it in between.
+  /// The items that only the draft has, under the ids that publishing will give them.
   public List<ItemLabel> unpublished(UUID course, Language language) {
     ContentNamespace draft = ContentNamespace.draft(course);
     Set<ItemKey> published =
@@ -205,35 +214,6 @@ public final class ItemCatalogue {
     return found;
   }
 
-  /// The exercises, published or draft, for which any visitor can get a solution.
-  public Set<ItemKey> withPublicSolutions(UUID course) {
-    CourseCatalogue site = content.current().catalogue();
-    MilestoneChain chain = new MilestoneChain(site);
-    Stream<CourseCatalogue> own =
-        Stream.of(ContentNamespace.published(course), ContentNamespace.draft(course))
-            .flatMap(it -> site.course(it).stream());
-    return Stream.concat(Stream.of(site), own)
-        .flatMap(it -> it.exercises().stream())
-        .filter(exercise ->
-            chain.related(exercise).stream()
-                .anyMatch(it ->
-                    ContentNamespace.of(it.id()).isEmpty()
-                        && chain.offersReference(it, _ -> false)))
-        .map(it -> ItemKey.exercise(movedTo(course, it.id())))
-        .collect(Collectors.toSet());
-  }
-
-  /// The published exercises that start from the code of an earlier milestone.
-  public Set<ItemKey> laterMilestones(UUID course) {
-    CourseCatalogue site = content.current().catalogue();
-    MilestoneChain chain = new MilestoneChain(site);
-    return Stream.concat(Stream.of(site), site.course(ContentNamespace.published(course)).stream())
-        .flatMap(it -> it.exercises().stream())
-        .filter(it -> chain.previous(it).isPresent())
-        .map(it -> ItemKey.exercise(it.id()))
-        .collect(Collectors.toSet());
-  }
-
   /// Whether `assignment` holds back starting code: a later milestone of the same project starts
   /// from one of its reference solutions, which stay closed until the assessment has ended.
   public boolean holdsStartingCode(Assignment assignment) {
@@ -267,7 +247,13 @@ public final class ItemCatalogue {
       return recorded;
     }
     return quiz(item.id(), language)
-        .map(it -> plain(String.join(" | ", it.chosenHtml(recorded))))
+        .map(it -> {
+          Stream<String> changed =
+              Stream.of(messages.getMessage("quiz.option.changed", null, language.locale()))
+                  .filter(_ -> it.hasChangedOption(recorded));
+          return Stream.concat(it.chosenHtml(recorded).stream().map(ItemCatalogue::plain), changed)
+              .collect(Collectors.joining(" | "));
+        })
         .orElse("");
   }
 
@@ -285,7 +271,8 @@ public final class ItemCatalogue {
         .orElse(new ItemLabel(item.kind(), item.id(), "", item.id(), ""));
   }
 
-  private static List<ItemLabel> labels(Lesson lesson, Language language) {
+  /// The items of `lesson`.
+  public static List<ItemLabel> labels(Lesson lesson, Language language) {
     String title = lesson.text(language).title();
     List<ItemLabel> labels = new ArrayList<>();
     for (Exercise it : lesson.exercises()) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 /// @param startedAt when they started the timer
 /// @param needsCode whether they have yet to enter the room code
 /// @param isExtended whether their deadline is later than their section's
+/// @param needsAdmission whether it is assessed, and they are not on the class list
 public record LearnerSchedule(
     Instant opensAt,
     Instant dueAt,
@@ -28,7 +29,8 @@ public record LearnerSchedule(
     int attempts,
     Optional<Instant> startedAt,
     boolean needsCode,
-    boolean isExtended) {
+    boolean isExtended,
+    boolean needsAdmission) {
 
   /// The last moment at which their work counts.
   public Instant closesAt() {
@@ -39,9 +41,9 @@ public record LearnerSchedule(
         .orElse(lateUntil);
   }
 
-  /// Whether the learner must press *Start* before they can see the items.
+  /// Whether the learner must press *Start*, or be admitted, before they can see the items.
   public boolean awaitsStart() {
-    return needsCode || (minutes > 0 && startedAt.isEmpty());
+    return needsAdmission || needsCode || (minutes > 0 && startedAt.isEmpty());
   }
 
   /// The latest start that leaves them all their minutes.

@@ -3,16 +3,19 @@ package dev.faultline.course;
 import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.ItemKind;
 import dev.faultline.coursework.NewAttempt;
+import dev.faultline.coursework.SolutionRevealTable;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Repository;
 
@@ -27,6 +30,8 @@ public final class WorkRecorder {
   private final AssignmentTable assignments;
   private final TeamTable teams;
   private final Clock clock;
+
+  private record LiveItem(MemberItem cell, AssignmentItem item, Instant closesAt) {}
 
   WorkRecorder(JdbcClient jdbc, AssignmentTable assignments, TeamTable teams, Clock clock) {
     this.teams = teams;
@@ -67,7 +72,12 @@ public final class WorkRecorder {
   ///
   /// @param isWaived whether it is exempt from the limit on attempts
   public void addAssessed(MemberItem cell, NewAttempt attempt, boolean isWaived) {
-    insert(cell, attempt, /* isAssessed= */ true, isWaived);
+    addAssessed(cell, attempt, isWaived, /* hadKey= */ false);
+  }
+
+  /// The same for an item whose key the member or a teammate may have had.
+  public void addAssessed(MemberItem cell, NewAttempt attempt, boolean isWaived, boolean hadKey) {
+    insert(cell, attempt, /* isAssessed= */ true, isWaived, hadKey);
     teams.shareAttempts(new MemberAssignment(cell.member(), cell.assignment()));
   }
 
@@ -87,16 +97,18 @@ public final class WorkRecorder {
   ///
   /// @param member as it is before it gains that work
   void freezeClosedGrades(CourseMember member, UUID incoming) {
-    Set<ItemKey> affected = workOf(incoming).keySet();
+    Set<ItemKey> affected = new HashSet<>(workOf(incoming).keySet());
+    affected.addAll(revealedBy(incoming));
     if (affected.isEmpty()) {
       return;
     }
     Map<ItemKey, List<NewAttempt>> own = member.activeAccount().map(this::workOf).orElse(Map.of());
     Instant now = clock.instant();
     liveItems(member)
-        .forEach((cell, closesAt) -> {
-          if (affected.contains(cell.item()) && now.isAfter(closesAt)) {
-            copy(cell, own);
+        .forEach(live -> {
+          MemberItem cell = live.cell();
+          if (live.item().versions().anyMatch(affected::contains) && now.isAfter(live.closesAt())) {
+            copy(live, own);
             jdbc.sql(
                     "delete from frozen_item where member = ? and assignment = ? and kind = ? and item = ?")
                 .params(cell.columns())
@@ -117,7 +129,7 @@ public final class WorkRecorder {
     }
     UUID account = member.activeAccount().orElseThrow();
     Map<ItemKey, List<NewAttempt>> own = workOf(account);
-    liveItems(member).keySet().forEach(cell -> copy(cell, own));
+    liveItems(member).forEach(it -> copy(it, own));
     jdbc.sql(
             """
             insert into recorded_reveal (member, exercise, stage, created_at)
@@ -131,11 +143,11 @@ public final class WorkRecorder {
         .update();
   }
 
-  /// The items whose grade is read from the member's account, and when each closes.
-  private Map<MemberItem, Instant> liveItems(CourseMember member) {
+  /// The items whose grade is read from the member's account.
+  private List<LiveItem> liveItems(CourseMember member) {
     CourseSchedule schedule = assignments.schedule(MemberScope.only(member));
 
-    Map<MemberItem, Instant> live = new HashMap<>();
+    List<LiveItem> live = new ArrayList<>();
     for (Assignment assignment : schedule.assignments()) {
       LearnerSchedule times = schedule.of(member, assignment);
       if (assignment.isAssessed() || times.opensAt().isAfter(clock.instant())) {
@@ -145,11 +157,23 @@ public final class WorkRecorder {
       for (AssignmentItem item : assignment.items()) {
         MemberItem cell = new MemberItem(member.id(), assignment.id(), item.key());
         if (!schedule.isFrozen(cell, closesAt)) {
-          live.put(cell, closesAt);
+          live.add(new LiveItem(cell, item, closesAt));
         }
       }
     }
     return live;
+  }
+
+  /// The puzzles and cases whose solution the visitor has revealed, which can cost their points.
+  private List<ItemKey> revealedBy(UUID visitor) {
+    return jdbc
+        .sql("select exercise from solution_reveal where visitor = ? and stage = 0")
+        .param(visitor)
+        .query(String.class)
+        .list()
+        .stream()
+        .flatMap(it -> Stream.of(ItemKey.puzzle(it), ItemKey.caseStudy(it)))
+        .toList();
   }
 
   /// All attempts in the visitor's account, by item.
@@ -159,11 +183,13 @@ public final class WorkRecorder {
             """
             select 'EXERCISE' as kind, exercise as item, created_at, id as submission, 0 as score, '' as answer, false as is_withheld
             from submission where visitor = :visitor and mode = 'submit'
-            union all select 'PUZZLE', exercise, created_at, null, 100, '', false from solution where visitor = :visitor
-            union all select 'CASE', exercise, created_at, null, case when is_passed then 100 when not is_passed then 0 end, design, is_withheld
-              from case_attempt where visitor = :visitor
+            union all select 'PUZZLE', exercise, created_at, null, case when %1$s then 0 else 100 end, '', false
+              from solution t where visitor = :visitor
+            union all select 'CASE', exercise, created_at, null, case when not is_passed or %1$s then 0 when is_passed then 100 end,
+              design, is_withheld from case_attempt t where visitor = :visitor
             union all select 'QUIZ', quiz, created_at, null, 100, '', false from solved_quiz where visitor = :visitor
-            """)
+            """
+                .formatted(SolutionRevealTable.WAS_REVEALED))
         .param("visitor", visitor)
         .query((row, _) ->
             new NewAttempt(
@@ -179,24 +205,33 @@ public final class WorkRecorder {
         .collect(Collectors.groupingBy(NewAttempt::item));
   }
 
-  private void copy(MemberItem cell, Map<ItemKey, List<NewAttempt>> work) {
-    work.getOrDefault(cell.item(), List.of())
-        .forEach(it -> insert(cell, it, /* isAssessed= */ false, /* isWaived= */ false));
+  private void copy(LiveItem live, Map<ItemKey, List<NewAttempt>> work) {
+    live.item()
+        .versions()
+        .flatMap(it -> work.getOrDefault(it, List.of()).stream())
+        .forEach(it ->
+            insert(
+                live.cell(),
+                it,
+                /* isAssessed= */ false,
+                /* isWaived= */ false,
+                /* hadKey= */ false));
   }
 
-  private void insert(MemberItem cell, NewAttempt attempt, boolean isAssessed, boolean isWaived) {
+  private void insert(
+      MemberItem cell, NewAttempt attempt, boolean isAssessed, boolean isWaived, boolean hadKey) {
     jdbc.sql(
             """
             insert into recorded_attempt (member, assignment, kind, item, received_at, is_assessed, score, answer, submission, is_waived,
-              is_withheld)
-            values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
+              is_withheld, had_key)
+            values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) on conflict do nothing
             """)
         .params(cell.columns())
         .params(attempt.receivedAt().atOffset(ZoneOffset.UTC), isAssessed)
         .param(attempt.awaitsResult() ? null : attempt.score())
         .param(attempt.answer())
         .param(attempt.submission().orElse(null))
-        .params(isWaived, attempt.isWithheld())
+        .params(isWaived, attempt.isWithheld(), hadKey)
         .update();
   }
 }

@@ -3,6 +3,7 @@ package dev.faultline.coursework;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /// What a visitor's courses require of their work. The package `course.assessment` implements it.
@@ -44,8 +45,15 @@ public interface AssignmentRules {
   /// compile.
   Optional<TeamCode> teamCode(UUID visitor, String exercise);
 
-  /// The rules for every item that is assigned to the visitor.
+  /// The rules for every item that has any for the visitor.
   Map<ItemKey, ItemRules> all(UUID visitor);
+
+  /// `item` and the items with the same key, on the site and in the visitor's courses.
+  Set<ItemKey> twins(UUID visitor, ItemKey item);
+
+  /// Records that the visitor is getting the key of `item`. A later assessment refuses the item,
+  /// and a later answer to a present one waits for staff.
+  void handOut(UUID visitor, ItemKey item);
 
   /// Records `attempt` in the assessed assignments that accept it. It joins the caller's
   /// transaction, and throws a refusal if an assignment's limits forbid the attempt.

@@ -22,6 +22,11 @@ public enum ItemKind {
     return this == WRITTEN || this == PDF || this == REVIEW || this == OFFLINE;
   }
 
+  /// Whether a lesson holds it, with a solution that is the same for all learners.
+  public boolean isInLesson() {
+    return !isManual() && this != CHECK;
+  }
+
   /// Whether it has an answer key. In an assessment, the last answer counts and its result is
   /// delayed.
   public boolean hasKey() {

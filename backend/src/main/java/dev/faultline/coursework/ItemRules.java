@@ -6,7 +6,8 @@ import java.util.List;
 ///
 /// @param notices of the assignments that have opened
 /// @param isLocked whether they may not see the item yet. Only a course's own items are locked.
-/// @param isAssessed whether an assessment of it is in progress, so that no answer is checked
+/// @param isAssessed whether an assessment of it or of a twin is in progress, so that no answer is
+///   checked
 /// @param hidesSolutions whether its reference and worked solutions are closed
 public record ItemRules(
     List<AssignmentNotice> notices, boolean isLocked, boolean isAssessed, boolean hidesSolutions) {
@@ -14,6 +15,11 @@ public record ItemRules(
   public static final ItemRules NONE =
       new ItemRules(
           List.of(), /* isLocked= */ false, /* isAssessed= */ false, /* hidesSolutions= */ false);
+
+  /// Whether no answer is checked only because another item with the same key is assessed.
+  public boolean isClosedByTwin() {
+    return isAssessed && notices.stream().noneMatch(AssignmentNotice::isAssessed);
+  }
 
   /// The assignments in which new work can still count, now or once the learner starts them.
   public List<AssignmentNotice> unfinished() {

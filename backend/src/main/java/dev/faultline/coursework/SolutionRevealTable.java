@@ -17,6 +17,14 @@ public final class SolutionRevealTable implements UserRecords {
   /// The stage that is recorded for a puzzle or a case, which has none.
   public static final int NO_STAGE = 0;
 
+  /// An SQL condition about a row `t` of solved puzzles or of designs: its visitor had revealed the
+  /// solution before.
+  public static final String WAS_REVEALED =
+      """
+      exists (select 1 from solution_reveal v where v.visitor = t.visitor and v.exercise = t.exercise
+        and v.forfeits and v.created_at <= t.created_at)\
+      """;
+
   private final JdbcClient jdbc;
   private final Clock clock;
 
@@ -28,18 +36,20 @@ public final class SolutionRevealTable implements UserRecords {
   /// The first time that a visitor revealed one solution.
   ///
   /// @param stage from 1, or [#NO_STAGE]
-  public record Entry(String exercise, int stage, OffsetDateTime createdAt) {}
+  /// @param forfeits whether later work earns no points for it. An older version promised that a
+  ///   reveal would cost nothing.
+  public record Entry(String exercise, int stage, OffsetDateTime createdAt, boolean forfeits) {}
 
   /// Records the reveal, unless an earlier one is recorded.
   public void add(UUID visitor, String exercise, int stage) {
-    add(visitor, new Entry(exercise, stage, OffsetDateTime.now(clock)));
+    add(visitor, new Entry(exercise, stage, OffsetDateTime.now(clock), /* forfeits= */ true));
   }
 
   /// The reveals of `visitor`, by exercise and stage.
   public List<Entry> of(UUID visitor) {
     return jdbc.sql(
             """
-            select exercise, stage, created_at from solution_reveal
+            select exercise, stage, created_at, forfeits from solution_reveal
             where visitor = :visitor order by exercise, stage
             """)
         .param("visitor", visitor)
@@ -47,7 +57,8 @@ public final class SolutionRevealTable implements UserRecords {
             new Entry(
                 row.getString("exercise"),
                 row.getInt("stage"),
-                row.getObject("created_at", OffsetDateTime.class)))
+                row.getObject("created_at", OffsetDateTime.class),
+                row.getBoolean("forfeits")))
         .list();
   }
 
@@ -81,14 +92,15 @@ public final class SolutionRevealTable implements UserRecords {
   private void add(UUID visitor, Entry entry) {
     jdbc.sql(
             """
-            insert into solution_reveal (visitor, exercise, stage, created_at)
-            values (:visitor, :exercise, :stage, :createdAt)
+            insert into solution_reveal (visitor, exercise, stage, created_at, forfeits)
+            values (:visitor, :exercise, :stage, :createdAt, :forfeits)
             on conflict do nothing
             """)
         .param("visitor", visitor)
         .param("exercise", entry.exercise())
         .param("stage", entry.stage())
         .param("createdAt", entry.createdAt())
+        .param("forfeits", entry.forfeits())
         .update();
   }
 }

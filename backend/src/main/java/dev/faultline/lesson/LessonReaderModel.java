@@ -14,6 +14,7 @@ import dev.faultline.quiz.QuizView;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.Requester;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -60,7 +61,15 @@ final class LessonReaderModel {
           "usingOriginal",
           assigned.entrySet().stream()
               .filter(it -> it.getKey().id().startsWith(original + "/"))
-              .flatMap(it -> it.getValue().unfinished().stream())
+              .flatMap(it -> {
+                ItemKey copy =
+                    new ItemKey(
+                        it.getKey().kind(),
+                        lesson.id() + it.getKey().id().substring(original.length()));
+                List<AssignmentNotice> shared =
+                    assigned.getOrDefault(copy, ItemRules.NONE).notices();
+                return it.getValue().unfinished().stream().filter(one -> !shared.contains(one));
+              })
               .collect(
                   Collectors.toMap(
                       AssignmentNotice::path,

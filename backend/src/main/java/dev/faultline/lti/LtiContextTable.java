@@ -139,4 +139,10 @@ final class LtiContextTable {
         .params(isUnlisted, member)
         .update();
   }
+
+  /// Records that the platform's roster is the course's class list, so that an account from the
+  /// join link needs admission.
+  void setHasClassList(UUID course) {
+    jdbc.sql("update course set has_class_list = true where id = ?").param(course).update();
+  }
 }

@@ -53,9 +53,9 @@ final class LtiEnrolmentService {
     return locks.inTransaction(LOCK, () -> enrolLocked(launch, user));
   }
 
-  private Enrolment enrolLocked(LtiLaunch launch, LtiUser user) {
+  private Enrolment enrolLocked(LtiLaunch launch, LtiUser launched) {
     Optional<UUID> known = contexts.courseOf(launch);
-    if (known.isEmpty() && user.role() != CourseRole.INSTRUCTOR) {
+    if (known.isEmpty() && launched.role() != CourseRole.INSTRUCTOR) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "lti-no-course");
     }
 
@@ -64,17 +64,20 @@ final class LtiEnrolmentService {
     if (launch.isCanvas()) {
       contexts.markCanvas(course);
     }
-    Account account = accounts.of(launch.platform(), user);
+    Account account = accounts.of(launch.platform(), launched);
     LtiMemberDirectory directory = new LtiMemberDirectory(course, members, contexts);
     // A student who works for the institution is only an administrator once their enrolment ends.
-    if (user.kind() == LtiUserKind.ADMINISTRATOR
+    if (launched.isBystander()
         && directory
-            .linkedTo(user)
-            .or(() -> directory.withEmailOf(user))
-            .filter(it -> !it.isStaff())
+            .linkedTo(launched)
+            .or(() -> directory.withEmailOf(launched))
+            .filter(members.learners(course)::contains)
             .isPresent()) {
       throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "lti-former-learner");
     }
+    boolean owns =
+        known.isEmpty() || directory.linkedTo(launched).filter(CourseMember::isOwner).isPresent();
+    LtiUser user = owns ? launched : launched.asTestUserIfBystander();
     if (members.withAccount(course, account.id()).isEmpty()) {
       accounts.join(directory, account, known.isEmpty() ? user.withRole(CourseRole.OWNER) : user);
     }
@@ -98,7 +101,8 @@ final class LtiEnrolmentService {
     contexts.setActingOwner(teacher.course(), Optional.empty());
     if (!teacher.isOwner()
         && members.find(teacher.course(), creator).filter(CourseMember::isOwner).isPresent()) {
-      members.setRole(creator, CourseRole.INSTRUCTOR);
+      members.setRole(creator, CourseRole.LEARNER);
+      members.setTestUser(creator, true);
       setRole(teacher, teacher, CourseRole.OWNER);
     }
   }
@@ -127,6 +131,9 @@ final class LtiEnrolmentService {
           /* hasLaunched= */ false);
     }
     for (LtiUser user : users) {
+      if (user.isBystander()) {
+        continue;
+      }
       if (user.isTestUser()) {
         directory.linkedTo(user).ifPresent(it -> setTestUser(teacher, it, /* isTestUser= */ true));
       }
@@ -135,6 +142,7 @@ final class LtiEnrolmentService {
           .filter(CourseMember::isActive)
           .ifPresent(member -> synchronise(directory, teacher, member, user));
     }
+    contexts.setHasClassList(teacher.course());
     markUnlisted(teacher.course(), users);
     markFormerTestStudents(teacher);
     int added = directory.size() - before;

@@ -46,6 +46,9 @@ final class LtiLaunchService {
             .filter(it -> it.role() == CourseRole.INSTRUCTOR || !launch.isDeepLinking())
             .orElseThrow(() -> RequestRefusedException.of(HttpStatus.FORBIDDEN, "lti-role"));
     LtiEnrolmentService.Enrolment enrolment = enrolments.enrol(launch, roles.resolve(launch, user));
+    if (launch.isDeepLinking() && !enrolment.member().isInstructor()) {
+      throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "lti-role");
+    }
     // A learner whose grades were rejected may have been enrolled again.
     scores.retryMember(enrolment.member().id());
     Optional<UUID> assignment =

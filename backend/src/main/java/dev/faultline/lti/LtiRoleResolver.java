@@ -29,6 +29,7 @@ final class LtiRoleResolver {
   LtiUser resolve(LtiLaunch launch, LtiUser user) {
     if (user.role() != CourseRole.INSTRUCTOR
         || launch.isDeepLinking()
+        || user.isBystander()
         || !launch.product().equals("moodle")) {
       return user;
     }

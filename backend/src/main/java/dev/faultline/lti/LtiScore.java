@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 
 /// The latest attempt to send one grade to a learning platform (LTI), with the state of its
@@ -21,6 +22,7 @@ record LtiScore(
     boolean isRejected,
     Clearing clearing) {
   private static final Duration FIRST_DELAY = Duration.ofMinutes(1);
+  private static final double PERCENT_TOLERANCE = 0.001;
   private static final int MAX_DOUBLINGS = 8;
   private static final int MAX_REFUSED_ATTEMPTS = 10;
 
@@ -30,8 +32,13 @@ record LtiScore(
     NONE,
     /// The score no longer applies, and an instructor must decide whether to clear it.
     ASKED,
-    /// An instructor has allowed it to be cleared.
-    APPROVED
+    /// An instructor has allowed it to be cleared or replaced.
+    APPROVED,
+    /// The platform shows a grade that this tool did not send, and an instructor must decide
+    /// whether to replace it.
+    CHANGED,
+    /// An instructor has chosen the platform's grade, so no further score is sent.
+    KEPT
   }
 
   LtiScore(LtiGrade grade, Instant sentAt, int failures, String problem, boolean isRejected) {
@@ -81,6 +88,14 @@ record LtiScore(
   /// Whether the platform may still show any number from this tool, even a zero for missed work.
   boolean mayHaveLeftNumber() {
     return !grade.isBlank() || failures > 0;
+  }
+
+  /// Whether the platform's `result` can come from this confirmed score. Canvas may keep no result
+  /// for a zero for missed work.
+  boolean explains(OptionalDouble result) {
+    return result.isEmpty()
+        ? grade.kind() != LtiGrade.LtiGradeKind.GRADED
+        : !grade.isBlank() && Math.abs(result.getAsDouble() - grade.percent()) < PERCENT_TOLERANCE;
   }
 
   boolean isOutdated() {

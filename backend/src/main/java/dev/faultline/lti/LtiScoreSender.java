@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.springframework.stereotype.Service;
@@ -80,25 +81,58 @@ public final class LtiScoreSender {
       Optional<LtiScore> last,
       Instant readAt,
       Instant now) {
+    if (last.filter(it -> it.clearing() == Clearing.KEPT || it.clearing() == Clearing.CHANGED)
+        .isPresent()) {
+      return;
+    }
     LtiGrade wanted = LtiGrade.of(grade, last, target.policy(), readAt);
     if (wanted.isBlank() && target.policy().isCanvas()) {
       last.filter(it -> it.mayHaveLeftNumber() && it.clearing() != Clearing.ASKED)
           .ifPresent(it -> clearOrAsk(target, it, wanted, now));
       return;
     }
+    boolean isApproved = last.filter(it -> it.clearing() == Clearing.APPROVED).isPresent();
     last.filter(LtiScore::isOutdated).ifPresent(it -> save(target, it.with(Clearing.NONE)));
-    LtiScore.next(last, wanted, now)
-        .ifPresent(score -> {
-          // Stored first: if the response is lost, the next timestamp must still be later.
-          save(target, score);
-          save(target, target.connection().send(target, score, submittedAt(grade, score)));
-        });
+    // The grade that an instructor has approved may equal the last one sent.
+    Optional<LtiScore> next =
+        isApproved && !wanted.isBlank()
+            ? last.map(it -> it.followedBy(wanted, now))
+            : LtiScore.next(last, wanted, now);
+    if (next.isPresent() && (isApproved || mayReplace(target, last, next.get()))) {
+      LtiScore score = next.get();
+      // Stored first: if the response is lost, the next timestamp must still be later.
+      save(target, score);
+      save(target, target.connection().send(target, score, submittedAt(grade, score)));
+    }
+  }
+
+  /// Whether `next` would overwrite no grade that a teacher has changed in Canvas. Otherwise an
+  /// instructor is asked. A retry has been checked before its first attempt.
+  private boolean mayReplace(ScoreTarget target, Optional<LtiScore> last, LtiScore next) {
+    if (!target.policy().isCanvas()
+        || next.grade().kind() != LtiGrade.LtiGradeKind.GRADED
+        || next.failures() > 1) {
+      return true;
+    }
+    LtiGrade blank = new LtiGrade(next.grade().assignment(), LtiGrade.LtiGradeKind.BLANK, 0);
+    LtiScore sent =
+        last.orElseGet(() -> new LtiScore(blank, next.sentAt(), 0, "", /* isRejected= */ false));
+    Optional<OptionalDouble> result = target.connection().result(target);
+    if (result.isEmpty()) {
+      // After an outage the result is read again. Without the permission, it never can be.
+      return target.connection().lacksPermission;
+    }
+    if (!sent.explains(result.get())) {
+      save(target, sent.with(Clearing.CHANGED));
+      return false;
+    }
+    return true;
   }
 
   /// Clears a grade in Canvas only if it is still this tool's, or an instructor has approved. A
   /// failed attempt is not retried, since a teacher may enter a grade in the meantime.
   private void clearOrAsk(ScoreTarget target, LtiScore last, LtiGrade blank, Instant now) {
-    if (last.clearing() != Clearing.APPROVED && !target.connection().shows(target, last.grade())) {
+    if (last.clearing() != Clearing.APPROVED && !target.connection().shows(target, last)) {
       save(target, last.with(Clearing.ASKED));
       return;
     }
@@ -146,26 +180,36 @@ public final class LtiScoreSender {
     private String resultToken = "";
     private boolean canRead = true;
 
+    /// Whether the platform refuses to tell results, although it is up.
+    private boolean lacksPermission;
+
     PlatformConnection(LtiPlatform platform) {
       this.platform = platform;
     }
 
-    /// Whether Canvas is known to show `grade`. Its result for missed work is 0 even if it kept a
+    /// Whether Canvas is known to show `score`. Its result for missed work is 0 even if it kept a
     /// manual grade instead. A registration may lack the permission to read results.
-    boolean shows(ScoreTarget target, LtiGrade grade) {
-      if (grade.kind() != LtiGrade.LtiGradeKind.GRADED || !canRead) {
-        return false;
+    boolean shows(ScoreTarget target, LtiScore score) {
+      return score.grade().kind() == LtiGrade.LtiGradeKind.GRADED
+          && result(target).filter(score::explains).isPresent();
+    }
+
+    /// The percentage that the platform shows, if any; empty if it cannot be read.
+    Optional<OptionalDouble> result(ScoreTarget target) {
+      if (!canRead) {
+        return Optional.empty();
       }
       try {
         if (resultToken.isEmpty()) {
           resultToken = client.token(platform, LtiServiceClient.RESULT_SCOPE);
         }
-        return client.hasResult(
-            platform, resultToken, target.item().url(), target.link().subject(), grade.percent());
+        return Optional.of(
+            client.result(platform, resultToken, target.item().url(), target.link().subject()));
       } catch (LtiServiceException e) {
         // Stops reading for this pass if the platform is down or has refused the token.
         canRead = !e.isOutage() && !resultToken.isEmpty();
-        return false;
+        lacksPermission = !e.isOutage();
+        return Optional.empty();
       }
     }
 

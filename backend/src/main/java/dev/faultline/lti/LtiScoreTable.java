@@ -104,19 +104,19 @@ final class LtiScoreTable {
     jdbc.sql(RETRY + "member = ?").param(member).update();
   }
 
-  /// Allows an outdated score to be cleared, or else forgets it. Returns whether it was undecided.
+  /// Allows an outdated score to be replaced, or else leaves the platform's grade. Returns whether
+  /// it was undecided.
   boolean decide(UUID lineItem, UUID member, boolean clear) {
-    String change =
+    String row = " where line_item = ? and member = ? and clearing ";
+    String forget =
+        "clearing = 'NONE', kind = 'BLANK', percent = 0, failures = 0, problem = '', is_rejected = false";
+    List<String> changes =
         clear
-            ? "clearing = 'APPROVED'"
-            : "clearing = 'NONE', kind = 'BLANK', percent = 0, failures = 0, problem = '', is_rejected = false";
-    return jdbc.sql(
-                "update lti_score set "
-                    + change
-                    + " where line_item = ? and member = ? and clearing = 'ASKED'")
-            .params(lineItem, member)
-            .update()
-        == 1;
+            ? List.of("clearing = 'APPROVED'" + row + "in ('ASKED', 'CHANGED')")
+            : List.of(forget + row + "= 'ASKED'", "clearing = 'KEPT'" + row + "= 'CHANGED'");
+    return changes.stream()
+        .anyMatch(
+            it -> jdbc.sql("update lti_score set " + it).params(lineItem, member).update() == 1);
   }
 
   /// The excusals in assignments that return grades. LTI has no way to send one.
@@ -141,7 +141,7 @@ final class LtiScoreTable {
             """
             select s.*, a.title, m.name from lti_line_item l join assignment a on a.id = l.assignment
               join lti_score s on s.line_item = l.id join course_member m on m.id = s.member
-            where l.course = ? and s.clearing = 'ASKED' and m.course_role = 'LEARNER' and not m.is_test_user
+            where l.course = ? and s.clearing in ('ASKED', 'CHANGED') and m.course_role = 'LEARNER' and not m.is_test_user
             order by a.due_at, l.url, lower(m.name)
             """)
         .param(course)

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.springframework.http.HttpHeaders;
@@ -29,7 +30,6 @@ final class LtiServiceClient {
   static final int MAX_MEMBERS = 5_000;
   static final String ROSTER_SCOPE =
       "https://purl.imsglobal.org/spec/lti-nrps/scope/contextmembership.readonly";
-  private static final double PERCENT_TOLERANCE = 0.001;
   private static final int MAX_PAGES = 200;
   private static final Duration ASSERTION_TTL = Duration.ofMinutes(5);
 
@@ -121,9 +121,8 @@ final class LtiServiceClient {
         body.toString());
   }
 
-  /// Whether the platform's result for the user `subject` is `percent`.
-  boolean hasResult(
-      LtiPlatform platform, String token, String lineItem, String subject, double percent)
+  /// The platform's result for the user `subject`, in percent.
+  OptionalDouble result(LtiPlatform platform, String token, String lineItem, String subject)
       throws LtiServiceException {
     String url =
         below(lineItem, "results")
@@ -144,7 +143,7 @@ final class LtiServiceClient {
             100
                 * it.path("resultScore").asDouble(Double.NaN)
                 / it.path("resultMaximum").asDouble(1))
-        .anyMatch(it -> Math.abs(it - percent) < PERCENT_TOLERANCE);
+        .findFirst();
   }
 
   /// The active users on all pages of the roster at `url`.

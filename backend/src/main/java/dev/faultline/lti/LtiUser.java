@@ -89,6 +89,18 @@ record LtiUser(
     return kind == LtiUserKind.TEST_USER;
   }
 
+  /// Whether they build or administer the course without teaching it.
+  boolean isBystander() {
+    return kind == LtiUserKind.DESIGNER || kind == LtiUserKind.ADMINISTRATOR;
+  }
+
+  /// A bystander as a test user, who can try the activities, but sees nobody's grades or code.
+  LtiUser asTestUserIfBystander() {
+    return isBystander()
+        ? new LtiUser(subject, "", name, "", CourseRole.LEARNER, LtiUserKind.TEST_USER)
+        : this;
+  }
+
   /// Whether a roster import adds this person.
   boolean isImported() {
     return role != CourseRole.INSTRUCTOR && !isTestUser();

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A quiz whose answers are recorded instead of checked. A recorded answer identifies the options
 /// by their text, so it keeps its meaning when the author reorders them or corrects the *key*,
@@ -67,7 +68,7 @@ public final class AssessedQuiz {
         .flatMap(it -> it.counted().stream())
         .filter(it -> !it.answer().isEmpty())
         .findFirst()
-        .map(it -> view(decode(it.answer()), "recorded"))
+        .map(it -> view(answer(marks(it.answer(), /* followsRewording= */ false)), "recorded"))
         .orElseGet(() -> view(parse(List.of()), ""));
   }
 
@@ -81,9 +82,15 @@ public final class AssessedQuiz {
     return quiz.kind() == Quiz.Kind.MULTIPLE && decode(recorded).values().size() == 1;
   }
 
-  /// The sanitised HTML of the chosen options, in the chosen order.
+  /// Whether a `recorded` answer has chosen an option that has since been reworded or deleted.
+  public boolean hasChangedOption(String recorded) {
+    return Stream.of(recorded.split(" ", -1))
+        .anyMatch(it -> !it.endsWith("=0") && optionIds.stream().noneMatch(it::startsWith));
+  }
+
+  /// The sanitised HTML of the chosen options that are unchanged, in the chosen order.
   public List<String> chosenHtml(String recorded) {
-    List<Integer> marks = marks(recorded);
+    List<Integer> marks = marks(recorded, /* followsRewording= */ false);
     return IntStream.range(0, marks.size())
         .boxed()
         .filter(i -> marks.get(i) > 0)
@@ -119,7 +126,10 @@ public final class AssessedQuiz {
   }
 
   private QuizAnswer decode(String recorded) {
-    List<Integer> marks = marks(recorded);
+    return answer(marks(recorded, /* followsRewording= */ true));
+  }
+
+  private QuizAnswer answer(List<Integer> marks) {
     return new QuizAnswer(
         quiz,
         quiz.kind() == Quiz.Kind.ORDER
@@ -130,10 +140,13 @@ public final class AssessedQuiz {
                 .toList());
   }
 
-  /// Returns the mark (see [#encode]) that `recorded` gives each of today's options. An option
-  /// whose text has changed since then takes the next unmatched mark, or 0 if none is left.
-  private List<Integer> marks(String recorded) {
-    List<String> unmatched = new ArrayList<>(List.of(recorded.split(" ", -1)));
+  /// Returns the mark (see [#encode]) that `recorded` gives each of today's options, or 0.
+  ///
+  /// @param followsRewording whether a new text in the place of one that is gone takes its mark. An
+  ///   ordering quiz has no fixed places, so there it takes the first unmatched mark.
+  private List<Integer> marks(String recorded, boolean followsRewording) {
+    List<String> entries = List.of(recorded.split(" ", -1));
+    List<String> unmatched = new ArrayList<>(entries);
     List<Optional<String>> matches = new ArrayList<>();
     for (String id : optionIds) {
       matches.add(unmatched.stream().filter(it -> it.startsWith(id)).findFirst());
@@ -141,8 +154,16 @@ public final class AssessedQuiz {
     }
     List<Integer> marks = new ArrayList<>();
     for (Optional<String> match : matches) {
-      String entry = match.orElseGet(() -> unmatched.isEmpty() ? "=0" : unmatched.removeFirst());
-      marks.add(Integer.valueOf(entry.substring(entry.indexOf('=') + 1)));
+      int place = marks.size();
+      Optional<String> entry =
+          match.or(() ->
+              unmatched.stream()
+                  .filter(it ->
+                      followsRewording
+                          && (quiz.kind() == Quiz.Kind.ORDER || entries.indexOf(it) == place))
+                  .findFirst());
+      entry.ifPresent(unmatched::remove);
+      marks.add(entry.map(it -> Integer.valueOf(it.substring(it.indexOf('=') + 1))).orElse(0));
     }
     return marks;
   }

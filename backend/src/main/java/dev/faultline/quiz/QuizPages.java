@@ -103,6 +103,7 @@ final class QuizPages {
     model.put(
         "quiz", isOutdated ? QuizView.changed(quiz, language) : QuizView.checked(answer, language));
     if (answer.result() != Result.INCOMPLETE) {
+      access.handOut(requester, ItemKey.quiz(quiz.id()));
       quiz.run().ifPresent(run -> model.putAll(figures.model(run, language)));
     }
     return respond(found, quiz, language, model, answer.values());
@@ -122,7 +123,11 @@ final class QuizPages {
     Lesson found = access.lessonOfQuiz(requester, lesson, name);
     Quiz quiz = quiz(found, name, language, exchange);
     List<String> fields = Objects.requireNonNullElse(form.answer(), List.of());
-    if (access.rulesOf(requester, ItemKey.quiz(quiz.id())).isAssessed()) {
+    ItemRules rules = access.rulesOf(requester, ItemKey.quiz(quiz.id()));
+    if (rules.isClosedByTwin()) {
+      throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "solution-withheld");
+    }
+    if (rules.isAssessed()) {
       AssessedQuiz assessed = AssessedQuiz.in(found, quiz.id(), language).orElseThrow();
       QuizView view =
           assessments.submit(
@@ -148,6 +153,7 @@ final class QuizPages {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "quiz-changed");
     }
     Result result = QuizAnswer.parse(quiz, fields).result();
+    access.handOut(requester, ItemKey.quiz(quiz.id()));
     if (result == Result.CORRECT) {
       solved.add(requester.idOrNew(), quiz.id());
     } else if (form.mistake() != null && result != Result.INCOMPLETE) {

@@ -14,6 +14,7 @@ import dev.faultline.web.content.ContentSnapshotHolder;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -61,6 +62,11 @@ final class QuestionPoolReader {
         .flatMap(id -> access.findLesson(requester, id).stream())
         .flatMap(lesson -> questionsOf(lesson, secret, language))
         .toList();
+  }
+
+  /// Records that the review is showing the key of `question`.
+  void handOut(UUID visitor, PracticeQuestion question) {
+    rules.handOut(visitor, ItemKey.quiz(question.id()));
   }
 
   /// A question that is excluded in either language is excluded in both, so that a learner can

@@ -58,6 +58,7 @@ public final class ReviewService {
       PracticeQuestion question,
       boolean isCorrect,
       String seen) {
+    pools.handOut(visitor, question);
     if (revisionOf(schedule.cardOf(question)).equals(seen)) {
       cards.put(visitor, schedule.cardAfter(question, isCorrect, clock.instant()));
     }

@@ -2,8 +2,6 @@ package dev.faultline.submission;
 
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
-import dev.faultline.progress.ExerciseProgress;
-import dev.faultline.progress.ProgressTable;
 import dev.faultline.submission.job.GradingJobKind;
 import dev.faultline.submission.job.GradingQueue;
 import java.util.Collection;
@@ -26,19 +24,19 @@ public final class VerdictRecorder {
 
   private final SubmissionTable submissions;
   private final VerdictTable verdicts;
-  private final ProgressTable progress;
+  private final VerdictCredit credit;
   private final GradingQueue queue;
   private final WithheldSubmissionTable withheld;
 
   VerdictRecorder(
       SubmissionTable submissions,
       VerdictTable verdicts,
-      ProgressTable progress,
+      VerdictCredit credit,
       GradingQueue queue,
       WithheldSubmissionTable withheld) {
     this.submissions = submissions;
     this.verdicts = verdicts;
-    this.progress = progress;
+    this.credit = credit;
     this.queue = queue;
     this.withheld = withheld;
   }
@@ -47,13 +45,11 @@ public final class VerdictRecorder {
   /// during grading.
   public void storeVerdict(StoredSubmission submission, Verdict verdict) {
     @Nullable ExtendedCheckState checkState = initialCheckState(submission, verdict);
-    ExerciseProgress newProgress =
-        ExerciseProgress.from(submission.id(), submission.mode(), verdict, submission.createdAt());
     submissions
         .find(submission.id())
         .filter(found -> verdicts.append(found.id(), verdict, checkState))
         .ifPresent(found -> {
-          progress.add(found.visitor(), newProgress);
+          credit.add(found, verdict);
           withheld
               // If this is a preview, its verdict also affects the withheld submission.
               .previewedBy(found.id())
@@ -70,7 +66,7 @@ public final class VerdictRecorder {
         .find(submission.id())
         .ifPresent(found -> {
           verdicts.revoke(found.id(), verdict);
-          progress.replace(found.visitor(), found.exercise(), recomputeProgress(found));
+          credit.replace(found, verdict);
         });
   }
 
@@ -86,7 +82,7 @@ public final class VerdictRecorder {
       verdicts.deleteSameVersions(id, verdict);
       var _ = verdicts.append(id, verdict, initialCheckState(found, verdict));
       queueFollowUp(found, verdict);
-      progress.replace(found.visitor(), found.exercise(), recomputeProgress(found));
+      credit.replace(found, verdict);
     });
     return stored;
   }
@@ -143,17 +139,6 @@ public final class VerdictRecorder {
       submissions.waiveAttempt(submission.id());
       retryLater(submission.id());
     }
-  }
-
-  private List<ExerciseProgress> recomputeProgress(StoredSubmission submission) {
-    return submissions.of(submission.visitor(), submission.exercise()).stream()
-        .flatMap(each ->
-            verdicts
-                .latest(each.id())
-                .map(verdict ->
-                    ExerciseProgress.from(each.id(), each.mode(), verdict, each.createdAt()))
-                .stream())
-        .toList();
   }
 
   /// Every passing full submission gets an extended check.

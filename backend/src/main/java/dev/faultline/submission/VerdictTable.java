@@ -72,7 +72,7 @@ public final class VerdictTable {
   void revoke(UUID submission, Verdict verdict) {
     jdbc.sql(
             """
-            update verdict set kind = :kind, score = :score, packed = :packed, trace = :trace,
+            update verdict set kind = :kind, score = :score, earned = null, packed = :packed, trace = :trace,
                 second_look = 'broke'
             where submission = :submission and exercise_version = :exerciseVersion
               and engine_version = :engineVersion and grader_version = :graderVersion
@@ -85,6 +85,19 @@ public final class VerdictTable {
         .param("score", verdict.score())
         .param("packed", CompressedText.compress(json.writeValueAsString(withTrace(verdict, ""))))
         .param("trace", storeFailingRun(verdict))
+        .update();
+  }
+
+  /// Stores what `verdict` earns in a course; see [EarnedScore].
+  void setEarned(UUID submission, Verdict verdict, int earned) {
+    jdbc.sql(
+            "update verdict set earned = ? where submission = ? and exercise_version = ? and engine_version = ? and grader_version = ?")
+        .params(
+            earned,
+            submission,
+            verdict.exerciseVersion(),
+            verdict.engineVersion(),
+            verdict.graderVersion())
         .update();
   }
 

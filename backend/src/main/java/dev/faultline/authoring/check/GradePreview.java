@@ -9,11 +9,10 @@ import dev.faultline.course.grade.GradeService;
 import dev.faultline.course.grade.LearnerGrades;
 import dev.faultline.course.review.AssignedExercises;
 import dev.faultline.course.review.ClassSubmissionReader;
-import dev.faultline.grader.GradingProgressListener;
-import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
+import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.SubmissionTable;
-import dev.faultline.submission.grading.GraderGateway;
+import dev.faultline.submission.grading.CourseworkGrader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +31,7 @@ public final class GradePreview {
   private final AssignedExercises assigned;
   private final ClassSubmissionReader reader;
   private final SubmissionTable submissions;
-  private final GraderGateway grader;
+  private final CourseworkGrader grader;
   private final GradeService grades;
 
   /// A learner's grade for an assignment, in percent.
@@ -45,7 +44,7 @@ public final class GradePreview {
       AssignedExercises assigned,
       ClassSubmissionReader reader,
       SubmissionTable submissions,
-      GraderGateway grader,
+      CourseworkGrader grader,
       GradeService grades) {
     this.assigned = assigned;
     this.reader = reader;
@@ -136,14 +135,12 @@ public final class GradePreview {
   /// Reads the submission now, and returns the work that grades it. That work returns no score if
   /// the grader fails.
   Callable<Optional<Integer>> grading(AffectedSubmission affected) {
-    Optional<Submission> submission =
-        submissions
-            .find(affected.id())
-            .map(it -> new Submission(affected.exercise().spec(), it.files(), it.mode()));
+    Optional<StoredSubmission> submission = submissions.find(affected.id());
+    Exercise exercise = affected.exercise();
     return () ->
-        submission
-            .map(it -> grader.grade(it, GradingProgressListener.NONE))
-            .filter(it -> it.verdict() != Verdict.Kind.INCONCLUSIVE)
-            .map(Verdict::score);
+        submission.flatMap(stored ->
+            Optional.of(grader.grade(stored, exercise))
+                .filter(it -> it.verdict() != Verdict.Kind.INCONCLUSIVE)
+                .map(it -> grader.earned(stored, exercise, it)));
   }
 }

@@ -5,12 +5,15 @@ import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.AssignmentItem;
 import dev.faultline.course.AssignmentTable;
+import dev.faultline.course.CourseItemTable;
 import dev.faultline.course.CourseSchedule;
 import dev.faultline.course.MemberScope;
+import dev.faultline.coursework.ItemKey;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -26,6 +29,7 @@ public final class PublishGuard {
   private final AssignmentTable assignments;
   private final GradePreview preview;
   private final Clock clock;
+  private final CourseItemTable items;
 
   /// An assigned item that the draft lacks.
   ///
@@ -35,16 +39,22 @@ public final class PublishGuard {
   public record MissingItem(String id, String assignment, boolean isNeeded) {}
 
   PublishGuard(
-      CourseContentCache contents, AssignmentTable assignments, GradePreview preview, Clock clock) {
+      CourseContentCache contents,
+      AssignmentTable assignments,
+      GradePreview preview,
+      Clock clock,
+      CourseItemTable items) {
     this.preview = preview;
     this.contents = contents;
     this.assignments = assignments;
     this.clock = clock;
+    this.items = items;
   }
 
   /// @param acceptsLate whether the instructor has seen that the grade preview omits new
   ///   submissions
-  void require(UUID course, ContentCheck passed, boolean acceptsLate) {
+  /// @return the writes for the publishing transaction, which remember the quizzes that it removes
+  Runnable require(UUID course, ContentCheck passed, boolean acceptsLate) {
     for (MissingItem it : missingItems(course)) {
       if (it.isNeeded()) {
         throw RequestRefusedException.of(
@@ -54,6 +64,38 @@ public final class PublishGuard {
     if (!acceptsLate && preview.lateSubmissions(course, passed) > 0) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-late");
     }
+    Map<ItemKey, List<QuizWording>> before =
+        QuizWording.allOf(contents.of(ContentNamespace.published(course)).catalogue(), course);
+    Map<ItemKey, List<QuizWording>> after =
+        QuizWording.allOf(contents.draft(course).catalogue(), course);
+    after.forEach((quiz, wordings) -> {
+      if (isOtherQuestion(course, quiz, before.getOrDefault(quiz, List.of()), wordings)
+          && items.isAnswered(course, quiz)) {
+        throw RequestRefusedException.of(
+            HttpStatus.CONFLICT, "quiz-reused", ContentNamespace.local(quiz.id()));
+      }
+    });
+    before.keySet().removeAll(after.keySet());
+    return () ->
+        before.forEach((quiz, wordings) ->
+            items.setRemovedQuestion(
+                course,
+                quiz,
+                wordings.stream().map(QuizWording::question).collect(Collectors.joining(" "))));
+  }
+
+  /// Answers are stored under a quiz's id, so another question must not take it over.
+  ///
+  /// @param before empty if the quiz is not published now
+  private boolean isOtherQuestion(
+      UUID course, ItemKey quiz, List<QuizWording> before, List<QuizWording> after) {
+    return before.isEmpty()
+        ? items
+            .removedQuestion(course, quiz)
+            .filter(
+                removed -> after.stream().map(QuizWording::question).noneMatch(removed::contains))
+            .isPresent()
+        : before.stream().noneMatch(it -> after.stream().anyMatch(it::survivesIn));
   }
 
   List<MissingItem> missingItems(UUID course) {

@@ -2,8 +2,9 @@ package dev.faultline.authoring.check;
 
 import dev.faultline.authoring.store.CourseContentStore;
 import dev.faultline.content.model.ContentNamespace;
-import dev.faultline.course.CourseAuditLog;
+import dev.faultline.content.model.Language;
 import dev.faultline.course.CourseMember;
+import dev.faultline.course.ItemCatalogue;
 import dev.faultline.submission.job.GradingQueue;
 import dev.faultline.web.RequestRefusedException;
 import java.util.List;
@@ -18,20 +19,20 @@ public final class PublishService {
 
   private final CourseContentStore store;
   private final ContentCheckTable checks;
-  private final CourseAuditLog audit;
+  private final NewItemService items;
   private final PublishGuard guard;
   private final GradingQueue queue;
 
   PublishService(
       CourseContentStore store,
       ContentCheckTable checks,
-      CourseAuditLog audit,
+      NewItemService items,
       PublishGuard guard,
       GradingQueue queue) {
     this.queue = queue;
     this.store = store;
     this.checks = checks;
-    this.audit = audit;
+    this.items = items;
     this.guard = guard;
   }
 
@@ -45,14 +46,21 @@ public final class PublishService {
     return guard.missingItems(course);
   }
 
+  /// The new items that the instructor can open for practice by publishing.
+  public List<ItemCatalogue.ItemLabel> undecidedItems(UUID course, Language language) {
+    return items.undecided(course, language);
+  }
+
   /// Publishes the draft.
   ///
   /// @param check the id of the check whose result the instructor has seen
   /// @param acceptsLate whether the instructor has seen that the grade preview omits new
   ///   submissions
+  /// @param opensItems whether its new items are opened for practice
   /// @throws RequestRefusedException with 409 unless that check has passed the present draft, or if
   ///   the draft drops an item that learners still need
-  public void publish(CourseMember instructor, String check, boolean acceptsLate) {
+  public void publish(
+      CourseMember instructor, String check, boolean acceptsLate, boolean opensItems) {
     ContentCheck passed =
         checks
             .latest(instructor.course())
@@ -63,9 +71,15 @@ public final class PublishService {
     if (passed.predatesUpgrade()) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "content-unchecked");
     }
-    guard.require(instructor.course(), passed, acceptsLate);
+    Runnable removals = guard.require(instructor.course(), passed, acceptsLate);
+    Runnable additions = items.registration(instructor, opensItems);
     store.publish(
-        instructor, passed.treeHash(), () -> audit.append(instructor, "content-published"));
+        instructor,
+        passed.treeHash(),
+        () -> {
+          removals.run();
+          additions.run();
+        });
     // The new content may fix what kept the course's submissions from getting a verdict.
     queue.retryInconclusive(ContentNamespace.published(instructor.course()).qualify("") + "/");
   }

@@ -98,16 +98,7 @@ public final class ExerciseEditService {
             draft.write(folder + "/exercise.yaml", yaml);
             return directive(folder);
           }
-          custom
-              .orElseThrow()
-              .files(free)
-              .forEach((file, text) ->
-                  draft.write(
-                      folder + "/" + file,
-                      file.equals("exercise.yaml")
-                          ? ExerciseYamlCopier.copy(text, language, Set.of())
-                          : text));
-          return directive(folder);
+          return fromTemplate(custom.orElseThrow(), folder, draft, language);
         });
   }
 
@@ -127,14 +118,28 @@ public final class ExerciseEditService {
     return ExerciseDraft.at(course, path, tree, it -> files.text(course, tree.hashAt(it)));
   }
 
-  static String nameOfCopy(Exercise original) {
+  /// Writes the files of `template`, and returns the directive that places the exercise.
+  static String fromTemplate(
+      CustomExerciseTemplate template, String folder, DraftFolder draft, Language language) {
+    template
+        .files(folder.substring(folder.lastIndexOf('/') + 1))
+        .forEach((file, text) ->
+            draft.write(
+                folder + "/" + file,
+                file.equals("exercise.yaml")
+                    ? ExerciseYamlCopier.copy(text, language, Set.of())
+                    : text));
+    return directive(folder);
+  }
+
+  private static String nameOfCopy(Exercise original) {
     return original.custom().isPresent() ? original.id().split("/", 2)[1] : original.spec().role();
   }
 
   /// Copies any spec and API, the task, the stages, the starter, the reference and one wrong
   /// solution of `original`, so the new exercise passes its check as it is. Returns the directive
   /// that places it.
-  static String copy(
+  private static String copy(
       Exercise original,
       CourseCatalogue site,
       String folder,

@@ -11,6 +11,7 @@ import dev.faultline.content.model.Lesson;
 import dev.faultline.course.CourseMember;
 import dev.faultline.grader.hash.Sha256;
 import dev.faultline.importer.ImportOptions;
+import dev.faultline.scaffold.CustomExerciseTemplate;
 import dev.faultline.web.RequestRefusedException;
 import java.text.Normalizer;
 import java.util.Locale;
@@ -58,7 +59,8 @@ public final class LessonEditService {
     this.messages = messages;
   }
 
-  /// Adds a lesson with a quiz and an exercise, and returns the path of its text.
+  /// Adds a lesson with a quiz and an exercise whose solution the site does not show, and returns
+  /// the path of its text.
   public String create(CourseMember author, String typedTitle, Language language) {
     String title = typedTitle.replaceAll("[\\p{C}\\s\\p{Z}]+", " ").strip();
     if (title.isEmpty() || title.length() > MAX_TITLE_CHARACTERS) {
@@ -72,18 +74,8 @@ public final class LessonEditService {
               CourseOutlineEditor.add(
                   draft, unpublishedId(author, title, draft), title, language, builtIn.site());
           String exercise =
-              builtIn.exercises().stream()
-                  .findFirst()
-                  .map(it ->
-                      ExerciseEditService.copy(
-                          it,
-                          builtIn.site(),
-                          lesson.folder()
-                              + "/"
-                              + lesson.freeName(ExerciseEditService.nameOfCopy(it), draft),
-                          draft,
-                          language))
-                  .orElse("");
+              ExerciseEditService.fromTemplate(
+                  CustomExerciseTemplate.FUNCTION, lesson.folder() + "/filter", draft, language);
           Object[] parts = {
             MarkdownEscaper.text(title),
             text("authoring.quiz.template", language, "first"),

@@ -1,5 +1,6 @@
 package dev.faultline.authoring.pages;
 
+import dev.faultline.authoring.check.NewItemService;
 import dev.faultline.authoring.edit.LessonEditService;
 import dev.faultline.authoring.store.ContentLimits;
 import dev.faultline.content.model.Language;
@@ -9,6 +10,8 @@ import dev.faultline.course.CourseMember;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.Page;
 import dev.faultline.web.RequestRefusedException;
+import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -28,6 +31,8 @@ final class LessonListPages {
   private final CourseAccess access;
   private final LessonEditService lessons;
   private final LessonListViewFactory views;
+  private final NewItemService items;
+  private final Clock clock;
 
   /// @param copy the id of a built-in lesson; absent for the template
   /// @param written the code of the language in which the lesson is written
@@ -37,16 +42,35 @@ final class LessonListPages {
   /// @param beside the hash of the other files in its folder at that time
   record DeletionForm(@Nullable String file, @Nullable String base, @Nullable String beside) {}
 
-  LessonListPages(CourseAccess access, LessonEditService lessons, LessonListViewFactory views) {
+  LessonListPages(
+      CourseAccess access,
+      LessonEditService lessons,
+      LessonListViewFactory views,
+      NewItemService items,
+      Clock clock) {
     this.access = access;
     this.lessons = lessons;
     this.views = views;
+    this.items = items;
+    this.clock = clock;
   }
 
   @GetMapping(ContentUrls.ROUTE)
   Page list(Language language, @PathVariable UUID course, Requester requester) {
     Course found = access.instructor(course, requester).course();
-    return Page.form(TEMPLATE, views.model(found, new ContentUrls(course, language)));
+    return Page.form(TEMPLATE, views.model(found, new ContentUrls(course, language)))
+        .with("privateItems", items.openable(course, language, clock.instant()));
+  }
+
+  /// Opens private items for practice, which also releases their keys to learners who missed their
+  /// assessment.
+  @PostMapping(ContentUrls.ROUTE + "/practice")
+  Page open(Language language, @PathVariable UUID course, Requester requester) {
+    items.open(
+        access.instructor(course, requester).member(),
+        requester.form().getOrDefault("item", List.of()),
+        clock.instant());
+    return Page.redirect(new ContentUrls(course, language).base());
   }
 
   @PostMapping(ContentUrls.ROUTE + "/lessons")

@@ -31,7 +31,8 @@ final class PublishPages {
 
   /// @param check the id of the check whose result the page showed
   /// @param late present if the instructor accepts that the grade preview omits newer submissions
-  record PublishForm(@Nullable String check, @Nullable String late) {}
+  /// @param open present if the new items are to be opened for practice
+  record PublishForm(@Nullable String check, @Nullable String late, @Nullable String open) {}
 
   PublishPages(
       CourseAccess access,
@@ -70,7 +71,10 @@ final class PublishPages {
     ContentUrls urls = new ContentUrls(course, language);
     try {
       publishing.publish(
-          teacher.member(), Objects.requireNonNullElse(form.check(), ""), form.late() != null);
+          teacher.member(),
+          Objects.requireNonNullElse(form.check(), ""),
+          form.late() != null,
+          form.open() != null);
       return Page.redirect(urls.base() + "/publish");
     } catch (RequestRefusedException e) {
       return page(teacher.course(), urls).refused(e);

@@ -3,7 +3,6 @@ package dev.faultline.authoring.pages;
 import dev.faultline.authoring.CourseContentCache;
 import dev.faultline.authoring.check.CheckFinding;
 import dev.faultline.authoring.check.ContentCheck;
-import dev.faultline.authoring.check.GradePreview;
 import dev.faultline.authoring.check.PublishService;
 import dev.faultline.authoring.store.ContentTree;
 import dev.faultline.authoring.store.CourseContentStore;
@@ -30,7 +29,7 @@ final class PublishViewFactory {
   private final CourseContentStore store;
   private final CourseContentCache contents;
   private final PublishService publishing;
-  private final GradePreview preview;
+  private final PublishEffectsFactory effects;
 
   private final AssignmentTable assignments;
 
@@ -38,12 +37,12 @@ final class PublishViewFactory {
       CourseContentStore store,
       CourseContentCache contents,
       PublishService publishing,
-      GradePreview preview,
+      PublishEffectsFactory effects,
       AssignmentTable assignments) {
     this.store = store;
     this.contents = contents;
     this.publishing = publishing;
-    this.preview = preview;
+    this.effects = effects;
 
     this.assignments = assignments;
   }
@@ -69,14 +68,14 @@ final class PublishViewFactory {
           }
           model.put("check", check);
           if (check.state() == ContentCheck.CheckState.PASSED) {
-            model.put("grades", preview.changes(course.id(), check.scores()));
-            model.put("late", preview.lateSubmissions(course.id(), check));
+            model.putAll(effects.model(course.id(), check));
             model.put(
                 "added",
                 LessonListViewFactory.rows(course, store.draft(course.id()), published, draft, urls)
                     .stream()
                     .filter(it -> it.state().equals("new"))
                     .toList());
+            model.put("undecided", publishing.undecidedItems(course.id(), urls.language()));
             model.put("removed", publishing.missingItems(course.id()));
             model.put(
                 "quizChanges",

@@ -125,6 +125,9 @@ public final class CaseAttemptService {
             || reveals.of(visitor).stream().anyMatch(it -> it.exercise().equals(study.id()));
     boolean showsDebrief =
         isFinished && !isWithheld && !itemRules.hidesSolutions() && !itemRules.isLocked();
+    if (showsDebrief) {
+      rules.handOut(visitor, item);
+    }
     return new CaseStanding(
         attempts,
         attempts.stream()
@@ -145,15 +148,23 @@ public final class CaseAttemptService {
       return true;
     }
     ItemKey item = ItemKey.caseStudy(study.id());
-    return !rules.isWithheld(visitor, item)
-        && (!rules.of(visitor, item).isAssessed()
-            || rules.assessedAttempts(visitor, item).stream()
-                .anyMatch(it -> it.answer().equals(design.query())));
+    if (rules.isWithheld(visitor, item)) {
+      return false;
+    }
+    if (rules.of(visitor, item).isAssessed()) {
+      return rules.assessedAttempts(visitor, item).stream()
+          .anyMatch(it -> it.answer().equals(design.query()));
+    }
+    rules.handOut(visitor, item);
+    return true;
   }
 
   /// Records that the requester opens the debrief without a pass. That does not solve the case.
   public void reveal(Requester requester, CaseStudy study) {
-    reveals.add(requester.idOrNew(), study.id(), SolutionRevealTable.NO_STAGE);
+    UUID visitor = requester.idOrNew();
+    rules
+        .twins(visitor, ItemKey.caseStudy(study.id()))
+        .forEach(it -> reveals.add(visitor, it.id(), SolutionRevealTable.NO_STAGE));
   }
 
   /// Appends `attempt` to the visitor's own history, unless it repeats the last one.

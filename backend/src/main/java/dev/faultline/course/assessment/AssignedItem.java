@@ -1,6 +1,6 @@
 package dev.faultline.course.assessment;
 
-import dev.faultline.content.model.ContentNamespace;
+import dev.faultline.course.AssessmentLimits;
 import dev.faultline.course.Assignment;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseMember;
@@ -44,14 +44,17 @@ record AssignedItem(
 
   /// The rules for an item that may be in several assignments. A former member's assignments still
   /// count for hiding solutions, so that leaving a course does not reveal them.
-  static ItemRules rules(List<AssignedItem> all) {
+  ///
+  /// @param isPrivate whether the learner sees the item only through an assignment
+  static ItemRules rules(List<AssignedItem> all, boolean isPrivate) {
     List<AssignedItem> active = all.stream().filter(it -> it.learner.isActive()).toList();
     List<AssignedItem> opened =
         active.stream().filter(it -> it.state() != AssignmentState.NOT_OPEN).toList();
     // One assignment's lock does not apply while another accepts work for the same item.
     boolean isLocked =
-        active.stream().anyMatch(AssignedItem::isLocked)
-            && opened.stream().noneMatch(it -> it.grade.state(it.now).acceptsWork());
+        (active.stream().anyMatch(AssignedItem::isLocked)
+                && opened.stream().noneMatch(it -> it.grade.state(it.now).acceptsWork()))
+            || (isPrivate && opened.stream().allMatch(it -> it.grade.wasMissed(it.now)));
     return new ItemRules(
         opened.stream().map(AssignedItem::notice).toList(),
         isLocked,
@@ -64,9 +67,7 @@ record AssignedItem(
   /// otherwise.
   static List<AssignedItem> assessments(List<AssignedItem> all) {
     List<AssignedItem> active = all.stream().filter(it -> it.learner.isActive()).toList();
-    boolean isPractised =
-        active.stream()
-            .anyMatch(it -> !it.grade.assignment().isAssessed() && it.state().acceptsWork());
+    boolean isPractised = active.stream().anyMatch(AssignedItem::isPractised);
     return active.stream()
         .filter(
             it -> it.isUnderAssessment() && !(isPractised && it.state() == AssignmentState.CLOSED))
@@ -75,6 +76,21 @@ record AssignedItem(
 
   ItemKey key() {
     return item.item().key();
+  }
+
+  /// Whether work on it counts for a practice assignment now.
+  boolean isPractised() {
+    return !grade.assignment().isAssessed() && state().acceptsWork();
+  }
+
+  /// Whether it is a public item of an assessment that the learner has yet to start. Any rule for
+  /// it would tell them what the assessment contains, and would protect nothing.
+  boolean isUndisclosed() {
+    AssessmentLimits limits = grade.assignment().limits();
+    return item.item().isPublic()
+        && (limits.minutes() > 0 || limits.isSupervised())
+        && grade.hidesItems(now)
+        && grade.schedule().awaitsStart();
   }
 
   MemberItem cell() {
@@ -157,7 +173,12 @@ record AssignedItem(
       case NOT_OPEN, OPEN, LATE -> Optional.empty();
       case NOT_STARTED ->
           Optional.of(
-              RequestRefusedException.of(HttpStatus.CONFLICT, "assessment-not-started", title));
+              RequestRefusedException.of(
+                  HttpStatus.CONFLICT,
+                  grade.schedule().needsAdmission()
+                      ? "assessment-unlisted"
+                      : "assessment-not-started",
+                  title));
       case NO_ATTEMPTS ->
           Optional.of(
               RequestRefusedException.of(
@@ -165,7 +186,7 @@ record AssignedItem(
       case TIME_UP -> Optional.of(closed);
       // After the deadline, results would help learners who are still working. The site's own
       // exercises are exempt, because their results are public anyway.
-      case CLOSED -> Optional.of(closed).filter(_ -> key().kind().hasKey() || isCourseItem());
+      case CLOSED -> Optional.of(closed).filter(_ -> key().kind().hasKey() || key().isOfCourse());
     };
   }
 
@@ -173,12 +194,8 @@ record AssignedItem(
     return grade.isUnderAssessment(now) || grade.assignment().keepsClosed(key());
   }
 
-  private boolean isCourseItem() {
-    return ContentNamespace.of(key().id()).isPresent();
-  }
-
   private boolean isLocked() {
-    return grade.hidesItems(now) && isCourseItem();
+    return grade.hidesItems(now) && key().isOfCourse();
   }
 
   /// Whether the assignment hides results until the learner's deadline, which has not passed.
@@ -234,7 +251,8 @@ record AssignedItem(
     return item.counted()
         .filter(it -> !it.receivedAt().isAfter(grade.closesAt()))
         .map(it -> {
-          boolean awaitsVerdict = it.submission().isPresent() && it.isPending() && it.score() == 0;
+          boolean awaitsVerdict =
+              it.submission().isPresent() && it.isPending() && it.verdictScore() == 0;
           return new AssignmentNotice.CountedAttempt(
               it.submission(), course.format(it.receivedAt()), item.countedAnswer(), awaitsVerdict);
         });

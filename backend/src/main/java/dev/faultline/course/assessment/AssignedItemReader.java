@@ -63,7 +63,10 @@ final class AssignedItemReader {
         .flatMap(learner ->
             courses.find(learner.course()).stream()
                 .flatMap(course -> items(course, learner, grades.of(learner).assignments(), now)))
-        .collect(Collectors.groupingBy(AssignedItem::key));
+        .flatMap(it -> it.item().item().versions().map(key -> Map.entry(key, it)))
+        .collect(
+            Collectors.groupingBy(
+                Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
   }
 
   /// The present state of one item. It refuses with 404 unless the member is a learner with that

@@ -57,6 +57,13 @@ final class AssignedItemTable {
         order by coalesce(st.due_at, a.due_at) desc, coalesce(st.opens_at, a.opens_at) limit 1)
       """;
 
+  /// A condition to append to [#ASSIGNED]: the opposite of [AssignedItem#isUndisclosed].
+  private static final String DISCLOSED =
+      """
+      and (not i.is_public or (a.limit_minutes = 0 and a.room_code = '') or exists (
+        select 1 from assignment_timer t where t.assignment = a.id and t.member = m.id and t.started_at is not null))
+      """;
+
   private final JdbcClient jdbc;
   private final Clock clock;
 
@@ -89,6 +96,26 @@ final class AssignedItemTable {
         .list();
   }
 
+  /// `item` if it or its original may be assigned to the visitor, and the others of its kind whose
+  /// key an assignment can close.
+  Set<ItemKey> restricting(UUID visitor, ItemKey item) {
+    return jdbc.sql(
+            """
+            select i.kind, i.item from course_member m
+              join assignment a on a.course = m.course
+              join assignment_item i on i.assignment = a.id
+            where m.visitor = :visitor and m.course_role = 'LEARNER' and i.kind = :kind
+              and (i.item = :item or a.is_assessed or a.withholds)
+            union select c.kind, c.item from course_member m join course_item c on c.course = m.course
+            where m.visitor = :visitor and m.course_role = 'LEARNER' and c.kind = :kind and c.item = :item and c.original is not null
+            """)
+        .param("visitor", visitor)
+        .param("kind", item.kind().name())
+        .param("item", item.id())
+        .query((row, _) -> ItemKey.read(row))
+        .set();
+  }
+
   /// How many of the visitor's assignments have `item` and match `filter`.
   int count(AssignmentFilter filter, UUID visitor, ItemKey item) {
     String condition =
@@ -103,7 +130,8 @@ final class AssignedItemTable {
 
   /// Whether an assignment is now hiding the visitor's results for `item` until its deadline.
   boolean isWithheld(UUID visitor, ItemKey item) {
-    return Stream.of(ASSIGNED, RECORDED).anyMatch(it -> count(it + WITHHELD, visitor, item) > 0);
+    return Stream.of(ASSIGNED + DISCLOSED, RECORDED)
+        .anyMatch(it -> count(it + WITHHELD, visitor, item) > 0);
   }
 
   /// The understanding checks for which the visitor has got questions, but submitted no answers.

@@ -10,6 +10,7 @@ import dev.faultline.course.LearnerSchedule;
 import dev.faultline.course.MemberAssignment;
 import dev.faultline.course.MemberScope;
 import dev.faultline.visitor.Requester;
+import dev.faultline.web.RequestRefusedException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 
 /// Starts learners' timers, and lists those that are running.
@@ -63,6 +65,10 @@ public final class AssignmentTimerService {
     CourseSchedule schedule = assignments.schedule(MemberScope.only(learner));
     LearnerSchedule times = schedule.of(learner, assignment);
     Instant now = clock.instant();
+    if (times.needsAdmission()) {
+      throw RequestRefusedException.of(
+          HttpStatus.FORBIDDEN, "assessment-unlisted", assignment.title());
+    }
     if (times.awaitsStart() && !now.isBefore(times.opensAt()) && !now.isAfter(times.closesAt())) {
       if (times.needsCode()) {
         readiness.requireRoomCode(learner, assignment, schedule.sections(), roomCode);

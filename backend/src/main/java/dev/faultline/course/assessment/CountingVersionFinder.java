@@ -21,7 +21,7 @@ import org.springframework.stereotype.Component;
 ///
 /// A course can replace a lesson of the site with an adapted copy. An item then exists twice, as
 /// the site's *original* and as the *adapted* version, and work in one does not count for the
-/// other.
+/// other, apart from practice in an unchanged copy.
 @Component
 final class CountingVersionFinder {
 
@@ -97,6 +97,7 @@ final class CountingVersionFinder {
   private boolean isAssigned(Course course, ItemKey item) {
     return assignments.of(course.id()).stream()
         .flatMap(it -> it.items().stream())
-        .anyMatch(it -> it.key().equals(item));
+        .flatMap(AssignmentItem::versions)
+        .anyMatch(item::equals);
   }
 }

@@ -1,7 +1,6 @@
 package dev.faultline.course.assessment;
 
 import dev.faultline.course.MemberItem;
-import dev.faultline.course.WorkRecorder;
 import dev.faultline.course.assessment.AssignedItemTable.AssignmentFilter;
 import dev.faultline.coursework.AssignmentRules;
 import dev.faultline.coursework.AssignmentState;
@@ -10,7 +9,6 @@ import dev.faultline.coursework.ItemKind;
 import dev.faultline.coursework.ItemRules;
 import dev.faultline.coursework.NewAttempt;
 import dev.faultline.coursework.TeamCode;
-import dev.faultline.web.RequestRefusedException;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
@@ -18,9 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
-import org.springframework.transaction.support.TransactionOperations;
 
 /// Applies the assignments of a learner's courses to their work: whether they may submit, what is
 /// recorded, and which results are withheld. Most work is not assigned, so one quick query checks
@@ -30,20 +26,20 @@ final class CourseAssignmentRules implements AssignmentRules {
 
   private final AssignedItemTable table;
   private final AssignedItemReader items;
-  private final WorkRecorder recorder;
-  private final TransactionOperations transactions;
+  private final AnswerKeyService keys;
+  private final AttemptRecorder recorder;
   private final Clock clock;
 
   CourseAssignmentRules(
       AssignedItemTable table,
       AssignedItemReader items,
-      WorkRecorder recorder,
-      TransactionOperations transactions,
+      AnswerKeyService keys,
+      AttemptRecorder recorder,
       Clock clock) {
     this.table = table;
     this.items = items;
     this.recorder = recorder;
-    this.transactions = transactions;
+    this.keys = keys;
     this.clock = clock;
   }
 
@@ -102,16 +98,13 @@ final class CourseAssignmentRules implements AssignmentRules {
 
   @Override
   public ItemRules of(UUID visitor, ItemKey item) {
-    return AssignedItem.rules(assigned(AssignmentFilter.ANY, visitor, item));
+    return keys.rules(visitor, item, clock.instant(), _ -> false);
   }
 
   @Override
   public boolean hidesStartingCode(UUID visitor, String exercise) {
     ItemRules rules =
-        AssignedItem.rules(
-            assigned(AssignmentFilter.ANY, visitor, ItemKey.exercise(exercise)).stream()
-                .filter(it -> !opensStartingCode(it))
-                .toList());
+        keys.rules(visitor, ItemKey.exercise(exercise), clock.instant(), this::opensStartingCode);
     return rules.hidesSolutions() || rules.isLocked();
   }
 
@@ -123,45 +116,26 @@ final class CourseAssignmentRules implements AssignmentRules {
 
   @Override
   public Map<ItemKey, ItemRules> all(UUID visitor) {
-    return items.of(visitor, clock.instant()).entrySet().stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, it -> AssignedItem.rules(it.getValue())));
+    return keys.rules(visitor, clock.instant()).all();
+  }
+
+  @Override
+  public Set<ItemKey> twins(UUID visitor, ItemKey item) {
+    return keys.twins(visitor, item);
+  }
+
+  @Override
+  public void handOut(UUID visitor, ItemKey item) {
+    keys.handOut(visitor, item);
   }
 
   @Override
   public void record(UUID visitor, NewAttempt attempt) {
-    if (table.count(AssignmentFilter.ASSESSED, visitor, attempt.item()) == 0) {
-      return;
+    if (table.count(AssignmentFilter.ASSESSED, visitor, attempt.item()) == 0
+        || !recorder.record(visitor, attempt)) {
+      // Outside an assessment, an attempt shows the learner its hidden results.
+      keys.handOut(visitor, attempt.item());
     }
-    transactions.executeWithoutResult(_ -> {
-      // Simultaneous requests must not exceed the limit on attempts.
-      recorder.lock(visitor, attempt.item());
-      List<AssignedItem> assessed =
-          AssignedItem.assessments(
-              items.of(visitor, attempt.receivedAt()).getOrDefault(attempt.item(), List.of()));
-      // The item may be in several assessments. The attempt is recorded in each that accepts it,
-      // and is refused only if none does.
-      boolean isAccepted = false;
-      for (AssignedItem it : assessed) {
-        if (it.isRepeatedBy(attempt)) {
-          isAccepted = true;
-        } else if (it.grade().state(it.now()).acceptsWork()) {
-          // The assignment's state considers only the time; the item's state also considers the
-          // attempts left. Repeated work uses no attempt, but is still recorded, because the last
-          // submission counts where results are withheld.
-          boolean isWaived = items.repeatsCode(it, attempt) || it.repeatsDesign(attempt);
-          if (isWaived || it.state().acceptsWork()) {
-            recorder.addAssessed(
-                it.cell(), it.withUniqueTime(items.withOriginal(it, attempt)), isWaived);
-            isAccepted = true;
-          }
-        }
-      }
-      Optional<RequestRefusedException> refusal =
-          assessed.reversed().stream().flatMap(it -> it.refusal().stream()).findFirst();
-      if (refusal.isPresent() && !isAccepted) {
-        throw refusal.get();
-      }
-    });
   }
 
   /// Whether the learner has finished `assigned`, and need not wait for the extensions of others.

@@ -11,6 +11,8 @@ enum Aspect {
   ROLE,
   /// Whether a member of staff sees a learner.
   ASSISTANT,
+  /// How a deadline reads in the course's new time zone.
+  ZONE,
   DUE,
   OPENS,
   MINUTES,

@@ -1,34 +1,27 @@
 package dev.faultline.course.change;
 
-import dev.faultline.course.CourseChangeTable;
-import dev.faultline.web.RequestRefusedException;
+import dev.faultline.course.KeyHandoutTable;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Service;
 import org.springframework.transaction.support.TransactionOperations;
 
 /// Runs a change by staff in one transaction, and finds its effects by comparing the course before
 /// and after. Changes to one course run one at a time. A preview is the change itself, rolled back,
 /// so no second calculation has to predict it.
-///
-/// A course's *revision* is the number of its last change. A form is *stale* if another change has
-/// touched the same settings since the revision at which the form was shown.
 @Service
 final class ChangeService {
 
   private final TransactionOperations transactions;
-  private final CourseChangeTable changes;
-  private final StoredSettings settings;
+  private final CourseRevisions revisions;
+  private final KeyHandoutTable handouts;
   private final CourseSnapshotReader snapshots;
   private final Clock clock;
 
@@ -39,13 +32,13 @@ final class ChangeService {
 
   ChangeService(
       TransactionOperations transactions,
-      CourseChangeTable changes,
-      StoredSettings settings,
+      CourseRevisions revisions,
+      KeyHandoutTable handouts,
       CourseSnapshotReader snapshots,
       Clock clock) {
     this.transactions = transactions;
-    this.changes = changes;
-    this.settings = settings;
+    this.revisions = revisions;
+    this.handouts = handouts;
     this.snapshots = snapshots;
     this.clock = clock;
   }
@@ -54,8 +47,8 @@ final class ChangeService {
   <T> T apply(ChangeRequest request, Supplier<T> change) {
     return Objects.requireNonNull(
         transactions.execute(_ -> {
-          lock(request.course());
-          return runAndRecord(request, change);
+          revisions.lock(request.course());
+          return run(request, change);
         }));
   }
 
@@ -67,16 +60,16 @@ final class ChangeService {
     Supplier<CourseSnapshot> read = () -> snapshots.read(request.course(), request.member(), now);
     // The first snapshot may have to rebuild attempt summaries. It is read before the lock, so that
     // other changes need not wait for that.
-    long revision = changes.revision(request.course());
+    long revision = revisions.revision(request.course());
     CourseSnapshot unlocked = read.get();
     return Objects.requireNonNull(
         transactions.execute(transaction -> {
-          lock(request.course());
+          revisions.lock(request.course());
           // That snapshot is still good unless another change has been made in the meantime.
           CourseSnapshot before =
-              changes.revision(request.course()) == revision ? unlocked : read.get();
+              revisions.revision(request.course()) == revision ? unlocked : read.get();
           Object start = transaction.createSavepoint();
-          T result = runAndRecord(request, change);
+          T result = run(request, change);
           CourseSnapshot after = read.get();
           List<Effect> effects = EffectFinder.between(before, after, now);
           if (isAccepted.test(result, effects)) {
@@ -91,40 +84,21 @@ final class ChangeService {
                   : common(effects, EffectFinder.between(read.get(), after, now));
           // If the remaining effects are acceptable, the change that was rolled back is made again.
           return isAccepted.test(result, effectsOfChange)
-              ? new Attempt<>(runAndRecord(request, change), effectsOfChange, /* isApplied= */ true)
+              ? new Attempt<>(run(request, change), effectsOfChange, /* isApplied= */ true)
               : new Attempt<>(result, effectsOfChange, /* isApplied= */ false);
         }));
   }
 
   long revision(UUID course) {
-    return changes.revision(course);
+    return revisions.revision(course);
   }
 
-  private void lock(UUID course) {
-    if (!changes.lock(course)) {
-      throw RequestRefusedException.notFound();
+  private <T> T run(ChangeRequest request, Supplier<T> change) {
+    // Any change but a mark may reopen a quiz whose result learners have seen.
+    if (request.item().isEmpty()) {
+      handouts.addShownResults(request.course());
     }
-  }
-
-  /// Runs `change`, refuses it if its form is stale, and notes which settings it has touched.
-  private <T> T runAndRecord(ChangeRequest request, Supplier<T> change) {
-    Map<String, Set<String>> before = settings.read(request.course(), request.item());
-    T result = change.get();
-    Set<String> touched =
-        StoredSettings.touched(before, settings.read(request.course(), request.item()));
-    if (request.revision().isPresent()) {
-      Optional<CourseChangeTable.EarlierChange> earlier =
-          changes.touching(request.course(), request.revision().getAsLong(), touched);
-      if (earlier.isPresent()) {
-        throw RequestRefusedException.of(
-            HttpStatus.CONFLICT,
-            "stale-form",
-            earlier.get().actor(),
-            request.actor().course().format(earlier.get().at()));
-      }
-    }
-    changes.append(request.actor().member(), touched);
-    return result;
+    return revisions.runAndRecord(request, change);
   }
 
   /// The effects in `second` whose topic and member also occur in `first`.

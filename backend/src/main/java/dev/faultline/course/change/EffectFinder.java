@@ -42,6 +42,7 @@ final class EffectFinder {
   static List<Effect> between(CourseSnapshot before, CourseSnapshot after, Instant now) {
     EffectFinder finder = new EffectFinder(before, after, now);
     finder.compareCategories();
+    finder.compareZones();
     finder.findDeletedItems();
     finder.compareStartingCode();
     finder.compareRegradePeriods();
@@ -83,6 +84,29 @@ final class EffectFinder {
             .map(Assignment::title)
             .collect(Collectors.joining(", "));
     return titles.isEmpty() ? Fact.of("empty") : Fact.of("text", titles);
+  }
+
+  /// Reports how a new time zone changes the deadlines that are still to come.
+  private void compareZones() {
+    if (before.course().zone().equals(after.course().zone())) {
+      return;
+    }
+    for (Assignment old : before.assignments()) {
+      after.assignments().stream()
+          .filter(it -> it.id().equals(old.id()) && old.dueAt().isAfter(now))
+          .forEach(it ->
+              add(
+                  Effect.Topic.of(Aspect.ZONE, it),
+                  Optional.empty(),
+                  localDeadline(before, old),
+                  localDeadline(after, it)));
+    }
+  }
+
+  private static Fact localDeadline(CourseSnapshot snapshot, Assignment assignment) {
+    return Fact.of(
+        "text",
+        snapshot.course().format(assignment.dueAt()) + " (" + snapshot.course().zone() + ")");
   }
 
   /// Reports each deleted item that is marked by hand. Its text and rubric are lost, even if no

@@ -22,7 +22,12 @@ record AccountWork(
 
   /// A solved puzzle or quiz, or a design for a case.
   record GradedAnswer(
-      ItemKey item, Instant at, boolean isPassed, boolean awaitsResult, boolean wasWithheld) {}
+      ItemKey item,
+      Instant at,
+      boolean isPassed,
+      boolean awaitsResult,
+      boolean wasWithheld,
+      boolean wasRevealed) {}
 
   Map<ItemKey, List<ItemAttempt>> byItem() {
     Map<ItemKey, List<ItemAttempt>> attempts = new HashMap<>();
@@ -38,9 +43,10 @@ record AccountWork(
               new ItemAttempt(
                   Optional.empty(),
                   it.at(),
-                  it.isPassed() ? 100 : 0,
+                  it.isPassed() && !it.wasRevealed() ? 100 : 0,
                   it.awaitsResult(),
-                  it.wasWithheld()));
+                  it.wasWithheld(),
+                  it.isPassed() ? 100 : 0));
     }
     return attempts;
   }

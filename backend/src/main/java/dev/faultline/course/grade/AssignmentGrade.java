@@ -122,6 +122,14 @@ public record AssignmentGrade(
     return assignment.isAssessed() && !now.isAfter(schedule.endsAt());
   }
 
+  /// Whether it is an assessment that has closed for the learner before they began it.
+  public boolean wasMissed(Instant now) {
+    return assignment.isAssessed()
+        && state(now) == AssignmentState.CLOSED
+        && schedule.startedAt().isEmpty()
+        && items.stream().allMatch(it -> it.assessed().isEmpty());
+  }
+
   /// Whether the learner may not see its items yet.
   public boolean hidesItems(Instant now) {
     return isUnderAssessment(now) && (now.isBefore(schedule.opensAt()) || schedule.awaitsStart());
@@ -184,12 +192,17 @@ public record AssignmentGrade(
   }
 
   AssignmentGrade withFlags(ReviewFlagFinder flags) {
+    return with(
+        items.stream().map(it -> it.withFlag(flags.of(it).or(it::flag))).toList(), override);
+  }
+
+  AssignmentGrade with(List<ItemGrade> others, Optional<GradeOverride> replacement) {
     return new AssignmentGrade(
         assignment,
         schedule,
         freeDays,
-        items.stream().map(it -> it.withFlag(flags.of(it))).toList(),
-        override,
+        others,
+        replacement,
         computedAt,
         freeDaysAvailable,
         formerRulesUntil,

@@ -28,7 +28,7 @@ public final class AttemptSummaryTable implements UserRecords {
   /// @param revision counts the row's changes, for optimistic locking; 0 if there is no row yet
   /// @param receivedBy it covers the submissions from before this time
   /// @param text as stored, which takes less memory than its attempts. Each attempt is a line
-  ///   `SUBMISSION MICROS SCORE EXERCISE`.
+  ///   `SUBMISSION MICROS SCORE VERDICT_SCORE EXERCISE`.
   record AttemptSummary(long revision, Instant receivedBy, String text) {
     static final AttemptSummary EMPTY = new AttemptSummary(0, Instant.EPOCH, "");
 
@@ -129,17 +129,20 @@ public final class AttemptSummaryTable implements UserRecords {
         + " "
         + attempt.score()
         + " "
+        + attempt.verdictScore()
+        + " "
         + it.exercise();
   }
 
   private static ExerciseAttempt parse(String line) {
-    String[] fields = line.split(" ", 4);
+    String[] fields = line.split(" ", 5);
     return new ExerciseAttempt(
-        fields[3],
+        fields[4],
         new ItemAttempt(
-            Optional.of(UUID.fromString(fields[0])),
-            Instant.EPOCH.plus(Long.parseLong(fields[1]), ChronoUnit.MICROS),
-            Integer.parseInt(fields[2]),
-            /* isPending= */ false));
+                Optional.of(UUID.fromString(fields[0])),
+                Instant.EPOCH.plus(Long.parseLong(fields[1]), ChronoUnit.MICROS),
+                Integer.parseInt(fields[2]),
+                /* isPending= */ false)
+            .withVerdictScore(Integer.parseInt(fields[3])));
   }
 }

@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 /// @param countsHeldMarks whether it also counts the marks that learners may not see yet
 record GradeCalculator(
     ItemAttemptReader.RecordedWork recorded,
-    Map<MemberAssignment, GradeOverride> overrides,
-    Map<MemberItem, GradeOverride> itemOverrides,
+    Map<MemberAssignment, StoredOverride> overrides,
+    Map<MemberItem, StoredOverride> itemOverrides,
     GradeRulesTable.GradeRules rules,
     Instant now,
     boolean countsHeldMarks) {
@@ -100,12 +100,14 @@ record GradeCalculator(
         items.add(
             new AssignmentWork.ItemWork(
                 item,
-                designs.settle(item.key(), assessedAttempts(assignment, item, assessed, times)),
+                designs.settle(item.key(), assessedAttempts(assignment, cell, assessed, times)),
                 assessed));
       } else {
         items.add(
             new AssignmentWork.ItemWork(
-                item, designs.settle(item.key(), practiceAttempts(cell, times, work)), List.of()));
+                item,
+                designs.settle(item.key(), practiceAttempts(item, cell, times, work)),
+                List.of()));
       }
     }
     boolean isWithheld = ManualResult.isWithheld(assignment, times, now);
@@ -130,18 +132,23 @@ record GradeCalculator(
         grade = grade.asPending();
       }
       MemberItem cell = new MemberItem(learner.id(), assignment, it.item().key());
-      items.add(grade.with(it.assessed(), Optional.ofNullable(itemOverrides.get(cell))));
+      grade = grade.with(it.assessed(), Optional.empty());
+      StoredOverride override = itemOverrides.get(cell);
+      items.add(override == null ? grade : override.applyTo(grade));
     }
-    return new AssignmentGrade(
-        work.assignment(),
-        work.times(),
-        free.days(),
-        items,
-        Optional.ofNullable(overrides.get(new MemberAssignment(learner.id(), assignment))),
-        now,
-        free.available(),
-        rules.schedule().formerRulesUntil(assignment),
-        rules.excusal(learner, assignment));
+    AssignmentGrade computed =
+        new AssignmentGrade(
+            work.assignment(),
+            work.times(),
+            free.days(),
+            items,
+            Optional.empty(),
+            now,
+            free.available(),
+            rules.schedule().formerRulesUntil(assignment),
+            rules.excusal(learner, assignment));
+    StoredOverride override = overrides.get(new MemberAssignment(learner.id(), assignment));
+    return override == null ? computed : override.applyTo(computed);
   }
 
   /// Whether the item's grade could differ with another number of free late days.
@@ -172,17 +179,21 @@ record GradeCalculator(
             /* mayCount= */ true,
             recorded.isEmpty()
                 ? item.manual().orElseThrow().offlineWork(learner.id()).toString()
-                : recorded.getLast().answer()));
+                : recorded.getLast().answer(),
+            /* hadKey= */ false));
   }
 
   /// The attempts in the account, plus the course's copies. If the item is *frozen*, because the
   /// account gained other work after the item had closed, only the copies count.
   private List<ItemAttempt> practiceAttempts(
-      MemberItem cell, LearnerSchedule times, Map<ItemKey, List<ItemAttempt>> work) {
+      AssignmentItem item,
+      MemberItem cell,
+      LearnerSchedule times,
+      Map<ItemKey, List<ItemAttempt>> work) {
     List<ItemAttempt> live =
         rules.schedule().isFrozen(cell, times.closesAt())
             ? List.of()
-            : work.getOrDefault(cell.item(), List.of());
+            : item.versions().flatMap(it -> work.getOrDefault(it, List.of()).stream()).toList();
     List<RecordedAttempt> copies = recorded.attempts().get(cell);
     return copies == null ? live : Stream.concat(live.stream(), results(copies)).toList();
   }
@@ -191,18 +202,17 @@ record GradeCalculator(
   /// earlier ones with the same number of late days. Its score would reveal the key, so it stays
   /// pending until the whole class has finished.
   private List<ItemAttempt> assessedAttempts(
-      Assignment assignment,
-      AssignmentItem item,
-      List<RecordedAttempt> all,
-      LearnerSchedule times) {
+      Assignment assignment, MemberItem cell, List<RecordedAttempt> all, LearnerSchedule times) {
     List<ItemAttempt> inTime =
         results(all).filter(it -> !it.receivedAt().isAfter(times.closesAt())).toList();
-    if (inTime.size() > 1 && assignment.reviews(item.key())) {
+    if (inTime.size() > 1 && assignment.reviews(cell.item())) {
       return latestOfEquals(inTime, assignment.latePolicy(), times.dueAt());
     }
-    if (!item.kind().hasKey() || inTime.isEmpty()) {
+    if (!cell.item().kind().hasKey() || inTime.isEmpty()) {
       return inTime;
     }
+    Instant resultAt =
+        cell.item().kind() == ItemKind.QUIZ ? rules.schedule().resultAt(cell) : times.resultsAt();
     Map<Long, ItemAttempt> byDaysLate = new LinkedHashMap<>();
     for (ItemAttempt it : inTime) {
       if (it.receivedAt().isBefore(rules.schedule().formerRulesUntil(assignment.id()))) {
@@ -211,7 +221,7 @@ record GradeCalculator(
       }
       byDaysLate.put(
           assignment.latePolicy().daysLate(it.receivedAt(), times.dueAt()),
-          now.isAfter(times.resultsAt())
+          now.isAfter(resultAt)
               ? it
               : new ItemAttempt(Optional.empty(), it.receivedAt(), 0, /* isPending= */ true));
     }

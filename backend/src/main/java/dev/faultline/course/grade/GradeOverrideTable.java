@@ -3,6 +3,12 @@ package dev.faultline.course.grade;
 import dev.faultline.course.MemberAssignment;
 import dev.faultline.course.MemberItem;
 import dev.faultline.course.MemberScope;
+import dev.faultline.course.Timestamps;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -15,9 +21,11 @@ import org.springframework.stereotype.Repository;
 public final class GradeOverrideTable {
 
   private final JdbcClient jdbc;
+  private final Clock clock;
 
-  GradeOverrideTable(JdbcClient jdbc) {
+  GradeOverrideTable(JdbcClient jdbc, Clock clock) {
     this.jdbc = jdbc;
+    this.clock = clock;
   }
 
   /// Sets or removes an override. Call it in a transaction.
@@ -27,20 +35,23 @@ public final class GradeOverrideTable {
         .update();
     override.ifPresent(it ->
         jdbc.sql(
-                "insert into grade_override (assignment, member, percent, reason) values (?, ?, ?, ?) on conflict do nothing")
-            .params(cell.assignment(), cell.member(), it.percent(), it.reason())
+                "insert into grade_override (assignment, member, percent, reason, set_at) values (?, ?, ?, ?, ?) on conflict do nothing")
+            .params(
+                cell.assignment(),
+                cell.member(),
+                it.percent(),
+                it.reason(),
+                OffsetDateTime.now(clock))
             .update());
   }
 
-  Map<MemberAssignment, GradeOverride> of(UUID course) {
-    Map<MemberAssignment, GradeOverride> overrides = new HashMap<>();
+  Map<MemberAssignment, StoredOverride> of(UUID course) {
+    Map<MemberAssignment, StoredOverride> overrides = new HashMap<>();
     jdbc.sql(
             "select o.* from assignment a join grade_override o on o.assignment = a.id where a.course = ?")
         .param(course)
         .query(row -> {
-          overrides.put(
-              MemberAssignment.read(row),
-              new GradeOverride(row.getDouble("percent"), row.getString("reason")));
+          overrides.put(MemberAssignment.read(row), read(row));
         });
     return overrides;
   }
@@ -53,21 +64,25 @@ public final class GradeOverrideTable {
         .update();
     override.ifPresent(it ->
         jdbc.sql(
-                "insert into item_override (member, assignment, kind, item, percent, reason) values (?, ?, ?, ?, ?, ?) on conflict do nothing")
+                "insert into item_override (member, assignment, kind, item, percent, reason, set_at) values (?, ?, ?, ?, ?, ?, ?) on conflict do nothing")
             .params(cell.columns())
-            .params(it.percent(), it.reason())
+            .params(it.percent(), it.reason(), OffsetDateTime.now(clock))
             .update());
   }
 
-  Map<MemberItem, GradeOverride> ofItems(MemberScope scope) {
-    Map<MemberItem, GradeOverride> overrides = new HashMap<>();
+  Map<MemberItem, StoredOverride> ofItems(MemberScope scope) {
+    Map<MemberItem, StoredOverride> overrides = new HashMap<>();
     scope
         .select(jdbc, "item_override")
         .query(row -> {
-          overrides.put(
-              MemberItem.read(row),
-              new GradeOverride(row.getDouble("percent"), row.getString("reason")));
+          overrides.put(MemberItem.read(row), read(row));
         });
     return overrides;
+  }
+
+  private static StoredOverride read(ResultSet row) throws SQLException {
+    return new StoredOverride(
+        new GradeOverride(row.getDouble("percent"), row.getString("reason")),
+        Timestamps.readOptional(row, "set_at").orElse(Instant.MAX));
   }
 }

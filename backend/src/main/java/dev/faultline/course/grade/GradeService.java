@@ -89,9 +89,10 @@ public final class GradeService {
   private <T> List<T> compute(
       MemberScope scope,
       List<CourseMember> learners,
-      Map<UUID, Integer> scores,
+      Map<UUID, Integer> previewed,
       Instant now,
       RowFunction<T> row) {
+    Map<UUID, Integer> scores = attempts.replacedScores(scope, previewed);
     // The accounts are read before the course's records. An account's work is copied to the course
     // before it is deleted, so this order misses no work during a concurrent deletion.
     List<AccountWork> work = attempts.of(scope, learners, scores);

@@ -10,6 +10,7 @@ import dev.faultline.course.grade.AttemptSummaryTable.AttemptSummary;
 import dev.faultline.course.grade.AttemptSummaryTable.ExerciseAttempt;
 import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.ItemKind;
+import dev.faultline.coursework.SolutionRevealTable;
 import dev.faultline.storage.DatabaseUnavailableException;
 import java.time.Clock;
 import java.time.Duration;
@@ -43,6 +44,8 @@ final class ItemAttemptReader {
   private static final Duration SETTLING = Duration.ofMinutes(10);
 
   private static final String IS_SUBMIT = "s.mode = 'submit' and s.superseded_by is null";
+  private static final String WAS_REVEALED =
+      ", " + SolutionRevealTable.WAS_REVEALED + " as was_revealed";
   private static final String IS_SOLVED = "true as is_passed, false as is_withheld";
 
   /// The submission has no verdict, an inconclusive one, or a pass that awaits its extended check.
@@ -56,6 +59,7 @@ final class ItemAttemptReader {
   private final JdbcClient jdbc;
   private final AttemptSummaryTable summaries;
   private final Clock clock;
+  private final KeptScoreTable kept;
 
   /// The attempts and marks that the course has recorded.
   ///
@@ -65,10 +69,19 @@ final class ItemAttemptReader {
       Set<MemberAssignment> authors,
       StoredMarks marks) {}
 
-  ItemAttemptReader(JdbcClient jdbc, AttemptSummaryTable summaries, Clock clock) {
+  ItemAttemptReader(
+      JdbcClient jdbc, AttemptSummaryTable summaries, Clock clock, KeptScoreTable kept) {
     this.jdbc = jdbc;
     this.summaries = summaries;
     this.clock = clock;
+    this.kept = kept;
+  }
+
+  /// The scores that replace those of the verdicts: `previewed`, and those that the course keeps.
+  Map<UUID, Integer> replacedScores(MemberScope scope, Map<UUID, Integer> previewed) {
+    Map<UUID, Integer> scores = kept.of(scope);
+    scores.putAll(previewed);
+    return scores;
   }
 
   /// The work in the accounts of `learners`, in their order.
@@ -76,14 +89,24 @@ final class ItemAttemptReader {
   /// @param scores replace those of the verdicts, by submission
   List<AccountWork> of(MemberScope scope, List<CourseMember> learners, Map<UUID, Integer> scores) {
     Map<UUID, List<GradedAnswer>> answers = new HashMap<>();
-    readAnswers(scope, ItemKind.PUZZLE, "solution", "t.exercise as item, " + IS_SOLVED, answers);
+    readAnswers(
+        scope,
+        ItemKind.PUZZLE,
+        "solution",
+        "t.exercise as item, " + IS_SOLVED + WAS_REVEALED,
+        answers);
     readAnswers(
         scope,
         ItemKind.CASE,
         "case_attempt",
-        "t.exercise as item, t.is_passed, t.is_withheld",
+        "t.exercise as item, t.is_passed, t.is_withheld" + WAS_REVEALED,
         answers);
-    readAnswers(scope, ItemKind.QUIZ, "solved_quiz", "t.quiz as item, " + IS_SOLVED, answers);
+    readAnswers(
+        scope,
+        ItemKind.QUIZ,
+        "solved_quiz",
+        "t.quiz as item, false as was_revealed, " + IS_SOLVED,
+        answers);
     return learners.stream()
         .map(it ->
             it.activeAccount()
@@ -97,7 +120,7 @@ final class ItemAttemptReader {
     Map<MemberItem, List<RecordedAttempt>> attempts = new HashMap<>();
     Set<MemberAssignment> authors = new HashSet<>();
     jdbc.sql(
-            "select r.*, coalesce(v.score, r.score) as result, s.superseded_by, v.kind as verdict_kind,"
+            "select r.*, coalesce(v.earned, v.score, r.score) as result, coalesce(v.score, r.score) as verdict_score, s.superseded_by, v.kind as verdict_kind,"
                 + " coalesce(v.kind, '') not in ('rejected', 'inconclusive') and not r.is_waived as uses_attempt, "
                 + IS_PENDING
                 + " as is_pending from course_member m join recorded_attempt r on r.member = m.id"
@@ -117,7 +140,8 @@ final class ItemAttemptReader {
                   submission.isPresent()
                       ? row.getBoolean("is_pending")
                       : row.getObject("score") == null,
-                  row.getBoolean("is_withheld"));
+                  row.getBoolean("is_withheld"),
+                  submission.map(scores::get).orElse(row.getInt("verdict_score")));
           MemberItem cell = MemberItem.read(row);
           if (!row.getBoolean("is_shared")) {
             authors.add(new MemberAssignment(cell.member(), cell.assignment()));
@@ -131,7 +155,8 @@ final class ItemAttemptReader {
                       row.getBoolean("uses_attempt"),
                       row.getObject("superseded_by") == null
                           && submission.filter(id -> isRejected(id, verdictKind, scores)).isEmpty(),
-                      row.getString("answer")));
+                      row.getString("answer"),
+                      row.getBoolean("had_key")));
         });
     attempts
         .values()
@@ -172,7 +197,7 @@ final class ItemAttemptReader {
     }
   }
 
-  /// @param columns the SQL for the columns `item`, `is_passed` and `is_withheld`
+  /// @param columns the SQL for the columns `item`, `is_passed`, `is_withheld` and `was_revealed`
   private void readAnswers(
       MemberScope scope,
       ItemKind kind,
@@ -192,7 +217,8 @@ final class ItemAttemptReader {
                       Timestamps.read(row, "created_at"),
                       row.getBoolean("is_passed"),
                       /* awaitsResult= */ row.getObject("is_passed") == null,
-                      row.getBoolean("is_withheld")));
+                      row.getBoolean("is_withheld"),
+                      row.getBoolean("was_revealed")));
         });
   }
 
@@ -244,9 +270,11 @@ final class ItemAttemptReader {
     Map<String, Integer> best = new HashMap<>();
     List<ExerciseAttempt> improved = new ArrayList<>();
     for (ExerciseAttempt it : summary.followedBy(newer)) {
+      // As in `ItemGrade`, a pass beats another attempt that earns the same.
+      int rank = 2 * it.attempt().score() + it.attempt().verdictScore() / 100;
       if (it.attempt().receivedAt().isBefore(before)
-          && it.attempt().score() > best.getOrDefault(it.exercise(), -1)) {
-        best.put(it.exercise(), it.attempt().score());
+          && rank > best.getOrDefault(it.exercise(), -1)) {
+        best.put(it.exercise(), rank);
         improved.add(it);
       }
     }
@@ -256,7 +284,7 @@ final class ItemAttemptReader {
   private List<ExerciseAttempt> submitted(UUID account, Instant from, Map<UUID, Integer> scores) {
     return jdbc
         .sql(
-            "select s.exercise, s.id, s.created_at, v.score, "
+            "select s.exercise, s.id, s.created_at, v.score, coalesce(v.earned, v.score) as earned, "
                 + IS_PENDING
                 + " as is_pending, v.kind from submission s"
                 + LATEST_VERDICT
@@ -273,10 +301,11 @@ final class ItemAttemptReader {
               new ExerciseAttempt(
                   row.getString("exercise"),
                   new ItemAttempt(
-                      Optional.of(id),
-                      Timestamps.read(row, "created_at"),
-                      scores.getOrDefault(id, row.getInt("score")),
-                      row.getBoolean("is_pending"))));
+                          Optional.of(id),
+                          Timestamps.read(row, "created_at"),
+                          scores.getOrDefault(id, row.getInt("earned")),
+                          row.getBoolean("is_pending"))
+                      .withVerdictScore(scores.getOrDefault(id, row.getInt("score")))));
         })
         .list()
         .stream()

@@ -53,9 +53,13 @@ public record ItemGrade(
               ? 0
               : policy.keptPercent(policy.daysLate(it.receivedAt(), dueAt), freeDays);
       int earned = it.score() * keptPercent;
-      // Doubling leaves room for rank 1: an attempt that awaits its result ranks above one that has
-      // earned nothing, and below one that has earned anything.
-      int rank = 2 * earned + (earned == 0 && keptPercent > 0 && it.isPending() ? 1 : 0);
+      // Doubling leaves room for odd ranks. Among attempts that earn the same, they prefer a pass
+      // with revealed stages, and one that awaits its result to one that has earned nothing.
+      boolean isPreferred =
+          keptPercent > 0
+              && ((earned == 0 && it.isPending())
+                  || (it.verdictScore() == 100 && it.score() < 100));
+      int rank = 2 * earned + (isPreferred ? 1 : 0);
       if (best == null
           || rank > bestRank
           || (rank == bestRank && it.receivedAt().isBefore(best.receivedAt()))) {
@@ -179,7 +183,7 @@ public record ItemGrade(
     return Stream.concat(
             counted.stream(),
             assessed.stream().filter(RecordedAttempt::mayCount).map(RecordedAttempt::result))
-        .filter(it -> it.score() == 100);
+        .filter(it -> it.verdictScore() == 100);
   }
 
   /// Whether it is an understanding check (a quiz generated from the learner's code) that was never

@@ -10,8 +10,14 @@ package dev.faultline.course.grade;
 /// @param answer depends on the item. It is the answer to a quiz, the design for a case, or the id
 ///   of a written answer or PDF. For code that staff review, it is the id of an earlier submission
 ///   with the same code, if there is one. Otherwise it is empty.
+/// @param hadKey whether the learner or a teammate had been given the item's key before
 public record RecordedAttempt(
-    ItemAttempt result, boolean isAssessed, boolean usesAttempt, boolean mayCount, String answer) {
+    ItemAttempt result,
+    boolean isAssessed,
+    boolean usesAttempt,
+    boolean mayCount,
+    String answer,
+    boolean hadKey) {
 
   /// Whether it was never graded, because a newer submission replaced it.
   boolean isSuperseded() {

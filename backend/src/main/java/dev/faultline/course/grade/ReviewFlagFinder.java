@@ -17,7 +17,7 @@ record ReviewFlagFinder(AssignmentGrade grade, List<AssignmentGrade> all, boolea
   /// The flag of `item`; empty if the server can grade it.
   Optional<ReviewFlag> of(ItemGrade item) {
     if (item.item().kind() != ItemKind.CHECK) {
-      return absent(item).or(() -> replaced(item));
+      return absent(item).or(() -> replaced(item)).or(() -> hadKey(item));
     }
     if (item.isUnasked()) {
       return Optional.of(new ReviewFlag(ReviewReason.TOO_FEW_QUESTIONS, item.isExcused()));
@@ -26,6 +26,18 @@ record ReviewFlagFinder(AssignmentGrade grade, List<AssignmentGrade> all, boolea
     return item.assessed().isEmpty()
         ? noPass(ItemKey.exercise(item.item().id())).or(this::notBegun)
         : Optional.empty();
+  }
+
+  /// Flags points that come from an attempt made after the key was out.
+  private static Optional<ReviewFlag> hadKey(ItemGrade item) {
+    return item.assessed().stream()
+        .filter(it -> it.hadKey() && item.computedPercent() > 0)
+        .filter(it ->
+            item.counted()
+                .map(ItemAttempt::receivedAt)
+                .equals(Optional.of(it.result().receivedAt())))
+        .findAny()
+        .map(_ -> new ReviewFlag(ReviewReason.HAD_KEY, /* keepsMark= */ false));
   }
 
   /// Flags a team's work for a learner who has not entered the room code. A learner with an attempt

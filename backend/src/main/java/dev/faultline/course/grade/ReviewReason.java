@@ -18,5 +18,12 @@ public enum ReviewReason {
   /// The learner's last on-time submission was never graded. While results are hidden until the
   /// deadline, a newer submission replaces an older one ungraded. The deadline then changed, and
   /// made the newer one late.
-  REPLACED
+  REPLACED,
+
+  /// The learner or a teammate had been given the item's key before the attempt that counts, for
+  /// example between the close and an extension.
+  HAD_KEY,
+
+  /// Work that arrived after an override earns more than it; see [StoredOverride].
+  OUTGROWN
 }

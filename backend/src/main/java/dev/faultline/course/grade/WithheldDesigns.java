@@ -48,7 +48,8 @@ record WithheldDesigns(
         attempt.receivedAt(),
         isWithheld ? 0 : attempt.score(),
         attempt.awaitsResult(),
-        isWithheld);
+        isWithheld,
+        isWithheld ? 0 : attempt.verdictScore());
   }
 
   /// Whether an assignment that was open at `receivedAt` still withholds the results of `item`. One

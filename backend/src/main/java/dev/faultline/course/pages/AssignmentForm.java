@@ -34,6 +34,7 @@ final class AssignmentForm {
   public @Nullable String maxAttempts;
   public @Nullable String limitMinutes;
   public @Nullable Boolean keepsSolutionsClosed;
+  public @Nullable Boolean acceptsPublicItems;
   public @Nullable Boolean closesPractice;
   public @Nullable String teamSize;
   public @Nullable Boolean learnersFormTeams;
@@ -96,6 +97,7 @@ final class AssignmentForm {
     form.usesFreeLateDays = fields.containsKey("usesFreeLateDays");
     form.withholds = fields.containsKey("withholds");
     form.keepsSolutionsClosed = fields.containsKey("keepsSolutionsClosed");
+    form.acceptsPublicItems = fields.containsKey("acceptsPublicItems");
     form.closesPractice = fields.containsKey("closesPractice");
     form.learnersFormTeams = fields.containsKey("learnersFormTeams");
     Stream<AssignmentItemForm> ticked =
@@ -119,6 +121,7 @@ final class AssignmentForm {
     form.maxAttempts = limit(it.limits().attempts());
     form.limitMinutes = limit(it.limits().minutes());
     form.keepsSolutionsClosed = it.limits().keepsSolutionsClosed();
+    form.acceptsPublicItems = it.hasPublicItems();
     form.closesPractice = it.limits().closesPractice();
     form.teamSize = it.hasTeams() ? limit(it.limits().teamSize()) : "";
     form.learnersFormTeams = it.limits().learnersFormTeams();

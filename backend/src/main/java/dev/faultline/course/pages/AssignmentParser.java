@@ -46,9 +46,16 @@ final class AssignmentParser {
   private final ItemCatalogue catalogue;
   private final GradeService grades;
   private final TeamTable teams;
+  private final PublicItemGuard guard;
   private final Clock clock;
 
-  AssignmentParser(ItemCatalogue catalogue, GradeService grades, TeamTable teams, Clock clock) {
+  AssignmentParser(
+      ItemCatalogue catalogue,
+      GradeService grades,
+      TeamTable teams,
+      PublicItemGuard guard,
+      Clock clock) {
+    this.guard = guard;
     this.teams = teams;
     this.catalogue = catalogue;
     this.grades = grades;
@@ -93,17 +100,21 @@ final class AssignmentParser {
             .filter(it -> it.dueAt().equals(dueAt.orElseThrow()))
             .map(it -> it.latePolicy().zone())
             .orElse(course.zone());
-    return new Assignment(
-        existing.map(Assignment::id).orElseGet(UUID::randomUUID),
-        course.id(),
-        title.orElseThrow(),
-        opensAt.orElseThrow(),
-        dueAt.orElseThrow(),
-        new LatePolicy(lateDays, latePercent, lateZone, Boolean.TRUE.equals(form.usesFreeLateDays)),
-        weight,
-        Boolean.TRUE.equals(form.withholds),
-        items,
-        assessment);
+    Assignment assignment =
+        new Assignment(
+            existing.map(Assignment::id).orElseGet(UUID::randomUUID),
+            course.id(),
+            title.orElseThrow(),
+            opensAt.orElseThrow(),
+            dueAt.orElseThrow(),
+            new LatePolicy(
+                lateDays, latePercent, lateZone, Boolean.TRUE.equals(form.usesFreeLateDays)),
+            weight,
+            Boolean.TRUE.equals(form.withholds),
+            items,
+            assessment);
+    return guard.check(
+        assignment, existing, Boolean.TRUE.equals(form.acceptsPublicItems), clock.instant());
   }
 
   /// @param opensAt empty if that field is invalid

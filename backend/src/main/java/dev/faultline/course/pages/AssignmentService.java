@@ -75,6 +75,9 @@ final class AssignmentService {
     logSaved(teacher, assignment);
     logOptions(teacher.member(), existing, assignment);
     categories.setCategory(teacher.member(), assignment, form.category);
+    if (assignment.hasPublicItems() && existing.filter(Assignment::hasPublicItems).isEmpty()) {
+      audit.append(teacher.member(), "public-items-accepted", assignment.title());
+    }
     if (!assignment.assessment().equals(existing.flatMap(Assignment::assessment))) {
       audit.append(
           teacher.member(),

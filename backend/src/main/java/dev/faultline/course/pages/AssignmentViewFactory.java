@@ -68,7 +68,7 @@ final class AssignmentViewFactory {
                 categories.scheme(course.id()),
                 teamSources),
             picker.choices(course, existing, form, language),
-            picker.warnings(course, others, language));
+            picker.warnings(course, existing, others, language));
     if (existing.isPresent()) {
       boolean hasSections = !sections.names(course.id()).isEmpty();
       page.with(new StoredAssignmentView(existing.get(), schedule.sections(), hasSections))

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.server.ServerWebExchange;
@@ -69,6 +70,7 @@ final class CourseJsonFactory {
       int maxAttempts,
       int limitMinutes,
       boolean keepsSolutionsClosed,
+      boolean acceptsPublicItems,
       boolean closesPractice,
       int teamSize,
       boolean learnersFormTeams,
@@ -80,6 +82,7 @@ final class CourseJsonFactory {
           limits.attempts(),
           limits.minutes(),
           limits.keepsSolutionsClosed(),
+          assignment.hasPublicItems(),
           limits.closesPractice(),
           limits.teamSize(),
           limits.learnersFormTeams(),
@@ -141,6 +144,13 @@ final class CourseJsonFactory {
     Course course = membership.course();
     CourseMember member = membership.member();
     SectionRules sections = assignments.sections(MemberScope.only(member));
+    Set<UUID> secret =
+        member.isStaff()
+            ? Set.of()
+            : grades.of(member).assignments().stream()
+                .filter(it -> it.hidesItems(clock.instant()))
+                .map(it -> it.assignment().id())
+                .collect(Collectors.toSet());
     return new CourseJson(
         course.id(),
         course.title(),
@@ -152,7 +162,7 @@ final class CourseJsonFactory {
         assignments.of(course.id()).stream()
             .map(it -> member.isStaff() ? it : sections.applied(member, it))
             .filter(it -> isVisible(it.opensAt(), member))
-            .map(CourseJsonFactory::assignment)
+            .map(it -> assignment(secret.contains(it.id()) ? it.withItems(List.of()) : it))
             .toList());
   }
 

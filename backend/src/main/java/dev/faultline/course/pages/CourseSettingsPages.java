@@ -23,13 +23,19 @@ final class CourseSettingsPages {
   private final CourseAccess access;
   private final CourseService courses;
   private final CourseCopyService copies;
+  private final ScheduleService schedules;
 
   record SettingsView(CourseForm form, List<String> zones) {}
 
-  CourseSettingsPages(CourseAccess access, CourseService courses, CourseCopyService copies) {
+  CourseSettingsPages(
+      CourseAccess access,
+      CourseService courses,
+      CourseCopyService copies,
+      ScheduleService schedules) {
     this.access = access;
     this.courses = courses;
     this.copies = copies;
+    this.schedules = schedules;
   }
 
   @GetMapping(COURSE + "/settings")
@@ -47,9 +53,15 @@ final class CourseSettingsPages {
     return change.apply(
         () -> {
           courses.update(teacher, form);
+          if (requester.form().containsKey("keepsLocalTimes")) {
+            schedules.keepLocalTimes(teacher, CourseFields.zone(form.timeZone()));
+          }
           return Page.redirect("courses/" + course);
         },
-        () -> page(teacher).with("form", form));
+        () ->
+            page(teacher)
+                .with("form", form)
+                .with("keepsLocalTimes", requester.form().containsKey("keepsLocalTimes")));
   }
 
   @PostMapping(COURSE + "/join-link")

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
@@ -26,7 +27,10 @@ final class ItemPickerFactory {
 
   private final ItemCatalogue catalogue;
 
-  ItemPickerFactory(ItemCatalogue catalogue) {
+  private final PublicItemGuard guard;
+
+  ItemPickerFactory(ItemCatalogue catalogue, PublicItemGuard guard) {
+    this.guard = guard;
     this.catalogue = catalogue;
   }
 
@@ -38,24 +42,22 @@ final class ItemPickerFactory {
   /// What an instructor should know before choosing an item.
   ///
   /// @param usedIn the titles of the other assignments that have each item
-  /// @param publicSolutions the exercises for which any visitor can get a solution
-  /// @param laterMilestones the exercises that start from the code of an earlier one
+  /// @param publicItems tests whether learners could have had an item's key
   /// @param disclosures where the course's lessons show each exercise's reference solution
   record ItemWarningsView(
       Map<ItemKey, String> usedIn,
-      Set<ItemKey> publicSolutions,
-      Set<ItemKey> laterMilestones,
+      PublicItems publicItems,
       Map<ItemKey, List<String>> disclosures) {}
 
-  /// @param key the value of its checkbox, and the name of its points field
-  record ItemChoice(ItemCatalogue.ItemLabel label, String key, boolean isChosen, String points) {
-    /// Whether it is one of the site's quizzes, puzzles or cases, which a visitor can solve while
-    /// signed out.
-    public boolean hasPublicAnswer() {
-      return List.of(ItemKind.QUIZ, ItemKind.PUZZLE, ItemKind.CASE).contains(label.kind())
-          && ContentNamespace.of(label.id()).isEmpty();
+  /// Lets the template call the test.
+  record PublicItems(Predicate<ItemKey> test) {
+    public boolean contains(ItemKey item) {
+      return test.test(item);
     }
   }
+
+  /// @param key the value of its checkbox, and the name of its points field
+  record ItemChoice(ItemCatalogue.ItemLabel label, String key, boolean isChosen, String points) {}
 
   /// @param title empty for items that are no longer on the site
   /// @param note see [ItemCatalogue.ChapterLesson]
@@ -98,7 +100,8 @@ final class ItemPickerFactory {
     return new ItemChoicesView(chapters, lessons, unpublished);
   }
 
-  ItemWarningsView warnings(Course course, List<Assignment> others, Language language) {
+  ItemWarningsView warnings(
+      Course course, Optional<Assignment> edited, List<Assignment> others, Language language) {
     Map<ItemKey, String> usedIn = new HashMap<>();
     for (Assignment other : others) {
       for (AssignmentItem item : other.items()) {
@@ -108,8 +111,7 @@ final class ItemPickerFactory {
     }
     return new ItemWarningsView(
         usedIn,
-        catalogue.withPublicSolutions(course.id()),
-        catalogue.laterMilestones(course.id()),
+        new PublicItems(guard.publicItems(course.id(), edited)),
         catalogue.disclosures(course.id(), language));
   }
 

@@ -108,7 +108,9 @@ final class LearningViewFactory {
                 new LearnerAssignmentView(
                     it,
                     it.state(now),
-                    it.hidesItems(now) ? List.of() : itemViews(it, learner.member(), language)))
+                    it.hidesItems(now) || (it.wasMissed(now) && items.hasPrivate(it.assignment()))
+                        ? List.of()
+                        : itemViews(it, learner.member(), language)))
             .sorted(Comparator.comparing(it -> it.state() == AssignmentState.CLOSED))
             .toList();
     LearningView view =

@@ -14,8 +14,11 @@ import dev.faultline.course.SectionTimes;
 import dev.faultline.web.FormErrors;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Service;
 
 /// Changes when assignments open and are due, for the whole class or for single sections. It logs
@@ -96,6 +99,27 @@ final class ScheduleService {
     errors.check(
         "items", () -> AssignmentConstraints.requireCheckedExercises(assignments.of(course.id())));
     errors.throwIfAny();
+  }
+
+  /// Moves the times that are still to come, so that they read the same in `zone` as in the
+  /// course's present zone. Extensions stay.
+  void keepLocalTimes(CourseAccess.Membership teacher, ZoneId zone) {
+    UnaryOperator<Instant> move =
+        it ->
+            it.isAfter(clock.instant())
+                ? it.atZone(teacher.course().zone()).withZoneSameLocal(zone).toInstant()
+                : it;
+    SectionRules stored = sections.rules(MemberScope.only(teacher.member()));
+    for (Assignment it : assignments.of(teacher.course().id())) {
+      Assignment moved = it.rescheduled(move.apply(it.opensAt()), move.apply(it.dueAt()), zone);
+      assignments.save(moved);
+      for (SectionTimes times : stored.of(it)) {
+        sections.setTimes(
+            it.id(),
+            new SectionTimes(
+                times.section(), times.opens().map(move), times.due().map(move), times.roomCode()));
+      }
+    }
   }
 
   private void requireValidTimes(CourseAccess.Membership teacher, Assignment assignment) {

@@ -13,6 +13,7 @@ import java.time.OffsetDateTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -63,12 +64,13 @@ final class RegradeDryRunTable {
   }
 
   /// Records the result for every dry run that waits for `submission`.
-  void finish(UUID submission, Optional<Verdict> verdict) {
+  void finish(UUID submission, Optional<Verdict> verdict, int earned) {
     jdbc.sql(
-            "update regrade_result set is_finished = true, packed = :packed where submission = :submission and not is_finished")
+            "update regrade_result set is_finished = true, packed = :packed, earned = :earned where submission = :submission and not is_finished")
         .param(
             "packed",
             verdict.map(it -> CompressedText.compress(json.writeValueAsString(it))).orElse(null))
+        .param("earned", earned)
         .param("submission", submission)
         .update();
   }
@@ -104,7 +106,7 @@ final class RegradeDryRunTable {
   private Map<UUID, RegradeDryRun.NewVerdict> verdicts(UUID course) {
     Map<UUID, RegradeDryRun.NewVerdict> verdicts = new HashMap<>();
     jdbc.sql(
-            "select submission, member, old_score, packed from regrade_result where course = ? and packed is not null")
+            "select submission, member, old_score, earned, packed from regrade_result where course = ? and packed is not null")
         .param(course)
         .query(row -> {
           byte[] packed = row.getBytes("packed");
@@ -117,7 +119,8 @@ final class RegradeDryRunTable {
                     row.getObject("member", UUID.class),
                     exercise.get(),
                     row.getInt("old_score"),
-                    verdict.score(),
+                    Objects.requireNonNullElse(
+                        row.getObject("earned", Integer.class), verdict.score()),
                     verdict.says(),
                     () -> decode(packed)));
           }

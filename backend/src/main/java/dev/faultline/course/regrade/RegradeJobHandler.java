@@ -1,10 +1,9 @@
 package dev.faultline.course.regrade;
 
-import dev.faultline.grader.GradingProgressListener;
-import dev.faultline.grader.Submission;
+import dev.faultline.content.model.Exercise;
 import dev.faultline.grader.Verdict;
 import dev.faultline.submission.StoredSubmission;
-import dev.faultline.submission.grading.GraderGateway;
+import dev.faultline.submission.grading.CourseworkGrader;
 import dev.faultline.submission.grading.GradingJobHandler;
 import dev.faultline.submission.grading.GradingService;
 import dev.faultline.submission.job.GradingJobKind;
@@ -18,10 +17,10 @@ final class RegradeJobHandler implements GradingJobHandler {
 
   private final RegradeDryRunTable dryRuns;
   private final ContentSnapshotHolder content;
-  private final GraderGateway grader;
+  private final CourseworkGrader grader;
 
   RegradeJobHandler(
-      RegradeDryRunTable dryRuns, ContentSnapshotHolder content, GraderGateway grader) {
+      RegradeDryRunTable dryRuns, ContentSnapshotHolder content, CourseworkGrader grader) {
     this.dryRuns = dryRuns;
     this.content = content;
     this.grader = grader;
@@ -34,19 +33,19 @@ final class RegradeJobHandler implements GradingJobHandler {
 
   @Override
   public Optional<Runnable> grade(StoredSubmission stored, int attempt) {
-    Optional<Verdict> verdict =
+    Optional<Exercise> exercise =
         GradingService.awaitValidated(content, stored.exercise())
             .catalogue()
-            .exercise(stored.exercise())
-            .map(it ->
-                grader.grade(
-                    new Submission(it.spec(), stored.files(), stored.mode()),
-                    GradingProgressListener.NONE))
+            .exercise(stored.exercise());
+    Optional<Verdict> verdict =
+        exercise
+            .map(it -> grader.grade(stored, it))
             .filter(it -> it.verdict() != Verdict.Kind.INCONCLUSIVE);
     // During an outage of the grader, no result is recorded, and the job is left for a retry.
-    if (verdict.isEmpty() && grader.outage().isPresent()) {
+    if (verdict.isEmpty() && grader.gateway().outage().isPresent()) {
       return Optional.empty();
     }
-    return Optional.of(() -> dryRuns.finish(stored.id(), verdict));
+    int earned = verdict.map(it -> grader.earned(stored, exercise.orElseThrow(), it)).orElse(0);
+    return Optional.of(() -> dryRuns.finish(stored.id(), verdict, earned));
   }
 }

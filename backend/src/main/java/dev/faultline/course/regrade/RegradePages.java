@@ -1,5 +1,7 @@
 package dev.faultline.course.regrade;
 
+import dev.faultline.casestudy.DesignRegrader;
+import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.content.model.Language;
 import dev.faultline.course.Course;
 import dev.faultline.course.CourseAccess;
@@ -29,6 +31,7 @@ final class RegradePages {
   private final RegradeRunner runner;
   private final RegradeService regrades;
   private final QuizRegradeService quizzes;
+  private final CaseRegradeService cases;
 
   /// @param answersSeen the fingerprint of `answers`, which the form sends back
   record QuizRegradeView(
@@ -49,11 +52,13 @@ final class RegradePages {
       CourseAccess access,
       RegradeRunner runner,
       RegradeService regrades,
-      QuizRegradeService quizzes) {
+      QuizRegradeService quizzes,
+      CaseRegradeService cases) {
     this.access = access;
     this.runner = runner;
     this.regrades = regrades;
     this.quizzes = quizzes;
+    this.cases = cases;
   }
 
   @GetMapping(PATH)
@@ -65,7 +70,8 @@ final class RegradePages {
         Page.form(
                 "course/regrade",
                 new QuizRegradeView(preview.changes(), fingerprint, preview.becameMultiple()))
-            .with("course", taught);
+            .with("course", taught)
+            .with("caseRegrade", cases.preview(course, ContentNamespace.published(course)));
 
     RegradeDryRun run = runner.dryRun(course).orElse(null);
     if (run == null) {
@@ -114,6 +120,17 @@ final class RegradePages {
       if (!quizzes.apply(teacher, String.valueOf(form.run()))) {
         throw RequestRefusedException.of(HttpStatus.CONFLICT, "dry-run-gone");
       }
+      return Page.redirect("courses/" + course + "/audit");
+    });
+  }
+
+  @PostMapping(PATH + "/cases")
+  Page applyCases(@PathVariable UUID course, Requester requester, StaffChange change) {
+    CourseMember teacher = access.instructor(course, requester).member();
+    List<DesignRegrader.NewResult> results =
+        cases.outdated(course, ContentNamespace.published(course));
+    return change.apply(() -> {
+      cases.apply(teacher, results);
       return Page.redirect("courses/" + course + "/audit");
     });
   }

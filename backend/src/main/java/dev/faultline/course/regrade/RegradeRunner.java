@@ -43,12 +43,14 @@ final class RegradeRunner {
   }
 
   /// The submissions whose verdict is inconclusive, or comes from another version of the exercise,
-  /// the engine or the grader. Any other submission would get the same verdict again.
+  /// the engine or the grader, and those that only another course has regraded. Any other
+  /// submission would get the same verdict again.
   List<ClassSubmissionReader.ClassSubmission> outdated(UUID course) {
     List<CourseMember> learners = assigned.learners(course);
     List<ClassSubmissionReader.ClassSubmission> found = new ArrayList<>();
     // The members of a team have the same submissions.
     Set<UUID> seen = new HashSet<>();
+    Set<UUID> kept = regrades.keptScores(course).keySet();
     for (Exercise exercise : assigned.of(course)) {
       int engineVersion = exercise.spec().engineVersion();
       Predicate<Verdict> isOutdated =
@@ -59,7 +61,9 @@ final class RegradeRunner {
                   || it.graderVersion() != Judge.VERSION;
       learners.stream()
           .flatMap(it -> reader.of(it, exercise.id()).stream())
-          .filter(it -> it.isSubmit() && it.verdict().filter(isOutdated).isPresent())
+          .filter(it ->
+              it.isSubmit()
+                  && (kept.contains(it.id()) || it.verdict().filter(isOutdated).isPresent()))
           .filter(it -> seen.add(it.id()))
           .forEach(found::add);
     }

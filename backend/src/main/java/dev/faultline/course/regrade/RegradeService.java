@@ -5,19 +5,15 @@ import dev.faultline.course.CourseAuditLog;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.MemberAssignment;
 import dev.faultline.course.grade.AssignmentGrade;
-import dev.faultline.course.grade.AttemptSummaryTable;
 import dev.faultline.course.grade.GradeService;
 import dev.faultline.course.grade.ItemAttempt;
 import dev.faultline.course.grade.LearnerGrades;
-import dev.faultline.submission.StoredSubmission;
 import dev.faultline.submission.VerdictLocalizedText;
-import dev.faultline.submission.VerdictRecorder;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
@@ -29,9 +25,8 @@ import org.springframework.transaction.support.TransactionOperations;
 final class RegradeService {
 
   private final GradeService grades;
-  private final VerdictRecorder recorder;
+  private final RegradeWriter writer;
   private final CourseAuditLog audit;
-  private final AttemptSummaryTable summaries;
   private final TransactionOperations transactions;
 
   record GradeChange(
@@ -45,15 +40,17 @@ final class RegradeService {
 
   RegradeService(
       GradeService grades,
-      VerdictRecorder recorder,
+      RegradeWriter writer,
       CourseAuditLog audit,
-      AttemptSummaryTable summaries,
       TransactionOperations transactions) {
     this.grades = grades;
-    this.recorder = recorder;
+    this.writer = writer;
     this.audit = audit;
-    this.summaries = summaries;
     this.transactions = transactions;
+  }
+
+  Map<UUID, Integer> keptScores(UUID course) {
+    return writer.keptScores(course);
   }
 
   /// The grades that the dry run would change. An overridden grade never changes.
@@ -92,13 +89,7 @@ final class RegradeService {
     List<GradeChange> changes = changes(teacher.course(), run, Language.EN);
     Map<UUID, RegradeDryRun.NewVerdict> verdicts = run.verdicts();
     transactions.executeWithoutResult(_ -> {
-      Set<UUID> visitors = new LinkedHashSet<>();
-      verdicts.forEach((id, it) ->
-          recorder
-              .storeRegrade(id, it.full().get())
-              .map(StoredSubmission::visitor)
-              .ifPresent(visitors::add));
-      visitors.forEach(summaries::invalidate);
+      writer.store(teacher.course(), verdicts);
       audit.append(teacher, "regraded", verdicts.size());
       for (GradeChange it : changes) {
         audit.appendAbout(
@@ -124,14 +115,21 @@ final class RegradeService {
         .distinct()
         .forEach(submission -> {
           RegradeDryRun.NewVerdict it = verdicts.get(submission);
-          if (it != null && it.score() != it.oldScore()) {
+          int oldScore =
+              before.items().stream()
+                  .flatMap(item -> item.counted().stream())
+                  .filter(one -> one.submission().equals(Optional.of(submission)))
+                  .map(ItemAttempt::score)
+                  .findFirst()
+                  .orElse(it == null ? 0 : it.oldScore());
+          if (it != null && it.score() != oldScore) {
             String headline =
                 VerdictLocalizedText.of(it.exercise().spec(), language).render(it.headline());
             reasons.add(
                 new ScoreChange(
                     submission,
                     it.exercise().title().in(language),
-                    it.oldScore(),
+                    oldScore,
                     it.score(),
                     headline));
           }

@@ -7,6 +7,7 @@ import dev.faultline.course.AssignmentItem;
 import dev.faultline.course.AssignmentTable;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
+import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.ItemKind;
 import dev.faultline.web.RequestRefusedException;
 import dev.faultline.web.content.ContentSnapshotHolder;
@@ -65,7 +66,8 @@ public final class AssignedExercises {
     CourseCatalogue catalogue = content.current().catalogue();
     return from.flatMap(it -> it.items().stream())
         .filter(it -> it.kind() == ItemKind.EXERCISE)
-        .map(AssignmentItem::id)
+        .flatMap(AssignmentItem::versions)
+        .map(ItemKey::id)
         .distinct()
         .flatMap(id -> catalogue.exercise(id).stream())
         .toList();

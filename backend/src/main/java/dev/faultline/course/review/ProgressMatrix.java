@@ -84,7 +84,7 @@ final class ProgressMatrix {
     boolean isAnswered = item.item().kind().hasKey() && !item.assessed().isEmpty();
     Optional<ItemAttempt> result =
         isAnswered ? Optional.of(item.assessed().getLast().result()) : item.counted();
-    if (result.isPresent() && result.get().score() == 100) {
+    if (result.isPresent() && result.get().verdictScore() == 100) {
       return new ProgressCell("passed", "✓");
     }
     if (isAnswered) {

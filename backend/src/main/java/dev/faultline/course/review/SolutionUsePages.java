@@ -20,7 +20,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/// Lists the assessed work that may come from a published solution. The course page and the
+/// Lists the work for marks that may come from a published solution. The course page and the
 /// gradebook load its summary separately, so that they never wait for a comparison.
 @RestController
 final class SolutionUsePages {
@@ -74,7 +74,7 @@ final class SolutionUsePages {
       List<AssignmentGrade> assessed =
           row.assignments().stream()
               .filter(it ->
-                  (it.assignment().isAssessed() || it.assignment().withholds()) && it.hasWork())
+                  (it.assignment().isAssessed() || it.assignment().weight() > 0) && it.hasWork())
               .toList();
       List<SolutionUseFinder.StageReveal> reveals =
           assessed.isEmpty() ? List.of() : solutions.reveals(row.member());

@@ -72,6 +72,7 @@ final class MemberMergeTable {
       jdbc.update(update, member.id(), entry.id());
     }
     jdbc.update("delete from course_member where id = ?", entry.id());
+    jdbc.update("update course_member set is_admitted = true where id = ?", member.id());
   }
 
   /// Where both have a timer row for an assignment, keeps the member's, with the larger of each

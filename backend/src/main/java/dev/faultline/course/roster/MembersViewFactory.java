@@ -1,10 +1,13 @@
 package dev.faultline.course.roster;
 
+import dev.faultline.course.AdmissionTable;
 import dev.faultline.course.CourseAccess;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
+import dev.faultline.course.MemberScope;
 import dev.faultline.course.SectionTable;
 import dev.faultline.web.Page;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,18 +22,26 @@ final class MembersViewFactory {
   private final SectionTable sections;
   private final CourseMemberTable members;
   private final RosterMatchService matches;
+  private final AdmissionTable admissions;
 
   /// @param assisted the sections to which each assistant is limited
+  /// @param unlisted the learners who wait for admission, and have no claim to confirm
   record MembersView(
       List<CourseMember> members,
       List<String> sectionNames,
       Map<UUID, Set<String>> assisted,
-      RosterMatchService.MatchOverview matching) {}
+      RosterMatchService.MatchOverview matching,
+      List<CourseMember> unlisted) {}
 
-  MembersViewFactory(CourseMemberTable members, RosterMatchService matches, SectionTable sections) {
+  MembersViewFactory(
+      CourseMemberTable members,
+      RosterMatchService matches,
+      SectionTable sections,
+      AdmissionTable admissions) {
     this.sections = sections;
     this.members = members;
     this.matches = matches;
+    this.admissions = admissions;
   }
 
   Page page(CourseAccess.Membership teacher) {
@@ -38,8 +49,12 @@ final class MembersViewFactory {
     Map<UUID, Set<String>> assisted =
         all.stream().collect(Collectors.toMap(CourseMember::id, sections::assistedBy));
     UUID course = teacher.course().id();
+    RosterMatchService.MatchOverview matching = matches.overview(course, all);
+    Set<UUID> waiting = new HashSet<>(admissions.waiting(MemberScope.allOf(course)));
+    matching.claims().forEach(it -> waiting.remove(it.member().id()));
+    List<CourseMember> unlisted = all.stream().filter(it -> waiting.contains(it.id())).toList();
     return teacher.page(
         "course/members",
-        new MembersView(all, sections.names(course), assisted, matches.overview(course, all)));
+        new MembersView(all, sections.names(course), assisted, matching, unlisted));
   }
 }

@@ -1,5 +1,6 @@
 package dev.faultline.course.roster;
 
+import dev.faultline.course.AdmissionTable;
 import dev.faultline.course.CourseAuditLog;
 import dev.faultline.course.CourseMember;
 import dev.faultline.course.CourseMemberTable;
@@ -19,6 +20,7 @@ final class RosterImportService {
   private final SectionTable sections;
   private final CourseAuditLog audit;
   private final SectionMoveGuard moves;
+  private final AdmissionTable admissions;
 
   record RosterImport(RosterPlan plan, boolean isApplied) {}
 
@@ -26,11 +28,13 @@ final class RosterImportService {
       CourseMemberTable members,
       SectionTable sections,
       CourseAuditLog audit,
-      SectionMoveGuard moves) {
+      SectionMoveGuard moves,
+      AdmissionTable admissions) {
     this.members = members;
     this.sections = sections;
     this.audit = audit;
     this.moves = moves;
+    this.admissions = admissions;
   }
 
   /// Applies all of the file's changes if `isApproved` accepts them, and otherwise none.
@@ -44,6 +48,7 @@ final class RosterImportService {
     if (isApplied) {
       moves.keepingDeadlines(
           teacher.course(), () -> plan.changes().forEach(it -> apply(teacher, it)));
+      admissions.setHasClassList(teacher.course());
       long added = plan.count("add");
       audit.append(teacher, "roster-imported", added, plan.changes().size() - added);
     }
@@ -52,13 +57,16 @@ final class RosterImportService {
 
   private void apply(CourseMember teacher, RosterPlan.MemberChange change) {
     RosterEntry entry = change.after();
+    change.member().ifPresent(it -> admissions.admit(it.id()));
     if (change.member().isEmpty()) {
       // Every member needs a unique address, so a row without one gets a placeholder.
       String email =
           entry.email().isEmpty() ? UUID.randomUUID() + "@roster.invalid" : entry.email();
-      members.insert(
+      CourseMember listed =
           CourseMember.unclaimed(
-              teacher.course(), CourseMember.CourseRole.LEARNER, email, entry.name(), entry.ids()));
+              teacher.course(), CourseMember.CourseRole.LEARNER, email, entry.name(), entry.ids());
+      members.insert(listed);
+      admissions.admit(listed.id());
     } else if (!change.oldValues().equals(change.newValues())) {
       CourseMember member = change.member().get();
       members.update(member.id(), entry.name(), entry.ids());

@@ -111,7 +111,7 @@ final class RosterPlanner {
       notes.add(RosterNote.warning("inactive", entry.row(), member.name()));
     } else if (member.isStaff() && !isByAddress) {
       notes.add(RosterNote.warning("staff", entry.row(), member.name()));
-    } else if (!isByAddress
+    } else if ((!isByAddress || isSelfDeclared(member))
         && isNamed(member)
         && !RosterValues.isSameName(member.name(), entry.name())
         && !choices.accepts("other-name")) {
@@ -121,6 +121,14 @@ final class RosterPlanner {
     } else {
       update(member, entry);
     }
+  }
+
+  /// Whether `member` has joined before being on any list, so that they may have typed another
+  /// learner's address.
+  private static boolean isSelfDeclared(CourseMember member) {
+    return !member.isStaff()
+        && member.account().isPresent()
+        && member.rosterIds().equals(CourseMember.RosterIds.NONE);
   }
 
   /// The members who have the row's address, or its student number or login. If one member matches

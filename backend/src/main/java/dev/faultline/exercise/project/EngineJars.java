@@ -8,6 +8,7 @@ import java.lang.classfile.ClassFile;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -24,17 +25,36 @@ record EngineJars(byte[] api, byte[] apiSources, byte[] simulator) {
   private static final String SOURCES = "api-sources/";
   private static final String ENGINES = "dev/faultline/engine/";
 
-  /// For each role of two-phase commit, the engine's strategy that plays the other side. Scenarios
-  /// cannot run without it, so it stays in the jar although it solves another exercise.
-  private static final Map<String, String> COUNTERPARTS =
+  /// A strategy without which a role's scenarios cannot run, so that it stays in the jar.
+  ///
+  /// @param solves the role of the exercise that it solves, as `ENGINE/ROLE`
+  private record Counterpart(String path, String solves) {}
+
+  private static final Counterpart COORDINATOR =
+      new Counterpart("commit/twophase/PlainCoordinator", "commit/coordinator");
+  private static final Counterpart NEW_RENO =
+      new Counterpart("network/transport/NewRenoBaseline", "network/congestion-control");
+
+  private static final Map<String, Counterpart> COUNTERPARTS =
       Map.of(
-          "commit/coordinator", "commit/twophase/PlainParticipant",
-          "commit/participant", "commit/twophase/PlainCoordinator",
-          "commit/service", "commit/twophase/PlainCoordinator");
+          "commit/coordinator",
+              new Counterpart("commit/twophase/PlainParticipant", "commit/participant"),
+          "commit/participant", COORDINATOR,
+          "commit/service", COORDINATOR,
+          "network/congestion-control", NEW_RENO);
 
   /// Roles with the same key get the same jars.
   static String cacheKey(String engine, String role) {
-    return COUNTERPARTS.getOrDefault(engine + "/" + role, engine);
+    return counterpart(engine, role).map(Counterpart::path).orElse(engine);
+  }
+
+  /// The role, as `ENGINE/ROLE`, whose solution the jars of `role` hold in compiled form.
+  static Optional<String> solvedRole(String engine, String role) {
+    return counterpart(engine, role).map(Counterpart::solves);
+  }
+
+  private static Optional<Counterpart> counterpart(String engine, String role) {
+    return Optional.ofNullable(COUNTERPARTS.get(engine + "/" + role));
   }
 
   /// @param engine name of the engine, of the form `[a-z]+`
@@ -46,7 +66,8 @@ record EngineJars(byte[] api, byte[] apiSources, byte[] simulator) {
     List<String> api = List.of("dev/faultline/api/", enginePath + "api/");
     List<String> simulator = List.of("dev/faultline/sim/", "dev/faultline/check/", enginePath);
     Set<String> solutions = new HashSet<>(solutions(engine, files));
-    solutions.remove(ENGINES + COUNTERPARTS.getOrDefault(engine + "/" + role, ""));
+    solutions.add(ENGINES + NEW_RENO.path());
+    counterpart(engine, role).ifPresent(it -> solutions.remove(ENGINES + it.path()));
     return new EngineJars(
         jar(files, "", name -> isBelow(api, name)),
         jar(files, SOURCES, name -> isBelow(api, name)),

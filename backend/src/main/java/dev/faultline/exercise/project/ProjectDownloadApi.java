@@ -63,6 +63,10 @@ final class ProjectDownloadApi {
       ServerWebExchange exchange) {
     Exercise found = downloadable(requester, lesson, exercise);
 
+    Optional<String> solved = EngineJars.solvedRole(found.spec().engine(), found.spec().role());
+    if (solved.filter(it -> access.hidesSolutionsOfRole(requester, it)).isPresent()) {
+      throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "download-withheld");
+    }
     ProjectContents contents = contents(requester, found);
     String fileName = "faultline-" + lesson + "-" + exercise + ".zip";
     if (!exchange.getRequest().getQueryParams().containsKey("mine")) {

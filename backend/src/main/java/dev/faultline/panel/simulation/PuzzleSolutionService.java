@@ -61,19 +61,25 @@ final class PuzzleSolutionService {
 
   /// Records that the requester reveals the recorded solution. That does not solve the puzzle.
   void reveal(Requester requester, Puzzle puzzle) {
-    reveals.add(requester.idOrNew(), puzzle.id(), SolutionRevealTable.NO_STAGE);
+    UUID visitor = requester.idOrNew();
+    rules
+        .twins(visitor, ItemKey.puzzle(puzzle.id()))
+        .forEach(it -> reveals.add(visitor, it.id(), SolutionRevealTable.NO_STAGE));
   }
 
   /// Records that the requester solved `puzzle` with the actions of `panel`.
   void save(Requester requester, Puzzle puzzle, ShareLinkToken.Panel panel, Instant receivedAt) {
     UUID visitor = requester.idOrNew();
+    boolean wasRevealed =
+        reveals.of(visitor).stream()
+            .anyMatch(it -> it.forfeits() && it.exercise().equals(puzzle.id()));
     rules.record(
         visitor,
         new NewAttempt(
             ItemKey.puzzle(puzzle.id()),
             receivedAt,
             Optional.empty(),
-            /* score= */ 100,
+            /* score= */ wasRevealed ? 0 : 100,
             /* answer= */ ""));
     table.save(visitor, puzzle, panel.actions().size(), panel.encode(), receivedAt);
   }

@@ -1,7 +1,6 @@
 package dev.faultline.submission.grading;
 
 import dev.faultline.content.model.Exercise;
-import dev.faultline.grader.GradingProgressListener;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
@@ -30,14 +29,14 @@ final class ExtendedCheckHandler implements GradingJobHandler {
   private final VerdictTable verdicts;
   private final VerdictRecorder recorder;
   private final ContentSnapshotHolder content;
-  private final GraderGateway grader;
+  private final CourseworkGrader grader;
   private final GradingProgressTracker tracker;
 
   ExtendedCheckHandler(
       VerdictTable verdicts,
       VerdictRecorder recorder,
       ContentSnapshotHolder content,
-      GraderGateway grader,
+      CourseworkGrader grader,
       GradingProgressTracker tracker) {
     this.tracker = tracker;
     this.verdicts = verdicts;
@@ -53,7 +52,7 @@ final class ExtendedCheckHandler implements GradingJobHandler {
 
   @Override
   public Optional<Runnable> grade(StoredSubmission stored, int attempt) {
-    LockSupport.parkNanos(grader.extendedCheckDelay().toNanos());
+    LockSupport.parkNanos(grader.gateway().extendedCheckDelay().toNanos());
     Optional<Verdict> first = verdicts.latest(stored.id());
     ContentSnapshot snapshot = GradingService.awaitValidated(content, stored.exercise());
     Optional<Exercise> exercise = snapshot.catalogue().exercise(stored.exercise());
@@ -68,7 +67,7 @@ final class ExtendedCheckHandler implements GradingJobHandler {
     boolean isDue =
         verdicts.extendedCheckState(stored.id()).equals(Optional.of(ExtendedCheckState.DUE));
     return isDue && first.isPresent() && exercise.isPresent()
-        ? check(stored, submission(stored, exercise.get()), first.get())
+        ? check(stored, exercise.get(), first.get())
         : Optional.of(skipCheck(stored));
   }
 
@@ -81,7 +80,7 @@ final class ExtendedCheckHandler implements GradingJobHandler {
   /// for any reason but an error in the spec, another attempt is scheduled instead.
   private Runnable gradeAgain(StoredSubmission stored, Optional<Exercise> exercise) {
     return exercise
-        .map(it -> grader.grade(submission(stored, it), GradingProgressListener.NONE))
+        .map(it -> grader.grade(stored, it))
         .filter(it -> !isInconclusive(it) || SpecFailures.isSpecFailure(it))
         .<Runnable>map(it -> () -> recorder.storeRegrade(stored.id(), it))
         .orElse(() -> recorder.retryLater(stored.id()));
@@ -89,9 +88,9 @@ final class ExtendedCheckHandler implements GradingJobHandler {
 
   /// Runs the extended check of the pass `first`. If the exercise has changed since, the code must
   /// pass its current version first.
-  private Optional<Runnable> check(StoredSubmission stored, Submission submission, Verdict first) {
-    if (!submission.exercise().version().equals(first.exerciseVersion())) {
-      Verdict current = grader.grade(submission, GradingProgressListener.NONE);
+  private Optional<Runnable> check(StoredSubmission stored, Exercise exercise, Verdict first) {
+    if (!exercise.spec().version().equals(first.exerciseVersion())) {
+      Verdict current = grader.grade(stored, exercise);
       if (Judge.isProcessFailure(current)) {
         return Optional.empty();
       }
@@ -100,7 +99,12 @@ final class ExtendedCheckHandler implements GradingJobHandler {
         return Optional.of(skipCheck(stored));
       }
     }
-    return grader.recheck(submission, stored.visitor(), first).map(it -> () -> store(stored, it));
+    return grader
+        .gateway()
+        .recheck(
+            new Submission(exercise.spec(), stored.files(), stored.mode()), stored.visitor(), first)
+        .map(it -> grader.prepared(stored, exercise, it))
+        .map(it -> () -> store(stored, it));
   }
 
   private void store(StoredSubmission stored, Verdict checked) {
@@ -116,10 +120,6 @@ final class ExtendedCheckHandler implements GradingJobHandler {
   /// The verdict becomes final as it is.
   private Runnable skipCheck(StoredSubmission stored) {
     return () -> verdicts.finishExtendedCheck(stored.id(), null);
-  }
-
-  private static Submission submission(StoredSubmission stored, Exercise exercise) {
-    return new Submission(exercise.spec(), stored.files(), stored.mode());
   }
 
   private static boolean isInconclusive(Verdict verdict) {

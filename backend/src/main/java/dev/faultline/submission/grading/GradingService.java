@@ -34,14 +34,14 @@ public final class GradingService implements GradingJobHandler {
   private final ContentSnapshotHolder contentHolder;
   private final VerdictRecorder recorder;
   private final GradingProgressTracker tracker;
-  private final GraderGateway grader;
+  private final CourseworkGrader grader;
   private final Clock clock;
 
   GradingService(
       ContentSnapshotHolder contentHolder,
       VerdictRecorder recorder,
       GradingProgressTracker tracker,
-      GraderGateway grader,
+      CourseworkGrader grader,
       Clock clock) {
     this.contentHolder = contentHolder;
     this.recorder = recorder;
@@ -59,7 +59,7 @@ public final class GradingService implements GradingJobHandler {
   public Optional<Runnable> grade(StoredSubmission submission, int attempt) {
     Verdict verdict = computeVerdict(submission);
     if (Judge.isProcessFailure(verdict)
-        && (attempt < MAX_ATTEMPTS || grader.outage().isPresent())) {
+        && (attempt < MAX_ATTEMPTS || grader.gateway().outage().isPresent())) {
       return Optional.empty();
     }
     return Optional.of(() -> recorder.storeVerdict(submission, verdict));
@@ -101,10 +101,9 @@ public final class GradingService implements GradingJobHandler {
     GradingProgressListener listener =
         tracker.start(submission.id(), SubmissionStatus.queued(exercise.spec(), submission.mode()));
     try {
-      return grader.grade(
-          new Submission(exercise.spec(), submission.files(), submission.mode()),
-          submission.visitor(),
-          listener);
+      Submission work = new Submission(exercise.spec(), submission.files(), submission.mode());
+      return grader.prepared(
+          submission, exercise, grader.gateway().grade(work, submission.visitor(), listener));
     } catch (RuntimeException e) {
       LOG.error("submission {} could not be graded", submission.id(), e);
       return InconclusiveVerdicts.graderFailed(submission, exercise.spec());

@@ -105,7 +105,7 @@ final class CarryForwardService {
             .orElseThrow(RequestRefusedException::notFound);
     access.requireReference(requester, previous);
     UUID visitor = requester.idOrNew();
-    solutions.recordReveal(visitor, previous, previous.stages().size());
+    solutions.recordReveal(visitor, previous, 1, previous.stages().size());
     List<SourceFile> files = WorkedSolutionService.files(previous, previous.reference(), language);
     drafts.overwrite(visitor, exercise.id(), DraftFiles.join(exercise.spec(), files));
   }

@@ -3,6 +3,8 @@ package dev.faultline.submission.pages;
 import dev.faultline.access.ContentAccess;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
+import dev.faultline.coursework.AssignmentRules;
+import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.SolutionRevealTable;
 import dev.faultline.exercise.draft.DraftFiles;
 import dev.faultline.grader.SourceFile;
@@ -15,6 +17,7 @@ import dev.faultline.web.RequestRefusedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
@@ -26,16 +29,19 @@ final class WorkedSolutionService {
   private final SolutionRevealTable reveals;
   private final MessageSource messages;
   private final ContentAccess access;
+  private final AssignmentRules rules;
 
   WorkedSolutionService(
       VerdictTable verdicts,
       SolutionRevealTable reveals,
       MessageSource messages,
-      ContentAccess access) {
+      ContentAccess access,
+      AssignmentRules rules) {
     this.access = access;
     this.verdicts = verdicts;
     this.reveals = reveals;
     this.messages = messages;
+    this.rules = rules;
   }
 
   /// @param stage from 1
@@ -45,17 +51,23 @@ final class WorkedSolutionService {
   ///
   /// @throws RequestRefusedException if no stage failed, or that stage offers no solution
   void reveal(Exercise exercise, StoredSubmission submission) {
-    recordReveal(submission.visitor(), exercise, offer(exercise, submission).stage());
+    int stage = offer(exercise, submission).stage();
+    recordReveal(submission.visitor(), exercise, stage, stage);
   }
 
-  /// Records the reveal of `stage`. If the exercise builds on earlier ones (*milestones*), their
-  /// last stages count as revealed too, because the solution contains them.
-  void recordReveal(UUID visitor, Exercise exercise, int stage) {
-    reveals.add(visitor, exercise.id(), stage);
-    access
-        .milestones()
-        .earlier(exercise)
-        .forEach(it -> reveals.add(visitor, it.id(), it.stages().size()));
+  /// Records the reveal of the stages from `first` to `last`. If the exercise builds on earlier
+  /// ones (*milestones*), all their stages count as revealed too, because the solution contains
+  /// them.
+  void recordReveal(UUID visitor, Exercise exercise, int first, int last) {
+    record(visitor, exercise, first, last);
+    access.milestones().earlier(exercise).forEach(it -> record(visitor, it, 1, it.stages().size()));
+  }
+
+  /// A course's copy of the exercise has the same solutions, so the reveal is recorded there too.
+  private void record(UUID visitor, Exercise exercise, int first, int last) {
+    for (ItemKey twin : rules.twins(visitor, ItemKey.exercise(exercise.id()))) {
+      IntStream.rangeClosed(first, last).forEach(stage -> reveals.add(visitor, twin.id(), stage));
+    }
   }
 
   /// @param comparison the solution beside the submitted code

@@ -256,9 +256,9 @@ class CourseContentEditTest extends WithServer {
 
     author.delete(TestAuthor.TEXT);
     assertThat(author.draft()).isEqualTo(ContentTree.EMPTY);
-    assertThat(author.browser().body(author.base() + "/versions?from=1&to=2"))
+    assertThat(author.browser().body(author.base() + "/versions?from=2&to=3"))
         .contains("− # Retries<", "+ # Retries &lt;b&gt;again");
-    author.post("/restore?version=2&tree=" + author.draft().hash());
+    author.post("/restore?version=3&tree=" + author.draft().hash());
 
     assertThat(author.draft()).isEqualTo(before);
     assertThat(author.text(TestAuthor.TEXT)).contains("again");

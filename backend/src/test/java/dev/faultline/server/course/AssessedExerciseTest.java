@@ -91,8 +91,9 @@ class AssessedExerciseTest {
         term.page()
             + "/assignments/"
             + term.assign("EXERCISE:" + COFFEE, "assessed", "true", "limitMinutes", "20");
-    assertThat(learner.submit(COFFEE, RIGHT, "submit").getStatus().value()).isEqualTo(409);
+    term.submit(learner, COFFEE, RIGHT);
     learner.post(exam + "/start");
+    assertThat(learner.body("/en/exercises/" + COFFEE)).contains("No work is recorded");
     term.submit(learner, COFFEE, WRONG);
     term.waitMinutes(21);
     learner.post(exam + "/start");

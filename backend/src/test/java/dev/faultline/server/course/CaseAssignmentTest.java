@@ -98,7 +98,7 @@ class CaseAssignmentTest {
   void timedAssessmentTakesDesignsOnlyWhileItsTimerRuns() {
     String exam = term.assign(study.item(), "assessed", "true", "limitMinutes", "10");
 
-    assertThat(study.post(learner, study.right()).getStatus().value()).isEqualTo(409);
+    study.submit(learner, study.right());
     term.start(exam);
     study.submit(learner, study.wrong());
     term.waitMinutes(15);
@@ -200,7 +200,7 @@ class CaseAssignmentTest {
   @Test
   void courseOwnCaseIsHiddenUntilItOpensAndMovesWithACopy() {
     TestAuthor author = new TestAuthor(server, term.course());
-    author.post("/lessons", "title", "Retries");
+    author.addLesson();
     author.save(TestAuthor.FOLDER + "/twice/exercise.yaml", "", OWN_CASE);
     author.edit(TestAuthor.TEXT, it -> it + "\n:::exercise twice\n");
     String id = author.published() + "/twice";

@@ -7,14 +7,12 @@ import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestMarking;
 import dev.faultline.server.fixture.TestServer;
 import dev.faultline.server.fixture.TestTerm;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.http.client.MultipartBodyBuilder;
 
 /// On a server without mail, anyone can sign up with a classmate's address.
 @Tag("slow")
@@ -30,8 +28,8 @@ class ClaimedAddressTest {
   @Test
   void listedAddressGetsItsMarksOnlyAfterTheMatch() {
     TestMarking exam = TestMarking.assign(term, "OFFLINE");
-    upload("/members", "Email,Name\nmira@example.org,Mira Olsen\n");
-    upload(
+    term.upload("/members", "Email,Name\nmira@example.org,Mira Olsen\n");
+    term.upload(
         "/items/" + exam.item() + "/import", "Email,Points,Feedback\nmira@example.org,7,Lucid\n");
     exam.release();
 
@@ -50,7 +48,8 @@ class ClaimedAddressTest {
   @Test
   void onlyClaimsWithTheListedNameArePreselected() {
     String longAddress = "n".repeat(60) + "@" + "d".repeat(60) + ".example.org";
-    upload("/members", "Email,Name\n" + longAddress + ",Nora Berg\nomar@example.org,Omar Said\n");
+    term.upload(
+        "/members", "Email,Name\n" + longAddress + ",Nora Berg\nomar@example.org,Omar Said\n");
 
     join(longAddress, "Nora Berg");
     join("omar@example.org", "Teo Marin");
@@ -119,15 +118,5 @@ class ClaimedAddressTest {
   private int confirm(List<String> matches) {
     String[] form = matches.stream().flatMap(it -> Stream.of("match", it)).toArray(String[]::new);
     return teacher.post(term.page() + "/matches", form).getStatus().value();
-  }
-
-  private void upload(String path, String csv) {
-    MultipartBodyBuilder form = new MultipartBodyBuilder();
-    form.part("file", csv.getBytes(StandardCharsets.UTF_8)).filename("list.csv");
-    teacher.send(
-        teacher
-            .to("POST", term.page() + path)
-            .header("X-XSRF-TOKEN", teacher.csrf())
-            .bodyValue(form.build()));
   }
 }

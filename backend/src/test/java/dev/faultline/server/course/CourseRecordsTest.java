@@ -32,9 +32,9 @@ class CourseRecordsTest {
   @Test
   void overrideSurvivesDeletionAndRejoining() {
     String lab = term.assign("EXERCISE:" + COFFEE);
-    teacher.post(term.learnerPage() + "/overrides/" + lab, "percent", "0", "reason", "Copied");
     Browser anonymous = server.browser();
     term.submit(anonymous, COFFEE, RIGHT);
+    teacher.post(term.learnerPage() + "/overrides/" + lab, "percent", "0", "reason", "Copied");
 
     learner.post("/en/mine/deletion", "sure", "yes");
     term.signIn(anonymous).post(term.joinLink());
@@ -47,8 +47,9 @@ class CourseRecordsTest {
   @Test
   void deletionKeepsOnlyAssignedWorkAndOnlyWhileTheCourseExists() {
     String lab = term.assign("EXERCISE:" + COFFEE, "item", "QUIZ:" + QUIZ);
-    learner.post(term.submit(learner, COFFEE, WRONG) + "/solution");
+    String failure = term.submit(learner, COFFEE, WRONG);
     String pass = term.submit(learner, COFFEE, RIGHT);
+    learner.post(failure + "/solution");
     term.submit(learner, "paxos/node", RIGHT);
     learner.post("/en/quizzes/" + QUIZ, "answer", "2");
     assertThat(learner.body("/en/mine/deletion")).contains("until its owner deletes the course");

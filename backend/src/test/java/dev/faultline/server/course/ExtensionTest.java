@@ -74,6 +74,8 @@ class ExtensionTest {
         "EXERCISE:" + COFFEE,
         "assessed",
         "true",
+        "acceptsPublicItems",
+        "on",
         "limitMinutes",
         "50");
 

@@ -146,7 +146,7 @@ class FinalGradeTest {
   @Test
   void specFailureIsShownToStaffAndGradedAgainOnlyAfterACorrection() {
     TestAuthor author = new TestAuthor(term.server(), term.course());
-    author.post("/lessons", "title", "Retries");
+    author.addLesson();
     author.publish();
     String exercise = author.published() + "/call";
     String lab = term.assign("EXERCISE:" + exercise);

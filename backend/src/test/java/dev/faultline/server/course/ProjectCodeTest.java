@@ -86,7 +86,8 @@ class ProjectCodeTest {
     assertThat(loadReference(lea)).isEqualTo(403);
     assertThat(lea.teacher().body(lea.page())).contains("Open the starting code");
     assertThat(lea.teacher().body(page))
-        .contains("Open the starting code", "A solution is public", "for=\"CHECK:" + FIRST)
+        .contains(
+            "Open the starting code", "learners could have its answer", "for=\"CHECK:" + FIRST)
         .contains("can earn some of these points unchanged");
 
     TestChange opening =

@@ -175,7 +175,7 @@ class RandomTotalsTest {
         TestTerm learner = learners.get(i);
         OptionalInt override =
             random.nextInt(4) == 0 ? OptionalInt.of(10 * random.nextInt(11)) : OptionalInt.empty();
-        override.ifPresent(it -> learner.override(id, "" + it));
+        override.ifPresent(it -> marking.add(() -> learner.override(id, "" + it)));
         if (random.nextInt(7) == 0) {
           learner.saveForLearner("/excusals/" + id, "excused", "yes");
         } else {

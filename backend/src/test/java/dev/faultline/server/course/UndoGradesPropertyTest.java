@@ -217,6 +217,8 @@ class UndoGradesPropertyTest {
                           form,
                           "title",
                           term.record(id).assignment().title(),
+                          "acceptsPublicItems",
+                          "on",
                           "item",
                           "EXERCISE:" + COFFEE)));
         });

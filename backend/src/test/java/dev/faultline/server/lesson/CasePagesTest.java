@@ -41,7 +41,7 @@ class CasePagesTest {
   void onlyTheEvidenceDependsOnTheFault() throws IOException {
     TestTerm term = TestTerm.create(server);
     TestAuthor author = new TestAuthor(server, term.course());
-    author.post("/lessons", "title", "Retries");
+    author.addLesson();
     addCase(author, "first-outage", it -> it);
     addCase(
         author,

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Canvas's excusals, manual grades and roles, and where Moodle differs.
@@ -151,7 +152,7 @@ class LtiCanvasTest extends WithLtiPlatform {
     sendAfterDeadline();
 
     assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 0.0, "bob", 70.0));
-    assertThat(platform.requests).filteredOn("/lineitem/results"::equals).hasSize(3);
+    assertThat(platform.requests).filteredOn("/lineitem/results"::equals).hasSize(6);
     assertThat(teacher.body(platformTab()))
         .contains("Canvas (2)", "bob, Week 1: last sent as 62.5%");
 
@@ -225,9 +226,48 @@ class LtiCanvasTest extends WithLtiPlatform {
     launch(teacher, platform.launch("ida", "Instructor"));
     launch(server.browser(), platform.launch("joe", "Instructor"));
 
-    assertThat(Stream.of("ada", "ida", "joe").map(it -> member(it).role().name()))
-        .containsExactly("INSTRUCTOR", "OWNER", "INSTRUCTOR");
+    assertThat(Stream.of("ida", "joe").map(it -> member(it).role().name()))
+        .containsExactly("OWNER", "INSTRUCTOR");
+    assertThat(ada.get(coursePage() + "/gradebook").getStatus().value()).isEqualTo(404);
     assertThat(teacher.body(coursePage() + "/audit")).containsOnlyOnce("Became the owner");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {ADMINISTRATOR, ROLE + "ContentDeveloper"})
+  void administratorOrDesignerOnlyTriesATeachersCourse(String role) {
+    Browser ada = server.browser();
+    platform.roster.add(Map.of("user_id", "ada", "roles", List.of(role)));
+
+    for (int launches = 0; launches < 2; launches++) {
+      assertThat(location(launch(ada, as(List.of(role), platform.launch("ada", "")))))
+          .isEqualTo(coursePage());
+      teacher.post(platformTab());
+
+      assertThat(ada.get(coursePage() + "/gradebook").getStatus().value()).isEqualTo(404);
+      assertThat(bean(CourseMemberTable.class).learners(course)).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"keep, 55", "clear, 90"})
+  void gradeChangedInCanvasWaitsForTheInstructor(String decision, double shown) {
+    registerWithResults();
+    enrol("canvas", "ann", "bob");
+    Stream.of("ann", "bob").forEach(it -> override(it, 70));
+    send(Instant.now());
+    platform.gradebook.gradeManually("ann", 55);
+
+    Stream.of("ann", "bob").forEach(it -> override(it, 90));
+    send(Instant.now());
+    assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 55.0, "bob", 90.0));
+    assertThat(teacher.body(coursePage())).contains(NOTICE);
+
+    decide(decision, "score", key("ann"));
+    send(Instant.now());
+    send(Instant.now());
+
+    assertThat(platform.gradebook.grades).containsEntry("ann", shown);
+    assertThat(teacher.body(platformTab())).doesNotContain("Grades to check");
   }
 
   @Test

@@ -146,6 +146,14 @@ public record Exercise(
     return sources;
   }
 
+  /// Identifies the interface that a solution implements. For a custom exercise this is the name of
+  /// the Java interface, because each copy of it has an engine of its own.
+  public String interfaceName() {
+    return custom
+        .map(it -> it.sources().interfaceName())
+        .orElseGet(() -> spec.engine() + "/" + spec.role());
+  }
+
   public SourceFile starterFile() {
     return new SourceFile("Starter.java", starter);
   }

@@ -1,0 +1,71 @@
+package dev.faultline.course.assessment;
+
+import dev.faultline.course.WorkRecorder;
+import dev.faultline.coursework.NewAttempt;
+import dev.faultline.web.RequestRefusedException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Records an attempt in the assessments that accept it.
+@Component
+final class AttemptRecorder {
+  private final AssignedItemReader items;
+  private final AnswerKeyService keys;
+  private final WorkRecorder recorder;
+  private final TransactionOperations transactions;
+
+  AttemptRecorder(
+      AssignedItemReader items,
+      AnswerKeyService keys,
+      WorkRecorder recorder,
+      TransactionOperations transactions) {
+    this.items = items;
+    this.keys = keys;
+    this.recorder = recorder;
+    this.transactions = transactions;
+  }
+
+  /// Returns whether an assessment has accepted `attempt`.
+  ///
+  /// @throws RequestRefusedException if none has, and one forbids it
+  boolean record(UUID visitor, NewAttempt attempt) {
+    return Boolean.TRUE.equals(transactions.execute(_ -> recordLocked(visitor, attempt)));
+  }
+
+  private boolean recordLocked(UUID visitor, NewAttempt attempt) {
+    // Simultaneous requests must not exceed the limit on attempts.
+    recorder.lock(visitor, attempt.item());
+    List<AssignedItem> assessed =
+        AssignedItem.assessments(keys.rules(visitor, attempt.receivedAt()).own(attempt.item()));
+    // The item may be in several assessments. The attempt is recorded in each that accepts it,
+    // and is refused only if none does.
+    boolean isAccepted = false;
+    for (AssignedItem it : assessed) {
+      if (it.isRepeatedBy(attempt)) {
+        isAccepted = true;
+      } else if (it.grade().state(it.now()).acceptsWork()) {
+        // The assignment's state considers only the time; the item's state also considers the
+        // attempts left. Repeated work uses no attempt, but is still recorded, because the last
+        // submission counts where results are withheld.
+        boolean isWaived = items.repeatsCode(it, attempt) || it.repeatsDesign(attempt);
+        if (isWaived || it.state().acceptsWork()) {
+          recorder.addAssessed(
+              it.cell(),
+              it.withUniqueTime(items.withOriginal(it, attempt)),
+              isWaived,
+              keys.hadKey(it, attempt.receivedAt()));
+          isAccepted = true;
+        }
+      }
+    }
+    Optional<RequestRefusedException> refusal =
+        assessed.reversed().stream().flatMap(it -> it.refusal().stream()).findFirst();
+    if (refusal.isPresent() && !isAccepted) {
+      throw refusal.get();
+    }
+    return isAccepted;
+  }
+}

@@ -1,0 +1,107 @@
+package dev.faultline.course.regrade;
+
+import dev.faultline.casestudy.DesignRegrader;
+import dev.faultline.content.model.ContentNamespace;
+import dev.faultline.course.CourseAuditLog;
+import dev.faultline.course.CourseMember;
+import dev.faultline.course.ItemCatalogue;
+import dev.faultline.course.grade.AssignmentGrade;
+import dev.faultline.course.grade.GradeService;
+import dev.faultline.course.grade.LearnerGrades;
+import dev.faultline.web.content.ContentSnapshotHolder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.support.TransactionOperations;
+
+/// Previews and applies a regrade of the designs for a course's own cases.
+@Service
+public final class CaseRegradeService {
+  private final DesignRegrader designs;
+  private final GradeService grades;
+  private final ContentSnapshotHolder content;
+  private final CourseAuditLog audit;
+  private final TransactionOperations transactions;
+
+  /// @param designs how many designs get another result. Withheld results change no grade yet.
+  public record CaseRegrade(int designs, List<CaseGradeChange> grades) {}
+
+  /// A learner's grade for an assignment, in percent.
+  public record CaseGradeChange(
+      CourseMember learner, String assignment, double before, double after) {}
+
+  CaseRegradeService(
+      DesignRegrader designs,
+      GradeService grades,
+      ContentSnapshotHolder content,
+      CourseAuditLog audit,
+      TransactionOperations transactions) {
+    this.designs = designs;
+    this.grades = grades;
+    this.content = content;
+    this.audit = audit;
+    this.transactions = transactions;
+  }
+
+  /// What the cases of `version`, which is the course's draft or publication, would change.
+  public CaseRegrade preview(UUID course, ContentNamespace version) {
+    List<DesignRegrader.NewResult> results = outdated(course, version);
+    if (results.isEmpty()) {
+      return new CaseRegrade(0, List.of());
+    }
+    return Objects.requireNonNull(
+        transactions.execute(transaction -> {
+          transaction.setRollbackOnly();
+          return new CaseRegrade(results.size(), store(course, results));
+        }));
+  }
+
+  /// The designs that the cases of `version` judge differently. It simulates, so hold no lock.
+  List<DesignRegrader.NewResult> outdated(UUID course, ContentNamespace version) {
+    return content.current().catalogue().course(version).stream()
+        .flatMap(it -> it.caseStudies().stream())
+        .flatMap(it ->
+            designs.outdated(course, ItemCatalogue.movedTo(course, it.id()), it.rules()).stream())
+        .toList();
+  }
+
+  /// Stores `results`, and logs each changed grade. Call it in a transaction.
+  void apply(CourseMember teacher, List<DesignRegrader.NewResult> results) {
+    for (CaseGradeChange it : store(teacher.course(), results)) {
+      audit.appendAbout(
+          teacher,
+          it.learner().id(),
+          "regrade-changed",
+          it.assignment(),
+          AssignmentGrade.format(it.before()),
+          AssignmentGrade.format(it.after()));
+    }
+  }
+
+  private List<CaseGradeChange> store(UUID course, List<DesignRegrader.NewResult> results) {
+    Map<UUID, LearnerGrades> before =
+        grades.gradebook(course).stream()
+            .collect(Collectors.toMap(it -> it.member().id(), it -> it));
+    results.forEach(designs::store);
+    List<CaseGradeChange> changes = new ArrayList<>();
+    for (LearnerGrades row : grades.gradebook(course)) {
+      for (AssignmentGrade after : row.assignments()) {
+        double old =
+            before
+                .getOrDefault(row.member().id(), row)
+                .find(after.assignment().id())
+                .orElse(after)
+                .percent();
+        if (old != after.percent()) {
+          changes.add(
+              new CaseGradeChange(row.member(), after.assignment().title(), old, after.percent()));
+        }
+      }
+    }
+    return changes;
+  }
+}
