@@ -13,7 +13,7 @@ const out = path.resolve(process.argv[2] ?? path.join(here, "src/main/resources/
 const BOUNDS = {
   "app.js": 27_000,
   "session.js": 2_000,
-  "offline.js": 3_500,
+  "offline.js": 5_000,
   "worker.js": 1_000,
   "reading.js": 1_500,
   "reading.css": 1_000,

@@ -15,14 +15,25 @@ export function reportStatus(status: number | undefined): void {
   }
 }
 
-/** Resolves once the page knows its account. A cached page has to ask the server first. */
-export function accountKnown(): Promise<unknown> {
-  return new Promise((resolve) =>
-    pageAccount() ? resolve(undefined) : addEventListener("account-known", resolve, { once: true }),
-  );
+/** Runs `action` once the page knows its account. A cached page has to ask the server first. */
+export function whenAccountKnown(action: () => void): void {
+  if (pageAccount()) {
+    action();
+  } else {
+    addEventListener("account-known", action, { once: true });
+  }
 }
 
-/** The storage key for the page's account. Anonymous visitors share `key` itself. */
+export function accountKnown(): Promise<void> {
+  return new Promise((resolve) => whenAccountKnown(resolve));
+}
+
+/** Whose work is done on this page. If the server could not be asked, that is the account that last used the browser. */
+export function pageOwner(): string {
+  return document.body.dataset.owner ?? pageAccount();
+}
+
+/** The storage key for the page's owner. Anonymous visitors share `key` itself. */
 export function ownKey(key: string): string {
-  return ["", "anonymous"].includes(pageAccount()) ? key : `${pageAccount()}/${key}`;
+  return ["", "anonymous"].includes(pageOwner()) ? key : `${pageOwner()}/${key}`;
 }

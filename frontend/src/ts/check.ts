@@ -3,7 +3,6 @@ import { accountHeader, reportStatus } from "./account";
 import { csrfToken } from "./store";
 
 const RETRY_MILLIS = 2000;
-const SAVE_TIMEOUT_MILLIS = 8000;
 const POLL_TIMEOUT_MILLIS = 30_000;
 const HEADER = "[data-check]";
 
@@ -12,17 +11,15 @@ const form = document.querySelector<HTMLFormElement>("#check-answers");
 
 /** The choices that the server has not confirmed, by field name. */
 const unsaved = new Map<string, string>();
-let isSaving = false;
 let isQueued = false;
 
 /** Resolves to `undefined` if the network fails. */
-async function post(path: string, fields: string[][], timeoutMillis: number): Promise<Response | undefined> {
-  const response = await fetch(url + path, {
+async function poll(): Promise<Response | undefined> {
+  const response = await fetch(`${url}?poll=true`, {
     method: "POST",
-    body: new URLSearchParams(fields),
+    body: new URLSearchParams(),
     headers: { ...accountHeader(), "X-XSRF-TOKEN": csrfToken() },
-    keepalive: true,
-    signal: AbortSignal.timeout(timeoutMillis),
+    signal: AbortSignal.timeout(POLL_TIMEOUT_MILLIS),
   }).catch(() => undefined);
   reportStatus(response?.status);
   return response;
@@ -40,35 +37,20 @@ function showStatus(name: string, state: "saving" | "saved" | "unsaved" | "refus
   }
 }
 
-function sendUnsaved(): Promise<Response | undefined> {
-  return post("/choices", [["attempt", form?.dataset.attempt ?? ""], ...unsaved], SAVE_TIMEOUT_MILLIS);
-}
-
-/** Sends one request at a time, so that an earlier choice cannot replace a later one. */
-async function save(): Promise<void> {
-  if (isSaving) {
+function save(): void {
+  if (unsaved.size === 0) {
     return;
   }
-  isSaving = true;
-  while (unsaved.size > 0) {
-    const sent = [...unsaved];
-    const status = (await sendUnsaved())?.status;
-    if (status === 204) {
-      for (const [name] of sent.filter(([key, value]) => unsaved.get(key) === value)) {
-        unsaved.delete(name);
-        showStatus(name, "saved");
-      }
-      continue;
+  const sent = [...unsaved];
+  const body = String(new URLSearchParams([["attempt", form?.dataset.attempt ?? ""], ...sent]));
+  window.connection.send({ slot: url, url: `${url}/choices`, body }, (response) => {
+    for (const [name] of sent) {
+      showStatus(name, response?.ok ? "saved" : response?.status === 409 ? "refused" : "unsaved");
     }
-    for (const name of unsaved.keys()) {
-      showStatus(name, status === 409 ? "refused" : "unsaved");
+    if (response?.ok) {
+      unsaved.clear();
     }
-    if (status === 409) {
-      break;
-    }
-    await pause();
-  }
-  isSaving = false;
+  });
 }
 
 /** Shows the check's state from a newer copy of the page. Returns false if `response` is another page. */
@@ -88,7 +70,7 @@ async function showState(response: Response | undefined): Promise<boolean> {
     control.toggleAttribute("disabled", !attempt);
   }
   if (attempt) {
-    void save();
+    save();
   }
   return true;
 }
@@ -98,7 +80,7 @@ async function begin(): Promise<void> {
   isQueued = true;
   document.querySelector("#check-queued")?.removeAttribute("hidden");
   document.querySelector("#check-begin button")?.setAttribute("disabled", "");
-  const response = await post("?poll=true", [], POLL_TIMEOUT_MILLIS);
+  const response = await poll();
   if (response?.status === 202) {
     return begin();
   }
@@ -115,7 +97,7 @@ async function begin(): Promise<void> {
 function choose({ name, value }: HTMLInputElement): void {
   unsaved.set(name, value);
   showStatus(name, "saving");
-  void save();
+  save();
 }
 
 form?.addEventListener("change", (event) => choose(event.target as HTMLInputElement));
@@ -127,11 +109,6 @@ document.addEventListener("submit", (event) => {
     void begin();
   }
 });
-// Firefox before 133 cancels a request when the page closes, so it asks the learner to stay until the choice is saved.
-if (!("keepalive" in Request.prototype)) {
-  addEventListener("beforeunload", (event) => unsaved.size > 0 && event.preventDefault());
-}
-addEventListener("pagehide", () => unsaved.size > 0 && void sendUnsaved());
 addEventListener("schedule-changed", () => !isQueued && void fetch(url).then(showState, () => false));
 if (document.querySelector("[data-queued=true]")) {
   void begin();

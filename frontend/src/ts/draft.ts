@@ -1,6 +1,6 @@
 import { accountHeader, accountKnown, ownKey } from "./account";
-import { Aside, put } from "./aside";
 import { change } from "./change";
+import { detail } from "./panel";
 import { keepOwn, recallOwn } from "./store";
 import { covers, joined, newTab, type Version } from "./version";
 
@@ -24,6 +24,8 @@ export interface Holder {
   take(source: string): void;
   /** `theirs` and the text here came about apart, and the reader has to choose; undefined once that is done. */
   differ(theirs: Text | undefined): void;
+  /** Says why the server does not take the text. */
+  refuse(reason: string): void;
 }
 
 const SEND_AFTER_MILLIS = 800;
@@ -39,12 +41,17 @@ const CORRECTION = 80;
 export class Draft {
   private readonly key: string;
   private readonly tab = newTab();
-  private readonly aside: Aside;
   private edit = 0;
   private seen: Version[] = [];
   private timer: ReturnType<typeof setTimeout> | undefined;
   private pending: Text | undefined;
   private theirs: Text | undefined;
+  /** The text that the outbox has. */
+  private posted: Text | undefined;
+  /** Who waits until the last of `puts` has arrived, or could not. */
+  private readonly tried: (() => void)[] = [];
+  private puts = 0;
+  private isTrying = false;
   /** As what the text here was last set aside. */
   private own: { source: string; version: Version } | undefined;
 
@@ -54,9 +61,7 @@ export class Draft {
     private readonly holder: Holder,
   ) {
     this.key = "draft:" + exercise;
-    this.aside = new Aside("unsent:" + exercise, url);
     addEventListener("schedule-changed", () => void this.catchUp());
-    addEventListener("online", () => void this.send());
     addEventListener("pageshow", (event) => event.persisted && void this.catchUp());
     addEventListener("storage", (event) => {
       const kept = event.key?.endsWith(":" + ownKey(this.key)) ? this.kept() : null;
@@ -114,7 +119,7 @@ export class Draft {
 
   /** Keeps a text that is about to be replaced. */
   setAside(source: string): void {
-    this.aside.keep(source, this.next());
+    this.put(`${this.url}/earlier/${this.next()}`, { source });
   }
 
   /** Ends that two texts differ: `own` goes on, or else theirs does. The other one is an earlier draft. */
@@ -150,14 +155,31 @@ export class Draft {
   async send(): Promise<void> {
     clearTimeout(this.timer);
     const text = this.pending;
-    if (text && !this.theirs) {
+    if (text && !this.theirs && text !== this.posted) {
       const { source, version, seen } = text;
-      const response = await put(this.url, source, { version, seen });
-      if (response?.ok) {
-        this.answered(text, read(await response.json()));
-      }
+      this.posted = text;
+      this.put(this.url, { source, version, seen }, async (response) => {
+        if (response.ok) {
+          this.answered(text, read(await response.json()));
+        } else if (!response.headers.has("Faultline-Other-Account")) {
+          this.posted = undefined;
+          this.holder.refuse(detail(await response.text()) ?? "");
+        }
+      });
     }
-    await this.aside.send();
+    await new Promise<void>((resolve) => (this.isTrying ? this.tried.push(resolve) : resolve()));
+  }
+
+  private put(url: string, document: object, onAnswer?: (response: Response) => Promise<void>): void {
+    const number = ++this.puts;
+    this.isTrying = true;
+    window.connection.send({ slot: url, url, body: JSON.stringify(document), isJson: true }, async (response) => {
+      await (response && onAnswer?.(response));
+      if (number === this.puts) {
+        this.isTrying = false;
+        this.tried.splice(0).forEach((resolve) => resolve());
+      }
+    });
   }
 
   private answered(text: Text, there: Partial<Text> & Omit<Text, "source">): void {
@@ -207,7 +229,7 @@ export class Draft {
     const { from, to } = change(this.own?.source ?? source, source);
     const name = this.own && to - from <= CORRECTION ? this.own.version : version;
     this.own = { source, version: name };
-    this.aside.keep(source, name);
+    this.put(`${this.url}/earlier/${name}`, { source });
   }
 
   private next(): Version {

@@ -49,6 +49,7 @@ class SourceEditor {
       say: (state) => this.say(state),
       take: (source) => this.replace(source),
       differ: (theirs) => this.differ.tell(theirs),
+      refuse: (reason) => this.tools.refuse(reason),
     });
     this.earlier = new Earlier(panel, url, {
       compare: async (source) => (await this.loadFileBar()).compare(source),
@@ -279,14 +280,16 @@ class SourceEditor {
   /** What is taken home holds the last word typed, too. */
   private takingHome(): void {
     const link = this.panel.querySelector<HTMLAnchorElement>(".take a");
-    let sent = false;
     link?.addEventListener("click", (event) => {
-      if (this.draft.waits() && !sent) {
+      if (this.draft.waits()) {
         event.preventDefault();
         void this.draft.send().then(() => {
-          sent = true;
-          link.click();
-          sent = false;
+          if (this.draft.waits()) {
+            choose(this.panel, "code");
+            this.tools.refuse(link.dataset.unsaved ?? "");
+          } else {
+            link.click();
+          }
         });
       }
     });

@@ -1,5 +1,5 @@
 // The pages of items that are marked by hand.
-import { keepDraft, sendFile } from "./marking/answer";
+import { keepDraft, sendFile, showUnsent } from "./marking/answer";
 import { bindKeys, bindMark } from "./marking/marker";
 
 /** Adds a blank row once the last one is used. */
@@ -25,6 +25,7 @@ function offerReviews(): void {
 document.addEventListener("input", repeatRow);
 document.querySelector("#manual-items")?.addEventListener("focusin", offerReviews);
 document.querySelectorAll<HTMLFormElement>("#answer").forEach(keepDraft);
+document.querySelectorAll<HTMLElement>("#unsent-text").forEach(showUnsent);
 document.querySelectorAll<HTMLFormElement>("#answer-file").forEach(sendFile);
 document.querySelectorAll<HTMLFormElement>("#mark").forEach(bindMark);
 bindKeys();

@@ -1,18 +1,30 @@
-import { type Connection, post, whenBack } from "./offline/connection";
+import { whenAccountKnown } from "./account";
+import { sendAnswers } from "./offline/answers";
+import { whenBack } from "./offline/connection";
 import { forgetCopies, keepCopy, listCopies } from "./offline/copies";
+import { takeOver, watchSignIn } from "./offline/inherited";
+import { send, startOutbox } from "./offline/outbox";
 import { resendRequests } from "./offline/resend";
 import { append } from "./stateview/dom";
 
 declare global {
   interface Window {
     /** Shared through the window, because each bundle would otherwise have its own state. */
-    connection: Connection;
+    connection: { readonly whenBack: typeof whenBack; readonly send: typeof send };
   }
 }
 
-window.connection = { whenBack, post };
+window.connection = { whenBack, send };
 addEventListener("offline", () => void whenBack());
 resendRequests();
+sendAnswers();
+watchSignIn();
+if (!document.querySelector("[data-forget]")) {
+  whenAccountKnown(() => {
+    takeOver();
+    startOutbox();
+  });
+}
 
 /** Offline reading is optional: a browser may refuse it, run out of space, or lose the connection halfway. */
 function ignoreFailure(): void {}

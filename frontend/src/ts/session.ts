@@ -48,6 +48,7 @@ async function check(isReturn = false): Promise<void> {
     keep("account", account);
     if (pageAccount() === ANONYMOUS && [ANONYMOUS, account].includes(expected)) {
       document.body.dataset.account = expected = account;
+      delete document.body.dataset.owner;
       return check(true);
     }
   }
@@ -58,7 +59,7 @@ async function check(isReturn = false): Promise<void> {
     document.body.dispatchEvent(new Event("schedule-changed", { bubbles: true }));
   }
   for (const link of document.querySelectorAll<HTMLAnchorElement>(".session .sign-in, .account-link[href$='/sign-in']")) {
-    link.search = `?next=${location.pathname}`;
+    link.search = `?next=${encodeURIComponent(location.pathname + location.search)}`;
   }
 }
 
@@ -88,9 +89,11 @@ function showBar(next: HTMLElement | null): boolean {
 
 function tick(): void {
   if (bar && countDown(bar, performance.now() + clockOffset)) {
+    dispatchEvent(new Event("timer-ended"));
     // The countdown is rounded down, so the server's time ends up to a second later.
     setTimeout(() => void check(true), 2000);
   }
+  document.body.dataset.timer = bar?.querySelector("[data-running]") ? "running" : "";
   document.body.style.setProperty("--session-bar", `${bar?.offsetHeight ?? 0}px`);
 }
 
@@ -128,6 +131,9 @@ function watchRequests(): void {
     const { xhr, pathInfo } = (event as CustomEvent<{ xhr: XMLHttpRequest; pathInfo: { requestPath: string } }>).detail;
     reportStatus(xhr.status);
     if (pageAccount() === "" && pathInfo.requestPath.endsWith("/account-link")) {
+      if (xhr.status !== 200) {
+        document.body.dataset.owner = recall("account") ?? ANONYMOUS;
+      }
       begin(document.querySelector<HTMLElement>(".account-links")?.dataset.account ?? ANONYMOUS);
     }
   });

@@ -1,5 +1,5 @@
 import type { Editor } from "./files";
-import { keep, recall } from "./store";
+import { keepOwn, recallOwn } from "./store";
 
 /**
  * The way back to the starter, and the way back from there: what was replaced is kept in this browser until it is
@@ -16,7 +16,7 @@ export class Starter {
     private readonly starter: string,
     private readonly wasReset: () => void,
   ) {
-    this.key = "aside:" + (panel.dataset.exercise ?? "");
+    this.key = "reset:" + (panel.dataset.exercise ?? "");
     this.back = panel.querySelector<HTMLButtonElement>(".restore");
     this.mine = panel.querySelector<HTMLButtonElement>(".mine");
   }
@@ -24,13 +24,14 @@ export class Starter {
   start(): void {
     this.back?.addEventListener("click", () => this.reset());
     this.mine?.addEventListener("click", () => this.putBack());
+    addEventListener("account-known", () => this.offer());
     this.offer();
   }
 
   /** Each way is offered only where it leads somewhere. */
   offer(): void {
     const text = this.text();
-    const aside = recall(this.key);
+    const aside = recallOwn(this.key);
     if (this.back && this.mine) {
       this.mine.hidden = aside === null || aside === text;
       this.back.hidden = text === this.starter;
@@ -38,7 +39,7 @@ export class Starter {
   }
 
   private reset(): void {
-    const isKept = keep(this.key, this.text());
+    const isKept = keepOwn(this.key, this.text());
     this.replace(this.starter);
     // Where this browser keeps nothing, undo is the way back, and nothing else is promised.
     if (isKept) {
@@ -47,10 +48,10 @@ export class Starter {
   }
 
   private putBack(): void {
-    const aside = recall(this.key);
+    const aside = recallOwn(this.key);
     if (aside !== null) {
       const text = this.text();
-      keep(this.key, text === this.starter ? null : text);
+      keepOwn(this.key, text === this.starter ? null : text);
       this.replace(aside);
       this.editor.buffers.view.focus();
     }

@@ -1,4 +1,4 @@
-import { ownKey } from "./account";
+import { ownKey, pageOwner } from "./account";
 
 /** A value kept in this browser; null where there is none or storage is refused. */
 export function recall(key: string): string | null {
@@ -23,15 +23,24 @@ export function keep(key: string, value: string | null): boolean {
   }
 }
 
-/** Reads the value of the page's account, or else the one that was written without an account. */
+/** Reads the value of the page's owner; null while that is not known. */
 export function recallOwn(key: string): string | null {
-  return recall(ownKey(key)) ?? recall(key);
+  return pageOwner() ? recall(ownKey(key)) : null;
 }
 
-/** Writes a value that other accounts in this browser do not read. It replaces what `recallOwn` returned. */
+/** Writes a value that nobody else in this browser reads. False while the page's owner is not known. */
 export function keepOwn(key: string, value: string | null): boolean {
-  const wasShared = ownKey(key) !== key && recall(ownKey(key)) === null;
-  return keep(ownKey(key), value) && (!wasShared || keep(key, null));
+  return pageOwner() !== "" && keep(ownKey(key), value);
+}
+
+/** The keys that start with `prefix`: those of the page's owner, or else those of guests. */
+export function keysWith(prefix: string, isOwn: boolean): string[] {
+  const start = `faultline:${isOwn ? ownKey(prefix) : prefix}`;
+  try {
+    return Object.keys(localStorage).flatMap((key) => (key.startsWith(start) ? prefix + key.slice(start.length) : []));
+  } catch {
+    return [];
+  }
 }
 
 /** Forgets all that is kept in this browser, except other accounts' drafts, which the server may not have. */

@@ -1,5 +1,6 @@
 // The service worker. It always asks the network first, so it can never hide an update.
 import { CACHE, fallbackPath } from "./offline/cache";
+import { isUnreachable } from "./offline/connection";
 
 /** The parts of the worker's API that are used here. TypeScript's own types for it conflict with those of the DOM. */
 interface FetchEvent extends Event {
@@ -8,8 +9,12 @@ interface FetchEvent extends Event {
 }
 declare const self: { skipWaiting(): Promise<void>; clients: { claim(): Promise<void> } };
 
-const PAGE = /^\/((zh|en)(\/.*)?)?$/;
+/** A course's pages have no copies, and Firefox would cut off their long downloads along with the worker. */
+const PAGE = /^\/((zh|en)(\/(?!courses\/).*)?)?$/;
 const FILE = /^\/(assets|files)\//;
+
+/** How long a page or file that has a copy waits for the network. */
+const PATIENCE_MILLIS = 4000;
 
 addEventListener("install", () => void self.skipWaiting());
 addEventListener("activate", () => void self.clients.claim());
@@ -22,11 +27,19 @@ addEventListener("fetch", (event) => {
   if (request.method === "GET" && origin === location.origin && (isPage || isFile)) {
     const fallback = fallbackPath(pathname === "/" ? `/${navigator.language.slice(0, 2)}` : pathname);
     const copies = isPage ? [pathname, fallback, "/zh/offline", "/en/offline"] : [request.url];
-    (event as FetchEvent).respondWith(fetch(request).catch(() => firstCopy(copies)));
+    (event as FetchEvent).respondWith(answer(request, copies));
   }
 });
 
-async function firstCopy(urls: string[]): Promise<Response> {
-  const copies = await Promise.all(urls.map((url) => caches.match(url, { cacheName: CACHE, ignoreVary: true })));
-  return copies.find((copy) => copy) ?? Response.error();
+/** @param urls the request's own copy, and then what stands in for it */
+async function answer(request: Request, urls: string[]): Promise<Response> {
+  const network = fetch(request).catch(() => Response.error());
+  const copies = Promise.all(urls.map((url) => caches.match(url, { cacheName: CACHE, ignoreVary: true })));
+  const overdue = new Promise((resolve) => setTimeout(resolve, PATIENCE_MILLIS)).then(async () => (await copies)[0] ?? network);
+  const response = await Promise.race([network, overdue]);
+  if (response.type === "opaqueredirect" || !isUnreachable(response.status)) {
+    return response;
+  }
+  // A proxy's own error page says more than that there is no copy.
+  return (await copies).slice(0, response.status === 0 ? undefined : 1).find((copy) => copy) ?? response;
 }

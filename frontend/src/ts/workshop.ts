@@ -7,7 +7,6 @@ import { diagrams } from "./diagram";
 import { explorers, followAddress } from "./explore";
 import { livePanelKeepsPlace } from "./live";
 import { saveSolvedPuzzle } from "./puzzle";
-import { quizStatus } from "./quiz";
 import { sessionsKeepPlace } from "./sql";
 import { followStages } from "./stage";
 
@@ -21,7 +20,6 @@ function enliven(root: ParentNode): void {
 
 livePanelKeepsPlace();
 sessionsKeepPlace();
-quizStatus();
 document.querySelectorAll<HTMLElement>(".panel").forEach(followStages);
 enliven(document);
 followAddress(enliven);

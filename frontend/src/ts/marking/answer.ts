@@ -1,11 +1,18 @@
 import { accountHeader, accountKnown, reportStatus } from "../account";
 import { csrfToken, keepOwn, recallOwn } from "../store";
 
-const AUTOSAVE_MILLIS = 5000;
-const AUTOSAVE_TIMEOUT_MILLIS = 8000;
+const AUTOSAVE_MILLIS = 2000;
 
-/** This close to the end, every change is sent without delay. */
-const ENDING_MILLIS = 10_000;
+/** Shows the text that this browser could not submit before the end. */
+export async function showUnsent(place: HTMLElement): Promise<void> {
+  await accountKnown();
+  const draft = JSON.parse(recallOwn(`answer/${place.dataset.item}`) ?? "null") as { text: string } | null;
+  const box = place.querySelector("textarea");
+  if (box && draft && draft.text.trim() !== box.value.trim()) {
+    box.value = draft.text;
+    place.hidden = false;
+  }
+}
 
 /** Keeps unsubmitted text in this browser, with the version that it started from. */
 export async function keepDraft(form: HTMLFormElement): Promise<void> {
@@ -53,45 +60,35 @@ function autosave(form: HTMLFormElement, initial: string, onSaved: (text: string
   // Unlike `performance.now()`, the date runs on while the device sleeps.
   const shownAt = Date.now() - performance.now();
   let sent = initial;
-  let sentAt = 0;
-  let isSending = false;
-  const save = async (isUrgent = false) => {
-    const elapsed = Date.now() - shownAt;
-    const isEnding = Math.abs(Number(form.dataset.endsIn) - elapsed) < ENDING_MILLIS;
-    const isDue = isUrgent || isEnding || Date.now() - sentAt > AUTOSAVE_MILLIS;
+  const save = (isInTime = document.body.dataset.timer === "running") => {
     const text = box.value;
-    if (isSending || !isDue || elapsed < Number(form.dataset.startsIn) || !text.trim() || text.trim() === sent.trim()) {
+    if (Date.now() - shownAt < Number(form.dataset.startsIn) || !text.trim() || text.trim() === sent.trim()) {
       return;
     }
-    isSending = true;
-    sentAt = Date.now();
-    const fields = new URLSearchParams([...new FormData(form), ["autosave", "yes"]] as string[][]);
-    const response = await post(form.action, fields, {}, AbortSignal.timeout(AUTOSAVE_TIMEOUT_MILLIS));
-    isSending = false;
-    const isSaved = response?.status === 204;
-    if (isSaved || response?.status === 400 || response?.status === 409) {
-      sent = text;
-    }
-    if (isSaved) {
-      onSaved(text);
-    }
-    status.className = isSaved ? "form-note" : "form-problem";
-    status.textContent = (isSaved ? form.dataset.saved : ((await problemOf(response)) ?? form.dataset.failed)) ?? "";
+    sent = text;
+    const fields = [...new FormData(form), ["autosave", "yes"], ["inTime", String(isInTime)]] as string[][];
+    const body = String(new URLSearchParams(fields.filter(([name]) => !name?.startsWith("_"))));
+    window.connection.send({ slot: form.action, url: form.action, body }, async (response) => {
+      const problem = await problemOf(response);
+      status.className = response?.ok ? "form-note" : "form-problem";
+      status.textContent = (response?.ok ? form.dataset.saved : (problem ?? form.dataset.failed)) ?? "";
+      if (response?.ok) {
+        onSaved(text);
+      } else if (response) {
+        document.body.dispatchEvent(new Event("answer-refused"));
+      }
+    });
   };
-  setInterval(() => void save(), 300);
-  document.addEventListener("visibilitychange", () => void save(true));
-}
-
-/** Resolves to `undefined` if the network fails. */
-async function post(url: string | URL, body: BodyInit, headers: Record<string, string>, signal: AbortSignal | null) {
-  const response = await fetch(url, {
-    method: "POST",
-    body,
-    signal,
-    headers: { ...accountHeader(), "X-XSRF-TOKEN": csrfToken(), Accept: "application/problem+json", ...headers },
-  }).catch(() => undefined);
-  reportStatus(response?.status);
-  return response;
+  setInterval(() => save(), AUTOSAVE_MILLIS);
+  // Without a timer there is no grace, so in the last minutes every change is sent.
+  box.addEventListener("input", () => document.body.dataset.timer || save());
+  document.addEventListener("visibilitychange", () => save());
+  addEventListener("timer-ended", () => save(true));
+  // An extension may let a refused text count.
+  addEventListener("schedule-changed", () => {
+    sent = status.className === "form-problem" ? "" : sent;
+    save();
+  });
 }
 
 async function problemOf(response: Response | undefined): Promise<string | undefined> {
@@ -120,7 +117,10 @@ export function sendFile(form: HTMLFormElement): void {
     show(busy);
     const target = new URL(url, location.href);
     target.searchParams.set("name", file.name);
-    const response = await post(target, file, { "Content-Type": "application/octet-stream" }, null);
+    const headers = { "Content-Type": "application/octet-stream", "X-XSRF-TOKEN": csrfToken(), ...accountHeader() };
+    const request = { method: "POST", body: file, headers: { ...headers, Accept: "application/problem+json" } };
+    const response = await fetch(target, request).catch(() => undefined);
+    reportStatus(response?.status);
     if (response?.status === 204) {
       location.assign(done);
       return;

@@ -1,23 +1,17 @@
-import { accountHeader, reportStatus } from "../account";
 import { append } from "../stateview/dom";
-import { csrfToken } from "../store";
 
-export interface Connection {
-  readonly whenBack: typeof whenBack;
-  readonly post: typeof post;
-}
-
-/** What a status line promises: the action continues, the answer will be sent, or the learner must send it again. */
-export type OfflineMessage = "waiting" | "queued" | "unsent";
+/** What a status line promises: the action continues, or the learner must send it again. */
+type OfflineMessage = "waiting" | "unsent";
 
 const PROBE_MILLIS = 3_000;
-const PROBE_TIMEOUT_MILLIS = 10_000;
+const PROBE_TIMEOUT_MILLIS = 5_000;
 
 /** Resolves when the current outage ends. */
 let outage: Promise<void> | undefined;
 
-export function isOffline(): boolean {
-  return outage !== undefined;
+/** Whether a request with this status reached no server that works. It is 0 if the request broke or hung. */
+export function isUnreachable(status: number): boolean {
+  return status === 0 || (status >= 502 && status <= 504);
 }
 
 /**
@@ -29,7 +23,7 @@ export async function whenBack(status?: Element | null, message: OfflineMessage 
     return false;
   }
   outage ??= showOutage();
-  const note = new Text(text(message));
+  const note = new Text(offlineText(message));
   status?.replaceChildren(note);
   await outage;
   if (message !== "unsent") {
@@ -38,24 +32,8 @@ export async function whenBack(status?: Element | null, message: OfflineMessage 
   return true;
 }
 
-/** Posts the result of a practice task to `url`, and waits for the connection if necessary. */
-export async function post(url: string, status: Element): Promise<Response | undefined> {
-  for (;;) {
-    if (csrfToken() === "") {
-      // A lesson's page is cached and sets no cookie, but this request does.
-      await fetch("/api/lessons", { cache: "no-store" }).catch(() => undefined);
-    }
-    const headers = { ...accountHeader(), "X-XSRF-TOKEN": csrfToken() };
-    const response = await fetch(url, { method: "POST", headers }).catch(() => undefined);
-    if (response || !(await whenBack(status, "queued"))) {
-      reportStatus(response?.status);
-      return response;
-    }
-  }
-}
-
 async function showOutage(): Promise<void> {
-  const bar = append(document.body, "p", "offline", text("bar"));
+  const bar = append(document.body, "p", "offline", offlineText("bar"));
   bar.role = "alert";
   do {
     await new Promise((resolve) => {
@@ -71,11 +49,11 @@ async function showOutage(): Promise<void> {
 function isReachable(): Promise<boolean> {
   const signal = AbortSignal.timeout(PROBE_TIMEOUT_MILLIS);
   return fetch("/assets/mark.svg", { method: "HEAD", cache: "no-store", signal }).then(
-    () => true,
+    (response) => !isUnreachable(response.status),
     () => false,
   );
 }
 
-function text(name: OfflineMessage | "bar"): string {
+export function offlineText(name: OfflineMessage | "bar" | "queued" | "refused" | "dismiss"): string {
   return document.querySelector<HTMLElement>("meta[name=offline]")?.dataset[name] ?? "";
 }

@@ -11,6 +11,7 @@ export function countDown(bar: Element, now: number): boolean {
       alert.textContent = notice;
       hasEnded ||= seconds === 0;
     }
+    timer.toggleAttribute("data-running", seconds > 0);
     timer.toggleAttribute("data-urgent", notice !== "");
     timer.querySelector("b")?.replaceChildren(clock(seconds));
   }

@@ -1,3 +1,4 @@
+import { offlineText } from "../offline/connection";
 import { detail } from "../panel";
 import { append, required, setText } from "../stateview/dom";
 import type { Driver, DriverFactory, Script } from "./driver";
@@ -105,7 +106,7 @@ export class Experiment {
         reveal(this.answer, this.status, driver.evidence());
       }
     }
-    await this.save(result);
+    this.save(result);
   }
 
   /** Resolves to true when the learner has performed `step`, and to false after "Show me". */
@@ -153,14 +154,18 @@ export class Experiment {
     setText(this.status, this.status.dataset[message] ?? "");
   }
 
-  private async save(result: string): Promise<void> {
+  private save(result: string): void {
     const note = required(this.page, ".experiment-saved");
-    const response = await window.connection.post(`${this.page.dataset.save}?prediction=${result}`, note);
-    if (response?.status === 204) {
-      note.textContent = "";
-      document.dispatchEvent(new Event("progress-changed"));
-    } else {
-      note.textContent = `${note.dataset.unsaved} ${detail((await response?.text()) ?? "") ?? ""}`;
-    }
+    const slot = this.page.dataset.save ?? "";
+    window.connection.send({ slot, url: `${slot}?prediction=${result}`, body: "" }, async (response) => {
+      if (!response) {
+        note.textContent = offlineText("queued");
+      } else if (response.ok) {
+        note.textContent = "";
+        document.dispatchEvent(new Event("progress-changed"));
+      } else {
+        note.textContent = `${note.dataset.unsaved} ${detail(await response.text()) ?? ""}`;
+      }
+    });
   }
 }

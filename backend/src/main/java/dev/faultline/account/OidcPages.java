@@ -50,7 +50,8 @@ final class OidcPages {
     String secret = SecretTokens.create();
     URI provider = client.authorizationUrl(secret);
     String next = SignInService.destination(form.next(), language);
-    PENDING.write(exchange, secret + ":" + form.keepsWork() + ":" + next, PENDING_TTL);
+    PENDING.write(
+        exchange, secret + ":" + form.keepsWork() + ":" + next.replace(",", "%2C"), PENDING_TTL);
     return Page.redirect(provider.toString());
   }
 

@@ -65,7 +65,7 @@ final class PasswordLinkPages {
     model.put("token", token);
     model.put("linkEmail", email);
     model.put("isNew", accounts.withEmail(email).isEmpty());
-    model.put("hasWork", signIns.hasAnonymousWork(exchange));
+    model.put("guestWork", signIns.guestWork(exchange));
     return model;
   }
 }

@@ -51,7 +51,7 @@ final class SignInPages {
   private Map<String, Object> model(CredentialsForm form, ServerWebExchange exchange) {
     Map<String, Object> model = form.model();
     model.put("provider", oidc.name());
-    model.put("hasWork", signIns.hasAnonymousWork(exchange));
+    model.put("guestWork", signIns.guestWork(exchange));
     model.put("signedUp", exchange.getRequest().getQueryParams().containsKey("signed-up"));
     return model;
   }

@@ -6,8 +6,10 @@ import dev.faultline.content.model.Language;
 import dev.faultline.userdata.UserRecordsService;
 import dev.faultline.visitor.Account;
 import dev.faultline.visitor.VisitorService;
+import dev.faultline.web.RequestLanguageResolver;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.stereotype.Service;
 import org.springframework.web.server.ServerWebExchange;
@@ -16,23 +18,30 @@ import org.springframework.web.server.ServerWebExchange;
 @Service
 public final class SignInService {
 
-  private static final Pattern LOCAL_PATH = Pattern.compile("/(zh|en)/[\\w/.~?=&%+-]{0,500}");
+  /// Only the query may have escapes, since a decoded path could lead elsewhere.
+  private static final Pattern LOCAL_PATH =
+      Pattern.compile(
+          "/(zh|en)/[\\w/.~=&+-]{0,500}(\\?([\\w/.~?=&+,:-]|%\\p{XDigit}{2}){0,1000})?");
 
   private final AccountSessionTable sessions;
   private final VisitorService visitors;
   private final UserRecordsService records;
+  private final GuestWorkReader guests;
 
-  SignInService(AccountSessionTable sessions, VisitorService visitors, UserRecordsService records) {
+  SignInService(
+      AccountSessionTable sessions,
+      VisitorService visitors,
+      UserRecordsService records,
+      GuestWorkReader guests) {
     this.sessions = sessions;
     this.visitors = visitors;
     this.records = records;
+    this.guests = guests;
   }
 
   /// `next` if it is a page of this site, and otherwise the page that follows a sign-in.
   public static String destination(String next, Language language) {
-    return LOCAL_PATH.matcher(next).matches() && !next.contains("%")
-        ? next
-        : "/" + language.code() + "/mine";
+    return LOCAL_PATH.matcher(next).matches() ? next : "/" + language.code() + "/mine";
   }
 
   /// Replaces the browser's session, if it has one, with a new session of `account`.
@@ -51,8 +60,16 @@ public final class SignInService {
   }
 
   /// Whether the browser has stored work as an anonymous visitor.
-  public boolean hasAnonymousWork(ServerWebExchange exchange) {
+  private boolean hasAnonymousWork(ServerWebExchange exchange) {
     return visitors.anonymous(exchange).isPresent();
+  }
+
+  /// What the browser has stored as an anonymous visitor; null if it is none.
+  GuestWorkReader.@Nullable GuestWork guestWork(ServerWebExchange exchange) {
+    return visitors
+        .anonymous(exchange)
+        .map(it -> guests.of(it, RequestLanguageResolver.of(exchange.getRequest())))
+        .orElse(null);
   }
 
   void signOut(ServerWebExchange exchange) {

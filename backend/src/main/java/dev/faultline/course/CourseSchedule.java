@@ -147,7 +147,11 @@ public final class CourseSchedule {
         timer.startedAt(),
         limits.isSupervised() && !timer.isAdmitted(),
         dueAt.isAfter(section.dueAt(assignment)),
-        assignment.isAssessed() && individual.unlisted().contains(learner));
+        // A list that arrives during an exam stops no timer. A team's may have been started by
+        // another.
+        assignment.isAssessed()
+            && individual.unlisted().contains(learner)
+            && (timer.startedAt().isEmpty() || assignment.hasTeams()));
   }
 
   /// The deadline that a learner with a started timer needs for the extra minutes of their

@@ -162,9 +162,9 @@ public final class TeamTable {
         cell,
         """
         insert into recorded_attempt (member, assignment, kind, item, received_at, is_assessed, score, answer,
-          submission, is_waived, is_withheld, had_key, is_shared)
+          submission, is_waived, is_withheld, had_key, is_doubtful, is_shared)
         select distinct m.id, r.assignment, r.kind, r.item, r.received_at, true, r.score, r.answer, r.submission, r.is_waived,
-          r.is_withheld, r.had_key, true
+          r.is_withheld, r.had_key, r.is_doubtful, true
         from course_member m join recorded_attempt r on r.member in (:team)
         where m.id in (:team) and r.assignment = :assignment and r.is_assessed and r.kind <> 'CHECK' and m.status <> 'REMOVED'
           and not exists (select 1 from recorded_attempt own where own.member = m.id and own.assignment = r.assignment

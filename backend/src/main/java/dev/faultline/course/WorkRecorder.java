@@ -2,6 +2,7 @@ package dev.faultline.course;
 
 import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.ItemKind;
+import dev.faultline.coursework.LastMoment;
 import dev.faultline.coursework.NewAttempt;
 import dev.faultline.coursework.SolutionRevealTable;
 import java.time.Clock;
@@ -79,6 +80,26 @@ public final class WorkRecorder {
   public void addAssessed(MemberItem cell, NewAttempt attempt, boolean isWaived, boolean hadKey) {
     insert(cell, attempt, /* isAssessed= */ true, isWaived, hadKey);
     teams.shareAttempts(new MemberAssignment(cell.member(), cell.assignment()));
+  }
+
+  /// Makes the mark of the attempt that was just recorded for `moment` wait for staff, if that is
+  /// doubtful.
+  public void doubt(MemberItem cell, LastMoment moment) {
+    if (moment.isDoubtful()) {
+      jdbc.sql(
+              """
+              update recorded_attempt set is_doubtful = true where member in (:team) and assignment = :assignment and kind = :kind and item = :item
+                and received_at = (select max(received_at) from recorded_attempt
+                  where member = :member and assignment = :assignment and kind = :kind and item = :item and received_at >= :at)
+              """)
+          .param("team", teams.members(new MemberAssignment(cell.member(), cell.assignment())))
+          .param("member", cell.member())
+          .param("assignment", cell.assignment())
+          .param("kind", cell.item().kind().name())
+          .param("item", cell.item().id())
+          .param("at", moment.at().atOffset(ZoneOffset.UTC))
+          .update();
+    }
   }
 
   /// Changes the score of a recorded quiz answer.

@@ -20,6 +20,7 @@ public record AssignmentNotice(
     String path,
     AssignmentState state,
     boolean isAssessed,
+    boolean isTimed,
     boolean hasTeams,
     boolean isAlone,
     boolean isReviewed,

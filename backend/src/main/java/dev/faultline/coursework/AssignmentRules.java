@@ -55,6 +55,10 @@ public interface AssignmentRules {
   /// and a later answer to a present one waits for staff.
   void handOut(UUID visitor, ItemKey item);
 
+  /// Records `attempt` in the timed assessments of its item that have just ended; see [LastMoment].
+  /// Returns whether there is one.
+  boolean recordAtLastMoment(UUID visitor, NewAttempt attempt);
+
   /// Records `attempt` in the assessed assignments that accept it. It joins the caller's
   /// transaction, and throws a refusal if an assignment's limits forbid the attempt.
   void record(UUID visitor, NewAttempt attempt);

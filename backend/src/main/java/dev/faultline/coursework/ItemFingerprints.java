@@ -12,6 +12,7 @@ import dev.faultline.content.model.Lesson;
 import dev.faultline.content.model.LessonText;
 import dev.faultline.content.model.Puzzle;
 import dev.faultline.content.model.Quiz;
+import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.hash.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -82,8 +83,8 @@ public final class ItemFingerprints {
     return Sha256.hex(words.getBytes(StandardCharsets.UTF_8)).substring(0, HASH_LENGTH);
   }
 
-  /// A solution fits every exercise with its interface. The milestones of a project share theirs,
-  /// and differ by their position.
+  /// A solution fits every exercise of its built-in role, or with its custom spec. The milestones
+  /// of a project may share a spec, and differ by their position.
   private void add(Exercise exercise, CourseCatalogue catalogue) {
     long position =
         Stream.iterate(
@@ -95,8 +96,16 @@ public final class ItemFingerprints {
                         .flatMap(catalogue::exercise))
             .count();
     ItemKey item = ItemKey.exercise(exercise.id());
-    add(item, exercise.interfaceName(), position);
-    add(item, exercise.reference().text());
+    add(
+        item,
+        exercise.custom().map(it -> code(it.sources().spec())).orElseGet(exercise::interfaceName),
+        position);
+    add(item, code(exercise.reference()));
+  }
+
+  /// The source without its line comments and layout.
+  private static String code(SourceFile source) {
+    return source.text().replaceAll("//.*|[\\s<>]", "");
   }
 
   private void add(Puzzle puzzle) {
@@ -111,7 +120,10 @@ public final class ItemFingerprints {
 
   private void add(CaseStudy study) {
     ItemKey item = ItemKey.caseStudy(study.id());
-    add(item, study.rules().scenarios().stream().map(CaseStudy.Scenario::faults).toList());
+    add(
+        item,
+        study.rules().scenarios().stream().map(CaseStudy.Scenario::faults).toList(),
+        study.proof().reference().query());
     add(item, study.taskHtml().in(Language.EN), study.proof().reference().query());
   }
 

@@ -16,6 +16,11 @@ public record ItemRules(
       new ItemRules(
           List.of(), /* isLocked= */ false, /* isAssessed= */ false, /* hidesSolutions= */ false);
 
+  /// Whether a timer is running in which an answer counts.
+  public boolean isTimed() {
+    return openAssessments().stream().anyMatch(AssignmentNotice::isTimed);
+  }
+
   /// Whether no answer is checked only because another item with the same key is assessed.
   public boolean isClosedByTwin() {
     return isAssessed && notices.stream().noneMatch(AssignmentNotice::isAssessed);

@@ -18,11 +18,12 @@ public final class SolutionRevealTable implements UserRecords {
   public static final int NO_STAGE = 0;
 
   /// An SQL condition about a row `t` of solved puzzles or of designs: its visitor had revealed the
-  /// solution before.
+  /// solution, or that of its original, before.
   public static final String WAS_REVEALED =
       """
-      exists (select 1 from solution_reveal v where v.visitor = t.visitor and v.exercise = t.exercise
-        and v.forfeits and v.created_at <= t.created_at)\
+      exists (select 1 from solution_reveal v where v.visitor = t.visitor and v.forfeits
+        and (v.exercise = t.exercise or v.exercise in (select original from course_item where item = t.exercise))
+        and v.created_at <= t.created_at)\
       """;
 
   private final JdbcClient jdbc;

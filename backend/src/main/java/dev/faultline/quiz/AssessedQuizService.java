@@ -32,15 +32,29 @@ final class AssessedQuizService {
     if (answer.result() == QuizAnswer.Result.INCOMPLETE) {
       return quiz.view(answer, "incomplete");
     }
-    String encoded = quiz.encode(answer);
-    rules.record(
-        learner.id(),
-        new NewAttempt(
-            ItemKey.quiz(answer.quiz().id()),
-            clock.instant(),
-            Optional.empty(),
-            quiz.score(encoded),
-            encoded));
+    rules.record(learner.id(), attempt(quiz, answer));
     return quiz.view(answer, "recorded");
+  }
+
+  /// Records an answer that the page had before its timer ended, if that timer has ended. Returns
+  /// the form to show next.
+  Optional<QuizView> submitAtLastMoment(
+      Account learner, AssessedQuiz quiz, List<String> fields, String version) {
+    QuizAnswer answer = quiz.parse(fields);
+    boolean isRecorded =
+        version.equals(quiz.version())
+            && answer.result() != QuizAnswer.Result.INCOMPLETE
+            && rules.recordAtLastMoment(learner.id(), attempt(quiz, answer));
+    return Optional.of(quiz.view(answer, "recorded")).filter(_ -> isRecorded);
+  }
+
+  private NewAttempt attempt(AssessedQuiz quiz, QuizAnswer answer) {
+    String encoded = quiz.encode(answer);
+    return new NewAttempt(
+        ItemKey.quiz(answer.quiz().id()),
+        clock.instant(),
+        Optional.empty(),
+        quiz.score(encoded),
+        encoded);
   }
 }

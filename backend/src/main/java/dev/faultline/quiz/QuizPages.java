@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,11 +68,13 @@ final class QuizPages {
   ///
   /// @param mistake present if the answer was shown as wrong
   /// @param options the [version][Quiz#optionsVersion] of the options that were shown for practice
+  /// @param inTime whether the page had the answer before its timer ended
   record Form(
       @Nullable List<String> answer,
       @Nullable String version,
       @Nullable String mistake,
-      @Nullable String options) {}
+      @Nullable String options,
+      @Nullable Boolean inTime) {}
 
   @GetMapping(PATH)
   Page check(
@@ -123,7 +126,27 @@ final class QuizPages {
     Lesson found = access.lessonOfQuiz(requester, lesson, name);
     Quiz quiz = quiz(found, name, language, exchange);
     List<String> fields = Objects.requireNonNullElse(form.answer(), List.of());
+    String version = form.version();
+    if (Boolean.TRUE.equals(form.inTime()) && version != null) {
+      AssessedQuiz assessed = AssessedQuiz.in(found, quiz.id(), language).orElseThrow();
+      Optional<QuizView> view =
+          assessments.submitAtLastMoment(requester.signedIn(), assessed, fields, version);
+      if (view.isPresent()) {
+        ItemRules ended =
+            new ItemRules(
+                access.rulesOf(requester, ItemKey.quiz(quiz.id())).notices(),
+                /* isLocked= */ false,
+                /* isAssessed= */ true,
+                /* hidesSolutions= */ true);
+        return respond(
+            found, quiz, language, Map.of("quiz", view.get(), "quizRules", ended), List.of());
+      }
+    }
     ItemRules rules = access.rulesOf(requester, ItemKey.quiz(quiz.id()));
+    // An answer that was given for practice must not use an attempt.
+    if (rules.isAssessed() && form.options() != null) {
+      throw RequestRefusedException.of(HttpStatus.CONFLICT, "quiz-changed");
+    }
     if (rules.isClosedByTwin()) {
       throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "solution-withheld");
     }

@@ -49,7 +49,11 @@ final class ReviewPages {
 
   @GetMapping(PATH)
   Page show(Language language, @ModelAttribute Form form, Requester requester) {
-    return page(reviews.today(requester, language), form, language);
+    ReviewSchedule schedule = reviews.today(requester, language);
+    if (form.question() != null && form.answer() != null) {
+      reviews.handOut(requester, schedule, form.question());
+    }
+    return page(schedule, form, language);
   }
 
   @PostMapping(path = PATH, consumes = MediaType.APPLICATION_FORM_URLENCODED_VALUE)

@@ -58,10 +58,16 @@ public final class ReviewService {
       PracticeQuestion question,
       boolean isCorrect,
       String seen) {
-    pools.handOut(visitor, question);
     if (revisionOf(schedule.cardOf(question)).equals(seen)) {
       cards.put(visitor, schedule.cardAfter(question, isCorrect, clock.instant()));
     }
+  }
+
+  /// Records that the requester is about to see the key of the question `id`.
+  void handOut(Requester requester, ReviewSchedule schedule, String id) {
+    schedule
+        .find(id)
+        .ifPresent(it -> requester.id().ifPresent(visitor -> pools.handOut(visitor, it)));
   }
 
   /// Returns a version of `card` for optimistic locking, which changes with every recorded answer.

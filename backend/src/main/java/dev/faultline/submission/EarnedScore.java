@@ -1,7 +1,10 @@
 package dev.faultline.submission;
 
 import dev.faultline.access.MilestoneChain;
+import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.model.Exercise;
+import dev.faultline.coursework.ItemFingerprints;
+import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.SolutionRevealTable;
 import dev.faultline.exercise.draft.DraftFiles;
 import dev.faultline.grader.ExerciseSpec;
@@ -105,14 +108,30 @@ public final class EarnedScore {
   /// The stages, from 1, that were revealed before `submission`.
   private Set<Integer> revealedStages(
       StoredSubmission submission, Exercise exercise, Verdict verdict) {
-    return !canEarn(submission, verdict)
-        ? Set.of()
-        : reveals.of(submission.visitor()).stream()
-            .filter(it -> it.forfeits() && it.exercise().equals(exercise.id()))
-            .filter(it -> !it.createdAt().toInstant().isAfter(submission.createdAt()))
-            .map(SolutionRevealTable.Entry::stage)
-            .filter(it -> it >= 1 && it <= exercise.stages().size())
-            .collect(Collectors.toSet());
+    if (!canEarn(submission, verdict)) {
+      return Set.of();
+    }
+    Set<String> originals = originalsOf(ItemKey.exercise(exercise.id()));
+    return reveals.of(submission.visitor()).stream()
+        .filter(it ->
+            it.forfeits()
+                && (it.exercise().equals(exercise.id()) || originals.contains(it.exercise())))
+        .filter(it -> !it.createdAt().toInstant().isAfter(submission.createdAt()))
+        .map(SolutionRevealTable.Entry::stage)
+        .filter(it -> it >= 1 && it <= exercise.stages().size())
+        .collect(Collectors.toSet());
+  }
+
+  /// The site's exercises that a course's `exercise` copies. A learner may have revealed them
+  /// before the copy was published, or before they joined.
+  private Set<String> originalsOf(ItemKey exercise) {
+    CourseCatalogue site = content.current().catalogue();
+    return exercise.isOfCourse()
+        ? ItemFingerprints.in(site)
+            .sharing(ItemFingerprints.of(site, exercise))
+            .map(ItemKey::id)
+            .collect(Collectors.toSet())
+        : Set.of();
   }
 
   private Set<String> revealedFamilies(Exercise exercise, Set<Integer> stages) {

@@ -25,16 +25,19 @@ final class TurnTakingHandlerAdapter implements HandlerAdapter {
   private final ComputeLimiter limiter;
   private final RequesterResolver requesters;
   private final Scheduler virtualThreads;
+  private final RepeatedRequests repeats;
 
   TurnTakingHandlerAdapter(
       RequestMappingHandlerAdapter handlers,
       ComputeLimiter limiter,
       RequesterResolver requesters,
-      Scheduler virtualThreads) {
+      Scheduler virtualThreads,
+      RepeatedRequests repeats) {
     this.handlers = handlers;
     this.limiter = limiter;
     this.requesters = requesters;
     this.virtualThreads = virtualThreads;
+    this.repeats = repeats;
   }
 
   @Override
@@ -48,9 +51,14 @@ final class TurnTakingHandlerAdapter implements HandlerAdapter {
     return Mono.defer(
             () -> {
               Requester requester = requesters.of(exchange);
-              return isExempt(requester, (HandlerMethod) handler)
-                  ? handlers.handle(exchange, handler)
-                  : inTurn(requester.client(), exchange, handler);
+              HandlerMethod method = (HandlerMethod) handler;
+              return repeats.once(
+                  requester,
+                  method,
+                  () ->
+                      isExempt(requester, method)
+                          ? handlers.handle(exchange, handler)
+                          : inTurn(requester.client(), exchange, handler));
             })
         .subscribeOn(virtualThreads);
   }

@@ -16,8 +16,8 @@ public interface UserRecords {
   /// Exports the records of `visitor` in human- and machine-readable form.
   void export(UUID visitor, UserDataExportZip export);
 
-  /// Merges the records of `from` into those of `to`. In a conflict the better or newer record
-  /// becomes current, and no authored text is lost.
+  /// Merges the records of `from` into those of `to`. In a conflict the better record, or the draft
+  /// of `to`, is current, and no authored text is lost.
   void move(UUID from, UUID to);
 
   /// Deletes all records of `visitor`.

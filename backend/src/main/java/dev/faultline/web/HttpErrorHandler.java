@@ -9,6 +9,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.annotation.Order;
@@ -89,13 +90,20 @@ final class HttpErrorHandler implements WebExceptionHandler {
     response.setStatusCode(refusal.status());
     response.getHeaders().setCacheControl("no-store");
     if (refusal.key().equals("sign-in") && opensPage(exchange)) {
+      String query = exchange.getRequest().getURI().getRawQuery();
       String next =
-          URLEncoder.encode(exchange.getRequest().getPath().value(), StandardCharsets.UTF_8);
+          URLEncoder.encode(
+              exchange.getRequest().getPath().value() + (query == null ? "" : "?" + query),
+              StandardCharsets.UTF_8);
       response.setStatusCode(HttpStatus.SEE_OTHER);
       response
           .getHeaders()
           .setLocation(URI.create("/" + language.code() + "/sign-in?next=" + next));
       return response.setComplete();
+    }
+    if (Set.of("sign-in", "session-ended", "account-changed").contains(refusal.key())) {
+      // The browser's outbox keeps such a request for its owner.
+      response.getHeaders().set("Faultline-Other-Account", "true");
     }
     if (refusal.retryAfter().isPositive()) {
       response

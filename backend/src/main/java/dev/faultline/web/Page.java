@@ -191,4 +191,9 @@ public final class Page {
     headers.set(name, value);
     return this;
   }
+
+  /// Whether it is [#noContent].
+  public boolean isEmpty() {
+    return status.isSameCodeAs(HttpStatus.NO_CONTENT);
+  }
 }

@@ -3,6 +3,7 @@ package dev.faultline.web;
 import dev.faultline.content.model.Language;
 import java.net.URI;
 import java.util.Objects;
+import java.util.UUID;
 import org.springframework.core.Ordered;
 import org.springframework.http.CacheControl;
 import org.springframework.http.HttpMethod;
@@ -100,6 +101,9 @@ final class PageResultHandler implements HandlerResultHandler, Ordered {
     if (page.hasForms) {
       page.model.putAll(Page.variables(exchange));
       page.model.put("_csrf", CsrfTokens.token(exchange));
+      if (page.caching == null) {
+        page.model.put("_once", UUID.randomUUID());
+      }
       // A POST may have started or ended the session.
       page.model.put("isPersonal", isGet);
       if (isGet) {

@@ -61,7 +61,9 @@ class MarkingBrowserTest {
 
   @Test
   void examTextReachesStaffWithoutSubmitAndContinuesAfterAReload(Visitor learner) {
-    TestMarking exam = TestMarking.assign(lea, "WRITTEN", "assessed", "true", "limitMinutes", "10");
+    TestMarking exam =
+        TestMarking.assign(
+            lea, "WRITTEN", "assessed", "true", "acceptsPublicItems", "on", "limitMinutes", "10");
     lea.start(exam.assignment());
     Page page = open(learner, lea.learner(), exam.path());
 

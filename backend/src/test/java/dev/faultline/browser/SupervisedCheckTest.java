@@ -5,14 +5,10 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import com.microsoft.playwright.options.Cookie;
 import dev.faultline.server.fixture.SharedServers;
-import dev.faultline.server.fixture.TestAccounts;
 import dev.faultline.server.fixture.TestCourse;
 import dev.faultline.server.fixture.TestServer;
-import dev.faultline.visitor.Account;
 import dev.faultline.web.content.ContentSnapshotHolder;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,8 +26,8 @@ class SupervisedCheckTest {
 
   @Test
   void learnerAnswersAndLaterDebugsAnAnswer(Visitor teacher) {
-    Visitor learner = signIn(teacher.inZone("Asia/Shanghai"), course.learner().account());
-    assign(signIn(teacher, course.instructor().account()));
+    Visitor learner = teacher.inZone("Asia/Shanghai").signedIn(server, course.learner().account());
+    assign(teacher.signedIn(server, course.instructor().account()));
     Page page = learner.page();
     learner.open(coursePage);
     page.locator("[name=roomCode]").fill("blue heron");
@@ -86,6 +82,7 @@ class SupervisedCheckTest {
     teacher.open(coursePage + "/assignments/" + course.assignment().id());
     form.locator("[name=assessed]").selectOption("true");
     form.locator("[value='CHECK:" + EXERCISE + "']").check();
+    form.locator("[name=acceptsPublicItems]").check();
     form.locator("[name=roomCode]").fill("Blue heron");
     form.locator("[name=limitMinutes]").fill("30");
     form.locator("[name=teamSize]").fill("2");
@@ -93,12 +90,6 @@ class SupervisedCheckTest {
     form.locator("[name=learnersFormTeams]").check();
     press(form, "Save assignment");
     press(form, "Apply this change");
-  }
-
-  private Visitor signIn(Visitor visitor, Account account) {
-    Cookie session = new Cookie("session", TestAccounts.browser(server, account).cookie("session"));
-    visitor.page().context().addCookies(List.of(session.setUrl(visitor.address().toString())));
-    return visitor;
   }
 
   private static void press(Page page, String button) {

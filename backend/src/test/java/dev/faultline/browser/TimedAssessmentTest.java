@@ -7,14 +7,10 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
-import com.microsoft.playwright.options.Cookie;
 import dev.faultline.server.fixture.SharedServers;
-import dev.faultline.server.fixture.TestAccounts;
 import dev.faultline.server.fixture.TestCourse;
 import dev.faultline.server.fixture.TestServer;
 import dev.faultline.server.fixture.TestTerm;
-import dev.faultline.visitor.Account;
-import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
@@ -54,6 +50,8 @@ class TimedAssessmentTest {
                     item,
                     "assessed",
                     "true",
+                    "acceptsPublicItems",
+                    "on",
                     "limitMinutes",
                     "4",
                     "maxAttempts",
@@ -65,7 +63,8 @@ class TimedAssessmentTest {
 
   @Test
   void countdownUsesTheServersClockAndFollowsAnExtension(Visitor teacher) {
-    Visitor learner = signIn(teacher.inZone("America/Phoenix"), course.learner().account());
+    Visitor learner =
+        teacher.inZone("America/Phoenix").signedIn(server, course.learner().account());
     learner.page().clock().setSystemTime(0);
     learner.open(coursePage);
     assertThat(learner.page().locator("main"))
@@ -76,7 +75,7 @@ class TimedAssessmentTest {
     assertThat(learner.page().locator(".session"))
         .containsText(Pattern.compile("Time left: [0-3]:\\d\\d\\s+Submit soon"));
 
-    signIn(teacher, course.instructor().account()).open(assignment);
+    teacher.signedIn(server, course.instructor().account()).open(assignment);
     press(teacher, "Grant an extension");
     teacher.page().getByLabel("Extra minutes").fill("40");
     assertThat(teacher.page().locator("#extension-window")).containsText("Time limit: 44 min");
@@ -102,7 +101,7 @@ class TimedAssessmentTest {
   @Test
   void endedSessionRefusesTheSubmitAndKeepsTheDraft(Visitor learner) {
     learner.page().clock().install();
-    signIn(learner, course.learner().account()).open(coursePage);
+    learner.signedIn(server, course.learner().account()).open(coursePage);
     press(learner, "Start");
     AcceptorPanel panel = AcceptorPanel.open(learner, "en");
     Page page = learner.page();
@@ -121,7 +120,7 @@ class TimedAssessmentTest {
     assertThat(page.locator(".assigned .assignment-notice")).isHidden();
     assertThat(panel.find(".draft-state")).hasText("Saved in this browser");
 
-    Visitor tab = signIn(learner.inAnotherTab(), course.learner().account());
+    Visitor tab = learner.inAnotherTab().signedIn(server, course.learner().account());
     assertThat(AcceptorPanel.open(tab, "en").find("textarea.source")).hasValue(panel.source());
     skipToNextPoll(learner);
     assertThat(page.locator(".account-link")).hasText("Lea");
@@ -134,10 +133,10 @@ class TimedAssessmentTest {
 
   @Test
   void draftStaysWithItsAccountWhenAnotherSignsIn(Visitor lea) {
-    AcceptorPanel hers = AcceptorPanel.open(signIn(lea, course.learner().account()), "en");
+    AcceptorPanel hers = AcceptorPanel.open(lea.signedIn(server, course.learner().account()), "en");
     hers.type("// before");
     assertThat(hers.find(".draft-state")).hasText("Saved");
-    Visitor ida = signIn(lea.inAnotherTab(), course.instructor().account());
+    Visitor ida = lea.inAnotherTab().signedIn(server, course.instructor().account());
     ida.open("/en/lessons/paxos");
     assertThat(lea.page().locator(".session")).containsText("now signed in as Ida");
 
@@ -147,7 +146,7 @@ class TimedAssessmentTest {
     other.type("// Ida");
     assertThat(other.find(".draft-state")).hasText("Saved");
     Assertions.assertThat(other.source()).doesNotContain("// before", "// after");
-    Visitor back = signIn(lea.inAnotherTab(), course.learner().account());
+    Visitor back = lea.inAnotherTab().signedIn(server, course.learner().account());
     back.open("/en/lessons/paxos");
     assertThat(back.page().locator("#exercise-paxos-acceptor textarea.source"))
         .hasValue(Pattern.compile("// before// after$"));
@@ -157,7 +156,7 @@ class TimedAssessmentTest {
 
   @Test
   void unsentDraftIsHiddenFromOthersAndSurvivesTheirSignOut(Visitor lea) {
-    AcceptorPanel hers = AcceptorPanel.open(signIn(lea, course.learner().account()), "en");
+    AcceptorPanel hers = AcceptorPanel.open(lea.signedIn(server, course.learner().account()), "en");
     lea.page().context().clearCookies(new BrowserContext.ClearCookiesOptions().setName("session"));
     hers.type("// unsent");
     assertThat(lea.page().locator(".session")).containsText("You are signed out");
@@ -166,12 +165,12 @@ class TimedAssessmentTest {
     anonymous.type("// guest");
     assertThat(anonymous.find(".draft-state")).hasText("Saved");
     Assertions.assertThat(anonymous.source()).doesNotContain("// unsent");
-    signIn(lea, course.instructor().account()).open("/en/account");
+    lea.signedIn(server, course.instructor().account()).open("/en/account");
     lea.page().getByLabel("Account").getByText("Sign out").click();
     lea.page().waitForSelector("[data-forget]");
     lea.page().waitForLoadState();
 
-    hers = AcceptorPanel.open(signIn(lea, course.learner().account()), "en");
+    hers = AcceptorPanel.open(lea.signedIn(server, course.learner().account()), "en");
     assertThat(hers.find("textarea.source")).hasValue(Pattern.compile("// unsent$"));
     lea.open("/en/account");
     lea.page().getByLabel("Account").getByText("Sign out").click();
@@ -180,13 +179,15 @@ class TimedAssessmentTest {
   }
 
   @Test
-  void quizInACachedLessonBecomesAssessedAndOpensAfterStart(Visitor learner) {
+  void quizInACachedLessonBecomesAssessedAfterStart(Visitor learner) {
     learner.page().clock().install();
     assess("QUIZ:hello-fault/duplicate-request");
-    signIn(learner, course.learner().account()).open("/en/lessons/hello-fault");
-    Locator quiz = learner.page().locator(".quiz:has(.assignment-notice)");
-    assertThat(quiz).containsText("Start it on the course page first");
-    assertThat(quiz.locator("button")).isDisabled();
+    learner.signedIn(server, course.learner().account()).open("/en/lessons/hello-fault");
+    Locator quiz = learner.page().locator(".quiz:has(form[action*='/duplicate-request'])");
+    assertThat(learner.page().locator(".account-link")).hasText("Lea");
+    // Before the start, nothing says which public items the exam has.
+    assertThat(quiz.locator("button")).hasText("Check answer");
+    assertThat(quiz).not().containsText("Exam");
 
     course.learner().browser().post(assignment + "/start");
 
@@ -202,12 +203,21 @@ class TimedAssessmentTest {
     Page page = learner.page();
     page.clock().install();
     TestTerm term = new TestTerm(server, course);
-    String id = term.assign("CHECK:paxos/acceptor", "assessed", "true", "limitMinutes", "3");
+    String id =
+        term.assign(
+            "CHECK:paxos/acceptor",
+            "assessed",
+            "true",
+            "acceptsPublicItems",
+            "on",
+            "limitMinutes",
+            "3");
     term.learner().post(assignment + "/start");
     term.learner().submitForId("paxos/acceptor", AcceptorPanel.source("Reference"));
     page.waitForCondition(() -> term.learner().body(coursePage).contains("score 100"));
     term.start(id);
-    signIn(learner, course.learner().account())
+    learner
+        .signedIn(server, course.learner().account())
         .open(coursePage + "/assignments/" + id + "/checks/paxos/acceptor");
     page.route(
         url -> url.endsWith("poll=true"),
@@ -240,14 +250,20 @@ class TimedAssessmentTest {
   @Test
   void puzzleSaysWhetherItsSolutionCounts(Visitor learner) {
     assess("PUZZLE:hello-fault/told-twice");
-    signIn(learner, course.learner().account()).open("/en/exercises/hello-fault/told-twice");
+    course.learner().browser().post(assignment + "/start");
+    learner
+        .signedIn(server, course.learner().account())
+        .open("/en/exercises/hello-fault/told-twice");
     Page page = learner.page();
+    Route.FulfillOptions refusal =
+        new Route.FulfillOptions().setStatus(409).setBody("{\"detail\": \"Exam refuses this.\"}");
+    page.route(
+        "**/solutions", route -> route.fulfill(refusal), new Page.RouteOptions().setTimes(1));
     PuzzleTest.solve(learner);
     assertThat(page.locator(".assigned")).containsText("No work is recorded");
     assertThat(page.locator(".hand-in")).containsText("Not saved yet");
     assertThat(page.locator(".hand-in [role=alert]")).containsText("Exam");
 
-    course.learner().browser().post(assignment + "/start");
     press(learner, "Save this solution");
 
     assertThat(page.locator(".puzzle .solved")).isVisible();
@@ -257,18 +273,13 @@ class TimedAssessmentTest {
 
   @Test
   void newCourseProposesTheBrowsersZone(Visitor visitor) {
-    Visitor teacher = signIn(visitor.inZone("Europe/Lisbon"), course.instructor().account());
+    Visitor teacher =
+        visitor.inZone("Europe/Lisbon").signedIn(server, course.instructor().account());
     teacher.open("/en/");
 
     teacher.page().locator("header").getByText("Courses").click();
 
     assertThat(teacher.page().getByLabel("Time zone")).hasValue("Europe/Lisbon");
-  }
-
-  private Visitor signIn(Visitor visitor, Account account) {
-    Cookie session = new Cookie("session", TestAccounts.browser(server, account).cookie("session"));
-    visitor.page().context().addCookies(List.of(session.setUrl(visitor.address().toString())));
-    return visitor;
   }
 
   /// Pages request the session's state every ten seconds. The visitor's clock must be installed.

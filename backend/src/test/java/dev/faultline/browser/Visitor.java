@@ -10,7 +10,11 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.ReducedMotion;
+import dev.faultline.server.fixture.TestAccounts;
+import dev.faultline.server.fixture.TestServer;
+import dev.faultline.visitor.Account;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,6 +133,13 @@ final class Visitor implements AutoCloseable {
     page().close();
     page = newPage(context);
     open(path);
+  }
+
+  /// Gives this browser a new session of `account`.
+  Visitor signedIn(TestServer server, Account account) {
+    Cookie session = new Cookie("session", TestAccounts.browser(server, account).cookie("session"));
+    page().context().addCookies(List.of(session.setUrl(address().toString())));
+    return this;
   }
 
   /// The same visitor in a second tab.

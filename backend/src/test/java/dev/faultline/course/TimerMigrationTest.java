@@ -46,7 +46,8 @@ class TimerMigrationTest {
                     jdbc,
                     new TeamTable(jdbc),
                     TransactionOperations.withoutTransaction(),
-                    new SectionTable(jdbc)),
+                    new SectionTable(jdbc),
+                    new AdmissionTable(jdbc)),
                 new SectionTable(jdbc),
                 new ManualItemTable(jdbc))
             .schedule(MemberScope.allOf(ID));

@@ -24,6 +24,9 @@ class LtiScoreTest {
   private static final UUID ID = new UUID(0, 1);
   private static final Instant DUE = Instant.parse("2026-03-01T00:00:00Z");
   private static final AssignmentItem ITEM = new AssignmentItem(ItemKind.EXERCISE, "a/b", 10);
+  private static final LearnerSchedule SCHEDULE =
+      new LearnerSchedule(
+          Instant.EPOCH, DUE, DUE, DUE, DUE, DUE, 0, 0, Optional.empty(), false, false, false);
 
   /// Each of two items has a score, which `?` marks as provisional, or `-` for no attempt.
   @ParameterizedTest(name = "{0}")
@@ -67,19 +70,7 @@ class LtiScoreTest {
     AssignmentGrade grade =
         new AssignmentGrade(
             assignment,
-            new LearnerSchedule(
-                Instant.EPOCH,
-                DUE,
-                DUE,
-                DUE,
-                DUE,
-                DUE,
-                0,
-                0,
-                Optional.empty(),
-                false,
-                false,
-                false),
+            SCHEDULE,
             0,
             List.of(item(first), item(second)),
             Optional.empty(),

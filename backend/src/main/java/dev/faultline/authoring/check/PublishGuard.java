@@ -51,6 +51,8 @@ public final class PublishGuard {
     this.items = items;
   }
 
+  /// Refuses a publication that would harm the course's grades.
+  ///
   /// @param acceptsLate whether the instructor has seen that the grade preview omits new
   ///   submissions
   /// @return the writes for the publishing transaction, which remember the quizzes that it removes

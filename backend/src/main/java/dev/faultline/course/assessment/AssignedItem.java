@@ -14,6 +14,7 @@ import dev.faultline.coursework.AssignmentState;
 import dev.faultline.coursework.ItemKey;
 import dev.faultline.coursework.ItemKind;
 import dev.faultline.coursework.ItemRules;
+import dev.faultline.coursework.LastMoment;
 import dev.faultline.coursework.NewAttempt;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Instant;
@@ -91,6 +92,10 @@ record AssignedItem(
         && (limits.minutes() > 0 || limits.isSupervised())
         && grade.hidesItems(now)
         && grade.schedule().awaitsStart();
+  }
+
+  Optional<LastMoment> lastMoment() {
+    return grade.lastMoment(item);
   }
 
   MemberItem cell() {
@@ -214,7 +219,7 @@ record AssignedItem(
     return key().kind() == ItemKind.PUZZLE ? 0 : grade.schedule().attempts();
   }
 
-  private boolean hasAttemptsLeft() {
+  boolean hasAttemptsLeft() {
     return maxAttempts() == 0 || item.attemptsUsed() < maxAttempts();
   }
 
@@ -228,6 +233,7 @@ record AssignedItem(
         path,
         state(),
         assignment.isAssessed(),
+        grade.schedule().minutes() > 0,
         assignment.hasTeams(),
         isAlone,
         assignment.reviews(key()),

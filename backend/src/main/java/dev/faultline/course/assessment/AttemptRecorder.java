@@ -1,11 +1,13 @@
 package dev.faultline.course.assessment;
 
 import dev.faultline.course.WorkRecorder;
+import dev.faultline.coursework.LastMoment;
 import dev.faultline.coursework.NewAttempt;
 import dev.faultline.web.RequestRefusedException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -33,6 +35,47 @@ final class AttemptRecorder {
   /// @throws RequestRefusedException if none has, and one forbids it
   boolean record(UUID visitor, NewAttempt attempt) {
     return Boolean.TRUE.equals(transactions.execute(_ -> recordLocked(visitor, attempt)));
+  }
+
+  /// See [AssignmentRules#recordAtLastMoment]. An assessment that still accepts work comes first.
+  boolean recordAtLastMoment(UUID visitor, NewAttempt attempt) {
+    return Boolean.TRUE.equals(
+        transactions.execute(_ -> {
+          recorder.lock(visitor, attempt.item());
+          List<AssignedItem> all = keys.rules(visitor, attempt.receivedAt()).own(attempt.item());
+          List<AssignedItem> ended =
+              all.stream()
+                  .filter(it -> it.learner().isActive() && it.lastMoment().isPresent())
+                  .toList();
+          if (ended.isEmpty()
+              || AssignedItem.assessments(all).stream().anyMatch(it -> it.state().acceptsWork())) {
+            return false;
+          }
+          ended.forEach(it -> recordAt(it, it.lastMoment().orElseThrow(), attempt));
+          return true;
+        }));
+  }
+
+  private void recordAt(AssignedItem ended, LastMoment moment, NewAttempt attempt) {
+    if (attempt.answer().equals(ended.item().lastAnswer())) {
+      return;
+    }
+    if (!ended.hasAttemptsLeft()) {
+      throw RequestRefusedException.of(
+          HttpStatus.CONFLICT,
+          "assessment-attempts",
+          ended.grade().assignment().title(),
+          ended.item().attemptsUsed());
+    }
+    NewAttempt dated =
+        new NewAttempt(
+            attempt.item(), moment.at(), attempt.submission(), attempt.score(), attempt.answer());
+    recorder.addAssessed(
+        ended.cell(),
+        ended.withUniqueTime(dated),
+        /* isWaived= */ false,
+        keys.hadKey(ended, attempt.receivedAt()));
+    recorder.doubt(ended.cell(), moment);
   }
 
   private boolean recordLocked(UUID visitor, NewAttempt attempt) {

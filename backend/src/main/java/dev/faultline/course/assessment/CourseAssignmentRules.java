@@ -130,6 +130,11 @@ final class CourseAssignmentRules implements AssignmentRules {
   }
 
   @Override
+  public boolean recordAtLastMoment(UUID visitor, NewAttempt attempt) {
+    return recorder.recordAtLastMoment(visitor, attempt);
+  }
+
+  @Override
   public void record(UUID visitor, NewAttempt attempt) {
     if (table.count(AssignmentFilter.ASSESSED, visitor, attempt.item()) == 0
         || !recorder.record(visitor, attempt)) {

@@ -5,7 +5,10 @@ import dev.faultline.course.GradeNumbers;
 import dev.faultline.course.LatePolicy;
 import dev.faultline.course.LearnerSchedule;
 import dev.faultline.coursework.AssignmentState;
+import dev.faultline.coursework.ItemKind;
+import dev.faultline.coursework.LastMoment;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +31,8 @@ public record AssignmentGrade(
     int freeDaysAvailable,
     Instant formerRulesUntil,
     Optional<String> excusal) {
+
+  private static final Duration GRACE = Duration.ofSeconds(10);
 
   public AssignmentGrade {
     items = List.copyOf(items);
@@ -122,12 +127,39 @@ public record AssignmentGrade(
     return assignment.isAssessed() && !now.isAfter(schedule.endsAt());
   }
 
+  /// Present for a day after the end of the learner's timer.
+  public Optional<LastMoment> lastMoment(ItemGrade item) {
+    Duration since = Duration.between(closesAt(), computedAt);
+    if (schedule.startedAt().isEmpty()
+        || schedule.minutes() == 0
+        || !since.isPositive()
+        || since.toDays() > 0) {
+      return Optional.empty();
+    }
+    boolean showsResult =
+        item.item().kind().hasKey()
+            && !item.assessed().isEmpty()
+            && computedAt.isAfter(schedule.resultsAt());
+    return Optional.of(
+        new LastMoment(closesAt().minusMillis(1), showsResult || since.compareTo(GRACE) > 0));
+  }
+
   /// Whether it is an assessment that has closed for the learner before they began it.
   public boolean wasMissed(Instant now) {
     return assignment.isAssessed()
         && state(now) == AssignmentState.CLOSED
         && schedule.startedAt().isEmpty()
         && items.stream().allMatch(it -> it.assessed().isEmpty());
+  }
+
+  /// Whether it has closed before the learner could read its written tasks, which stay hidden so
+  /// that they can still sit it.
+  public boolean hidesTasks(Instant now) {
+    return wasMissed(now)
+        && schedule.awaitsStart()
+        && items.stream()
+            .anyMatch(
+                it -> it.item().kind() == ItemKind.WRITTEN || it.item().kind() == ItemKind.PDF);
   }
 
   /// Whether the learner may not see its items yet.

@@ -180,7 +180,8 @@ record GradeCalculator(
             recorded.isEmpty()
                 ? item.manual().orElseThrow().offlineWork(learner.id()).toString()
                 : recorded.getLast().answer(),
-            /* hadKey= */ false));
+            /* hadKey= */ false,
+            /* isDoubtful= */ false));
   }
 
   /// The attempts in the account, plus the course's copies. If the item is *frozen*, because the

@@ -156,7 +156,8 @@ final class ItemAttemptReader {
                       row.getObject("superseded_by") == null
                           && submission.filter(id -> isRejected(id, verdictKind, scores)).isEmpty(),
                       row.getString("answer"),
-                      row.getBoolean("had_key")));
+                      row.getBoolean("had_key"),
+                      row.getBoolean("is_doubtful")));
         });
     attempts
         .values()

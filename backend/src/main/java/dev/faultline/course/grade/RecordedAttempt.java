@@ -11,13 +11,15 @@ package dev.faultline.course.grade;
 ///   of a written answer or PDF. For code that staff review, it is the id of an earlier submission
 ///   with the same code, if there is one. Otherwise it is empty.
 /// @param hadKey whether the learner or a teammate had been given the item's key before
+/// @param isDoubtful see [dev.faultline.coursework.LastMoment]
 public record RecordedAttempt(
     ItemAttempt result,
     boolean isAssessed,
     boolean usesAttempt,
     boolean mayCount,
     String answer,
-    boolean hadKey) {
+    boolean hadKey,
+    boolean isDoubtful) {
 
   /// Whether it was never graded, because a newer submission replaced it.
   boolean isSuperseded() {

@@ -17,7 +17,10 @@ record ReviewFlagFinder(AssignmentGrade grade, List<AssignmentGrade> all, boolea
   /// The flag of `item`; empty if the server can grade it.
   Optional<ReviewFlag> of(ItemGrade item) {
     if (item.item().kind() != ItemKind.CHECK) {
-      return absent(item).or(() -> replaced(item)).or(() -> hadKey(item));
+      return absent(item)
+          .or(() -> replaced(item))
+          .or(() -> hadKey(item))
+          .or(() -> arrivedLate(item));
     }
     if (item.isUnasked()) {
       return Optional.of(new ReviewFlag(ReviewReason.TOO_FEW_QUESTIONS, item.isExcused()));
@@ -26,6 +29,13 @@ record ReviewFlagFinder(AssignmentGrade grade, List<AssignmentGrade> all, boolea
     return item.assessed().isEmpty()
         ? noPass(ItemKey.exercise(item.item().id())).or(this::notBegun)
         : Optional.empty();
+  }
+
+  private static Optional<ReviewFlag> arrivedLate(ItemGrade item) {
+    return item.assessed().reversed().stream()
+        .findFirst()
+        .filter(RecordedAttempt::isDoubtful)
+        .map(_ -> new ReviewFlag(ReviewReason.ARRIVED_LATE, /* keepsMark= */ false));
   }
 
   /// Flags points that come from an attempt made after the key was out.

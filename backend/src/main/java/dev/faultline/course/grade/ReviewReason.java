@@ -24,6 +24,9 @@ public enum ReviewReason {
   /// example between the close and an extension.
   HAD_KEY,
 
+  /// The last answer reached the server after the timer and its grace had ended.
+  ARRIVED_LATE,
+
   /// Work that arrived after an override earns more than it; see [StoredOverride].
   OUTGROWN
 }

@@ -50,8 +50,8 @@ final class AnswerPages {
     this.queue = queue;
   }
 
-  /// The period in which the page automatically submits the text in its box, counted from now.
-  record Autosave(boolean isExam, long startsInMillis, long endsInMillis) {}
+  /// When the page starts to submit the text in its box automatically, counted from now.
+  record Autosave(boolean isExam, long startsInMillis) {}
 
   /// The form for an answer. [AnswerService.TypedAnswer] explains `draftKey` and `seen`.
   record AnswerView(
@@ -96,7 +96,8 @@ final class AnswerPages {
             text,
             seen,
             draftKey.matches("[0-9a-f-]{36}") ? draftKey : "",
-            fields.containsKey("autosave"));
+            fields.containsKey("autosave"),
+            "true".equals(fields.getFirst("inTime")));
     if (typed.isAutosave()) {
       answers.submitText(own, typed);
       return Page.noContent();
@@ -154,7 +155,6 @@ final class AnswerPages {
     }
     Instant end = own.state() == AssignmentState.OPEN ? grade.onTimeUntil() : grade.closesAt();
     Duration left = Duration.between(grade.computedAt(), end);
-    return Optional.of(
-        new Autosave(isExam, isExam ? 0 : left.minus(LAST_MINUTES).toMillis(), left.toMillis()));
+    return Optional.of(new Autosave(isExam, isExam ? 0 : left.minus(LAST_MINUTES).toMillis()));
   }
 }

@@ -4,6 +4,7 @@ import dev.faultline.course.WorkRecorder;
 import dev.faultline.course.grade.RecordedAttempt;
 import dev.faultline.course.pages.CourseFields;
 import dev.faultline.coursework.ItemKind;
+import dev.faultline.coursework.LastMoment;
 import dev.faultline.coursework.NewAttempt;
 import dev.faultline.web.RequestRefusedException;
 import java.time.Instant;
@@ -48,7 +49,9 @@ final class AnswerService {
   /// @param seen the latest version that the page had; empty if there was none
   /// @param draftKey identifies the page, so that its next version replaces its autosaved one
   /// @param isAutosave whether the page sent it automatically, because the time may run out
-  record TypedAnswer(String text, String seen, String draftKey, boolean isAutosave) {}
+  /// @param isInTime whether the page had it before its timer ended
+  record TypedAnswer(
+      String text, String seen, String draftKey, boolean isAutosave, boolean isInTime) {}
 
   /// Stores a written answer as a new version, unless it equals the last one.
   ///
@@ -64,27 +67,35 @@ final class AnswerService {
       if (last.map(answers::body).equals(Optional.of(text))) {
         return;
       }
-      if (typed.isAutosave() && last.isPresent() && !atReceipt.state().acceptsWork()) {
-        throw RequestRefusedException.of(HttpStatus.CONFLICT, "autosave-ended");
+      Optional<LastMoment> lastMoment =
+          atReceipt.grade().lastMoment(own.item()).filter(_ -> typed.isInTime());
+      if (lastMoment.isEmpty()) {
+        if (typed.isAutosave() && last.isPresent() && !atReceipt.state().acceptsWork()) {
+          throw RequestRefusedException.of(HttpStatus.CONFLICT, "autosave-ended");
+        }
+        requireOpen(atReceipt);
       }
-      requireOpen(atReceipt);
       // The last version, if this same page autosaved it. Any other version that the page has not
       // seen came from a teammate or another tab, and must not be overwritten unnoticed.
       Optional<UUID> ownDraft = last.filter(it -> answers.isDraftOf(it, typed.draftKey()));
       if (last.isPresent() && ownDraft.isEmpty() && !own.item().lastAnswer().equals(typed.seen())) {
         throw RequestRefusedException.of(HttpStatus.CONFLICT, "answer-newer");
       }
-      Instant now = atReceipt.grade().computedAt();
+      Instant now = lastMoment.map(LastMoment::at).orElse(atReceipt.grade().computedAt());
       // Normally the new version replaces the page's draft. If it would cost another late day, the
       // draft is kept, and an autosave is refused: only the learner may take that penalty.
       if (!own.addsLateDay(now)) {
-        ownDraft.ifPresent(it -> discard(own, it));
+        // Staff who doubt a late text need the one that arrived in time.
+        ownDraft
+            .filter(_ -> lastMoment.filter(LastMoment::isDoubtful).isEmpty())
+            .ifPresent(it -> discard(own, it));
       } else if (typed.isAutosave()) {
         throw RequestRefusedException.of(HttpStatus.CONFLICT, "autosave-late");
       }
       UUID id = UUID.randomUUID();
       answers.insert(own.task(), id, text, new byte[0], typed.isAutosave() ? typed.draftKey() : "");
       addVersion(own, id, now);
+      lastMoment.ifPresent(it -> recorder.doubt(own.cell(), it));
     });
   }
 

@@ -103,7 +103,9 @@ record LearnerWork(MarkedItem task, CourseMember learner, AssignmentGrade grade,
 
   /// Whether the learner may not see the item yet.
   boolean isHidden() {
-    return state() == AssignmentState.NOT_OPEN || grade.hidesItems(grade.computedAt());
+    return state() == AssignmentState.NOT_OPEN
+        || grade.hidesItems(grade.computedAt())
+        || grade.hidesTasks(grade.computedAt());
   }
 
   /// Since when the learner may see `mark`: its release, or the deadline if the assignment hides

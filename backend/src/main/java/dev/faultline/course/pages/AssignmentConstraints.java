@@ -65,9 +65,8 @@ final class AssignmentConstraints {
         .anyMatch(firstVerdict -> firstVerdict.isBefore(withCheck.dueAt()));
   }
 
-  /// Checks that the answers of an assessment's quizzes stay secret. A practice assignment tells
-  /// learners whether an answer is right, so it must not offer the same quiz before the assessment
-  /// has closed. This applies only to the course's own quizzes, whose ids have a namespace.
+  /// Checks that an assessment's private items, and all quizzes of the course's own, are not
+  /// offered for practice before it has closed.
   private static void requireSecretKeys(Assignment one, Assignment other) {
     Assignment assessed = one.isAssessed() ? one : other;
     Assignment practice = one.isAssessed() ? other : one;
@@ -80,8 +79,8 @@ final class AssignmentConstraints {
       return;
     }
     for (AssignmentItem item : assessed.items()) {
-      if (item.kind() == ItemKind.QUIZ
-          && ContentNamespace.of(item.id()).isPresent()
+      if ((item.kind() == ItemKind.QUIZ || (item.kind().isInLesson() && !item.isPublic()))
+          && item.key().isOfCourse()
           && practice.items().stream().anyMatch(it -> it.key().equals(item.key()))) {
         throw RequestRefusedException.field(
             "items",

@@ -108,9 +108,7 @@ final class LearningViewFactory {
                 new LearnerAssignmentView(
                     it,
                     it.state(now),
-                    it.hidesItems(now) || (it.wasMissed(now) && items.hasPrivate(it.assignment()))
-                        ? List.of()
-                        : itemViews(it, learner.member(), language)))
+                    hidesItems(it, now) ? List.of() : itemViews(it, learner.member(), language)))
             .sorted(Comparator.comparing(it -> it.state() == AssignmentState.CLOSED))
             .toList();
     LearningView view =
@@ -125,6 +123,12 @@ final class LearningViewFactory {
         new TotalView(own, own.breakdown(now), own.total(now), own.totalWaits(now), isPending);
 
     return learner.page("course/learning", view, total);
+  }
+
+  private boolean hidesItems(AssignmentGrade grade, Instant now) {
+    return grade.hidesItems(now)
+        || grade.hidesTasks(now)
+        || (grade.wasMissed(now) && items.hasPrivate(grade.assignment()));
   }
 
   private static Optional<Instant> firstOpening(LearnerGrades own) {

@@ -27,6 +27,8 @@ public final class CaseRegradeService {
   private final CourseAuditLog audit;
   private final TransactionOperations transactions;
 
+  /// What a regrade of the cases changes.
+  ///
   /// @param designs how many designs get another result. Withheld results change no grade yet.
   public record CaseRegrade(int designs, List<CaseGradeChange> grades) {}
 

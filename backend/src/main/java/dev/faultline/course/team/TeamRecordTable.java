@@ -91,8 +91,8 @@ final class TeamRecordTable {
     bind(
             """
             insert into recorded_attempt (member, assignment, kind, item, received_at, is_assessed, score, answer, submission, is_waived,
-              is_withheld, had_key, is_shared)
-            select cast(:to as uuid), assignment, kind, item, received_at, true, score, answer, submission, is_waived, is_withheld, had_key, true
+              is_withheld, had_key, is_doubtful, is_shared)
+            select cast(:to as uuid), assignment, kind, item, received_at, true, score, answer, submission, is_waived, is_withheld, had_key, is_doubtful, true
             from recorded_attempt %s on conflict do nothing
             """
                 .formatted(ATTEMPT),

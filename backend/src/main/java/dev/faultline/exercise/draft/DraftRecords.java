@@ -1,18 +1,15 @@
 package dev.faultline.exercise.draft;
 
 import dev.faultline.exercise.draft.DraftHistoryTable.HistoryEntry;
-import dev.faultline.exercise.draft.DraftTable.CurrentDraft;
 import dev.faultline.grader.SourceBundle;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.visitor.UserDataExportZip;
 import dev.faultline.visitor.UserRecords;
 import dev.faultline.web.SubmittedSourceLimits;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -52,20 +49,16 @@ final class DraftRecords implements UserRecords {
     }
   }
 
-  /// If both have a draft, the newer one wins and the other is archived.
+  /// If both have a draft, that of `to` stays, and the other is archived. The browser that wrote it
+  /// then offers both.
   @Override
   public void move(UUID from, UUID to) {
     for (String exercise : exercises("draft", from)) {
-      Optional<CurrentDraft> existing = drafts.current(to, exercise);
-      Optional<CurrentDraft> moved = drafts.current(from, exercise);
-      if (existing.isPresent() && moved.isPresent()) {
-        boolean isNewer = writtenAt(moved).isAfter(writtenAt(existing));
-        drafts.archive(
-            to,
-            exercise,
-            (isNewer ? existing : moved).orElseThrow().text(),
-            /* submitted= */ false);
-        clear(isNewer ? to : from, exercise);
+      if (drafts.current(to, exercise).isPresent()) {
+        drafts
+            .current(from, exercise)
+            .ifPresent(it -> drafts.archive(to, exercise, it.text(), /* submitted= */ false));
+        clear(from, exercise);
       }
     }
     jdbc.sql("update draft set visitor = :to where visitor = :from")
@@ -113,9 +106,5 @@ final class DraftRecords implements UserRecords {
         .param("visitor", visitor)
         .query(String.class)
         .list();
-  }
-
-  private static Instant writtenAt(Optional<CurrentDraft> draft) {
-    return draft.orElseThrow().text().writtenAt();
   }
 }

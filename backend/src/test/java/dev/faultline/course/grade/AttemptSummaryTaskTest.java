@@ -32,7 +32,8 @@ class AttemptSummaryTaskTest {
   private final Clock clock = new ManualClock();
   private final JdbcClient jdbc = database().empty();
   private final AttemptSummaryTable summaries = new AttemptSummaryTable(jdbc);
-  private final ItemAttemptReader reader = new ItemAttemptReader(jdbc, summaries, clock);
+  private final ItemAttemptReader reader =
+      new ItemAttemptReader(jdbc, summaries, clock, new KeptScoreTable(jdbc));
   private final AttemptSummaryTask task = new AttemptSummaryTask(reader, clock);
 
   TestDatabase database() {

@@ -63,9 +63,11 @@ class LargeFormSuite {
   void everyFieldIsAcceptedOrRefusedQuickly() {
     TestServer server = SharedServers.scripted(TestTerm.grader());
     TestTerm term = TestTerm.create(server);
-    TestMarking report = TestMarking.assign(term, "WRITTEN", "assessed", "true", "teamSize", "2");
+    TestMarking report =
+        TestMarking.assign(
+            term, "WRITTEN", "assessed", "true", "acceptsPublicItems", "on", "teamSize", "2");
     report.answer(term, "Because.");
-    term.assign("EXERCISE:" + TestTerm.COFFEE, "assessed", "true");
+    term.assign("EXERCISE:" + TestTerm.COFFEE, "assessed", "true", "acceptsPublicItems", "on");
     term.ask("Why?");
     Browser admin = TestAccounts.signedIn(server, "Ada", AccountRole.ADMINISTRATOR).browser();
 

@@ -132,7 +132,7 @@ class PersonalTokenTest {
         term.assign(
             "EXERCISE:" + COFFEE, "assessed", "true", "limitMinutes", "20", "maxAttempts", "1");
 
-    assertThat(client.status(COFFEE)).isEqualTo(409);
+    assertThat(client.verdict(RIGHT)).doesNotContain("Lab 1");
     learner.post(term.page() + "/assignments/" + exam + "/start");
     assertThat(client.verdict(RIGHT)).contains("This submission counts for “Lab 1”");
     assertThat(client.post(COFFEE, TestTerm.WRONG).getStatus().value()).isEqualTo(409);

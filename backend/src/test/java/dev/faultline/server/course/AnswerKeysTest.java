@@ -154,8 +154,10 @@ class AnswerKeysTest {
   void resultWaitsForASecondAssessmentOfTheQuiz() {
     String exam = own.assess(first).orElseThrow();
     assertThat(own.assess(first, "opens", term.in(90), "due", term.in(120))).isEmpty();
-    own.assess(first, "opens", term.in(90), "due", term.in(120), "acceptsPublicItems", "on")
-        .orElseThrow();
+    assertThat(
+            own.assess(
+                first, "opens", term.in(90), "due", term.in(120), "acceptsPublicItems", "on"))
+        .isPresent();
     learner.post(own.url("first"), "answer", "2");
 
     term.waitMinutes(100);
@@ -171,7 +173,7 @@ class AnswerKeysTest {
     learner.post(own.url("first"), "answer", "2");
     term.waitMinutes(62);
 
-    own.assess(first, "acceptsPublicItems", "on").orElseThrow();
+    assertThat(own.assess(first, "acceptsPublicItems", "on")).isPresent();
 
     assertThat(term.record(exam).summary()).isEqualTo("100");
   }

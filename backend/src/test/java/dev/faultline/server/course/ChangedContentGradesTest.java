@@ -70,7 +70,7 @@ class ChangedContentGradesTest {
 
   @Test
   void regradeSaysWhenAnOptionMayOnlyBeReworded() {
-    own.assess("QUIZ:" + own.id("first")).orElseThrow();
+    assertThat(own.assess("QUIZ:" + own.id("first"))).isPresent();
     learner.post(own.url("first"), "answer", "1");
 
     author.edit(TestAuthor.TEXT, it -> it.replace("[x]", "[ ]").replace("[ ] No.", "[x] Four"));

@@ -87,8 +87,7 @@ class ProjectCodeTest {
     assertThat(lea.teacher().body(lea.page())).contains("Open the starting code");
     assertThat(lea.teacher().body(page))
         .contains(
-            "Open the starting code", "learners could have its answer", "for=\"CHECK:" + FIRST)
-        .contains("can earn some of these points unchanged");
+            "Open the starting code", "learners could have its answer", "for=\"CHECK:" + FIRST);
 
     TestChange opening =
         TestChange.send(lea, "/assignments/" + id + "/starting-code", "open", "true");

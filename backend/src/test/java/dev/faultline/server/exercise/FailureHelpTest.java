@@ -157,7 +157,7 @@ class FailureHelpTest {
     String milestone = "replicated-store/database";
     String url = graded(milestone, "run", "election");
     learner.sendJson("PUT", "/drafts/" + milestone, "{\"source\": \"class Mine {}\"}");
-    assertThat(learner.body(url)).contains("recorded as viewed too");
+    assertThat(learner.body(url)).contains("new work on those earns no points");
     assertThat(status(learner, url + "/solution")).isEqualTo(404);
 
     learner.sendJson("POST", url + "/solution", "{}");
@@ -238,6 +238,10 @@ class FailureHelpTest {
   }
 
   private static Verdict verdict(Submission submission) {
+    // The server also grades the starter, to learn which scenarios earn nothing.
+    if (submission.files().getFirst().text().contains("TODO")) {
+      return ScriptedGrader.passed(submission);
+    }
     GRADED.add(submission);
     if (submission.files().getFirst().text().contains("class MyAcceptor")) {
       return FailingRun.verdictOn(submission);

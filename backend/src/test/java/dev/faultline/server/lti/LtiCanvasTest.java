@@ -1,6 +1,5 @@
 package dev.faultline.server.lti;
 
-import static dev.faultline.server.fixture.TestLtiPlatform.CORE;
 import static dev.faultline.server.fixture.TestLtiPlatform.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,8 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Canvas's excusals, manual grades and roles, and where Moodle differs.
 @Tag("integration")
 class LtiCanvasTest extends WithLtiPlatform {
-  private static final String ADMINISTRATOR =
-      "http://purl.imsglobal.org/vocab/lis/v2/institution/person#Administrator";
   private static final List<String> TEST_STUDENT =
       List.of(ROLE + "Learner", "http://purl.imsglobal.org/vocab/lti/system/person#TestUser");
   private static final String NOTICE = "needs your decision";
@@ -210,45 +207,6 @@ class LtiCanvasTest extends WithLtiPlatform {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {ADMINISTRATOR, ROLE + "ContentDeveloper"})
-  void administratorOrDesignerSetsUpTheCourseForItsTeacher(String role) {
-    bean(CourseTable.class).delete(course);
-    Browser ada = server.browser();
-    assertThat(launchInFrame(ada, as(List.of(role), platform.selection("ada", ""))))
-        .contains("Create an assignment");
-    course =
-        UUID.fromString(
-            location(launch(ada, as(List.of(role), platform.launch("ada", ""))))
-                .replace("/en/courses/", ""));
-    platform.roster.add(Map.of("user_id", "ann", "roles", List.of(ROLE + "Learner")));
-    assertThat(ada.post(platformTab()).getResponseBody()).contains("Added here: 1.");
-
-    launch(teacher, platform.launch("ida", "Instructor"));
-    launch(server.browser(), platform.launch("joe", "Instructor"));
-
-    assertThat(Stream.of("ida", "joe").map(it -> member(it).role().name()))
-        .containsExactly("OWNER", "INSTRUCTOR");
-    assertThat(ada.get(coursePage() + "/gradebook").getStatus().value()).isEqualTo(404);
-    assertThat(teacher.body(coursePage() + "/audit")).containsOnlyOnce("Became the owner");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {ADMINISTRATOR, ROLE + "ContentDeveloper"})
-  void administratorOrDesignerOnlyTriesATeachersCourse(String role) {
-    Browser ada = server.browser();
-    platform.roster.add(Map.of("user_id", "ada", "roles", List.of(role)));
-
-    for (int launches = 0; launches < 2; launches++) {
-      assertThat(location(launch(ada, as(List.of(role), platform.launch("ada", "")))))
-          .isEqualTo(coursePage());
-      teacher.post(platformTab());
-
-      assertThat(ada.get(coursePage() + "/gradebook").getStatus().value()).isEqualTo(404);
-      assertThat(bean(CourseMemberTable.class).learners(course)).isEmpty();
-    }
-  }
-
-  @ParameterizedTest
   @CsvSource({"keep, 55", "clear, 90"})
   void gradeChangedInCanvasWaitsForTheInstructor(String decision, double shown) {
     registerWithResults();
@@ -268,19 +226,6 @@ class LtiCanvasTest extends WithLtiPlatform {
 
     assertThat(platform.gradebook.grades).containsEntry("ann", shown);
     assertThat(teacher.body(platformTab())).doesNotContain("Grades to check");
-  }
-
-  @Test
-  void learnerWhoIsAlsoAnAdministratorNeverBecomesStaff() {
-    enrol("canvas", "ann");
-    platform.roster.add(Map.of("user_id", "ann", "roles", List.of(ADMINISTRATOR)));
-
-    teacher.post(platformTab());
-    assertThat(
-            launch(server.browser(), as(List.of(ADMINISTRATOR), graded("ann"))).getResponseBody())
-        .contains("only as an administrator");
-
-    assertThat(member("ann").isStaff()).isFalse();
   }
 
   @Test
@@ -367,11 +312,6 @@ class LtiCanvasTest extends WithLtiPlatform {
     assignment = UUID.fromString(id);
     launch(teacher, from(product, platform.launch("ida", "Instructor", id)));
     platform.time = server.clock();
-  }
-
-  private static Map<String, Object> as(List<String> roles, Map<String, Object> claims) {
-    claims.put(CORE + "roles", roles);
-    return from("canvas", claims);
   }
 
   private String coursePage() {

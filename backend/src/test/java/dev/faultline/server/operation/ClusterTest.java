@@ -200,7 +200,7 @@ class ClusterTest {
     author.publish();
 
     assertThat(learner.body(page)).contains("Second version");
-    assertThat(author.browser().body(author.base() + "/versions?from=1&to=2"))
+    assertThat(author.browser().body(author.base() + "/versions?from=2&to=3"))
         .contains("+ Second version");
     try (TestServer _ = worker(ScriptedGrader.immediate())) {
       learner.get("/api/lessons");
