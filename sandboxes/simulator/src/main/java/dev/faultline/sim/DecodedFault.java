@@ -55,12 +55,8 @@ public sealed interface DecodedFault
   record Delay(String type, int from, int to, int nth, long extraMicros) implements DecodedFault {
     private static final String NO_MESSAGE = "none";
 
-    /// A delay that matches no message. It keeps a monitor from taking a plan for a fault-free one.
-    public static Fault placeholder() {
-      return new Fault.Hold(NO_MESSAGE, 0, 0, 0, 1);
-    }
-
-    /// Whether this is the [#placeholder].
+    /// Whether this delay matches no message. A stored replay without a network model may have one,
+    /// which keeps a monitor from taking its plan for a fault-free one.
     public boolean isPlaceholder() {
       return type.equals(NO_MESSAGE);
     }

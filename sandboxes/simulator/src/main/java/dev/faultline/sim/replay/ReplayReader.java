@@ -33,13 +33,13 @@ final class ReplayReader {
 
   ReplayableRun read() {
     int version = in.octet();
-    if (version != ReplayWriter.VERSION && version != ReplayWriter.BOUNDED) {
+    if (version < ReplayWriter.VERSION || version > ReplayWriter.WITH_NETWORK) {
       throw new IllegalArgumentException("its version " + version + " is not known here");
     }
     String role = in.text(MAX_NAME);
     String family = in.text(MAX_NAME);
     List<Integer> sizes = list(Plan.MAX_NODES, "sizes", in::integer);
-    boolean isBounded = version == ReplayWriter.BOUNDED;
+    boolean isBounded = version >= ReplayWriter.BOUNDED;
     List<Integer> bounds = isBounded ? list(MAX_BOUNDS, "bounds", in::integer) : List.of();
     List<Operation> operations = list(Plan.MAX_OPERATIONS, "operations", this::operation);
     long minDelay = in.number();
@@ -48,12 +48,15 @@ final class ReplayReader {
     // Each size is capped so that the sum cannot overflow. `Plan` rejects too many nodes below.
     int nodes = sizes.stream().mapToInt(size -> Math.min(size, Plan.MAX_NODES + 1)).sum();
     List<Fault> faults = list(MAX_FAULTS, "faults", () -> FaultCodec.read(in, nodes));
-    NetworkModel network = NetworkModel.calm(minDelay, minDelay);
-    FaultPlan faultPlan = new FaultPlan(network, faults, healMicros, endMicros);
-    Plan plan = new Plan(sizes, bounds, operations, faultPlan);
     RecordedRandomDraws draws =
         new RecordedRandomDraws(deliveries(), lists(in::fixedLong), lists(in::integer));
+    NetworkModel network =
+        version >= ReplayWriter.WITH_NETWORK
+            ? NetworkModelCodec.read(in, minDelay)
+            : NetworkModelCodec.infer(minDelay, draws);
     in.end();
+    FaultPlan faultPlan = new FaultPlan(network, faults, healMicros, endMicros);
+    Plan plan = new Plan(sizes, bounds, operations, faultPlan);
     return new ReplayableRun(role, family, plan, draws);
   }
 

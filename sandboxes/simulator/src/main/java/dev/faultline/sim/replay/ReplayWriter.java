@@ -1,6 +1,7 @@
 package dev.faultline.sim.replay;
 
 import dev.faultline.sim.Fault;
+import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Operation;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.RecordedRandomDraws;
@@ -10,9 +11,11 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// Encodes a {@link ReplayableRun}. Only the network's minimum delay is stored; all other network
-/// behaviour is in the recorded draws.
+/// Encodes a {@link ReplayableRun}, in the earliest version of the format that can hold it.
 final class ReplayWriter {
+
+  /// The format version with bounds and a [network model][NetworkModelCodec].
+  static final int WITH_NETWORK = 3;
 
   /// The format version for plans with bounds.
   static final int BOUNDED = 2;
@@ -29,12 +32,13 @@ final class ReplayWriter {
 
   byte[] write(ReplayableRun replay) {
     Plan plan = replay.plan();
-    long minDelay = plan.faults().network().minDelayMicros();
-    boolean isBounded = !plan.bounds().isEmpty();
-    out.octet(isBounded ? BOUNDED : VERSION).text(replay.role()).text(replay.family());
+    NetworkModel network = plan.faults().network();
+    long minDelay = network.minDelayMicros();
+    int version = version(replay);
+    out.octet(version).text(replay.role()).text(replay.family());
     out.number(plan.sizes().size());
     plan.sizes().forEach(out::number);
-    if (isBounded) {
+    if (version >= BOUNDED) {
       out.number(plan.bounds().size());
       plan.bounds().forEach(out::number);
     }
@@ -50,7 +54,19 @@ final class ReplayWriter {
     deliveries(replay.draws().deliveries(), minDelay);
     lists(replay.draws().randoms(), draw -> out.fixedLong(draw));
     lists(replay.draws().survivors(), count -> out.number(count));
+    if (version >= WITH_NETWORK) {
+      NetworkModelCodec.write(network, out);
+    }
     return out.bytes();
+  }
+
+  private static int version(ReplayableRun replay) {
+    NetworkModel network = replay.plan().faults().network();
+    long minDelay = network.minDelayMicros();
+    if (!network.equals(NetworkModel.calm(minDelay, minDelay))) {
+      return WITH_NETWORK;
+    }
+    return replay.plan().bounds().isEmpty() ? VERSION : BOUNDED;
   }
 
   /// Writes, for each link, the message outcomes that differ from the default.

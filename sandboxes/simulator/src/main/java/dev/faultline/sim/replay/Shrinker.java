@@ -1,8 +1,6 @@
 package dev.faultline.sim.replay;
 
-import dev.faultline.sim.DecodedFault;
 import dev.faultline.sim.Fault;
-import dev.faultline.sim.FaultPlan;
 import dev.faultline.sim.Measurement;
 import dev.faultline.sim.NetworkModel;
 import dev.faultline.sim.Plan;
@@ -100,24 +98,8 @@ public final class Shrinker {
     // Replay from the encoded text, as a shared link would.
     ReplayableRun decoded = ReplayableRun.decode(best.encode());
     RunResult result = run(decoded.spec(), true);
-    if (isSameFailure(outcome, result.outcome())) {
-      return Optional.of(new ShrinkResult(decoded, result, isMinimal, attempts));
-    }
-    // The text has no network model, so a monitor may take the run for a fault-free one, which has
-    // other rules. A fault that matches no message prevents that.
-    Plan plan = best.plan();
-    FaultPlan faults = plan.faults();
-    FaultPlan marked =
-        new FaultPlan(
-            faults.network(),
-            List.of(DecodedFault.Delay.placeholder()),
-            faults.healMicros(),
-            faults.endMicros());
-    return faults.faults().isEmpty()
-        ? record(
-            best.with(new Plan(plan.sizes(), plan.bounds(), plan.operations(), marked)),
-            outcome,
-            isMinimal)
+    return isSameFailure(outcome, result.outcome())
+        ? Optional.of(new ShrinkResult(decoded, result, isMinimal, attempts))
         : Optional.empty();
   }
 
