@@ -12,6 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 /// @param minimal whether it cannot be shrunk further
 /// @param modelChecked whether a model check found it; then it is a shortest run, and cannot be
 ///   opened in a panel
+/// @param savable whether it has a replay, and is small enough to be saved as a test
 /// @param panelUrl the panel that opens it, or empty
 /// @param timelineJson see [#timelineOf]
 public record CounterexampleView(
@@ -21,6 +22,7 @@ public record CounterexampleView(
     int violationAt,
     boolean minimal,
     boolean modelChecked,
+    boolean savable,
     SequenceDiagram.Rendered diagram,
     String panelUrl,
     String timelineJson) {

@@ -21,7 +21,6 @@ import dev.faultline.storage.NamedLocks;
 import dev.faultline.submission.grading.GraderGateway;
 import dev.faultline.visitor.Requester;
 import dev.faultline.web.RequestRefusedException;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -81,8 +80,8 @@ final class SavedTestService {
     SingleRunRequest run = debugger.runOf(form, exercise).orElseThrow(SavedTestService::noRun);
     List<ManualAction> actions = SavedRun.actionsOf(run.token());
     SavedRun saved = record(exercise, code, run, actions);
+    requireWithinLimits(actions, saved);
     String content = saved.encode();
-    requireWithinLimits(actions, saved, content);
     // The lock makes the checks of the name and the count atomic with the insert. The result is
     // ignored, because saving the same test twice is not an error.
     var _ = locks.inTransaction("tests of " + code.visitor(), () -> add(code, name, content));
@@ -119,12 +118,11 @@ final class SavedTestService {
   /// Every action must fall within the recorded events, and the test within the size limits.
   ///
   /// @param requested the learner's actions, including those that the replay skipped
-  private static void requireWithinLimits(
-      List<ManualAction> requested, SavedRun saved, String content) {
+  private static void requireWithinLimits(List<ManualAction> requested, SavedRun saved) {
     if (requested.size() > SavedRun.MAX_ACTIONS
         || requested.stream().anyMatch(it -> it.atEvent() >= LAST_EVENT)
         || saved.actions().stream().anyMatch(it -> it.atEvent() >= saved.events().size())
-        || content.getBytes(StandardCharsets.UTF_8).length > SavedRun.MAX_BYTES) {
+        || !saved.fitsInATest()) {
       throw RequestRefusedException.of(
           HttpStatus.CONTENT_TOO_LARGE,
           "test-large",

@@ -89,6 +89,7 @@ record PatchTrialView(
             beaten.violationAt(),
             read.isMinimal(),
             read.isModelChecked(),
+            /* savable= */ false,
             drawn,
             /* panelUrl= */ "",
             CounterexampleView.timelineOf(diagram, drawn)));

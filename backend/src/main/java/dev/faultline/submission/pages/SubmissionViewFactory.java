@@ -12,6 +12,7 @@ import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.Verdict;
 import dev.faultline.grader.Verdict.Counterexample;
 import dev.faultline.panel.simulation.SimulationPanelService;
+import dev.faultline.runner.savedtest.SavedRun;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.submission.LowerCaseEnumNames;
@@ -263,6 +264,7 @@ final class SubmissionViewFactory {
         shown.brokenAt(),
         parsed.isMinimal(),
         parsed.isModelChecked(),
+        replay.filter(it -> SavedRun.of(it, List.of(), parsed.trace()).fitsInATest()).isPresent(),
         drawn,
         replay.isEmpty()
             ? ""

@@ -65,6 +65,17 @@ class DebuggerPagesTest {
   }
 
   @Test
+  void runThatIsTooLargeForATestHasNoButtonToSaveIt() {
+    Failure small = Failure.of(COFFEE, "GivesUpAfterFive");
+    Failure large = Failure.of("eviction/lru", "SearchesThemAll");
+
+    assertThat(save(small)).isEqualTo(204);
+    assertThat(small.page()).contains("test-save");
+    assertThat(save(large)).isEqualTo(413);
+    assertThat(large.page()).contains("data-debug").doesNotContain("test-save");
+  }
+
+  @Test
   void shareLinkHasTheDebuggerOnlyWhileItIncludesTheCode() {
     Failure failure = Failure.of(COFFEE, "GivesUpAfterFive");
     Browser other = SharedServers.real().browser();
@@ -187,6 +198,14 @@ class DebuggerPagesTest {
     Failure failure = Failure.of("gossip/peer", "DirectMail");
 
     assertThat(failure.debug("run", failure.run())).contains("data-timeline", "No convergence");
+  }
+
+  private static int save(Failure failure) {
+    return failure
+        .owner()
+        .post(failure.url() + "/tests", "run", failure.run(), "name", "mine")
+        .getStatus()
+        .value();
   }
 
   private static JsonNode timeline(String html) {

@@ -6,6 +6,7 @@ import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.replay.ReplayableRun;
 import dev.faultline.sim.replay.ShareLinkToken;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,6 +68,11 @@ public record SavedRun(
                     .map(String::valueOf)
                     .collect(Collectors.joining("\t")))
             .collect(Collectors.joining("\n")));
+  }
+
+  /// Whether the stored form has at most [#MAX_BYTES].
+  public boolean fitsInATest() {
+    return encode().getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES;
   }
 
   /// The inverse of [#encode].
