@@ -2,6 +2,8 @@ package dev.faultline.engine.gossip;
 
 import dev.faultline.api.Payload;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.PlanCheck;
+import dev.faultline.sim.PlanChecks;
 import dev.faultline.sim.Sentence;
 import java.util.Optional;
 
@@ -22,6 +24,16 @@ final class GossipBandwidthBudget {
 
   static final int IDLE_TICKS = 20;
 
+  /// The budget is an average over this many large values. A correct design may exceed it on fewer:
+  /// Plumtree floods the first value to build its tree.
+  private static final int MIN_VALUES = 11;
+
+  /// Keeps the shrinker from removing large values from a run that exceeds the budget.
+  static final PlanCheck WHOLE_WORKLOAD =
+      PlanChecks.that(
+          "there are no large values, or at least " + MIN_VALUES,
+          plan -> largeValues(plan) == 0 || largeValues(plan) >= MIN_VALUES);
+
   private final int nodes;
 
   /// The total size of the large values that the plan writes.
@@ -38,7 +50,7 @@ final class GossipBandwidthBudget {
 
   /// Empty if `plan` has no large values.
   static Optional<GossipBandwidthBudget> of(Plan plan) {
-    long large = plan.operations().stream().filter(it -> it.what().endsWith(Wish.LARGE)).count();
+    long large = largeValues(plan);
     return large == 0
         ? Optional.empty()
         : Optional.of(new GossipBandwidthBudget(plan.nodeCount(), large * Wish.LARGE_CHARACTERS));
@@ -63,5 +75,9 @@ final class GossipBandwidthBudget {
       return Optional.of(Sentence.of("broken.resting-messages", TICK_MESSAGES));
     }
     return Optional.empty();
+  }
+
+  private static long largeValues(Plan plan) {
+    return plan.operations().stream().filter(it -> it.what().endsWith(Wish.LARGE)).count();
   }
 }

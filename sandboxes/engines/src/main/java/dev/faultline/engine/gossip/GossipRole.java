@@ -28,6 +28,7 @@ final class GossipRole implements RoleProvider {
             PlanChecks.noTornWrites(),
             PlanChecks.maxDelayMillis(10),
             PlanChecks.nodeCount(2, MAX_NODES),
+            GossipBandwidthBudget.WHOLE_WORKLOAD,
             PlanChecks.atMostDistinct(
                 MAX_KEYS, "keys", it -> Optional.of(Wish.of(it.what()).key())))
         .presets(() -> GossipPresets.ALL)
