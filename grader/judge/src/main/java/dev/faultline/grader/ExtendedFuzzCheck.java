@@ -47,9 +47,9 @@ final class ExtendedFuzzCheck {
         first.secret(),
         extended.verdict(),
         extended.reason(),
-        VerdictBuilder.score(families),
+        Scoring.score(families),
         first.compile(),
-        families,
+        Scoring.explained(families),
         run == null
             ? null
             : new Verdict.Counterexample(

@@ -149,7 +149,7 @@ final class VerdictBuilder {
           && message != null
           && !SkippedRuns.isUndecided(message)) {
         Verdict.Reason reason = reason(job.familyReports().get(family).outcome());
-        return verdict(Verdict.Kind.FAILED, reason, score(job.results()), message, job);
+        return verdict(Verdict.Kind.FAILED, reason, Scoring.score(job.results()), message, job);
       }
     }
     // An undecided family does not hide a failure in another, but it rules out a pass.
@@ -166,7 +166,11 @@ final class VerdictBuilder {
           case SUBMIT, EXTENDED_CHECK -> "grader.passed";
         };
     return verdict(
-        Verdict.Kind.PASSED, Verdict.Reason.NONE, score(job.results()), Sentence.of(key), job);
+        Verdict.Kind.PASSED,
+        Verdict.Reason.NONE,
+        Scoring.score(job.results()),
+        Sentence.of(key),
+        job);
   }
 
   private Verdict verdict(
@@ -191,7 +195,7 @@ final class VerdictBuilder {
         reason,
         score,
         compile,
-        job == null ? List.of() : job.results(),
+        job == null ? List.of() : Scoring.explained(job.results()),
         job == null ? null : counterexample(job),
         message,
         new Verdict.Steps(used, exercise.stepBudget(), events),
@@ -224,18 +228,6 @@ final class VerdictBuilder {
                 recorded.violationAt(),
                 recorded.message()))
         .orElse(null);
-  }
-
-  /// The percentage of points earned by the passed families.
-  static int score(List<Verdict.FamilyResult> results) {
-    int all = results.stream().mapToInt(Verdict.FamilyResult::points).sum();
-    int passed =
-        results.stream()
-            .filter(Verdict.FamilyResult::passed)
-            .mapToInt(Verdict.FamilyResult::points)
-            .sum();
-    boolean allPassed = results.stream().allMatch(Verdict.FamilyResult::passed);
-    return all == 0 ? (allPassed ? 100 : 0) : passed * 100 / all;
   }
 
   private static Verdict.Reason reason(RunOutcome outcome) {

@@ -108,6 +108,35 @@ class ModelCheckGradingTest {
   }
 
   @Test
+  void loggingTheTimeChangesNoScoreOfCodeThatFailsASimulatedRun() {
+    String prepare = "public void onPrepare(NodeId proposer, Prepare prepare, Context context) {";
+    String logging =
+        REPLIES_EARLY.replace(prepare, prepare + " context.log(\"at \" + context.nowMicros());");
+    ScenarioFamilySpec crashes = new ScenarioFamilySpec("crash-at-io", 2, 73, 20);
+
+    Verdict silent = submit(REPLIES_EARLY, crashes, ORDER, CRASH);
+    Verdict logged = submit(logging, crashes, ORDER, CRASH);
+
+    assertThat(logged.families())
+        .extracting(Verdict.FamilyResult::passed)
+        .containsExactly(false, true, true);
+    assertThat(logged.score()).isEqualTo(silent.score()).isEqualTo(40);
+    VerdictMessageRenderer english = VerdictMessageRenderer.of("consensus", Locale.ENGLISH);
+    assertThat(english.render(Objects.requireNonNull(logged.families().get(1).says())))
+        .doesNotContain("no points");
+    assertThat(english.render(Objects.requireNonNull(logged.families().get(2).says())))
+        .endsWith("earns no points.")
+        .doesNotContain("family.", "{");
+  }
+
+  @Test
+  void searchThatReachesItsLimitEarnsNoPointsForCodeThatFailsElsewhere() {
+    ScenarioFamilySpec tiny = ScenarioFamilySpec.modelChecked("every-order", 100, 40);
+
+    assertThat(submit(REPLIES_EARLY, tiny, CRASH, CALM).score()).isEqualTo(20);
+  }
+
+  @Test
   void failureIsShownWhereHiddenRunsAreNot() {
     ExerciseSpec spec = Acceptors.exercise(ExerciseSpec.Reveal.PROPERTY);
 
@@ -162,7 +191,9 @@ class ModelCheckGradingTest {
         Arguments.of(
             "states", ScenarioFamilySpec.modelChecked("every-order", 100, 1), Acceptors.CORRECT),
         Arguments.of(
-            "clock", ORDER, Acceptors.CORRECT.replace(prepare, prepare + " context.nowMicros();")),
+            "finished.clock",
+            ORDER,
+            Acceptors.CORRECT.replace(prepare, prepare + " context.nowMicros();")),
         Arguments.of(
             "chance",
             ORDER,

@@ -8,6 +8,10 @@ import java.util.Locale;
 /// The result of a search.
 public sealed interface ModelCheckResult {
 
+  /// Begins the message key of an [Undecided] search that did not give up: it visited every state
+  /// without a violation, but with only one value of the clock or of a random number.
+  String FINISHED_KEY_PREFIX = "search.finished.";
+
   /// The number of distinct global states visited.
   int states();
 

@@ -94,11 +94,15 @@ final class BreadthFirstStateSearch implements GlobalState {
     }
     return unmodelled == null
         ? new ModelCheckResult.Holds(states.size(), depth)
-        : undecided(unmodelled);
+        : undecided(unmodelled, ModelCheckResult.FINISHED_KEY_PREFIX);
   }
 
   private ModelCheckResult.Undecided undecided(ModelCheckResult.Bound bound) {
-    String key = "search." + bound.name().toLowerCase(Locale.ROOT);
+    return undecided(bound, "search.");
+  }
+
+  private ModelCheckResult.Undecided undecided(ModelCheckResult.Bound bound, String keyPrefix) {
+    String key = keyPrefix + bound.name().toLowerCase(Locale.ROOT);
     int explored = Math.min(states.size(), limits.states());
     Sentence message = Sentence.of(key, ModelCheckResult.text(explored), shared.unmodelledBy());
     return new ModelCheckResult.Undecided(explored, depth, bound, message);

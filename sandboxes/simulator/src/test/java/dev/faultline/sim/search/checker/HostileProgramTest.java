@@ -374,10 +374,13 @@ class HostileProgramTest {
     assertThat(new SingleNodeSearchModel(1, ClockReader::new).explore())
         .isEqualTo(
             new ModelCheckResult.Undecided(
-                2, 1, ModelCheckResult.Bound.CLOCK, Sentence.of("search.clock", 2, "n")));
+                2, 1, ModelCheckResult.Bound.CLOCK, Sentence.of("search.finished.clock", 2, "n")));
     assertThat(new SingleNodeSearchModel(1, RandomUser::new).explore())
         .isEqualTo(
             new ModelCheckResult.Undecided(
-                2, 1, ModelCheckResult.Bound.CHANCE, Sentence.of("search.chance", 2, "n")));
+                2,
+                1,
+                ModelCheckResult.Bound.CHANCE,
+                Sentence.of("search.finished.chance", 2, "n")));
   }
 }
