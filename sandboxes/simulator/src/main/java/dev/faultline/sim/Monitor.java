@@ -77,6 +77,12 @@ public interface Monitor {
     return new Broken(pending.property(), pending.node(), Broken.NOW, message);
   }
 
+  /// The time at which a liveness violation that [#atEnd] reported missed its deadline, which the
+  /// trace then shows. It is 0 if the trace is to show the time at which the run ended.
+  default long missedDeadlineMicros() {
+    return 0;
+  }
+
   /// What the reported violation is about. Called only for a recorded run that has one.
   default Evidence evidence() {
     return Evidence.NONE;

@@ -127,6 +127,18 @@ final class RunHistory implements History {
     return taken;
   }
 
+  /// The spec's `message` about a liveness property, followed by the time of the deadline.
+  ///
+  /// @param heldMicros when the property held before it lapsed; null if it did not
+  Sentence withDeadline(Sentence message, @Nullable Long heldMicros) {
+    long deadlineMillis = deadlineMicros / PlanBuilder.MILLI;
+    return message.withNote(
+        heldMicros == null
+            ? Sentence.of(
+                "custom.deadline", deadlineMillis, spec.deadlineMicros / PlanBuilder.MILLI)
+            : Sentence.of("custom.lapsed", heldMicros / PlanBuilder.MILLI, deadlineMillis));
+  }
+
   /// Reports the oldest call that has no reply, if there is one.
   void checkCompletion() {
     pendingCalls.values().stream().limit(1).forEach(this::cite);

@@ -350,6 +350,11 @@ final class SpecMonitor extends AbstractMonitor {
     return settled == null ? exceededBudget() : settled.exceeded;
   }
 
+  @Override
+  public long missedDeadlineMicros() {
+    return settled == null ? history.deadlineMicros : 0;
+  }
+
   private @Nullable Broken exceededBudget() {
     Broken budget = spec.budgets.measure(history, traceIndices);
     return budget != null ? budget : firstFailure(Property.Kind.QUALITY);
@@ -373,12 +378,8 @@ final class SpecMonitor extends AbstractMonitor {
         spec.caller.run(() -> check.check().accept(history));
         Sentence message = history.takeFailure();
         if (message != null) {
-          if (settled != null && check.isLasting() && message.key().equals("custom.violation")) {
-            message =
-                message.withNote(
-                    "custom.lapsed",
-                    settled.micros / 1_000,
-                    (int) (history.deadlineMicros / 1_000));
+          if (kind == Property.Kind.LIVENESS && message.key().equals("custom.violation")) {
+            message = history.withDeadline(message, settled == null ? null : settled.micros);
           }
           int node =
               history.pendingCalls.keySet().stream()

@@ -18,6 +18,7 @@ import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.TraceExcerpt;
 import dev.faultline.sim.metering.Meter;
 import dev.faultline.sim.metering.PrintMeter;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,9 @@ final class ClusterRunner {
   private final Cluster cluster;
   private final RunOptions options;
   private final Simulation simulation;
+
+  /// The deadline that the complete run missed; 0 if there is none, or its monitor names none.
+  private long missedDeadlineMicros;
 
   ClusterRunner(Engine engine, RunSpec spec, Cluster cluster, RunOptions options) {
     this.engine = engine;
@@ -104,6 +108,9 @@ final class ClusterRunner {
       if (violation != null && isVoidedByManualActions(violation.property())) {
         violation = null;
       }
+      if (violation != null && violation.property().kind() == Property.Kind.LIVENESS) {
+        missedDeadlineMicros = cluster.monitor().missedDeadlineMicros();
+      }
     }
     Sentence reason = cluster.monitor().undecided();
     if (violation == null && reason != null) {
@@ -160,12 +167,37 @@ final class ClusterRunner {
             spec.role(),
             spec.family(),
             cluster.nodes().stream().map(NodeSpec::name).toList(),
-            simulation.events(),
+            events(),
             simulation.digest(),
             evidence(outcome));
     int kept = trace.events().size();
     return kept < simulation.eventCount()
         ? TraceExcerpt.of(trace, kept, simulation.eventCount(), List.of())
         : trace;
+  }
+
+  /// The recorded events, with the mark of a missed deadline at that deadline. A run stops sooner
+  /// if nothing is left to happen, or later if its next event is far off. The digest keeps the time
+  /// at which it stopped, so that it still matches that of a stored run.
+  private List<TraceEvent> events() {
+    List<TraceEvent> recorded = simulation.events();
+    if (missedDeadlineMicros == 0
+        || recorded.size() < 2
+        || recorded.getLast().kind() != TraceEvent.Kind.BREAK) {
+      return recorded;
+    }
+    List<TraceEvent> events = new ArrayList<>(recorded);
+    TraceEvent mark = events.removeLast();
+    long micros = Math.max(missedDeadlineMicros, events.getLast().timeMicros());
+    events.add(
+        new TraceEvent(
+            micros,
+            mark.kind(),
+            mark.node(),
+            mark.peer(),
+            mark.cause(),
+            mark.type(),
+            mark.content()));
+    return events;
   }
 }

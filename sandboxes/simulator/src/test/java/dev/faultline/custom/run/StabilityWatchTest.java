@@ -13,8 +13,10 @@ import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.Strategy;
+import dev.faultline.sim.TraceEvent;
 import dev.faultline.sim.metering.Meter;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +76,21 @@ class StabilityWatchTest {
         .isEqualTo(new RunOutcome.Passed());
     assertThat(FaultLabFixture.verdict(run(spec, () -> new Flipper(1, 5_000, 1))))
         .isEqualTo("once");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"200, 1", "200, 2", "30000, 1"})
+  void missedDeadlineIsMarkedAtTheDeadlineEvenIfNothingHappensThen(int millis, int flips) {
+    RunResult result =
+        run(
+            lab -> lab.exercise().eventually("never", history -> history.fail("Never.")),
+            () -> new Flipper(1, millis, flips));
+
+    TraceEvent mark = Objects.requireNonNull(result.trace()).events().getLast();
+    assertThat(mark.kind()).isEqualTo(TraceEvent.Kind.BREAK);
+    // The faults of a plan without any stop at 1 ms.
+    assertThat(mark.timeMicros()).isEqualTo(1_001_000);
+    assertThat(text(result)).startsWith("Never. The deadline was at 1001 ms: its 1000 ms count");
   }
 
   @ParameterizedTest
