@@ -19,6 +19,31 @@ class DebuggerPagesTest {
 
   private static final String COFFEE = "hello-fault/coffee";
 
+  /// Cache-aside with a second delete after 500 ms. In *Run*, only the search refutes it.
+  private static final String DOUBLE_DELETE =
+      """
+      import dev.faultline.engine.cache.api.*;
+      import java.util.function.Consumer;
+      public class MyApplication implements CacheAside {
+        public void read(String key, Consumer<AsideRow> reply, AsideNode node) {
+          node.cache().get(key, f -> {
+            if (f.row().isPresent()) reply.accept(f.row().get());
+            else node.database().read(key, row -> {
+              node.cache().set(row, r -> {});
+              reply.accept(row);
+            });
+          });
+        }
+        public void write(AsideWrite w, Consumer<Boolean> reply, AsideNode node) {
+          node.database().write(w, row -> {
+            node.cache().delete(w.key(), r -> {});
+            node.after(500_000, () -> node.cache().delete(w.key(), r -> {}));
+            reply.accept(row.isPresent());
+          });
+        }
+      }
+      """;
+
   /// A graded submission with a failing run.
   private record Failure(Browser owner, String url, String page) {
 
@@ -29,6 +54,15 @@ class DebuggerPagesTest {
     static Failure ofSource(String exercise, String source) {
       Browser owner = SharedServers.real().browser();
       String url = "/en/submissions/" + owner.submitForId(exercise, source);
+      owner.body(url + "/events");
+      return new Failure(owner, url, owner.body(url));
+    }
+
+    /// The failure that *Run* shows, which has no hidden runs.
+    static Failure ofRun(String exercise, String source) {
+      Browser owner = SharedServers.real().browser();
+      String url =
+          String.valueOf(owner.submit(exercise, source, "run").getResponseHeaders().getLocation());
       owner.body(url + "/events");
       return new Failure(owner, url, owner.body(url));
     }
@@ -73,6 +107,14 @@ class DebuggerPagesTest {
     assertThat(small.page()).contains("test-save");
     assertThat(save(large)).isEqualTo(413);
     assertThat(large.page()).contains("data-debug").doesNotContain("test-save");
+  }
+
+  @Test
+  void runOfASearchSaysThatItsTimesAreSteps() {
+    String notice = "Exhaustive search ignores durations";
+
+    assertThat(Failure.ofRun("cache-aside/application", DOUBLE_DELETE).page()).contains(notice);
+    assertThat(Failure.of(COFFEE, "GivesUpAfterFive").page()).doesNotContain(notice);
   }
 
   @Test
