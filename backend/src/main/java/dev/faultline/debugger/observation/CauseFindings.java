@@ -52,7 +52,13 @@ final class CauseFindings {
 
   Stream<Finding> all() {
     return Stream.of(
-            exception(), dependencies(), roles(), rareOutputs(), lateMessages(), decreases())
+            exception(),
+            dependencies(),
+            roles(),
+            rareOutputs(),
+            lateMessages(),
+            lateRequest(),
+            decreases())
         .flatMap(it -> it);
   }
 
@@ -69,14 +75,16 @@ final class CauseFindings {
   /// The steps that the violation depends on (its backward slice), nearest first. The list is
   /// filled up with the latest other calls, since a call can also matter for what it did not do.
   private Stream<Finding> dependencies() {
-    // The first filter drops constructors, and any other startup call that has no effect and is
-    // unrelated to the violation. The second keeps only the nearest of several similar calls.
+    // The first filter drops constructors, empty acknowledgements, and any other startup call that
+    // has no effect and is unrelated to the violation. The second keeps only the nearest of several
+    // similar calls.
     Set<Object> seen = new HashSet<>();
     List<RunStep> nearest =
         run.steps.reversed().stream()
             .filter(it ->
                 !it.call().text().equals("new()")
                     && run.isRelevant(it)
+                    && !run.isHarmlessAcknowledgement(it)
                     && (!it.isStartup()
                         || !it.effects().isEmpty()
                         || run.distance(it) < RunDependencies.MAX_DISTANCE))
@@ -254,6 +262,42 @@ final class CauseFindings {
       }
     }
     return found.stream();
+  }
+
+  /// Reports the request whose acknowledgement shows the violation, if requests that were sent
+  /// later reached the engine's node before it.
+  private Stream<Finding> lateRequest() {
+    if (run.faultyRequest.isEmpty()) {
+      return Stream.of();
+    }
+    RunStep sender = run.faultyRequest.get();
+    RunStep last = run.at(run.violation).orElseThrow();
+    List<TraceEvent> arrivals =
+        run.eventsOf(Kind.DELIVER).stream()
+            .takeWhile(it -> it < last.trigger().cause())
+            .map(run.events::get)
+            .filter(it -> it.node() == last.trigger().peer())
+            .toList();
+    if (arrivals.isEmpty() || !sender.effects().contains(arrivals.getLast().cause())) {
+      return Stream.of();
+    }
+    TraceEvent late = arrivals.getLast();
+    List<TraceEvent> overtaking =
+        arrivals.stream().filter(it -> it.cause() > late.cause()).toList();
+    String types =
+        overtaking.stream()
+            .map(TraceEvent::type)
+            .limit(MAX_INPUTS)
+            .collect(Collectors.joining(", "));
+    Sentence says =
+        Sentence.of(
+            "late.request", run.name(late.node()), late.type(), run.name(late.peer()), types);
+    Stream<RunStep> others =
+        overtaking.stream().flatMap(it -> run.at(it.cause()).stream()).limit(MAX_INPUTS);
+    return overtaking.isEmpty()
+        ? Stream.of()
+        : Stream.of(
+            new Finding(Topic.LATE, 82, says, Stream.concat(Stream.of(sender), others).toList()));
   }
 
   /// How many microseconds the message that `step` handles was in flight.

@@ -67,7 +67,7 @@ final class OmissionFindings {
     // A callback that looks at the state may be right to do nothing.
     boolean mayRightlyDoNothing = !run.read(last).isEmpty() || last.handles(Kind.TIMER);
     int rank = (run.stall.isPresent() ? 86 : 69) - (mayRightlyDoNothing ? 30 : 0);
-    return isIdle
+    return isIdle && !run.isHarmlessAcknowledgement(last)
         ? Stream.of(
             new Finding(
                 Topic.IGNORED,

@@ -64,6 +64,9 @@ final class RunDependencies {
   /// The steps that the violation is about.
   final List<RunStep> subjects;
 
+  /// The step that sent a request, if the violation was detected at its empty acknowledgement.
+  final Optional<RunStep> faultyRequest;
+
   private final Set<Integer> unrelatedClients;
   private final Map<Integer, RunStep> byEvent = new HashMap<>();
 
@@ -94,6 +97,7 @@ final class RunDependencies {
       }
     }
     clocks.addAll(changeCounts.keySet().stream().filter(this::followsTime).toList());
+    faultyRequest = at(violation).flatMap(this::acknowledgedBy);
     subjects = findSubjects();
     measureDistances();
   }
@@ -185,6 +189,7 @@ final class RunDependencies {
                   .map(Evidence.ClientCall::to))
           .flatMap(it -> it)
           .flatMap(it -> origin(it).stream())
+          .map(it -> acknowledgedBy(it).orElse(it))
           .distinct()
           .limit(3)
           .forEach(found::add);
@@ -206,6 +211,15 @@ final class RunDependencies {
       at = Math.min(at - 1, events.get(moments.of(at).first()).cause());
     }
     return at(at);
+  }
+
+  /// If `step` is an empty callback for the answer of one of the engine's nodes, such as a cache,
+  /// returns the step that sent the request. A wrong state is due to that request, but a stuck run
+  /// may well be due to the empty callback, so the result is then empty.
+  private Optional<RunStep> acknowledgedBy(RunStep step) {
+    return step.isIdle() && step.handles(Kind.DELIVER) && sender(step).isEmpty() && !isStuck()
+        ? origin(step.trigger().cause()).filter(it -> it.node() == step.node())
+        : Optional.empty();
   }
 
   /// Fills [#distances] by a backward slice from the subjects. A step depends on its sender and on
@@ -243,6 +257,11 @@ final class RunDependencies {
   /// Whether the run missed a deadline or was too long, rather than doing something wrong.
   boolean isStuck() {
     return stall.isPresent() || TraceExcerpt.isExcerpt(described.trace());
+  }
+
+  /// Whether `step` is an empty acknowledgement in a run whose violation a request explains.
+  boolean isHarmlessAcknowledgement(RunStep step) {
+    return faultyRequest.isPresent() && acknowledgedBy(step).isPresent();
   }
 
   /// False for a client's request if the violated rule is not about requests.

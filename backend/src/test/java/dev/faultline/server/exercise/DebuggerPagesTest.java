@@ -118,6 +118,16 @@ class DebuggerPagesTest {
   }
 
   @Test
+  void staleSetIsBlamedAndNotItsEmptyAcknowledgement() {
+    Failure failure = Failure.ofRun("cache-aside/application", DOUBLE_DELETE);
+
+    assertThat(failure.observations("en", failure.run()))
+        .containsSubsequence("<code>Store</code>", "sent later", "Delete, Delete", "cache().set(")
+        .contains("value=10, version=1")
+        .doesNotContain("no effect was recorded");
+  }
+
+  @Test
   void shareLinkHasTheDebuggerOnlyWhileItIncludesTheCode() {
     Failure failure = Failure.of(COFFEE, "GivesUpAfterFive");
     Browser other = SharedServers.real().browser();
