@@ -74,7 +74,11 @@ final class QuizPages {
       @Nullable String version,
       @Nullable String mistake,
       @Nullable String options,
-      @Nullable Boolean inTime) {}
+      @Nullable Boolean inTime) {
+    List<String> fields() {
+      return Objects.requireNonNullElse(answer, List.of());
+    }
+  }
 
   @GetMapping(PATH)
   Page check(
@@ -125,22 +129,9 @@ final class QuizPages {
       ServerWebExchange exchange) {
     Lesson found = access.lessonOfQuiz(requester, lesson, name);
     Quiz quiz = quiz(found, name, language, exchange);
-    List<String> fields = Objects.requireNonNullElse(form.answer(), List.of());
-    String version = form.version();
-    if (Boolean.TRUE.equals(form.inTime()) && version != null) {
-      AssessedQuiz assessed = AssessedQuiz.in(found, quiz.id(), language).orElseThrow();
-      Optional<QuizView> view =
-          assessments.submitAtLastMoment(requester.signedIn(), assessed, fields, version);
-      if (view.isPresent()) {
-        ItemRules ended =
-            new ItemRules(
-                access.rulesOf(requester, ItemKey.quiz(quiz.id())).notices(),
-                /* isLocked= */ false,
-                /* isAssessed= */ true,
-                /* hidesSolutions= */ true);
-        return respond(
-            found, quiz, language, Map.of("quiz", view.get(), "quizRules", ended), List.of());
-      }
+    Optional<Page> atLastMoment = saveAtLastMoment(found, quiz, language, form, requester);
+    if (atLastMoment.isPresent()) {
+      return atLastMoment.get();
     }
     ItemRules rules = access.rulesOf(requester, ItemKey.quiz(quiz.id()));
     // An answer that was given for practice must not use an attempt.
@@ -156,7 +147,7 @@ final class QuizPages {
           assessments.submit(
               requester.signedIn(),
               assessed,
-              fields,
+              form.fields(),
               Objects.requireNonNullElse(form.version(), ""));
       // After a redirect, reloading the page does not use another attempt.
       return view.result().equals("recorded") && !Page.isForHtmx(exchange)
@@ -175,7 +166,11 @@ final class QuizPages {
     if (isOutdated(form.options(), quiz)) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "quiz-changed");
     }
-    Result result = QuizAnswer.parse(quiz, fields).result();
+    return savePractice(quiz, language, form, requester);
+  }
+
+  private Page savePractice(Quiz quiz, Language language, Form form, Requester requester) {
+    Result result = QuizAnswer.parse(quiz, form.fields()).result();
     access.handOut(requester, ItemKey.quiz(quiz.id()));
     if (result == Result.CORRECT) {
       solved.add(requester.idOrNew(), quiz.id());
@@ -184,11 +179,33 @@ final class QuizPages {
     } else {
       throw RequestRefusedException.of(HttpStatus.UNPROCESSABLE_CONTENT, "quiz-wrong", quiz.id());
     }
-    if (Page.isForHtmx(exchange)) {
+    if (Page.isForHtmx(requester.exchange())) {
       return Page.fragment("fragments/quiz", "saved", Map.of("isMistake", result != Result.CORRECT))
           .header("HX-Trigger", "progress-changed");
     }
     return Page.redirect(anchorUrl(quiz, language));
+  }
+
+  /// Empty unless the form was filled in before a timer that has ended since.
+  private Optional<Page> saveAtLastMoment(
+      Lesson lesson, Quiz quiz, Language language, Form form, Requester requester) {
+    String version = form.version();
+    if (!Boolean.TRUE.equals(form.inTime()) || version == null) {
+      return Optional.empty();
+    }
+    AssessedQuiz assessed = AssessedQuiz.in(lesson, quiz.id(), language).orElseThrow();
+    return assessments
+        .submitAtLastMoment(requester.signedIn(), assessed, form.fields(), version)
+        .map(view -> {
+          ItemRules ended =
+              new ItemRules(
+                  access.rulesOf(requester, ItemKey.quiz(quiz.id())).notices(),
+                  /* isLocked= */ false,
+                  /* isAssessed= */ true,
+                  /* hidesSolutions= */ true);
+          return respond(
+              lesson, quiz, language, Map.of("quiz", view, "quizRules", ended), List.of());
+        });
   }
 
   /// A link that was written by hand names no version, and so means the present options.

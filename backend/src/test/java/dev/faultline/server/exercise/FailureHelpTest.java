@@ -15,6 +15,7 @@ import dev.faultline.server.fixture.TokenClient;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.Sentence;
 import dev.faultline.visitor.UserRecords;
+import dev.faultline.web.content.ContentSnapshotHolder;
 import java.net.URI;
 import java.util.List;
 import java.util.Objects;
@@ -239,7 +240,12 @@ class FailureHelpTest {
 
   private static Verdict verdict(Submission submission) {
     // The server also grades the starter, to learn which scenarios earn nothing.
-    if (submission.files().getFirst().text().contains("TODO")) {
+    var catalogue = server.context().getBean(ContentSnapshotHolder.class).current().catalogue();
+    if (submission
+        .files()
+        .getFirst()
+        .text()
+        .equals(catalogue.exercise(COFFEE).orElseThrow().starter())) {
       return ScriptedGrader.passed(submission);
     }
     GRADED.add(submission);
