@@ -106,6 +106,7 @@ final class RepeatedRequests {
       return Optional.empty();
     }
     boolean isFromOutbox = exchange.getRequest().getHeaders().containsHeader(HEADER);
-    return page.location().or(() -> Optional.of("").filter(_ -> isFromOutbox && page.isEmpty()));
+    return page.location()
+        .or(() -> Optional.of("").filter(_ -> isFromOutbox && page.isSuccessful()));
   }
 }

@@ -192,8 +192,8 @@ public final class Page {
     return this;
   }
 
-  /// Whether it is [#noContent].
-  public boolean isEmpty() {
-    return status.isSameCodeAs(HttpStatus.NO_CONTENT);
+  /// Whether it is neither a refusal nor a redirect.
+  public boolean isSuccessful() {
+    return status.is2xxSuccessful();
   }
 }

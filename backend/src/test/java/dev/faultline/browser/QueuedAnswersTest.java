@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Request;
 import com.microsoft.playwright.Route;
 import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestServer;
@@ -38,7 +39,8 @@ class QueuedAnswersTest {
     Page page = learner.signedIn(server, term.course().learner().account()).page();
     SplittableRandom random = new SplittableRandom(seed);
     SplittableRandom faults = random.split();
-    page.route("**/quizzes/**", route -> misbehave(route, faults));
+    List<Request> delayed = new ArrayList<>();
+    page.route("**/quizzes/**", route -> misbehave(route, faults, delayed));
     learner.open("/en/quizzes/" + TestTerm.QUIZ);
 
     for (int round = 1; round <= ROUNDS; round++) {
@@ -48,6 +50,7 @@ class QueuedAnswersTest {
         page.reload();
       }
       page.waitForCondition(() -> outbox(page).isEmpty());
+      List.copyOf(delayed).forEach(it -> page.request().fetch(it));
 
       Assertions.assertThat(term.record(exam).items().getFirst().assessed())
           .as("seed %d", seed)
@@ -130,8 +133,9 @@ class QueuedAnswersTest {
     Assertions.assertThat(browser.takeErrors()).noneMatch(it -> it.startsWith("exception"));
   }
 
-  /// Loses a POST on its way there or back, answers it with a proxy's error, or delivers it twice.
-  private static void misbehave(Route route, SplittableRandom random) {
+  /// Loses a POST on its way there or back, answers it with a proxy's error, delivers it twice, or
+  /// adds it to those that arrive after later answers.
+  private static void misbehave(Route route, SplittableRandom random, List<Request> delayed) {
     int fault = route.request().method().equals("POST") ? random.nextInt(7) : 6;
     switch (fault) {
       case 0 -> route.abort();
@@ -143,6 +147,10 @@ class QueuedAnswersTest {
       case 3 -> {
         route.fetch();
         route.resume();
+      }
+      case 4 -> {
+        delayed.add(route.request());
+        route.abort();
       }
       default -> route.resume();
     }
