@@ -151,6 +151,7 @@ class CourseTest {
     form.getByLabel("Search chapters").fill("hello");
     form.locator("[value='EXERCISE:hello-fault/coffee']").check();
     form.locator("[value='QUIZ:hello-fault/duplicate-request']").check();
+    form.getByLabel("Count public items too").check();
     press(teacher, "Save assignment");
     assertThat(form.locator("main")).containsText("Due 2199-03-02 23:59");
 
@@ -250,6 +251,8 @@ class CourseTest {
     press(learner, "Create an account");
     assertThat(page.locator("h1")).hasText("Sign in");
     page.getByLabel("Password").fill(PASSWORD);
+    // Only a browser with a guest's work has this box.
+    page.getByLabel("Tick this only if it is yours").all().forEach(Locator::check);
     press(learner, "Sign in");
     press(learner, "Join the course");
     assertThat(page.locator("main")).containsText("Week 1");

@@ -59,8 +59,8 @@ class LessonEditorTest {
     checkPage(teacher, "editor");
 
     follow(teacher, "Task");
-    field(page, "title/en").fill("One coffee machine for us");
-    assertThat(preview(teacher).locator("article")).containsText("One coffee machine for us");
+    field(page, "title/en").fill("One filter for us");
+    assertThat(preview(teacher).locator("article")).containsText("One filter for us");
     checkPage(teacher, "task");
     follow(teacher, "Reference");
     assertThat(page.locator("main")).containsText("Your solution. It must pass.");
@@ -70,8 +70,7 @@ class LessonEditorTest {
     press(teacher, "Check and publish");
     assertThat(page.locator("#check")).hasAttribute("data-state", "FAILED", LONG_TIMEOUT);
     assertThat(page.locator("#check")).containsText(Pattern.compile("Reference.java:\\d+ "));
-    follow(teacher, "One coffee machine for us");
-    follow(teacher, "Reference");
+    follow(teacher, "Reference.java:");
     page.locator("#source .cm-content").click();
     page.keyboard().press("ControlOrMeta+a");
     teacher.paste(reference);
@@ -92,6 +91,11 @@ class LessonEditorTest {
     createCourse(teacher);
     createLesson(teacher);
     Page page = teacher.page();
+    press(teacher, "New exercise");
+    page.locator("dialog[open] select").selectOption("hello-fault/coffee");
+    page.getByLabel("Name in links").fill("coffee");
+    press(teacher, "Insert exercise");
+    assertThat(preview(teacher).locator("article")).containsText("coffee machine");
 
     recordRun(teacher, "option:not([value*=strategy])[value$='remote&preset=calm']", "drop");
     checkPage(teacher, "scenario");
@@ -103,7 +107,7 @@ class LessonEditorTest {
     assertThat(preview(teacher).locator("#figure-run")).isVisible();
     checkPage(teacher, "figure");
 
-    recordRun(teacher, "option[value*='preset=calm&strategy']", "duplicate");
+    recordRun(teacher, "option[value*='remote&preset=calm&strategy']", "duplicate");
     press(teacher, "Insert as puzzle");
     assertThat(page.locator(".authoring-tabs")).containsText("puzzle");
     assertThat(preview(teacher).locator("article")).containsText("Break this implementation");

@@ -180,7 +180,6 @@ class TimedAssessmentTest {
 
   @Test
   void quizInACachedLessonBecomesAssessedAfterStart(Visitor learner) {
-    learner.page().clock().install();
     assess("QUIZ:hello-fault/duplicate-request");
     learner.signedIn(server, course.learner().account()).open("/en/lessons/hello-fault");
     Locator quiz = learner.page().locator(".quiz:has(form[action*='/duplicate-request'])");
@@ -191,7 +190,7 @@ class TimedAssessmentTest {
 
     course.learner().browser().post(assignment + "/start");
 
-    skipToNextPoll(learner);
+    learner.page().evaluate("dispatchEvent(new Event('focus'))");
     assertThat(quiz).containsText("Submit before the end");
     quiz.locator("input[name=answer]").first().check();
     quiz.locator("button").click();

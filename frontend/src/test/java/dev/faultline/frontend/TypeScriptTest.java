@@ -20,7 +20,7 @@ final class TypeScriptTest {
 
   /// The number of files that predate the linter. Lower it when one leaves `biome.json`; never
   /// raise it.
-  private static final int UNLINTED_FILES = 46;
+  private static final int UNLINTED_FILES = 45;
 
   @Test
   void sourcesHaveNoTypeErrors() throws Exception {

@@ -267,6 +267,7 @@ final class Views {
       int violationAt,
       boolean minimal,
       boolean modelChecked,
+      boolean savable,
       Diagram diagram,
       String panelUrl,
       int engineVersion,

@@ -169,8 +169,8 @@ class DraftServiceTest {
 
     new DraftRecords(jdbc, drafts).move(BEN, ANN);
 
-    assertThat(current(drafts)).isEqualTo("by Ben");
-    assertThat(history(drafts)).containsExactlyInAnyOrder("by Ann", "submitted by Ann");
+    assertThat(current(drafts)).isEqualTo("by Ann");
+    assertThat(history(drafts)).containsExactlyInAnyOrder("by Ben", "submitted by Ann");
     assertThat(drafts.current(BEN, ACCEPTOR)).isEmpty();
   }
 

@@ -16,7 +16,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,11 +51,17 @@ class EngineJarsTest {
   @Tag("integration")
   void everyFamilyIsGradedTheSameLocally(String engine, @TempDir Path folder) throws Exception {
     List<String> roles = Engines.named(engine).roles().stream().map(Role::id).toList();
-    List<String> others = roles.stream().filter(it -> !TWO_PHASE.contains(it)).toList();
+    Map<String, List<String>> byJars =
+        roles.stream()
+            .filter(it -> !TWO_PHASE.contains(it))
+            .collect(Collectors.groupingBy(it -> EngineJars.cacheKey(engine, it)));
 
-    assertThat(localFailures(engine, others, folder))
-        .isNotEmpty()
-        .isEqualTo(new StubStrategyFailures().apply(engine, others));
+    assertThat(byJars).isNotEmpty();
+    for (List<String> alike : byJars.values()) {
+      assertThat(localFailures(engine, alike, Files.createTempDirectory(folder, "jars")))
+          .isNotEmpty()
+          .isEqualTo(new StubStrategyFailures().apply(engine, alike));
+    }
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import dev.faultline.account.PasswordService;
 import dev.faultline.account.SignInService;
 import dev.faultline.content.model.Language;
 import dev.faultline.server.fixture.Browser;
+import dev.faultline.server.fixture.TestMarking;
 import dev.faultline.server.fixture.TestTerm;
 import dev.faultline.server.fixture.TokenClient;
 import dev.faultline.server.fixture.WithServer;
@@ -112,9 +113,12 @@ class AccountPagesTest extends WithServer {
                 "password",
                 "the thief's choice"));
 
+    // Each page has a random key against repeats.
+    String key = TestMarking.field(Objects.requireNonNull(known), "_once");
+    String otherKey = TestMarking.field(Objects.requireNonNull(unknown), "_once");
     assertThat(known)
         .contains("address or the password is wrong")
-        .isEqualTo(Objects.requireNonNull(unknown).replace("don@", "dan@"));
+        .isEqualTo(unknown.replace("don@", "dan@").replace(otherKey, key));
     assertThat(again).isEqualTo(303);
     assertThat(isSignedIn(signIn("dan@example.edu", "the thief's choice"))).isFalse();
   }
