@@ -7,18 +7,13 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
-import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.FilePayload;
-import dev.faultline.account.AccountTable;
-import dev.faultline.account.SignInService;
-import dev.faultline.visitor.Account;
 import dev.faultline.visitor.AccountRole;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -26,8 +21,6 @@ import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
-import org.springframework.mock.web.server.MockServerWebExchange;
 
 /// An instructor writes, checks, publishes and assigns a lesson, and a learner passes it.
 @Tag("integration")
@@ -243,7 +236,7 @@ class LessonEditorTest {
 
   /// Returns the course's join link, and leaves its empty list of lessons open.
   private static String createCourse(Visitor teacher) {
-    signIn(teacher, "Ida", AccountRole.INSTRUCTOR);
+    teacher.signUp("Ida", AccountRole.INSTRUCTOR);
     Page page = teacher.page();
     teacher.open("/en/courses");
     page.getByLabel("Title").fill("Distributed Systems");
@@ -314,7 +307,7 @@ class LessonEditorTest {
   }
 
   private static void pass(Visitor learner, String joinLink, String solution) {
-    signIn(learner, "Ann", AccountRole.LEARNER);
+    learner.signUp("Ann", AccountRole.LEARNER);
     Page page = learner.page();
     learner.open(joinLink);
     press(learner, "Join the course");
@@ -333,22 +326,6 @@ class LessonEditorTest {
     follow(learner, "Back to the course");
     assertThat(page.locator("main")).containsText("Total so far: 100%");
     checkPage(learner, "learner");
-  }
-
-  private static void signIn(Visitor visitor, String name, AccountRole role) {
-    Account account =
-        visitor
-            .bean(AccountTable.class)
-            .create(UUID.randomUUID() + "@example.edu", name, role)
-            .orElseThrow();
-    MockServerWebExchange exchange = MockServerWebExchange.from(MockServerHttpRequest.get("/"));
-    visitor.bean(SignInService.class).signIn(account, /* keepWork= */ false, exchange);
-    String session =
-        Objects.requireNonNull(exchange.getResponse().getCookies().getFirst("session")).getValue();
-    visitor
-        .page()
-        .context()
-        .addCookies(List.of(new Cookie("session", session).setUrl(visitor.address().toString())));
   }
 
   private static void append(Visitor teacher, String text) {

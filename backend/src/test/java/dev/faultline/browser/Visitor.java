@@ -12,9 +12,12 @@ import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.ReducedMotion;
+import dev.faultline.account.AccountTable;
+import dev.faultline.account.SignInService;
 import dev.faultline.server.fixture.TestAccounts;
 import dev.faultline.server.fixture.TestServer;
 import dev.faultline.visitor.Account;
+import dev.faultline.visitor.AccountRole;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,10 +25,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
+import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
+import org.springframework.mock.web.server.MockServerWebExchange;
 
 /// A test user with an isolated browser context, which records all browser errors.
 final class Visitor implements AutoCloseable {
@@ -140,6 +146,21 @@ final class Visitor implements AutoCloseable {
     Cookie session = new Cookie("session", TestAccounts.browser(server, account).cookie("session"));
     page().context().addCookies(List.of(session.setUrl(address().toString())));
     return this;
+  }
+
+  /// Gives this browser a session of a new account on the shared [Site].
+  void signUp(String name, AccountRole role) {
+    Account account =
+        bean(AccountTable.class)
+            .create(UUID.randomUUID() + "@example.edu", name, role)
+            .orElseThrow();
+    MockServerWebExchange exchange = MockServerWebExchange.from(MockServerHttpRequest.get("/"));
+    bean(SignInService.class).signIn(account, /* keepWork= */ false, exchange);
+    String session =
+        Objects.requireNonNull(exchange.getResponse().getCookies().getFirst("session")).getValue();
+    page()
+        .context()
+        .addCookies(List.of(new Cookie("session", session).setUrl(address().toString())));
   }
 
   /// The same visitor in a second tab.
