@@ -57,7 +57,7 @@ final class ServiceRun implements Run.Host, Container.Outside {
     run = new Run(script.disturbances(), recorder, this);
     redis = new RedisStore(run.scheduler()::now);
     referee = problem.referee(run, database);
-    connections = new Connections(database, referee);
+    connections = new Connections(database, referee, problem.poolSize());
     clients = new Clients(run, referee, script.requests(), instances, service);
     recorder.watch(database::state);
     recorder.watch(redis::state);

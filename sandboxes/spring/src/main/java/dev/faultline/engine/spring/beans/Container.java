@@ -1,5 +1,6 @@
 package dev.faultline.engine.spring.beans;
 
+import dev.faultline.engine.spring.database.VirtualTimeTransactions;
 import dev.faultline.engine.spring.redis.RedisConnections;
 import dev.faultline.engine.spring.redis.RedisStore;
 import dev.faultline.engine.spring.run.Instance;
@@ -35,11 +36,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.namedparam.NamedParameterJdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.AbstractDataSource;
-import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.annotation.AsyncAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.annotation.RestrictedTransactionalEventListenerFactory;
@@ -134,14 +133,7 @@ public final class Container {
             return getConnection();
           }
         };
-    JdbcTransactionManager transactions =
-        new JdbcTransactionManager(source) {
-          // Spring would measure a timeout by the real clock.
-          @Override
-          protected int determineTimeout(TransactionDefinition definition) {
-            return TransactionDefinition.TIMEOUT_DEFAULT;
-          }
-        };
+    VirtualTimeTransactions transactions = new VirtualTimeTransactions(source);
     JdbcTemplate jdbc = new JdbcTemplate(source);
     NamedParameterJdbcTemplate named = new NamedParameterJdbcTemplate(jdbc);
     provide("transactionManager", transactions);

@@ -4,6 +4,7 @@ import dev.faultline.engine.spring.run.Call;
 import dev.faultline.engine.spring.run.Task;
 import dev.faultline.sim.metering.StrategyAbortError;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +29,7 @@ public final class LockWaits {
   private final TrackedConnection connection;
   private final Supplier<String> statement;
   private final Task task;
+  private final long queryTimeoutMicros;
 
   /// The statement waits for one of these; empty while it runs.
   private List<TrackedConnection> holders = List.of();
@@ -41,10 +43,13 @@ public final class LockWaits {
     @Nullable Object run() throws SQLException;
   }
 
-  LockWaits(TrackedConnection connection, Supplier<String> statement) {
+  /// @param queryTimeoutSeconds after which the driver cancels the statement; 0 for never
+  LockWaits(TrackedConnection connection, Supplier<String> statement, int queryTimeoutSeconds) {
     this.connection = connection;
     this.statement = statement;
     this.task = connection.task();
+    queryTimeoutMicros =
+        queryTimeoutSeconds == 0 ? Long.MAX_VALUE : queryTimeoutSeconds * 1_000_000L;
   }
 
   /// Does `work`, which may wait.
@@ -94,7 +99,8 @@ public final class LockWaits {
         connections.all().stream().filter(it -> !it.equals(connection)).filter(mayHold).toList();
     waitsSince = connections.releases();
     if (deadlineMicros < 0) {
-      deadlineMicros = task.run().scheduler().nowMicros() + TIMEOUT_MICROS;
+      deadlineMicros =
+          task.run().scheduler().nowMicros() + Math.min(TIMEOUT_MICROS, queryTimeoutMicros);
       recordWait();
     }
     if (isStuck(new LinkedHashSet<>())) {
@@ -102,7 +108,9 @@ public final class LockWaits {
     }
     try {
       if (!task.await(() -> connections.releases() != waitsSince, deadlineMicros)) {
-        throw fail("Lock wait timeout exceeded", MYSQL_TIMEOUT);
+        throw queryTimeoutMicros < TIMEOUT_MICROS
+            ? fail(new SQLTimeoutException("Statement cancelled due to timeout"))
+            : fail("Lock wait timeout exceeded", MYSQL_TIMEOUT);
       }
     } catch (StrategyAbortError _) {
       // H2 undoes its statement only for an exception. The caller then finds that its task is dead.
@@ -135,8 +143,12 @@ public final class LockWaits {
   }
 
   private IllegalStateException fail(String message, int code) {
+    return fail(new SQLTransactionRollbackException(message, "40001", code));
+  }
+
+  private IllegalStateException fail(SQLException error) {
     holders = List.of();
-    failure = new SQLTransactionRollbackException(message, "40001", code);
-    return new IllegalStateException(message);
+    failure = error;
+    return new IllegalStateException(error.getMessage());
   }
 }

@@ -4,7 +4,7 @@ import dev.faultline.engine.spring.run.Task;
 import dev.faultline.sim.RunOutcome;
 import java.sql.SQLException;
 import java.sql.SQLIntegrityConstraintViolationException;
-import java.sql.SQLTransactionRollbackException;
+import java.sql.SQLTransientException;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
@@ -39,7 +39,7 @@ public final class SqlErrors {
       return new SQLIntegrityConstraintViolationException(
           "Duplicate entry for a unique key", "23000", MYSQL_DUPLICATE_KEY);
     }
-    return e instanceof SQLTransactionRollbackException
+    return e instanceof SQLTransientException
         ? e
         : new SQLException(message(e), state, e.getErrorCode());
   }

@@ -40,6 +40,7 @@ final class TrackedStatement implements InvocationHandler {
   private final Statement real;
   private final Map<Integer, String> parameters = new TreeMap<>();
   private String sql;
+  private int timeoutSeconds;
 
   private TrackedStatement(TrackedConnection connection, Statement real, String sql) {
     this.connection = connection;
@@ -102,6 +103,11 @@ final class TrackedStatement implements InvocationHandler {
     if (name.equals("getConnection")) {
       return connection.proxy();
     }
+    if (name.equals("setQueryTimeout")) {
+      // H2 would measure it by the real clock.
+      timeoutSeconds = (Integer) arguments[0];
+      return null;
+    }
     if (arguments.length > 0 && arguments[0] instanceof String text) {
       admit(task, text);
       sql = text;
@@ -138,7 +144,7 @@ final class TrackedStatement implements InvocationHandler {
       throw connection.breakAt(call.fault("fault.sql.fail"));
     }
     Object result;
-    LockWaits waits = new LockWaits(connection, this::shown);
+    LockWaits waits = new LockWaits(connection, this::shown, timeoutSeconds);
     try {
       if (isWrite && connection.isReadOnly()) {
         throw new SQLException("Cannot execute statement in a READ ONLY transaction", "25006");

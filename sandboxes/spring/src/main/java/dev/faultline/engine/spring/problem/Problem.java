@@ -1,5 +1,6 @@
 package dev.faultline.engine.spring.problem;
 
+import dev.faultline.engine.spring.database.Connections;
 import dev.faultline.engine.spring.database.Database;
 import dev.faultline.engine.spring.run.Run;
 import dev.faultline.engine.spring.script.ScriptBuilder;
@@ -18,6 +19,11 @@ public interface Problem {
 
   /// The statements that create and fill its tables.
   List<String> schema();
+
+  /// The most connections that one instance has open. A further caller waits for one.
+  default int poolSize() {
+    return Connections.DEFAULT_POOL_SIZE;
+  }
 
   /// Draws the requests and the disturbances of a run of `family`.
   void draw(String family, ScriptBuilder script);
