@@ -98,7 +98,7 @@ public record StepTable(List<String> columns, List<Row> rows, boolean namesFiles
     SentenceRenderer renderer =
         switch (part.kind()) {
           case CODE, RESULT, CHANGE -> messages;
-          case ACTION, FAULT, NOTE -> withNames;
+          case ACTION, FAULT, NOTE, CHOICE -> withNames;
         };
     return new Part(part.kind().name().toLowerCase(Locale.ROOT), renderer.render(part.text()));
   }

@@ -15,7 +15,10 @@ public enum PanelControls {
   /// For shared memory, which has no loss, duplication, partitions or syncs.
   MEMORY,
   /// HTTP requests, in a network tab where they can be edited and resent. No partitions.
-  HTTP;
+  HTTP,
+
+  /// For a service, whose run is a table of steps. The reader chooses which waiting call goes next.
+  STEPS;
 
   /// The subset of `allowed` to show.
   public Set<ManualActionKind> of(Set<ManualActionKind> allowed) {

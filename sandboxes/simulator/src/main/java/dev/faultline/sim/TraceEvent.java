@@ -38,6 +38,9 @@ public record TraceEvent(
   /// The content of the event that marks a node as starting late.
   public static final String NOT_STARTED = "not-started";
 
+  /// The type of a service's step that suffers a delay or a fault.
+  public static final String DISTURBED = "Disturbed";
+
   /// The contents of all events that mark a fault of a node's process.
   public static final List<String> PROCESS_FAULTS =
       List.of(PAUSED, RESUMED, FAILED, BYZANTINE, NOT_STARTED);

@@ -10,6 +10,7 @@ import dev.faultline.engine.spring.problem.Referee;
 import dev.faultline.engine.spring.redis.RedisStore;
 import dev.faultline.engine.spring.run.Instance;
 import dev.faultline.engine.spring.run.LibraryWork;
+import dev.faultline.engine.spring.run.ManualControl;
 import dev.faultline.engine.spring.run.Run;
 import dev.faultline.engine.spring.run.StackReader;
 import dev.faultline.engine.spring.run.StepRecorder;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
 
 /// One run: it starts the instances, restarts those that crash, and ends once the clients are done
 /// and the service has had time to settle.
@@ -68,13 +70,19 @@ final class ServiceRun implements Run.Host, Container.Outside {
   /// The scheduler is a virtual thread like the tasks. With a single carrier thread, as in a
   /// runner, a switch then involves no system call.
   static synchronized Result execute(
-      Problem problem, Service service, Script script, StepRecorder recorder, RunOptions options) {
+      Problem problem,
+      Service service,
+      Script script,
+      StepRecorder recorder,
+      RunOptions options,
+      @Nullable ManualControl manual) {
     FutureTask<Result> task =
         new FutureTask<>(() -> {
           LibraryWork.begin();
           try {
             Database database = service.resetDatabase(problem);
-            return new ServiceRun(problem, service, database, script, recorder).execute(options);
+            return new ServiceRun(problem, service, database, script, recorder)
+                .execute(options, manual);
           } catch (Service.SchemaException e) {
             recorder.addStop();
             return new Result(
@@ -97,7 +105,7 @@ final class ServiceRun implements Run.Host, Container.Outside {
     }
   }
 
-  private Result execute(RunOptions options) throws SQLException {
+  private Result execute(RunOptions options, @Nullable ManualControl manual) throws SQLException {
     service.connect(this);
     LibraryWork.begin();
     Meter.begin(options.stepBudget());
@@ -108,9 +116,7 @@ final class ServiceRun implements Run.Host, Container.Outside {
         instances.add(start(index));
       }
       clients.begin();
-      while (!run.isOver() && run.scheduler().runNext(endMicros())) {
-        // Each round runs one task until it waits.
-      }
+      run.play(manual);
       if (!run.isOver()) {
         clients.checkAnswered();
         referee.onEnd();

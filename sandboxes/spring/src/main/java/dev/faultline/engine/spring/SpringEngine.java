@@ -4,12 +4,17 @@ import dev.faultline.engine.spring.beans.SpringStackReader;
 import dev.faultline.engine.spring.problem.FlashSaleProblem;
 import dev.faultline.engine.spring.problem.PricesProblem;
 import dev.faultline.engine.spring.problem.Problem;
+import dev.faultline.engine.spring.run.ManualControl;
 import dev.faultline.engine.spring.run.StepRecorder;
+import dev.faultline.engine.spring.script.Move;
 import dev.faultline.engine.spring.script.Script;
 import dev.faultline.engine.spring.script.ScriptBuilder;
 import dev.faultline.sim.Cluster;
 import dev.faultline.sim.Engine;
+import dev.faultline.sim.ManualRequests;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.Plan;
+import dev.faultline.sim.Preset;
 import dev.faultline.sim.Role;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunResult;
@@ -18,7 +23,9 @@ import dev.faultline.sim.Strategy;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.View;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Runs a learner's Spring beans, on a real H2 and a Redis in memory.
 ///
@@ -27,6 +34,9 @@ public final class SpringEngine implements Engine {
 
   private static final List<Problem> PROBLEMS =
       List.of(new FlashSaleProblem(), new PricesProblem());
+
+  /// By role. Each is worked out on first use.
+  private final Map<String, PanelSetup> panels = new ConcurrentHashMap<>();
 
   @Override
   public String name() {
@@ -63,6 +73,40 @@ public final class SpringEngine implements Engine {
     return script.build().toPlan();
   }
 
+  /// A lesson cannot embed these, since the server does not run services itself. So [#presets()]
+  /// stays empty, and only a learner's own code opens them.
+  @Override
+  public List<Preset> presets(String role) {
+    return panel(role).presets();
+  }
+
+  @Override
+  public Optional<Preset> preset(String name) {
+    return roles().stream()
+        .flatMap(role -> presets(role.id()).stream())
+        .filter(it -> it.name().equals(name))
+        .findFirst();
+  }
+
+  private PanelSetup panel(String role) {
+    return panels.computeIfAbsent(role, _ -> PanelSetup.of(problem(role)));
+  }
+
+  @Override
+  public PanelControls controls(String role) {
+    return PanelControls.STEPS;
+  }
+
+  @Override
+  public ManualRequests manualRequests(String role, Plan plan) {
+    return ManualRequests.like(presets(role), role, plan);
+  }
+
+  @Override
+  public boolean acceptsTypedRequest(int node, String request) {
+    return Move.CODEC.tryParse(request).isPresent();
+  }
+
   @Override
   public Cluster cluster(String role, Plan plan, Strategy strategy) {
     throw new IllegalArgumentException("a Spring service runs as tasks, and has no nodes");
@@ -92,11 +136,17 @@ public final class SpringEngine implements Engine {
     if (!(strategy instanceof Service service)) {
       throw new IllegalArgumentException("Spring creates a service's objects; use strategy()");
     }
+    boolean isWatched = options.recorded() || options.listener() != null;
     StepRecorder recorder =
-        new StepRecorder(options.recorded() ? new SpringStackReader(service.classes()) : null);
+        new StepRecorder(
+            isWatched ? new SpringStackReader(service.classes()) : null, options.listener());
+    ManualControl manual =
+        !spec.actions().isEmpty() || Script.isManual(spec.plan())
+            ? new ManualControl(spec.actions(), panel(spec.role()).faults())
+            : null;
     ServiceRun.Result result =
         ServiceRun.execute(
-            problem(spec.role()), service, Script.of(spec.plan()), recorder, options);
+            problem(spec.role()), service, Script.of(spec.plan()), recorder, options, manual);
     Trace trace =
         new Trace(
             Trace.FORMAT,
@@ -114,7 +164,10 @@ public final class SpringEngine implements Engine {
         result.steps(),
         0,
         0,
-        options.recorded() ? trace : null);
+        options.recorded() ? trace : null,
+        manual == null ? List.of() : manual.skipped(),
+        manual != null && manual.isPaused(),
+        List.of());
   }
 
   @Override

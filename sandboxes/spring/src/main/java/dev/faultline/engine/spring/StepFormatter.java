@@ -35,6 +35,9 @@ final class StepFormatter implements TraceFormatter {
             ? Sentence.of("told", node)
             : Sentence.of("told.at", node, step.file() + ":" + step.line());
     for (Step.Part part : step.parts()) {
+      if (part.kind() == Step.Kind.CHOICE) {
+        continue;
+      }
       Sentence text = part.text();
       // A note must have an argument.
       told = told.withNote(text.arguments().isEmpty() ? Sentence.of(text.key(), "") : text);

@@ -16,6 +16,7 @@ public final class Call {
   private final @Nullable Instance instance;
   private final List<Step.Part> parts = new ArrayList<>();
   private @Nullable Disturbance fault;
+  private @Nullable Runnable onDescribed;
 
   Call(Run run, Caller caller, @Nullable Instance instance) {
     this.run = run;
@@ -35,6 +36,11 @@ public final class Call {
 
   void strike(Disturbance disturbance) {
     fault = disturbance;
+  }
+
+  /// Runs `action` as soon as the first part says what is called, before the call has any effect.
+  void onceDescribed(Runnable action) {
+    onDescribed = action;
   }
 
   /// Adds a statement or a command.
@@ -61,6 +67,11 @@ public final class Call {
   /// Adds a sentence of the engine's own, whose arguments may be message keys.
   public Call add(Step.Kind kind, Sentence text) {
     parts.add(new Step.Part(kind, text));
+    Runnable action = onDescribed;
+    onDescribed = null;
+    if (action != null) {
+      action.run();
+    }
     return this;
   }
 
@@ -69,8 +80,7 @@ public final class Call {
     for (Object argument : arguments) {
       texts.add(String.valueOf(argument));
     }
-    parts.add(new Step.Part(kind, new Sentence(key, texts)));
-    return this;
+    return add(kind, new Sentence(key, texts));
   }
 
   public void record() {
@@ -78,7 +88,7 @@ public final class Call {
   }
 
   public void record(TraceEvent.Kind kind) {
-    if (!run.isOver() && !caller.repeatsPoll(parts)) {
+    if (!run.isOver() && (run.isControlled() || !caller.repeatsPoll(parts))) {
       run.recorder().add(run.scheduler().nowMicros(), kind, caller, instance, parts);
     }
   }

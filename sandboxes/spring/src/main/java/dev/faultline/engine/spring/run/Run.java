@@ -35,6 +35,7 @@ public final class Run {
   private final List<Disturbance> disturbances;
   private final StepRecorder recorder;
   private final Host host;
+  private @Nullable ManualControl manual;
   private @Nullable RunOutcome outcome;
   private @Nullable Throwable ourFault;
   private int calls;
@@ -81,8 +82,31 @@ public final class Run {
     return thread;
   }
 
+  /// The time beyond which no sleeping task may move the clock.
   long endMicros() {
+    return manual == null ? host.endMicros() : Math.min(host.endMicros(), manual.horizonMicros());
+  }
+
+  long plannedEndMicros() {
     return host.endMicros();
+  }
+
+  /// Whether a reader is ordering the calls.
+  boolean isControlled() {
+    return manual != null && !manual.isFinishing();
+  }
+
+  /// On the scheduler's thread: runs tasks until the run is over, or nothing more is due.
+  ///
+  /// @param control null unless a reader's moves replace the disturbances
+  public void play(@Nullable ManualControl control) {
+    manual = control;
+    if (control != null) {
+      control.play(this);
+    }
+    while (!isOver() && scheduler.runNext(host.endMicros())) {
+      // Each round runs one task until it waits.
+    }
   }
 
   public Caller caller(int id) {
@@ -141,6 +165,10 @@ public final class Run {
     Call call = step(task);
     task.spendCall();
     if (!task.instance().isServing()) {
+      return call;
+    }
+    if (manual != null) {
+      manual.awaitTurn(task, call, faults).ifPresent(it -> disturb(task, it, call));
       return call;
     }
     int number = task.caller().nextCall();

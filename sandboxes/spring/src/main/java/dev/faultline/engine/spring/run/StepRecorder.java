@@ -3,6 +3,7 @@ package dev.faultline.engine.spring.run;
 import dev.faultline.engine.spring.script.Disturbance;
 import dev.faultline.engine.spring.step.Step;
 import dev.faultline.engine.spring.step.StepCodec;
+import dev.faultline.sim.RunListener;
 import dev.faultline.sim.SeededRandom;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.TraceEvent;
@@ -20,6 +21,7 @@ public final class StepRecorder {
   private static final int MAX_CHANGES = 6;
 
   private final @Nullable StackReader stack;
+  private final @Nullable RunListener listener;
   private final List<Supplier<Map<String, String>>> stores = new ArrayList<>();
   private final List<String> nodes = new ArrayList<>();
   private final List<TraceEvent> events = new ArrayList<>();
@@ -28,8 +30,11 @@ public final class StepRecorder {
   private int count;
 
   /// @param stack null if the run is not recorded
-  public StepRecorder(@Nullable StackReader stack) {
+  /// @param listener is told of each recorded step on the thread that makes it. The content is the
+  ///   text of each row and key, by its name
+  public StepRecorder(@Nullable StackReader stack, @Nullable RunListener listener) {
     this.stack = stack;
+    this.listener = listener;
   }
 
   public boolean isRecording() {
@@ -91,7 +96,12 @@ public final class StepRecorder {
           new Step(
               number, place.file(), place.line(), all.stream().map(StepRecorder::plain).toList());
       int node = nodes.indexOf(caller.name());
-      events.add(new TraceEvent(micros, kind, node, -1, -1, "", StepCodec.write(step)));
+      String type =
+          parts.stream().anyMatch(it -> it.kind() == Step.Kind.FAULT) ? TraceEvent.DISTURBED : "";
+      events.add(new TraceEvent(micros, kind, node, -1, -1, type, StepCodec.write(step)));
+      if (listener != null && !step.isOffer()) {
+        listener.onEvent(kind, node, -1, -1, state);
+      }
     }
   }
 

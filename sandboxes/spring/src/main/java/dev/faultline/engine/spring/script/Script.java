@@ -21,6 +21,8 @@ public record Script(List<Request> requests, List<Disturbance> disturbances) {
   private record Disturbs(int caller, int call, Disturbance.Kind kind, int millis)
       implements Line {}
 
+  private record Manual() implements Line {}
+
   private static final OperationCodec<Line> CODEC =
       OperationCodec.of(
           Line.class,
@@ -28,6 +30,8 @@ public record Script(List<Request> requests, List<Disturbance> disturbances) {
           OperationCodec.of(
               Disturbs.class,
               "caller {caller:1..102} call {call:0..999} {kind} {millis:0..120000}"));
+
+  private static final Operation MANUAL = CODEC.at(0, 0, new Manual());
 
   public Script {
     requests = List.copyOf(requests);
@@ -47,9 +51,25 @@ public record Script(List<Request> requests, List<Disturbance> disturbances) {
                 new Request(id, operation.atMicros(), operation.node() % INSTANCES, action));
         case Disturbs(int caller, int call, Disturbance.Kind kind, int millis) ->
             disturbances.add(new Disturbance(caller, call, kind, millis));
+        case Manual _ -> {
+          // See isManual.
+        }
       }
     }
     return new Script(requests, disturbances);
+  }
+
+  /// Whether a reader orders the calls of `plan`, even before making a [Move].
+  public static boolean isManual(Plan plan) {
+    return plan.operations().contains(MANUAL);
+  }
+
+  /// A plan with these requests, whose calls wait for a reader's moves.
+  public Plan toManualPlan() {
+    Plan plan = new Script(requests, List.of()).toPlan();
+    List<Operation> operations = new ArrayList<>(plan.operations());
+    operations.add(MANUAL);
+    return plan.with(operations);
   }
 
   public Plan toPlan() {

@@ -15,6 +15,11 @@ public record Step(int instance, String file, int line, List<Part> parts) {
     parts = List.copyOf(parts);
   }
 
+  /// Whether it has not happened yet, and waits for a reader's move.
+  public boolean isOffer() {
+    return parts.stream().anyMatch(it -> it.kind() == Kind.CHOICE);
+  }
+
   /// One sentence of a step.
   public record Part(Kind kind, Sentence text) {}
 
@@ -31,6 +36,8 @@ public record Step(int instance, String file, int line, List<Part> parts) {
     /// What Spring or a store did without being asked.
     NOTE,
     /// A row or a key that the step changed.
-    CHANGE
+    CHANGE,
+    /// What a reader can do with a call that is waiting. Its argument is the text of the move.
+    CHOICE
   }
 }
