@@ -28,6 +28,7 @@ final class Service implements Strategy, Container.Outside {
   private final Class<?> type;
   private final List<Class<?>> classes;
   private final String schema;
+  private Stores stores = new InMemoryStores();
   private @Nullable Container container;
   private @Nullable Database database;
   private Container.@Nullable Outside outside;
@@ -60,6 +61,15 @@ final class Service implements Strategy, Container.Outside {
     return classes;
   }
 
+  Stores stores() {
+    return stores;
+  }
+
+  void use(Stores others) {
+    stores = others;
+    database = null;
+  }
+
   /// Its container, which is started on first use.
   Container container() {
     if (container == null) {
@@ -80,7 +90,7 @@ final class Service implements Strategy, Container.Outside {
     try {
       if (database == null || !database.equals(open)) {
         closeDatabase();
-        database = replaceOpen(new Database());
+        database = replaceOpen(new Database(stores.sql()));
         for (String sql : problem.schema()) {
           database.define(sql);
         }

@@ -57,7 +57,7 @@ final class ServiceRun implements Run.Host, Container.Outside {
       Problem problem, Service service, Database database, Script script, StepRecorder recorder) {
     this.service = service;
     run = new Run(script.disturbances(), recorder, this);
-    redis = new RedisStore(run.scheduler()::now);
+    redis = service.stores().redis(run.scheduler()::now);
     referee = problem.referee(run, database);
     connections = new Connections(database, referee, problem.poolSize());
     clients = new Clients(run, referee, script.requests(), instances, service);

@@ -24,7 +24,7 @@ final class TrackedConnection implements InvocationHandler {
 
   private final Connections connections;
   private final Task task;
-  private final Database.Session session;
+  private final SqlServer.Session session;
   private final Connection proxy;
   private boolean isInTransaction;
   private boolean hasStatements;
@@ -35,7 +35,7 @@ final class TrackedConnection implements InvocationHandler {
   /// Null unless a statement is running.
   private @Nullable LockWaits waits;
 
-  TrackedConnection(Connections connections, Task task, Database.Session session) {
+  TrackedConnection(Connections connections, Task task, SqlServer.Session session) {
     this.connections = connections;
     this.task = task;
     this.session = session;
@@ -75,7 +75,7 @@ final class TrackedConnection implements InvocationHandler {
     return task;
   }
 
-  Database.Session session() {
+  SqlServer.Session session() {
     return session;
   }
 

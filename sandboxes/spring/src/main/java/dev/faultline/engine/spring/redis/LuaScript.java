@@ -108,7 +108,7 @@ final class LuaScript {
   }
 
   private static Prototype compile(byte[] script) throws IOException {
-    String text = RedisStore.text(script);
+    String text = RedisCommands.text(script);
     Prototype known = COMPILED.get(text);
     if (known == null) {
       if (COMPILED.size() >= MAX_COMPILED) {
@@ -155,12 +155,12 @@ final class LuaScript {
     for (int i = 1; i <= Math.max(1, arguments.narg()); i++) {
       command.add(bytes(arguments.checkstring(i)));
     }
-    if (!RedisStore.knows(RedisStore.nameOf(command))) {
-      throw new LuaError("this Redis does not run " + RedisStore.nameOf(command));
+    if (!RedisCommands.knows(RedisCommands.nameOf(command))) {
+      throw new LuaError("this Redis does not run " + RedisCommands.nameOf(command));
     }
     byte[] reply = store.execute(command);
     try {
-      LuaValue value = toLua(RedisStore.parse(reply));
+      LuaValue value = toLua(RedisCommands.parse(reply));
       return reply[0] == '+' ? field("ok", value) : value;
     } catch (JedisDataException e) {
       throw new LuaError(Objects.toString(e.getMessage()));

@@ -53,9 +53,9 @@ final class TrackedRedis implements CommandExecutor {
 
   /// Turns `EVALSHA` into `EVAL`, so that no step depends on what an earlier run has sent.
   private List<byte[]> withScript(List<byte[]> command) {
-    String name = RedisStore.nameOf(command);
+    String name = RedisCommands.nameOf(command);
     if (name.equals("evalsha")) {
-      byte[] script = scripts.get(RedisStore.text(command.get(1)));
+      byte[] script = scripts.get(RedisCommands.text(command.get(1)));
       if (script == null) {
         throw new JedisNoScriptException("NOSCRIPT No matching script. Please use EVAL.");
       }
@@ -63,8 +63,8 @@ final class TrackedRedis implements CommandExecutor {
       command.set(1, script);
     } else if (name.equals("eval")
         && scripts.size() < MAX_SCRIPTS
-        && command.get(1).length < RedisStore.MAX_BYTES) {
-      scripts.put(DigestUtils.sha1DigestAsHex(RedisStore.text(command.get(1))), command.get(1));
+        && command.get(1).length < RedisCommands.MAX_BYTES) {
+      scripts.put(DigestUtils.sha1DigestAsHex(RedisCommands.text(command.get(1))), command.get(1));
     }
     return command;
   }
@@ -93,17 +93,17 @@ final class TrackedRedis implements CommandExecutor {
       throw timeout(call.fault("fault.redis.late"));
     }
     byte[] reply = effect.get();
-    if (!READS.matcher(RedisStore.nameOf(command)).matches()) {
+    if (!READS.matcher(RedisCommands.nameOf(command)).matches()) {
       run.onWrite(task);
     }
     if (call.suffers(Disturbance.Kind.LOSE_REPLY)) {
       throw timeout(call.fault("fault.redis.lose-reply"));
     }
     try {
-      Object value = RedisStore.parse(reply);
+      Object value = RedisCommands.parse(reply);
       (value == null
               ? call.result("result.nil")
-              : call.result("result.value", RedisStore.text(value)))
+              : call.result("result.value", RedisCommands.text(value)))
           .record();
       return value;
     } catch (JedisDataException e) {
@@ -114,15 +114,12 @@ final class TrackedRedis implements CommandExecutor {
 
   /// Stops the run unless `command` may run, and returns what runs it.
   private Supplier<byte[]> admit(Run run, List<byte[]> command) {
-    if (command.stream().mapToLong(it -> it.length + 1).sum() > RedisStore.MAX_BYTES) {
-      throw run.stop(RunOutcome.StopReason.THREW, "stopped.long", RedisStore.MAX_BYTES);
+    if (command.stream().mapToLong(it -> it.length + 1).sum() > RedisCommands.MAX_BYTES) {
+      throw run.stop(RunOutcome.StopReason.THREW, "stopped.long", RedisCommands.MAX_BYTES);
     }
-    String name = RedisStore.nameOf(command);
+    String name = RedisCommands.nameOf(command);
     RedisStore keys = store.get();
-    if (name.equals("eval")) {
-      return () -> LuaScript.run(keys, command);
-    }
-    if (!RedisStore.knows(name)) {
+    if (!name.equals("eval") && !RedisCommands.knows(name)) {
       throw run.stop(RunOutcome.StopReason.THREW, "stopped.redis.refused", name);
     }
     return () -> keys.execute(command);
@@ -131,7 +128,7 @@ final class TrackedRedis implements CommandExecutor {
   private static String shown(List<byte[]> command) {
     StringJoiner text = new StringJoiner(" ");
     for (byte[] argument : command) {
-      String word = RedisStore.text(argument).strip();
+      String word = RedisCommands.text(argument).strip();
       text.add(word.length() > MAX_SHOWN ? word.substring(0, MAX_SHOWN) + "…" : word);
     }
     return text.toString();
