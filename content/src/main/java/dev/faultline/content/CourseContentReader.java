@@ -95,7 +95,7 @@ final class CourseContentReader {
             .filter(it -> !it.entries().isEmpty())
             .toList();
     LessonSelection selection =
-        new CourseSelectionBuilder(site, namespace, valid).build(before, outline, parts);
+        new CourseSelectionBuilder(site, namespace, valid.keySet()).build(before, outline, parts);
     return new CourseContent(
         new CourseCatalogue(parts, List.copyOf(valid.values()), paths, glossary, List.of())
             .withSelection(selection),

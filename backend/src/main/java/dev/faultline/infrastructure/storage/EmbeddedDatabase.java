@@ -208,6 +208,6 @@ public final class EmbeddedDatabase extends AbstractDataSource implements AutoCl
     return Flyway.configure(EmbeddedDatabase.class.getClassLoader())
         .dataSource(source)
         .locations("classpath:db/migration")
-        .javaMigrations(new FillProgress(), new DetachAnswerFiles(), new CompressOldTexts());
+        .javaMigrations(SchemaVersion.javaMigrations());
   }
 }

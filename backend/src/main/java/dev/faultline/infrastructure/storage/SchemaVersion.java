@@ -7,8 +7,10 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.api.MigrationVersion;
+import org.flywaydb.core.api.migration.JavaMigration;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
@@ -37,6 +39,13 @@ public final class SchemaVersion {
         .map(it ->
             "the database's schema (version %s) is newer than this installation's (%s)"
                 .formatted(it, SUPPORTED));
+  }
+
+  /// The migrations that are not SQL files.
+  static JavaMigration[] javaMigrations() {
+    return new JavaMigration[] {
+      new FillProgress(), new DetachAnswerFiles(), new CompressOldTexts(), new MarkLessonCopies()
+    };
   }
 
   /// Throws a [MigrationException] if the schema is too new. The database may be empty.
@@ -70,11 +79,13 @@ public final class SchemaVersion {
 
   private static MigrationVersion lastMigration() {
     try {
-      return Arrays.stream(
-              new PathMatchingResourcePatternResolver(SchemaVersion.class.getClassLoader())
-                  .getResources("classpath*:db/migration/V*__*.sql"))
-          .map(it -> Objects.requireNonNull(it.getFilename()))
-          .map(name -> MigrationVersion.fromVersion(name.substring(1, name.indexOf("__"))))
+      Stream<MigrationVersion> ofFiles =
+          Arrays.stream(
+                  new PathMatchingResourcePatternResolver(SchemaVersion.class.getClassLoader())
+                      .getResources("classpath*:db/migration/V*__*.sql"))
+              .map(it -> Objects.requireNonNull(it.getFilename()))
+              .map(name -> MigrationVersion.fromVersion(name.substring(1, name.indexOf("__"))));
+      return Stream.concat(ofFiles, Stream.of(javaMigrations()).map(JavaMigration::getVersion))
           .max(Comparator.naturalOrder())
           .orElseThrow();
     } catch (IOException e) {

@@ -65,13 +65,9 @@ record CopiedLesson(TestAuthor author) {
     });
   }
 
-  /// Makes it a copy from a release that did not record originals.
+  /// Makes it a copy from a release that did not record the original's text.
   void forgetOrigin() {
-    edit(draft -> {
-      draft.delete(LessonOrigin.pathIn(COPY, draft.tree()).orElseThrow());
-      draft.write(
-          "outline.yaml", draft.text("outline.yaml").replace(" replaces: hello-fault,", ""));
-    });
+    edit(draft -> draft.delete(LessonOrigin.pathIn(COPY, draft.tree()).orElseThrow()));
   }
 
   private void edit(Consumer<DraftFolder> change) {

@@ -182,7 +182,7 @@ class CourseVersionTest extends WithServer {
   }
 
   @Test
-  void unmarkedCopyIsRecognisedButANamesakeIsNot() {
+  void onlyTheOutlineSaysWhichLessonReplacesAnother() {
     CopiedLesson copy = CopiedLesson.in(server, "paxos/acceptor");
     copy.forgetOrigin();
     copy.author().post("/lessons", "title", "Paxos");
@@ -192,12 +192,12 @@ class CourseVersionTest extends WithServer {
         .contains(copy.id(), "/lessons/paxos\"", "my-paxos")
         .doesNotContain(ORIGINAL);
 
-    copy.author()
-        .edit(
-            "outline.yaml", it -> it.replace("my-hello-fault,", "my-hello-fault, replaces: none,"));
-    copy.publish();
+    for (String mark : List.of("replaces: none,", "")) {
+      copy.author().edit("outline.yaml", it -> it.replaceFirst("replaces: [a-z-]+,", mark));
+      copy.publish();
 
-    assertThat(copy.learner().body("/zh/")).contains(copy.id(), ORIGINAL);
+      assertThat(copy.learner().body("/zh/")).contains(copy.id(), ORIGINAL);
+    }
   }
 
   @Test

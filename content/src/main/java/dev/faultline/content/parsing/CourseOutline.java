@@ -26,7 +26,7 @@ public record CourseOutline(List<PartOutline> parts, boolean standalone, boolean
 
   public static final String FILE = "outline.yaml";
 
-  /// The value of `replaces` that keeps a copy from being taken for its original's replacement.
+  /// The value of `replaces` for a lesson that replaces no other.
   public static final String NO_LESSON = "none";
 
   public static final CourseOutline EMPTY = new CourseOutline(List.of(), false, true);

@@ -1,0 +1,12 @@
+package dev.faultline.infrastructure.storage;
+
+import org.junit.jupiter.api.Tag;
+
+@Tag("integration")
+class MarkLessonCopiesPostgresTest extends MarkLessonCopiesTest {
+
+  @Override
+  TestDatabase database() {
+    return TestDatabase.POSTGRESQL;
+  }
+}
