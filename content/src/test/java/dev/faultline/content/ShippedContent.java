@@ -3,6 +3,7 @@ package dev.faultline.content;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Puzzle;
 import dev.faultline.grader.ExerciseSpec;
+import dev.faultline.sim.Engines;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -61,6 +62,7 @@ public final class ShippedContent {
 
   /// The name that selects `spec` in `./faultline test`.
   public static String engineOf(ExerciseSpec spec) {
-    return spec.custom().isPresent() ? "custom" : spec.engine();
+    return Engines.hostOf(spec.engine())
+        .orElse(spec.custom().isPresent() ? "custom" : spec.engine());
   }
 }

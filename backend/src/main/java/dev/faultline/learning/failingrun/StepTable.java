@@ -63,7 +63,7 @@ public record StepTable(List<String> columns, List<Row> rows, boolean namesFiles
 
   /// The table of `trace`; empty if its engine's runs are drawn as sequence diagrams.
   public static Optional<StepTable> of(Trace trace, Locale locale) {
-    if (!trace.engine().equals(SpringSubmission.ENGINE)) {
+    if (!SpringSubmission.isEngine(trace.engine())) {
       return Optional.empty();
     }
     SentenceRenderer messages = SentenceRenderer.of(trace.engine(), locale);

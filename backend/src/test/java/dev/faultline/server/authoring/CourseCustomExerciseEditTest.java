@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.ContentNamespace;
 import dev.faultline.content.model.CustomExercise;
+import dev.faultline.grader.verify.Dialect;
 import dev.faultline.server.fixture.TestAuthor;
 import dev.faultline.server.fixture.TestCourse;
 import dev.faultline.server.fixture.WithServer;
@@ -116,7 +117,7 @@ class CourseCustomExerciseEditTest extends WithServer {
     author.publish();
     String key = author.check().steps().getLast().key();
     author.browser().body("/en/exercises/" + author.published() + "/sum");
-    String engine = CustomExercise.engineName(author.published() + "/sum");
+    String engine = CustomExercise.engineName(author.published() + "/sum", Dialect.STRATEGY);
     int version = Engines.named(engine).version();
 
     author.edit(FOLDER + "Spec.java", it -> it.replace("100", "50"));

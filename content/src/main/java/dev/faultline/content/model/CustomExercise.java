@@ -6,7 +6,7 @@ import dev.faultline.custom.view.ViewDefinition;
 import dev.faultline.grader.CustomSources;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.hash.Sha256;
-import dev.faultline.sim.Engines;
+import dev.faultline.grader.verify.Dialect;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,9 +45,9 @@ public record CustomExercise(
   }
 
   /// The engine name of an exercise. It has the same namespace, and does not change with edits.
-  public static String engineName(String exerciseId) {
+  public static String engineName(String exerciseId, Dialect dialect) {
     String name =
-        Engines.CUSTOM_PREFIX
+        dialect.customEnginePrefix()
             + Sha256.hex(ContentNamespace.local(exerciseId)).substring(0, NAME_DIGITS);
     return ContentNamespace.of(exerciseId).map(it -> it.qualify(name)).orElse(name);
   }

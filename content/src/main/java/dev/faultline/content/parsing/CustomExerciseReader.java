@@ -19,11 +19,13 @@ import dev.faultline.custom.CustomEngine;
 import dev.faultline.custom.CustomEngines;
 import dev.faultline.custom.SpecDescription;
 import dev.faultline.custom.view.ViewDefinition;
+import dev.faultline.engine.spring.SpringSubmission;
 import dev.faultline.grader.CustomSources;
 import dev.faultline.grader.InvalidSpecException;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.compile.SourceDiagnostic;
 import dev.faultline.grader.process.ChildProcessException;
+import dev.faultline.grader.verify.Dialect;
 import dev.faultline.runner.CompiledSpec;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.Topology;
@@ -50,6 +52,11 @@ final class CustomExerciseReader {
   private static final String SPEC = "Spec.java";
   private static final String COMMANDS = "Commands.java";
   private static final String EXAMPLE_TEST = "ScenarioTest.java";
+
+  /// The keys whose default texts are good enough for a built-in lesson.
+  private static final String NODE_DEFAULTS = "family\\..*\\.about";
+
+  private static final String SERVICE_DEFAULTS = "(role|preset)\\..*|property\\.answers(\\.about)?";
 
   private final ExerciseChain chain;
   private final ExerciseFolder folder;
@@ -86,7 +93,7 @@ final class CustomExerciseReader {
       CustomSources sources,
       SpecDescription description,
       boolean isDownloadable) {
-    Map<String, BilingualText> texts = texts(file, description);
+    Map<String, BilingualText> texts = texts(file, description, sources.dialect());
     // Each group's label is added to `texts` under a new key, which the topology refers to.
     Function<YamlMapping, Sentence> label =
         group -> {
@@ -114,7 +121,7 @@ final class CustomExerciseReader {
         new ViewReader(description.nodes(), sources, folder.lesson().strict())
             .read(parseView(viewFiles), topology);
     return new CustomExercise(
-        CustomExercise.engineName(folder.id()),
+        CustomExercise.engineName(folder.id(), sources.dialect()),
         sources,
         description,
         texts,
@@ -158,6 +165,7 @@ final class CustomExerciseReader {
   private Optional<CustomSources> sources(YamlMapping file, Optional<String> className) {
     long before = problems.errorCount();
     List<SourceFile> api = files("api", API_FILE);
+    Dialect dialect = dialect(file);
     Optional<String> type = file.text("interface").map(YamlScalar::value);
     if (type.isPresent()
         && api.stream().noneMatch(it -> it.name().equals("api/" + type.get() + ".java"))) {
@@ -171,7 +179,18 @@ final class CustomExerciseReader {
         .filter(_ -> problems.errorCount() == before)
         .map(it ->
             new CustomSources(
-                type.orElseThrow(), api, spec.orElseThrow(), it, reference.orElseThrow()));
+                type.orElseThrow(), api, spec.orElseThrow(), it, reference.orElseThrow(), dialect));
+  }
+
+  /// Spring's is the only built-in engine that runs a spec.
+  private Dialect dialect(YamlMapping file) {
+    if (!file.has("engine")) {
+      return Dialect.STRATEGY;
+    }
+    file.text("engine")
+        .filter(it -> !it.value().equals(SpringSubmission.ENGINE))
+        .ifPresent(it -> problems.at(it.line(), "custom.engine", it.value()));
+    return Dialect.SPRING;
   }
 
   private List<ViewReader.ViewFile> parseView(List<SourceFile> files) {
@@ -251,7 +270,8 @@ final class CustomExerciseReader {
 
   /// The exercise's own `texts`, and the inherited ones that its spec still uses. It warns of
   /// unused own keys, and in a built-in lesson reports missing ones.
-  private Map<String, BilingualText> texts(YamlMapping file, SpecDescription description) {
+  private Map<String, BilingualText> texts(
+      YamlMapping file, SpecDescription description, Dialect dialect) {
     Set<String> known = textKeys(description);
     Map<String, BilingualText> texts = new HashMap<>();
     Optional<YamlMapping> written =
@@ -279,10 +299,9 @@ final class CustomExerciseReader {
             .forEach(key -> texts.computeIfAbsent(key, _ -> text(inherited, key)));
       }
     }
+    String optional = dialect == Dialect.SPRING ? SERVICE_DEFAULTS : NODE_DEFAULTS;
     List<String> missing =
-        known.stream()
-            .filter(key -> !texts.containsKey(key) && !key.matches("family\\..*\\.about"))
-            .toList();
+        known.stream().filter(key -> !texts.containsKey(key) && !key.matches(optional)).toList();
     if (folder.lesson().strict() && !missing.isEmpty()) {
       problems.at(file.line("texts"), "custom.text.missing", missing);
     }

@@ -64,6 +64,7 @@ public final class ExerciseReader {
         isCustom
             ? Stream.of(
                 "interface",
+                "engine",
                 ExerciseChain.KEY,
                 InheritedFamilyReader.KEY,
                 "download",

@@ -23,6 +23,7 @@ import dev.faultline.diagram.timeline.BoardLayout;
 import dev.faultline.diagram.timeline.StateTimeline;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.process.ChildProcessException;
+import dev.faultline.grader.verify.Dialect;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.Trace;
@@ -49,7 +50,7 @@ class CustomExerciseLoadingTest {
   private static final String GAME = ContentFolder.LESSON + "game/";
   private static final String SPEC = GAME + "Spec.java";
   private static final String ID = "first/game";
-  private static final String ENGINE = CustomExercise.engineName(ID);
+  private static final String ENGINE = CustomExercise.engineName(ID, Dialect.STRATEGY);
   private static final String YAML =
       """
       interface: Counter

@@ -72,7 +72,7 @@ class EveryExerciseTest {
   @Tag("integration")
   void shippedSpecDescriptionsAreCurrent() throws Exception {
     Path folder = Path.of("src/main/resources" + SpecDescriptionCache.SHIPPED);
-    String remedy = "; run ./faultline test --update-counterexamples custom";
+    String remedy = "; run ./faultline test --update-counterexamples custom, or spring";
     List<String> orphans = new ArrayList<>(FolderListing.names(folder, "", new ArrayList<>()));
     for (Exercise exercise : ShippedContent.catalogue().exercises()) {
       Optional<CustomSources> sources = exercise.spec().custom();

@@ -137,7 +137,7 @@ public final class CompileStage {
             .toList();
     // Spring finds beans that no other file mentions.
     RequiredSourceFiles selection =
-        Dialect.of(role.strategyType().getName()) == Dialect.SPRING
+        Dialect.ofEngine(submission.exercise().engine()) == Dialect.SPRING
             ? new RequiredSourceFiles(sources, List.of())
             : RequiredSourceFiles.of(className, sources);
     CompileRequest request =

@@ -1,9 +1,12 @@
 package dev.faultline.grader;
 
 import dev.faultline.custom.spec.Specification;
+import dev.faultline.engine.spring.spec.ServiceSpecification;
 import dev.faultline.grader.compile.CompileRequest;
 import dev.faultline.grader.compile.CompilerSource;
+import dev.faultline.grader.verify.Dialect;
 import dev.faultline.runner.CompiledSpec;
+import dev.faultline.sim.Engines;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,12 +18,14 @@ import java.util.List;
 /// @param api the files of the package `api`, named like `api/Counter.java`
 /// @param spec like `reference`, a file or a [SourceBundle]
 /// @param referenceClass the class that `reference` declares
+/// @param dialect of all this code, and of the learner's
 public record CustomSources(
     String interfaceName,
     List<SourceFile> api,
     SourceFile spec,
     String referenceClass,
-    SourceFile reference) {
+    SourceFile reference,
+    Dialect dialect) {
   /// Incremented when `dev.faultline.custom` executes an existing plan differently, which makes
   /// stored runs unavailable to the debugger. Other changes to verdicts raise [Judge#VERSION].
   private static final int RUNTIME_VERSION = 1;
@@ -31,6 +36,21 @@ public record CustomSources(
     api = api.stream().sorted(Comparator.comparing(SourceFile::name)).toList();
   }
 
+  /// The sources of an exercise with nodes and messages.
+  public CustomSources(
+      String interfaceName,
+      List<SourceFile> api,
+      SourceFile spec,
+      String referenceClass,
+      SourceFile reference) {
+    this(interfaceName, api, spec, referenceClass, reference, Dialect.STRATEGY);
+  }
+
+  /// Begins the name of the exercise's engine.
+  public String enginePrefix() {
+    return dialect.customEnginePrefix();
+  }
+
   /// SHA-256 over all parts, in hexadecimal.
   public String hash() {
     List<SourceFile> parts = new ArrayList<>(api);
@@ -39,6 +59,8 @@ public record CustomSources(
             spec,
             reference,
             new SourceFile("", RUNTIME_VERSION + " " + interfaceName + " " + referenceClass)));
+    Engines.hostOf(enginePrefix())
+        .ifPresent(host -> parts.add(new SourceFile(host, host + Engines.named(host).version())));
     return VerdictBuilder.codeHash(parts);
   }
 
@@ -49,16 +71,19 @@ public record CustomSources(
 
   /// The request that compiles `sources` against this API.
   CompileRequest request(CompileRequest.Unit unit, String className, List<CompilerSource> sources) {
+    Class<?> specType =
+        dialect == Dialect.SPRING ? ServiceSpecification.class : Specification.class;
     String type =
         unit == CompileRequest.Unit.SPEC
-            ? Specification.class.getName()
+            ? specType.getName()
             : CompiledSpec.API_PACKAGE + "." + interfaceName;
     return new CompileRequest(
         className,
         type,
         sources,
         api.stream().map(it -> new CompilerSource(it.name(), it.text())).toList(),
-        unit);
+        unit,
+        dialect);
   }
 
   /// Omits the sources, so that they cannot reach a log.

@@ -1,6 +1,8 @@
 package dev.faultline.grader;
 
 import dev.faultline.custom.CustomEngine;
+import dev.faultline.engine.spring.SpringSubmission;
+import dev.faultline.grader.verify.Dialect;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.adversary.fuzzer.Fuzzer;
 import java.util.List;
@@ -50,7 +52,37 @@ final class CustomWarmupExercise {
       }
       """;
 
+  private static final String SERVICE =
+      """
+      public class Sale implements dev.faultline.engine.spring.api.FlashSale {
+        @org.springframework.transaction.annotation.Transactional
+        public boolean buy(long userId, long itemId) {
+          return false;
+        }
+      }
+      """;
+
   private CustomWarmupExercise() {}
+
+  /// What warms up the runners of `dialect`.
+  static Submission submission(Dialect dialect) {
+    return dialect == Dialect.SPRING ? service() : submission();
+  }
+
+  private static Submission service() {
+    ExerciseSpec exercise =
+        new ExerciseSpec(
+            "warm-up/sale",
+            "",
+            SpringSubmission.ENGINE,
+            "sale",
+            "Sale",
+            List.of(new ScenarioFamilySpec("outage", 40, 0, 1)),
+            1_000_000,
+            ExerciseSpec.Reveal.TRACE);
+    return new Submission(
+        exercise, List.of(new SourceFile("Sale.java", SERVICE)), Submission.Mode.RUN);
+  }
 
   static Submission submission() {
     SourceFile solution = new SourceFile("Server.java", IMPORTS + SOLUTION);

@@ -84,12 +84,12 @@ public record ExerciseSpec(
 
   /// [#supportsReplay()] for every exercise of `engine`.
   public static boolean supportsReplay(String engine) {
-    return !engine.equals(SpringSubmission.ENGINE);
+    return !SpringSubmission.isEngine(engine);
   }
 
   /// Whether a submission may add tables and indexes in [SpringSubmission#SCHEMA_FILE].
   public boolean acceptsSchema() {
-    return engine.equals(SpringSubmission.ENGINE);
+    return SpringSubmission.isEngine(engine);
   }
 
   /// Whether understanding checks, which are quizzes about the learner's own code, can be

@@ -11,7 +11,6 @@ import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.runner.CompiledSpec;
 import dev.faultline.runner.GradingJob;
 import dev.faultline.runner.RunnerReport;
-import dev.faultline.sim.Engines;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,7 +58,7 @@ final class InteractiveRunnerOpener {
     CompiledSpec spec = compileStage.compileSpec(sources, /* withReference= */ true);
     GradingJob job =
         new GradingJob(
-            Engines.CUSTOM_PREFIX,
+            sources.enginePrefix(),
             CustomEngine.ROLE,
             spec.referenceClass(),
             spec.reference(),

@@ -325,7 +325,8 @@ public final class Judge implements AutoCloseable {
   /// @throws ChildProcessException if a compiler or runner failed, so that a retry may succeed
   public SpecDescription describe(CustomSources sources)
       throws InvalidSpecException, ChildProcessException, InterruptedException {
-    return new InteractiveRunnerOpener(compileStage, runners.plain().pool()).describe(sources);
+    return new InteractiveRunnerOpener(compileStage, runners.of(sources.enginePrefix()).pool())
+        .describe(sources);
   }
 
   /// Warms up the runners with the public `starter` of the exercise likely to be graded next.

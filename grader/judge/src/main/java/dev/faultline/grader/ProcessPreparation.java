@@ -18,7 +18,10 @@ record ProcessPreparation(CompilerPool compilers, CompileStage compileStage, Run
   void prepare(ExerciseSpec exercise, List<SourceFile> starter, boolean isNext) {
     Submission requested = new Submission(exercise, starter, Submission.Mode.RUN);
     Submission submission =
-        exercise.custom().isPresent() ? CustomWarmupExercise.submission() : requested;
+        exercise
+            .custom()
+            .map(it -> CustomWarmupExercise.submission(it.dialect()))
+            .orElse(requested);
     try {
       // The first submission then finds the spec in the cache.
       var _ = compileStage.compileSpec(requested);

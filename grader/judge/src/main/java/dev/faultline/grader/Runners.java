@@ -1,5 +1,6 @@
 package dev.faultline.grader;
 
+import dev.faultline.engine.spring.SpringSubmission;
 import dev.faultline.grader.process.LowPriorityRunners;
 import dev.faultline.grader.process.ProcessEnvironment;
 import dev.faultline.grader.process.ProcessTimeouts;
@@ -50,7 +51,12 @@ final class Runners implements AutoCloseable {
 
   /// The runners for `exercise`.
   Kind of(ExerciseSpec exercise) {
-    return RunnerProgram.isPlain(exercise.engine()) ? plain : startedFor(exercise.engine());
+    return of(exercise.engine());
+  }
+
+  /// The runners for the engine of this name.
+  Kind of(String engine) {
+    return RunnerProgram.isPlain(engine) ? plain : startedFor(SpringSubmission.ENGINE);
   }
 
   private synchronized Kind startedFor(String engine) {

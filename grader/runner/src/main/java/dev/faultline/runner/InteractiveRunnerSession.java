@@ -28,12 +28,13 @@ import org.jspecify.annotations.Nullable;
 final class InteractiveRunnerSession {
 
   private final GradingJob job;
+  private final LoadedEngine loadedEngine;
   private final Engine engine;
   private final LoadedStrategy loaded;
 
   private InteractiveRunnerSession(GradingJob job) throws ReflectiveOperationException {
     this.job = job;
-    LoadedEngine loadedEngine = LoadedEngine.of(job);
+    loadedEngine = LoadedEngine.of(job);
     engine = loadedEngine.engine();
     loaded = LoadedStrategy.of(job, loadedEngine);
   }
@@ -66,6 +67,10 @@ final class InteractiveRunnerSession {
       // The spec is compared with a second copy of itself, loaded in new class loaders.
       custom.checkAgainst((SpecEngine) LoadedEngine.of(job).engine(), job.stepBudget());
       return new RunnerReport.Described(custom.description().encode());
+    }
+    if (frame.type() == IpcFrame.Type.DESCRIBE && loadedEngine.hosted().isPresent()) {
+      return new RunnerReport.Described(
+          loadedEngine.hosted().get().describe(strategy, job.stepBudget()).encode());
     }
     if (frame.type() == IpcFrame.Type.SOLVE) {
       return solve(PuzzleSolverRequest.from(frame), strategy);

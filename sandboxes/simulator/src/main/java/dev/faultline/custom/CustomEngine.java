@@ -5,7 +5,10 @@ import dev.faultline.custom.view.ViewDefinition;
 import dev.faultline.custom.view.ViewText;
 import dev.faultline.sim.Cluster;
 import dev.faultline.sim.Engine;
+import dev.faultline.sim.Engines;
+import dev.faultline.sim.ManualRequests;
 import dev.faultline.sim.Named;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.Role;
@@ -114,17 +117,59 @@ public class CustomEngine implements Engine, Fuzzable {
 
   @Override
   public final List<Preset> presets() {
+    // A host's presets open only with a learner's code, so a lesson cannot embed them.
+    return Engines.hostOf(name).isPresent() ? List.of() : description.presets();
+  }
+
+  @Override
+  public final List<Preset> presets(String role) {
     return description.presets();
   }
 
   @Override
+  public final Optional<Preset> preset(String id) {
+    return description.presets().stream().filter(it -> it.name().equals(id)).findFirst();
+  }
+
+  @Override
+  public final PanelControls controls(String role) {
+    return host().map(it -> it.controls(role)).orElse(PanelControls.MESSAGES);
+  }
+
+  @Override
+  public final ManualRequests manualRequests(String role, Plan plan) {
+    return ManualRequests.like(description.presets(), role, plan);
+  }
+
+  @Override
+  public final boolean acceptsTypedRequest(int node, String request) {
+    return host().filter(it -> it.acceptsTypedRequest(node, request)).isPresent();
+  }
+
+  @Override
   public final View view(Trace trace) {
-    return View.of(trace, new CustomTraceFormatter(trace, view, this::nodeName));
+    return host()
+        .map(it -> it.view(trace))
+        .orElseGet(() -> View.of(trace, new CustomTraceFormatter(trace, view, this::nodeName)));
   }
 
   @Override
   public final Map<Integer, Sentence> captions(Trace trace) {
-    return new CustomTraceFormatter(trace, view, this::nodeName).captions();
+    return host()
+        .map(it -> it.captions(trace))
+        .orElseGet(() -> new CustomTraceFormatter(trace, view, this::nodeName).captions());
+  }
+
+  private Optional<Engine> host() {
+    return Engines.hostOf(name).flatMap(Engines::find);
+  }
+
+  /// The host's bundle may use the same ids for its own roles. Its presets are its families.
+  @Override
+  public final Optional<String> authorText(String key, Locale locale) {
+    return Engines.hostOf(name)
+        .filter(_ -> key.matches("(family|property|preset)\\..*"))
+        .map(_ -> texts.apply(locale).get(key.replaceFirst("^preset", "family")));
   }
 
   private ViewText nodeName(String id) {
@@ -163,6 +208,9 @@ public class CustomEngine implements Engine, Fuzzable {
           ? words
           : Character.toUpperCase(words.charAt(0)) + words.substring(1);
     }
+    if (Engines.hostOf(name).isPresent()) {
+      return "";
+    }
     SentenceRenderer messages = SentenceRenderer.of(name, locale);
     return description.scenarios().stream()
         .filter(it -> key[0].equals("family") && it.id().equals(key[1]))
@@ -177,6 +225,9 @@ public class CustomEngine implements Engine, Fuzzable {
   /// Fuzzing needs a runner, so the factory can only report the sizes of its limit scenarios.
   @Override
   public Optional<FuzzSpecFactory> fuzzSpecs(String role) {
+    if (Engines.hostOf(name).isPresent()) {
+      return Optional.empty();
+    }
     FuzzSpecFactory specs =
         _ -> {
           throw needsRunner();

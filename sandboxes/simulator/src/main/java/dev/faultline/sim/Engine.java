@@ -103,6 +103,11 @@ public interface Engine {
     return Optional.empty();
   }
 
+  /// A text of an exercise's author, which replaces that of a bundle. It is not a message pattern.
+  default Optional<String> authorText(String key, Locale locale) {
+    return Optional.empty();
+  }
+
   /// Runs `scenario` once, on the calling thread.
   ///
   /// @throws IllegalArgumentException when the scenario names an unknown role or family

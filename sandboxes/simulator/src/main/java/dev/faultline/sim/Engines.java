@@ -2,6 +2,7 @@ package dev.faultline.sim;
 
 import java.util.MissingResourceException;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Finds engines by name; there is no registry to edit.
@@ -11,6 +12,9 @@ public final class Engines {
 
   /// Begins the name of a custom exercise's engine.
   public static final String CUSTOM_PREFIX = "custom-";
+
+  /// The name of a custom exercise's engine that a built-in one hosts.
+  private static final Pattern HOSTED = Pattern.compile(CUSTOM_PREFIX + "on-([a-z]+)-.*");
 
   private Engines() {}
 
@@ -23,6 +27,16 @@ public final class Engines {
   /// Whether `name` is that of a custom exercise's engine.
   public static boolean isCustom(String name) {
     return name.startsWith(CUSTOM_PREFIX);
+  }
+
+  /// Begins the names of the custom engines that the built-in engine `host` runs and draws.
+  public static String prefixOn(String host) {
+    return CUSTOM_PREFIX + "on-" + host + "-";
+  }
+
+  /// The built-in engine that runs and draws the custom engine `name`; empty if it has none.
+  public static Optional<String> hostOf(String name) {
+    return Optional.of(HOSTED.matcher(name)).filter(Matcher::matches).map(it -> it.group(1));
   }
 
   private static Engine custom(String name) {

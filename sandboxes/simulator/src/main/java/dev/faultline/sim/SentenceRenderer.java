@@ -65,6 +65,9 @@ public final class SentenceRenderer {
                 ? List.of(
                     bundle("dev.faultline.custom", locale, SentenceRenderer.class.getClassLoader()))
                 : in(Engines.typeOf(engine), locale));
+    Engines.hostOf(engine)
+        .flatMap(Engines::find)
+        .ifPresent(host -> all.addAll(0, in(host.getClass(), locale)));
     all.add(bundle("dev.faultline.sim", locale, SentenceRenderer.class.getClassLoader()));
     return new SentenceRenderer(all, locale, custom, "");
   }
@@ -167,6 +170,10 @@ public final class SentenceRenderer {
   public String text(String key) {
     if (key.startsWith("family.storm_")) { // The id of such a family lists its faults.
       return text(key.endsWith(".about") ? "fuzzing.limited.about" : "fuzzing.limited");
+    }
+    Optional<String> own = custom.flatMap(it -> it.authorText(key, locale));
+    if (own.isPresent()) {
+      return own.get();
     }
     for (ResourceBundle bundle : bundles) {
       if (bundle.containsKey(key)) {

@@ -5,7 +5,9 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.faultline.content.model.CommentTranslations;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
+import dev.faultline.grader.CustomSources;
 import dev.faultline.grader.SourceFile;
+import dev.faultline.grader.verify.Dialect;
 import dev.faultline.infrastructure.web.PlatformThreads;
 import dev.faultline.learning.lesson.apidocs.generator.ApiDocs;
 import dev.faultline.learning.lesson.apidocs.generator.ApiReader;
@@ -56,10 +58,15 @@ public final class ApiDocsLoader {
         exercise
             .spec()
             .custom()
-            .map(it -> new Key(ApiDocs.CUSTOM, it.api(), exercise.comments(), language))
+            .map(it -> new Key(sharedTypes(it), it.api(), exercise.comments(), language))
             .orElseGet(() ->
                 new Key(exercise.spec().engine(), List.of(), CommentTranslations.NONE, language));
     return OF_EXERCISES.get(key, ApiDocsLoader::load);
+  }
+
+  /// A service uses no type of ours, so its engine has no documentation.
+  private static String sharedTypes(CustomSources sources) {
+    return sources.dialect() == Dialect.SPRING ? sources.enginePrefix() : ApiDocs.CUSTOM;
   }
 
   private static ApiDocs load(Key key) {

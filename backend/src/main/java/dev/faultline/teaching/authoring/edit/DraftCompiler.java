@@ -103,7 +103,7 @@ public final class DraftCompiler {
     String type = exercise.setting("interface");
     SourceFile unused = new SourceFile("", "");
     Optional<CustomSources> custom =
-        Optional.of(new CustomSources(type, api, unused, className, unused))
+        Optional.of(new CustomSources(type, api, unused, className, unused, exercise.dialect()))
             .filter(_ -> api.stream().anyMatch(it -> it.name().equals("api/" + type + ".java")));
     return exercise
         .role()

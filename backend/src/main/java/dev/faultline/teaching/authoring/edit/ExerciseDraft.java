@@ -6,6 +6,7 @@ import dev.faultline.content.parsing.source.FileProblemCollector;
 import dev.faultline.content.parsing.source.YamlFileReader;
 import dev.faultline.content.parsing.source.YamlMapping;
 import dev.faultline.content.parsing.source.YamlScalar;
+import dev.faultline.grader.verify.Dialect;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Property;
@@ -89,8 +90,12 @@ public record ExerciseDraft(String id, String folder, Optional<YamlMapping> sett
     return !setting("interface").isEmpty();
   }
 
+  Dialect dialect() {
+    return Dialect.ofEngine(setting("engine"));
+  }
+
   String engineName() {
-    return isCustom() ? CustomExercise.engineName(id) : setting("engine");
+    return isCustom() ? CustomExercise.engineName(id, dialect()) : setting("engine");
   }
 
   /// The role that learners implement; empty if the settings name none. It is also empty if they

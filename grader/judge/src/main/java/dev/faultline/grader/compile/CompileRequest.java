@@ -27,7 +27,8 @@ public record CompileRequest(
     String strategyType,
     List<CompilerSource> sources,
     List<CompilerSource> api,
-    Unit unit) {
+    Unit unit,
+    Dialect dialect) {
 
   /// No more files than this are compiled.
   public static final int MAX_FILES = 50;
@@ -55,6 +56,16 @@ public record CompileRequest(
     api = List.copyOf(api);
   }
 
+  /// A request in the dialect that `strategyType` implies.
+  public CompileRequest(
+      String className,
+      String strategyType,
+      List<CompilerSource> sources,
+      List<CompilerSource> api,
+      Unit unit) {
+    this(className, strategyType, sources, api, unit, Dialect.of(strategyType));
+  }
+
   /// A request for a strategy of a built-in role.
   public CompileRequest(String className, String strategyType, List<CompilerSource> sources) {
     this(className, strategyType, sources, List.of(), Unit.STRATEGY);
@@ -70,10 +81,6 @@ public record CompileRequest(
         Math.clamp(Math.ceilDiv(characters, CHARACTERS_PER_TIME_LIMIT), least, MAX_TIME_FACTOR));
   }
 
-  public Dialect dialect() {
-    return Dialect.of(strategyType);
-  }
-
   /// The text of a Spring service's `schema.sql`; empty if there is none.
   String schema() {
     return sources.stream()
@@ -86,7 +93,7 @@ public record CompileRequest(
   CompileRequest withoutSchema() {
     List<CompilerSource> java =
         sources.stream().map(it -> isSchema(it) ? new CompilerSource(it.name(), "") : it).toList();
-    return new CompileRequest(className, strategyType, java, api, unit);
+    return new CompileRequest(className, strategyType, java, api, unit, dialect);
   }
 
   private boolean isSchema(CompilerSource source) {
@@ -132,7 +139,7 @@ public record CompileRequest(
       out.integer(files.size());
       files.forEach(source -> out.string(source.name()).string(source.text()));
     }
-    return new IpcFrame(IpcFrame.Type.COMPILE, out.constant(unit).toBytes());
+    return new IpcFrame(IpcFrame.Type.COMPILE, out.constant(unit).constant(dialect).toBytes());
   }
 
   public static CompileRequest from(IpcFrame frame) throws MalformedFrameException {
@@ -143,7 +150,8 @@ public record CompileRequest(
             in.string(MAX_NAME_BYTES),
             readSources(in),
             readSources(in),
-            in.constant(Unit.class));
+            in.constant(Unit.class),
+            in.constant(Dialect.class));
     in.end();
     return request;
   }

@@ -27,7 +27,8 @@ import org.springframework.beans.factory.parsing.Location;
 final class InMemoryJavacFiles extends ForwardingJavaFileManager<JavaFileManager> {
 
   private static final Pattern API =
-      Pattern.compile("dev\\.faultline\\.(api|custom\\.(api|spec)|engine\\.[a-z]+\\.api)");
+      Pattern.compile(
+          "dev\\.faultline\\.(api|custom\\.(api|spec)|engine\\.([a-z]+\\.api|spring\\.spec))");
 
   /// The packages beside Spring's on a service's class path. The verifier decides about the others.
   private static final Pattern NOT_FOR_SERVICES = Pattern.compile("(dev|com|org\\.luaj)\\b.*");

@@ -64,7 +64,7 @@ public record LanguageRequest(
             .map(it -> new CompilerSource(it.name(), rewrite.apply(it)))
             .toList();
     return new CompileRequest(
-        code.className(), code.strategyType(), sources, code.api(), code.unit());
+        code.className(), code.strategyType(), sources, code.api(), code.unit(), code.dialect());
   }
 
   /// The text of `grader.editor.KEY` in the learner's language.

@@ -44,7 +44,7 @@ public record RunnerProgram(List<String> options, ChildProcessClassPath classPat
 
   /// Whether `engine` runs in the [#plain] runner.
   public static boolean isPlain(String engine) {
-    return !engine.equals(SpringSubmission.ENGINE);
+    return !SpringSubmission.isEngine(engine);
   }
 
   JvmCommand command(ProcessEnvironment environment) {

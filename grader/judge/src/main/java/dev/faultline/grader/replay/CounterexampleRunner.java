@@ -1,5 +1,6 @@
 package dev.faultline.grader.replay;
 
+import dev.faultline.engine.spring.SpringSubmission;
 import dev.faultline.grader.CompileStage;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.GradingSecret;
@@ -149,7 +150,8 @@ public final class CounterexampleRunner implements AutoCloseable {
                 ? new NextRunnerInstruction(ended.size(), /* mayShow= */ false)
                 : NextRunnerInstruction.STOP;
     pools
-        .computeIfAbsent(RunnerProgram.isPlain(job.engine()) ? "" : job.engine(), newPool)
+        .computeIfAbsent(
+            RunnerProgram.isPlain(job.engine()) ? "" : SpringSubmission.ENGINE, newPool)
         .run(List.of(new RunnerPool.Work(job, 1, listener, untilFailure)), AUTHOR);
     if (!(reports.getLast() instanceof RunnerReport.Done)) {
       throw new IllegalStateException("the runner did not finish: " + reports.getLast());

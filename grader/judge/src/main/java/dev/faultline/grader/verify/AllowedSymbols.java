@@ -20,7 +20,8 @@ import org.objectweb.asm.tree.ClassNode;
 final class AllowedSymbols {
 
   private static final Pattern API =
-      Pattern.compile("dev/faultline/(api|custom/(api|spec)|engine/[a-z]+/api)/[^/]+");
+      Pattern.compile(
+          "dev/faultline/(api|custom/(api|spec)|engine/([a-z]+/api|spring/spec))/[^/]+");
 
   private final JdkAllowList allowed;
   private final Map<String, ClassNode> own = new LinkedHashMap<>();

@@ -222,15 +222,6 @@ public final class SpecEngine extends CustomEngine implements Measurable {
     return cluster;
   }
 
-  /// Throws if the reference solution also fails a run that a strategy has failed. Such a run may
-  /// be impossible to pass, which is the spec's mistake and not the learner's.
-  public void checkReferencePasses(Scenario scenario, long stepBudget) {
-    RunOutcome outcome = run(scenario, reference, new RunOptions(stepBudget, false)).outcome();
-    if (outcome instanceof RunOutcome.Broken || outcome instanceof RunOutcome.Stopped) {
-      throw SpecException.here("reference-fails", scenario.family());
-    }
-  }
-
   /// Runs the reference in each scenario, here and in `twin`, which has separately loaded classes.
   /// This finds most mistakes of a spec when it is loaded.
   public void checkAgainst(SpecEngine twin, long stepBudget) {

@@ -17,7 +17,7 @@ public final class SpecException extends RuntimeException {
 
   /// @param key the message key after `spec.`
   /// @param origin its stack trace gives the location
-  SpecException(Throwable origin, String key, Object... arguments) {
+  public SpecException(Throwable origin, String key, Object... arguments) {
     super(key + " " + Arrays.toString(arguments));
     reason = Sentence.of("spec." + key, arguments);
     // The author's classes are those in the unnamed package and in the package `api`.
@@ -51,7 +51,7 @@ public final class SpecException extends RuntimeException {
   }
 
   /// Returns `value`, or throws if it is out of range.
-  static long checkRange(String name, long value, long min, long max) {
+  public static long checkRange(String name, long value, long min, long max) {
     if (value < min || value > max) {
       throw here("range", name, value, min, max);
     }

@@ -39,6 +39,9 @@ final class Clients {
   private final Service service;
   private final Map<Attempt, Instance> running = new LinkedHashMap<>();
 
+  /// The requests that are due, and need the answer to an earlier one.
+  private final List<Request> waiting = new ArrayList<>();
+
   /// The time of the last arrival or answer.
   private long activeMicros;
 
@@ -56,9 +59,27 @@ final class Clients {
   }
 
   void begin() {
-    for (Request request : unanswered) {
-      activeMicros = Math.max(activeMicros, request.atMicros());
-      run.scheduler().at(request.atMicros(), () -> send(new Attempt(request, 1)));
+    unanswered.forEach(this::schedule);
+    referee.connect(request -> {
+      unanswered.add(request);
+      schedule(request);
+    });
+  }
+
+  private void schedule(Request request) {
+    long micros = Math.max(request.atMicros(), run.scheduler().nowMicros());
+    activeMicros = Math.max(activeMicros, micros);
+    run.scheduler().at(micros, () -> sendFirst(request));
+  }
+
+  private void sendFirst(Request request) {
+    List<Integer> awaited = referee.awaited(request);
+    if (unanswered.stream().anyMatch(it -> awaited.contains(it.id()))) {
+      waiting.add(request);
+    } else if (referee.canSend(request)) {
+      send(new Attempt(request, 1));
+    } else {
+      finish(request);
     }
   }
 
@@ -90,6 +111,7 @@ final class Clients {
     long sentMicros = run.scheduler().nowMicros();
     Call arrival = run.step(task).add(Step.Kind.ACTION, referee.describe(request));
     (attempt.number() == 1 ? arrival : arrival.note("note.retry")).record(TraceEvent.Kind.CLIENT);
+    referee.onAttempt(request);
     Object bean = service.container().serviceOf(task.instance());
     AtomicReference<String> answer = new AtomicReference<>("");
     Optional<Throwable> thrown = LearnerErrors.of(() -> answer.set(referee.call(bean, request)));
@@ -102,7 +124,8 @@ final class Clients {
       onError(attempt, error);
     } else {
       String value = Objects.requireNonNull(answer.get());
-      call.action("step.returns", value).record(TraceEvent.Kind.COMPLETE);
+      call.add(Step.Kind.ACTION, referee.describeAnswer(request, value))
+          .record(TraceEvent.Kind.COMPLETE);
       finish(request);
       referee.onAnswer(request, sentMicros, value);
     }
@@ -134,6 +157,8 @@ final class Clients {
   private void finish(Request request) {
     unanswered.remove(request);
     activeMicros = Math.max(activeMicros, run.scheduler().nowMicros());
+    waiting.forEach(this::schedule);
+    waiting.clear();
   }
 
   /// At the end of the run: fails it if a request is still waiting.

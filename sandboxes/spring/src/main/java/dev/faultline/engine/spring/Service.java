@@ -5,6 +5,7 @@ import dev.faultline.engine.spring.database.Database;
 import dev.faultline.engine.spring.database.SqlErrors;
 import dev.faultline.engine.spring.database.SqlRules;
 import dev.faultline.engine.spring.problem.Problem;
+import dev.faultline.engine.spring.problem.Referee;
 import dev.faultline.engine.spring.redis.RedisStore;
 import dev.faultline.engine.spring.run.Instance;
 import dev.faultline.engine.spring.run.LibraryWork;
@@ -55,6 +56,10 @@ final class Service implements Strategy, Container.Outside {
   @Override
   public Object create() {
     throw new UnsupportedOperationException("only Spring can create a service's beans");
+  }
+
+  boolean isA(Class<?> role) {
+    return role.isAssignableFrom(type);
   }
 
   List<Class<?>> classes() {
@@ -144,5 +149,10 @@ final class Service implements Strategy, Container.Outside {
   @Override
   public RedisStore redis() {
     return Objects.requireNonNull(outside).redis();
+  }
+
+  @Override
+  public Referee referee() {
+    return Objects.requireNonNull(outside).referee();
   }
 }

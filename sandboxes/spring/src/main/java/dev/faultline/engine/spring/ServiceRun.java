@@ -1,5 +1,6 @@
 package dev.faultline.engine.spring;
 
+import dev.faultline.custom.run.SpecException;
 import dev.faultline.engine.spring.beans.Container;
 import dev.faultline.engine.spring.beans.LearnerErrors;
 import dev.faultline.engine.spring.beans.SpringStackReader;
@@ -35,9 +36,6 @@ import org.jspecify.annotations.Nullable;
 final class ServiceRun implements Run.Host, Container.Outside {
 
   private static final long RESTART_MICROS = 2_000_000;
-
-  /// How long asynchronous work and jobs get after the last answer and the last disturbance.
-  private static final long SETTLE_MICROS = 30_000_000;
 
   /// How long after its last arrival or disturbance a run waits for answers.
   private static final long PATIENCE_MICROS = 600_000_000;
@@ -101,6 +99,9 @@ final class ServiceRun implements Run.Host, Container.Outside {
       if (e.getCause() instanceof StrategyAbortError limit) {
         throw limit;
       }
+      if (e.getCause() instanceof SpecException mistake) {
+        throw mistake;
+      }
       throw new IllegalStateException("the run failed", e.getCause());
     }
   }
@@ -122,6 +123,7 @@ final class ServiceRun implements Run.Host, Container.Outside {
         referee.onEnd();
       }
       run.end(new RunOutcome.Passed());
+      referee.checkOwnRules();
       isSound = !(run.outcome() instanceof RunOutcome.Stopped);
       return new Result(run.outcome(), Meter.used());
     } finally {
@@ -184,7 +186,7 @@ final class ServiceRun implements Run.Host, Container.Outside {
   @Override
   public long endMicros() {
     return Math.max(clients.activeMicros(), run.calmMicros())
-        + (clients.areDone() ? SETTLE_MICROS : PATIENCE_MICROS);
+        + (clients.areDone() ? referee.settleMicros() : PATIENCE_MICROS);
   }
 
   @Override
@@ -201,5 +203,10 @@ final class ServiceRun implements Run.Host, Container.Outside {
   @Override
   public RedisStore redis() {
     return redis;
+  }
+
+  @Override
+  public Referee referee() {
+    return referee;
   }
 }

@@ -1,6 +1,8 @@
 package dev.faultline.engine.spring;
 
+import dev.faultline.custom.run.SpecHost;
 import dev.faultline.engine.spring.beans.SpringStackReader;
+import dev.faultline.engine.spring.declared.DeclaredProblem;
 import dev.faultline.engine.spring.problem.FlashSaleProblem;
 import dev.faultline.engine.spring.problem.PricesProblem;
 import dev.faultline.engine.spring.problem.Problem;
@@ -9,6 +11,7 @@ import dev.faultline.engine.spring.run.StepRecorder;
 import dev.faultline.engine.spring.script.Move;
 import dev.faultline.engine.spring.script.Script;
 import dev.faultline.engine.spring.script.ScriptBuilder;
+import dev.faultline.engine.spring.spec.ServiceSpecification;
 import dev.faultline.sim.Cluster;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.ManualRequests;
@@ -30,7 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// Runs a learner's Spring beans, on a real H2 and a Redis in memory.
 ///
 /// Only [#run] and the strategies load Spring. The server, which draws runs, never calls them.
-public final class SpringEngine implements Engine {
+public final class SpringEngine implements Engine, SpecHost {
 
   private static final List<Problem> PROBLEMS =
       List.of(new FlashSaleProblem(), new PricesProblem());
@@ -38,23 +41,46 @@ public final class SpringEngine implements Engine {
   /// By role. Each is worked out on first use.
   private final Map<String, PanelSetup> panels = new ConcurrentHashMap<>();
 
+  private static final int VERSION = 1;
+
+  private final String name;
+  private final int version;
+  private final List<Problem> problems;
+
+  /// The engine of the built-in problems.
+  public SpringEngine() {
+    this(SpringSubmission.ENGINE, VERSION, PROBLEMS);
+  }
+
+  private SpringEngine(String name, int version, List<Problem> problems) {
+    this.name = name;
+    this.version = version;
+    this.problems = problems;
+  }
+
+  @Override
+  public Hosted load(String name, int version, Strategy spec) {
+    DeclaredProblem problem = new DeclaredProblem(() -> (ServiceSpecification) spec.create());
+    return new HostedSpec(problem, new SpringEngine(name, version, List.of(problem)));
+  }
+
   @Override
   public String name() {
-    return SpringSubmission.ENGINE;
+    return name;
   }
 
   @Override
   public int version() {
-    return 1;
+    return version;
   }
 
   @Override
   public List<Role> roles() {
-    return PROBLEMS.stream().map(Problem::role).toList();
+    return problems.stream().map(Problem::role).toList();
   }
 
-  private static Problem problem(String role) {
-    return PROBLEMS.stream()
+  private Problem problem(String role) {
+    return problems.stream()
         .filter(it -> it.role().id().equals(role))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("spring has no role '" + role + "'"));

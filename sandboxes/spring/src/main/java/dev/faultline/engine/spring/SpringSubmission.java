@@ -1,5 +1,6 @@
 package dev.faultline.engine.spring;
 
+import dev.faultline.sim.Engines;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
@@ -43,6 +44,11 @@ public final class SpringSubmission {
           "com.github.fppt.jedismock.RedisServer");
 
   private SpringSubmission() {}
+
+  /// Whether `engine` is the name of this engine, or of a custom exercise that it runs.
+  public static boolean isEngine(String engine) {
+    return Engines.hostOf(engine).orElse(engine).equals(ENGINE);
+  }
 
   /// Whether `strategyType`, a binary name, is the interface of one of the engine's roles.
   public static boolean isRoleType(String strategyType) {

@@ -1,6 +1,7 @@
 package dev.faultline.engine.spring.beans;
 
 import dev.faultline.engine.spring.database.VirtualTimeTransactions;
+import dev.faultline.engine.spring.problem.Referee;
 import dev.faultline.engine.spring.redis.RedisConnections;
 import dev.faultline.engine.spring.redis.RedisStore;
 import dev.faultline.engine.spring.run.Instance;
@@ -65,6 +66,9 @@ public final class Container {
     Connection openConnection() throws SQLException;
 
     RedisStore redis();
+
+    /// It stands for the remote services.
+    Referee referee();
   }
 
   /// Starts a context with `service`, and with those of `classes` that are Spring components.
@@ -81,6 +85,10 @@ public final class Container {
         .setAutowireCandidateResolver(new ContextAnnotationAutowireCandidateResolver());
     provideAnnotations();
     provideStores(outside);
+    for (Class<?> remote : outside.referee().remoteTypes()) {
+      Object client = new RemoteBean(remote, outside).proxy();
+      context.getBeanFactory().registerSingleton(remote.getName(), client);
+    }
     register(service);
     classes.stream().filter(it -> it != service && isComponent(it)).forEach(this::register);
     context.refresh();

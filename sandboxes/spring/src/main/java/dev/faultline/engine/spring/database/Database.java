@@ -35,6 +35,16 @@ public final class Database implements AutoCloseable {
     }
   }
 
+  /// Runs a statement of a schema at once.
+  public void execute(String sql) throws SQLException {
+    execute(checker.connection(), sql);
+  }
+
+  /// See [SqlServer#openOutside].
+  public Connection openOutside() throws SQLException {
+    return server.openOutside();
+  }
+
   /// Restores the state in which a run begins.
   public void reset() throws SQLException {
     server.empty();

@@ -58,6 +58,18 @@ public final class InMemoryH2 implements SqlServer {
   }
 
   @Override
+  public Connection openOutside() throws SQLException {
+    execute(owner, "CREATE USER outside PASSWORD ''");
+    execute(owner, "CREATE SCHEMA outside AUTHORIZATION outside");
+    execute(owner, "GRANT SELECT ON SCHEMA shop TO outside");
+    Connection connection = connect(url, "outside");
+    execute(connection, "SET SCHEMA outside");
+    execute(connection, "SET SCHEMA_SEARCH_PATH outside, shop");
+    execute(connection, "SET TIME ZONE 'UTC'");
+    return connection;
+  }
+
+  @Override
   public void empty() throws SQLException {
     if (reset.isEmpty()) {
       planReset();
@@ -88,10 +100,15 @@ public final class InMemoryH2 implements SqlServer {
 
   @Override
   public Map<String, String> state() {
+    return state(observer.connection(), tables);
+  }
+
+  /// The text of each row of `tables`, under the name of its table and its first column.
+  public static Map<String, String> state(Connection connection, List<String> tables) {
     Map<String, String> state = new LinkedHashMap<>();
     for (String table : tables) {
       String sql = "SELECT * FROM " + quoted(table) + " ORDER BY _ROWID_ LIMIT " + MAX_SHOWN_ROWS;
-      try (PreparedStatement select = observer.connection().prepareStatement(sql);
+      try (PreparedStatement select = connection.prepareStatement(sql);
           ResultSet rows = select.executeQuery()) {
         while (rows.next()) {
           List<String> fields = RowText.fields(rows);

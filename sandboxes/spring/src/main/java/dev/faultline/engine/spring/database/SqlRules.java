@@ -36,7 +36,7 @@ public final class SqlRules {
   private SqlRules() {}
 
   /// The words for which a statement of a request is refused; empty if it may run.
-  static Optional<String> refusal(String sql) {
+  public static Optional<String> refusal(String sql) {
     TokenizedSql tokens = TokenizedSql.read(sql);
     if (tokens.statements().size() > 1) {
       return Optional.of(";");
@@ -66,7 +66,7 @@ public final class SqlRules {
         : Optional.of(String.join(" ", words.subList(0, Math.min(words.size(), 4))));
   }
 
-  static boolean changesRows(String sql) {
+  public static boolean changesRows(String sql) {
     return WRITES.contains(firstWord(TokenizedSql.read(sql)));
   }
 

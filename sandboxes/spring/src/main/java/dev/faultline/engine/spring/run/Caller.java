@@ -31,8 +31,11 @@ public final class Caller {
     return id < Disturbance.FIRST_JOBS;
   }
 
-  /// Its node in the trace, such as `req2` or `jobs1`.
+  /// Its node in the trace, such as `req2`, `msg1` or `jobs1`.
   public String name() {
+    if (isRequest() && id >= Disturbance.FIRST_DELIVERY) {
+      return "msg" + (id - Disturbance.FIRST_DELIVERY + 1);
+    }
     return isRequest() ? "req" + id : "jobs" + (id - Disturbance.FIRST_JOBS + 1);
   }
 

@@ -43,6 +43,7 @@ public final class Run {
   private long calmMicros;
   private long activeMicros;
   private boolean hasFailedCall;
+  private int longestDelayMillis;
 
   /// What surrounds the tasks.
   public interface Host {
@@ -122,6 +123,11 @@ public final class Run {
     calmMicros = Math.max(calmMicros, micros);
   }
 
+  /// The longest delay so far.
+  public int longestDelayMillis() {
+    return longestDelayMillis;
+  }
+
   /// Whether there has been any fault other than a delay.
   public boolean hasFailedCall() {
     return hasFailedCall;
@@ -199,6 +205,7 @@ public final class Run {
     long micros = it.millis() * 1000L;
     switch (it.kind()) {
       case DELAY -> {
+        longestDelayMillis = Math.max(longestDelayMillis, it.millis());
         disturbUntil(scheduler.nowMicros() + micros);
         step(task).fault("fault.delay", it.millis()).record();
         task.sleep(micros);

@@ -7,6 +7,9 @@ package dev.faultline.engine.spring.script;
 /// @param millis the length of a delay, or how late a command takes effect
 public record Disturbance(int caller, int call, Kind kind, int millis) {
 
+  /// The first caller that is the delivery of a message, which is a request of the broker.
+  public static final int FIRST_DELIVERY = 51;
+
   /// The first caller that is not a request.
   public static final int FIRST_JOBS = 101;
 

@@ -27,6 +27,7 @@ public final class ScriptBuilder {
   private final SeededRandom random;
   private final List<Request> requests = new ArrayList<>();
   private final List<Disturbance> disturbances = new ArrayList<>();
+  private final List<Integer> callers = new ArrayList<>();
   private long nextArrivalMillis = FIRST_ARRIVAL_MILLIS;
 
   public ScriptBuilder(long seed) {
@@ -41,7 +42,17 @@ public final class ScriptBuilder {
   public void request(String action) {
     int instance = random.index(Script.INSTANCES);
     requests.add(new Request(requests.size() + 1, nextArrivalMillis * 1000, instance, action));
+    callers.add(requests.size());
     nextArrivalMillis += ARRIVAL_GAP_MILLIS;
+  }
+
+  /// Lets disturbances also strike `caller`, which the run may create.
+  public void expect(int caller) {
+    callers.add(caller);
+  }
+
+  public void add(Disturbance disturbance) {
+    disturbances.add(disturbance);
   }
 
   /// Makes the next request arrive `millis` later than it would.
@@ -81,7 +92,7 @@ public final class ScriptBuilder {
   }
 
   private int anyRequest() {
-    return random.pick(requests).id();
+    return random.pick(callers);
   }
 
   private void disturb(int caller, Disturbance.Kind kind, long millis) {
