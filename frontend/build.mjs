@@ -35,7 +35,7 @@ const BOUNDS = {
   "exhibit.js": 1_000,
   "storyboard.js": 1_000,
   "storyboard.css": 2_000,
-  "steps.css": 1_000,
+  "steps.css": 1_500,
   "typeset.js": 3_000,
   "typeset.css": 1_000,
   "editor.js": 175_000,

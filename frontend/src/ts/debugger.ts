@@ -133,7 +133,7 @@ class Session {
     section.querySelector(".unfold")?.remove();
     this.enhance(section);
     section.querySelector(".debug-views")?.addEventListener("change", () => {
-      required(section, ".spacetime-run").dispatchEvent(new Event("reveal"));
+      section.querySelector(".spacetime-run")?.dispatchEvent(new Event("reveal"));
     });
     const fix = required(section, ".debug-fix");
     fix.hidden = !this.editor;

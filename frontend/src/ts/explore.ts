@@ -173,9 +173,11 @@ async function replace(section: HTMLElement, url: URL, signal: AbortSignal | nul
   if (again) {
     again.focus({ preventScroll: true });
   } else if (focused !== null && focused !== document.body) {
-    place.querySelector<HTMLElement>(".transcript, #network-latest summary")?.focus({ preventScroll: true });
+    place.querySelector<HTMLElement>(".transcript, #network-latest summary, #step-next :is(button, a)")?.focus({ preventScroll: true });
   }
-  place.querySelector("#network-latest")?.scrollIntoView({ block: "nearest" });
+  for (const latest of place.querySelectorAll("#network-latest, .step-row:last-child, #step-next")) {
+    latest.scrollIntoView({ block: "nearest" });
+  }
   return place;
 }
 

@@ -7,6 +7,7 @@ export interface Timeline {
   readonly firstCall: number;
   readonly totalCalls: number;
   readonly traffic: boolean;
+  readonly service: boolean;
 }
 
 /** From trace event `from` until before `to`. */

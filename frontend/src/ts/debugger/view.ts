@@ -230,7 +230,9 @@ export class DebuggerView implements Navigation {
     box.replaceChildren();
     if (call) {
       const text = append(box, "p", "debug-call");
-      append(text, "b", "", `${this.timeline.nodes.find((it) => it.index === call.node)?.name ?? ""} `);
+      if (!this.timeline.service) {
+        append(text, "b", "", `${this.timeline.nodes.find((it) => it.index === call.node)?.name ?? ""} `);
+      }
       text.append(call.text);
       append(text, "b", "", ` ${this.text(call.ending.toLowerCase(), call.result)}`);
       this.showStack(box, call);
@@ -251,7 +253,7 @@ export class DebuggerView implements Navigation {
     }
   }
 
-  /** The methods that an exception left, with their parameters and local variables. */
+  /** The methods that an exception left, or that a service is in, with their parameters and local variables. */
   private showStack(box: HTMLElement, call: Call): void {
     for (const { method, line, variables } of call.stack) {
       const row = append(box, "p", "debug-call debug-frame");

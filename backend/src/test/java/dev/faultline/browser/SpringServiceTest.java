@@ -29,14 +29,12 @@ class SpringServiceTest {
 
     assertThat(panel.find(".verdict .outcome")).hasAttribute("data-kind", "failed");
     assertThat(panel.find(".step-table tfoot")).hasText(panel.find(".headline").textContent());
-    assertThat(
-            panel.find(
-                ".spacetime-run, [data-debug], .run-panel, .run-test, .play-draft, .my-tests, .take"))
-        .hasCount(0);
+    assertThat(panel.find(".spacetime-run")).hasCount(0);
     Locator update = panel.find(".step-row:has-text('UPDATE items')").first();
     update.locator(".where").click();
     assertThat(panel.find(".cm-activeLine")).containsText("UPDATE items");
     assertRunReadsWithoutScript(visitor, panel);
+    assertDebuggerShowsVariablesAndRows(panel);
 
     for (SourceFile file :
         SourceBundle.split(new SourceFile("", Shipped.strategy(EXERCISE, "Reference")))) {
@@ -57,6 +55,49 @@ class SpringServiceTest {
 
     assertThat(response.status()).isEqualTo(404);
     assertThat(response.text()).contains("Spring");
+  }
+
+  @Test
+  void raceThatIsTappedOnAPhoneFailsAndIsKeptAsATest(Visitor visitor) {
+    Page editor = visitor.page();
+    visitor.open("/en/exercises/" + EXERCISE);
+    Page page = editor.context().waitForPage(() -> editor.locator(".play-draft").click());
+    page.setViewportSize(390, 844);
+    page.locator(".step-offer").first().waitFor();
+
+    for (int request : new int[] {0, 1, 0, 1}) {
+      int steps = page.locator(".step-row").count();
+      page.locator(".step-go").nth(request).click();
+      page.locator(".step-row").nth(steps).waitFor();
+    }
+
+    assertThat(page.locator(".step-offer code")).containsText(new String[] {"UPDATE", "UPDATE"});
+    assertThat(page.locator(".step-go").last()).isInViewport();
+    page.locator(".test-save").click();
+    page.locator("dialog input").fill("Both read first");
+    page.keyboard().press("Enter");
+    assertThat(page.locator("dialog")).hasCount(0);
+    page.getByText("Run to the end").click();
+    assertThat(page.locator(".step-table tfoot")).isVisible();
+    assertThat(page.locator(".step-offer")).hasCount(0);
+
+    editor.locator("button.run").click();
+    assertThat(editor.locator(".my-tests li")).hasAttribute("data-result", "failed");
+  }
+
+  @Test
+  void builtInServiceNeverRunsInAPanel(Visitor visitor) {
+    assertThat(visitor.page().request().get("/en/explore/spring/rush").status()).isEqualTo(403);
+  }
+
+  private static void assertDebuggerShowsVariablesAndRows(AcceptorPanel panel) {
+    panel.find("[data-debug=open]").click();
+    panel.find(".debug-find input").fill("35");
+    panel.find(".debug-find button").click();
+
+    assertThat(panel.find(".debug-frame").first()).containsText("stock = ");
+    assertThat(panel.find(".debug-nodes")).containsText("items(id=1)");
+    panel.find(".debug-close").click();
   }
 
   private static void assertRunReadsWithoutScript(Visitor visitor, AcceptorPanel panel) {

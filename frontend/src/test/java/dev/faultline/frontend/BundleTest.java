@@ -71,7 +71,7 @@ final class BundleTest {
             Map.entry("exhibit.js", 1_000),
             Map.entry("storyboard.js", 1_000),
             Map.entry("storyboard.css", 2_000),
-            Map.entry("steps.css", 1_000),
+            Map.entry("steps.css", 1_500),
             Map.entry("exhibit.css", 2_000),
             Map.entry("typeset.js", 3_000),
             Map.entry("typeset.css", 1_000),

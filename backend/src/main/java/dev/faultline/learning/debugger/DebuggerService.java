@@ -8,7 +8,6 @@ import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.infrastructure.web.RequestRefusedException;
 import dev.faultline.infrastructure.web.SubmittedSourceLimits;
-import dev.faultline.learning.access.ReplaySupport;
 import dev.faultline.learning.exercise.draft.DraftFiles;
 import dev.faultline.learning.failingrun.FailingRunTable;
 import dev.faultline.learning.failingrun.StoredFailingRun;
@@ -147,9 +146,8 @@ public final class DebuggerService {
     return target(form, exercise).request().run();
   }
 
-  /// Refuses if `exercise` does not reveal its runs, or cannot repeat them.
+  /// Refuses if `exercise` does not reveal its runs.
   public static void requireTraces(ExerciseSpec exercise) {
-    ReplaySupport.require(exercise.engine());
     if (exercise.reveal() != ExerciseSpec.Reveal.TRACE) {
       throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "debug-hidden");
     }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param selected the index of the initial step
 /// @param firstCall how many of the run's `totalCalls` precede the recorded ones
 /// @param traffic whether it is a traffic simulation, whose trace is only a summary
+/// @param service whether the only node stands for the tables and keys of a service
 record DebuggerTimeline(
     List<SourceFile> files,
     List<Node> nodes,
@@ -20,7 +21,8 @@ record DebuggerTimeline(
     int selected,
     int firstCall,
     int totalCalls,
-    boolean traffic) {
+    boolean traffic,
+    boolean service) {
 
   /// A node that runs the learner's code.
   ///

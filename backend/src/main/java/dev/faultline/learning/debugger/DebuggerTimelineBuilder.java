@@ -54,6 +54,11 @@ final class DebuggerTimelineBuilder {
   DebuggerTimeline build(List<SourceFile> files) {
     if (run.isFlow()) {
       addFlowSteps();
+    } else if (run.isService()) {
+      for (int call = 0; call < calls.size(); call++) {
+        addStep(eventBefore(call), eventBefore(call), calls.get(call));
+      }
+      selectedStep = selectedCall;
     } else {
       addSteps();
     }
@@ -72,7 +77,8 @@ final class DebuggerTimelineBuilder {
         selectedStep,
         recording.firstCall(),
         recording.totalCalls(),
-        run.isFlow());
+        run.isFlow(),
+        run.isService());
   }
 
   /// Adds a step for each call in a traffic simulation, whose trace is only a summary. A call is
@@ -146,7 +152,6 @@ final class DebuggerTimelineBuilder {
   }
 
   private DebuggerTimeline.Node node(int index) {
-
     List<DebuggerTimeline.DiskEntry> disk =
         DiskContentTimeline.of(
                 run.trace(), index, it -> run.content(events.get(it)), run.view().gone())
@@ -160,7 +165,7 @@ final class DebuggerTimelineBuilder {
             .toList();
     return new DebuggerTimeline.Node(
         index,
-        run.nodeName(index),
+        run.isService() ? run.messages().text("stores") : run.nodeName(index),
         recording.initialFields().getOrDefault(index, Map.of()),
         disk,
         NodeDowntimes.down(run.trace(), index));

@@ -2,6 +2,7 @@ package dev.faultline.learning.debugger;
 
 import dev.faultline.diagram.CauseLink;
 import dev.faultline.diagram.SequenceDiagram;
+import dev.faultline.learning.failingrun.StepTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param advice the rule that is violated, or what to do; may be empty
 /// @param causes what led to the violation
 /// @param diagram null in a panel, which has its own, and if there is no trace
+/// @param table takes the diagram's place for a service
 /// @param timelineJson a [DebuggerTimeline]; empty if no call was recorded
 public record DebuggerView(
     String outcome,
@@ -22,6 +24,7 @@ public record DebuggerView(
     List<Diagnostic> diagnostics,
     List<CauseLink> causes,
     SequenceDiagram.@Nullable Rendered diagram,
+    @Nullable StepTable table,
     String timelineJson) {
 
   /// A compiler's message; `line` is 0 if it has no position.

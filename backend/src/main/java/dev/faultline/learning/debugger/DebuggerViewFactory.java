@@ -5,6 +5,7 @@ import dev.faultline.diagram.SequenceDiagram;
 import dev.faultline.grader.DebugResult;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.compile.SourceDiagnostic;
+import dev.faultline.learning.failingrun.StepTable;
 import dev.faultline.learning.submission.VerdictLocalizedText;
 import dev.faultline.runner.DebugRequest;
 import dev.faultline.sim.RunOutcome;
@@ -33,7 +34,7 @@ record DebuggerViewFactory(
                     it.column(),
                     language == Language.EN ? it.en() : it.zh()))
             .toList();
-    return new DebuggerView("rejected", isEdited, "", "", errors, List.of(), null, "");
+    return new DebuggerView("rejected", isEdited, "", "", errors, List.of(), null, null, "");
   }
 
   private record Outcome(String kind, int event, Optional<Sentence> message) {
@@ -72,13 +73,28 @@ record DebuggerViewFactory(
     String advice = texts.advice(replayed.run().outcome());
     if (recorded.isEmpty()) {
       return new DebuggerView(
-          outcome.kind(), isEdited, message, advice, List.of(), List.of(), null, "");
+          outcome.kind(), isEdited, message, advice, List.of(), List.of(), null, null, "");
     }
     DescribedTrace run = DescribedTrace.of(recorded.get(), language);
     Optional<DebuggerTimeline> timeline =
         Optional.of(replayed.recording())
             .filter(it -> !it.calls().isEmpty())
             .map(it -> new DebuggerTimelineBuilder(run, it).build(submission.files()));
+    String timelineJson = timeline.map(JsonMapper.shared()::writeValueAsString).orElse("");
+    if (run.isService()) {
+      StepTable table =
+          StepTable.of(run.trace(), language.locale()).filter(_ -> withDiagram).orElse(null);
+      return new DebuggerView(
+          outcome.kind(),
+          isEdited,
+          message,
+          advice,
+          List.of(),
+          List.of(),
+          null,
+          table,
+          timelineJson);
+    }
     SequenceDiagram diagram =
         SequenceDiagram.of(
                 run.trace(),
@@ -95,7 +111,8 @@ record DebuggerViewFactory(
         List.of(),
         diagram.causes(),
         withDiagram ? draw(diagram, cursor) : null,
-        timeline.map(JsonMapper.shared()::writeValueAsString).orElse(""));
+        /* table= */ null,
+        timelineJson);
   }
 
   private SequenceDiagram.Rendered draw(SequenceDiagram diagram, int cursor) {

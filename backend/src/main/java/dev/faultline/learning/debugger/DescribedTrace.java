@@ -4,6 +4,7 @@ import dev.faultline.content.model.Language;
 import dev.faultline.sim.Abbreviations;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.SentenceRenderer;
 import dev.faultline.sim.Trace;
 import dev.faultline.sim.TraceEvent;
@@ -34,6 +35,11 @@ public record DescribedTrace(Trace trace, View view, SentenceRenderer messages, 
     return isFlow || index < 0 || index >= trace.nodes().size()
         ? "#" + (index + 1)
         : messages.nodeName(trace.nodes().get(index));
+  }
+
+  /// Whether it is a service's run, in which each event is a step of one thread.
+  public boolean isService() {
+    return Engines.named(trace.engine()).controls(trace.role()) == PanelControls.STEPS;
   }
 
   /// Whether the source lines behind events are unknown. This is so in the shared-memory engine,

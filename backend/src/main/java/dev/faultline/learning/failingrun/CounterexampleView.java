@@ -34,23 +34,6 @@ public record CounterexampleView(
   /// The prefix of the element ids. A page shows only one run.
   private static final String PREFIX = "run";
 
-  /// A run that is shown as a table, and cannot be opened anywhere else.
-  public static CounterexampleView of(
-      StepTable table, String url, String message, int violationAt, boolean minimal) {
-    return new CounterexampleView(
-        url,
-        /* testUrl= */ "",
-        message,
-        violationAt,
-        minimal,
-        /* modelChecked= */ false,
-        /* savable= */ false,
-        /* diagram= */ null,
-        table,
-        /* panelUrl= */ "",
-        /* timelineJson= */ "");
-  }
-
   /// Draws the diagram of a failing run.
   ///
   /// @param url its page

@@ -9,16 +9,21 @@ import dev.faultline.sim.TraceEvent;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
-/// The view model of a Spring service's failing run: a column for each request, and a row for each
-/// step. All its texts are plain text.
+/// The view model of a Spring service's run: a column for each request, and a row for each step.
+/// All its texts are plain text.
 ///
 /// @param columns the names of the requests and scheduled jobs, in the order of their first steps
 /// @param namesFiles whether the steps come from several source files
-public record StepTable(List<String> columns, List<Row> rows, boolean namesFiles) {
+/// @param offers the calls that wait for a reader's move; empty unless the run is paused
+public record StepTable(
+    List<String> columns, List<Row> rows, boolean namesFiles, List<Offer> offers) {
 
   /// A longer run keeps its first [#FIRST_ROWS] rows and its last ones.
   static final int MAX_ROWS = 200;
@@ -31,13 +36,14 @@ public record StepTable(List<String> columns, List<Row> rows, boolean namesFiles
   public StepTable {
     columns = List.copyOf(columns);
     rows = List.copyOf(rows);
+    offers = List.copyOf(offers);
   }
 
   /// One step, or several that are folded.
   ///
   /// @param column the index of its request
   /// @param seconds the time since the run began; empty unless a pause precedes it
-  /// @param instance from 1; 0 if it happens at no instance
+  /// @param instance from 1; 0 unless its request has just come to that instance
   /// @param line in the learner's `file`; 0 if Spring or the client made the step
   /// @param repeats the number of repeated attempts that the row stands for; 0 for a step
   /// @param omittedBefore the number of rows that are left out above it
@@ -61,6 +67,16 @@ public record StepTable(List<String> columns, List<Row> rows, boolean namesFiles
   /// @param kind a [Step.Kind] in lower case
   public record Part(String kind, String text) {}
 
+  /// A call that has not happened yet.
+  ///
+  /// @param proceed lets it happen
+  public record Offer(Row call, Choice proceed, List<Choice> faults) {}
+
+  /// What a reader can do with a call.
+  ///
+  /// @param move the text that a panel's link holds
+  public record Choice(String label, String move) {}
+
   /// The table of `trace`; empty if its engine's runs are drawn as sequence diagrams.
   public static Optional<StepTable> of(Trace trace, Locale locale) {
     if (!SpringSubmission.isEngine(trace.engine())) {
@@ -68,19 +84,25 @@ public record StepTable(List<String> columns, List<Row> rows, boolean namesFiles
     }
     SentenceRenderer messages = SentenceRenderer.of(trace.engine(), locale);
     SentenceRenderer withNames = messages.forRole(trace.role());
-    List<RepeatedAttempts.Entry> entries = RepeatedAttempts.fold(trace.events());
+    List<RepeatedAttempts.Entry> entries =
+        RepeatedAttempts.fold(
+            trace.events().stream().filter(it -> !StepCodec.read(it).isOffer()).toList());
     int omitted = Math.max(0, entries.size() - MAX_ROWS);
     List<Row> rows = new ArrayList<>();
+    Map<Integer, Integer> instances = new HashMap<>();
     long previousMicros = 0;
     for (int i = 0; i < entries.size() - omitted; i++) {
       RepeatedAttempts.Entry entry = entries.get(i < FIRST_ROWS ? i : i + omitted);
       TraceEvent event = entry.event();
       Step step = entry.repeats() == 0 ? StepCodec.read(event) : new Step(0, "", 0, List.of());
+      boolean staysOnInstance =
+          step.instance() == 0
+              || Objects.equals(instances.put(event.node(), step.instance()), step.instance());
       rows.add(
           new Row(
               event.node(),
               i == 0 || event.timeMicros() - previousMicros < PAUSE_MICROS ? "" : seconds(event),
-              step.instance(),
+              staysOnInstance ? 0 : step.instance(),
               step.file(),
               step.line(),
               step.parts().stream().map(it -> part(it, messages, withNames)).toList(),
@@ -89,8 +111,31 @@ public record StepTable(List<String> columns, List<Row> rows, boolean namesFiles
       previousMicros = event.timeMicros();
     }
     long files = rows.stream().filter(it -> it.line() > 0).map(Row::file).distinct().count();
+    List<Offer> offers =
+        trace.events().stream()
+            .filter(it -> StepCodec.read(it).isOffer())
+            .map(it -> offer(it, messages, withNames))
+            .toList();
     return Optional.of(
-        new StepTable(trace.nodes().stream().map(withNames::nodeName).toList(), rows, files > 1));
+        new StepTable(
+            trace.nodes().stream().map(withNames::nodeName).toList(), rows, files > 1, offers));
+  }
+
+  private static Offer offer(
+      TraceEvent event, SentenceRenderer messages, SentenceRenderer withNames) {
+    Step step = StepCodec.read(event);
+    List<Part> parts = new ArrayList<>();
+    List<Choice> choices = new ArrayList<>();
+    for (Step.Part part : step.parts()) {
+      if (part.kind() == Step.Kind.CHOICE) {
+        choices.add(
+            new Choice(messages.render(part.text()), String.join(" ", part.text().arguments())));
+      } else {
+        parts.add(part(part, messages, withNames));
+      }
+    }
+    Row call = new Row(event.node(), "", step.instance(), step.file(), step.line(), parts, 0, 0);
+    return new Offer(call, choices.getFirst(), choices.subList(1, choices.size()));
   }
 
   /// Statements and data are the learner's, so a word such as `req1` in them names no request.

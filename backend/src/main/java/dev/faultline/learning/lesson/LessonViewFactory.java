@@ -146,7 +146,7 @@ final class LessonViewFactory {
         scenarios,
         (int) searches,
         limits(spec, language),
-        spec.reveal() == ExerciseSpec.Reveal.TRACE && spec.supportsReplay());
+        spec.reveal() == ExerciseSpec.Reveal.TRACE);
   }
 
   private ExerciseView.Links links(Exercise exercise, Language language) {

@@ -14,7 +14,6 @@ import dev.faultline.infrastructure.web.RequestRefusedException;
 import dev.faultline.infrastructure.web.SubmittedSourceLimits;
 import dev.faultline.learning.access.ContentAccess;
 import dev.faultline.learning.access.ContentAction;
-import dev.faultline.learning.access.ReplaySupport;
 import dev.faultline.learning.debugger.DebuggerService;
 import dev.faultline.learning.exercise.draft.DraftFiles;
 import dev.faultline.learning.mytests.SavedTestTable.SavedTest;
@@ -108,7 +107,6 @@ final class PlayPages {
       @ModelAttribute PlayQuery query,
       Requester requester) {
     Exercise found = access.exercise(requester, lesson + "/" + exercise, ContentAction.INSPECT);
-    ReplaySupport.require(found.spec().engine());
     String id = Objects.requireNonNullElse(query.code(), "");
     CodeSnapshot code =
         Optional.of(id)
@@ -134,7 +132,7 @@ final class PlayPages {
     ExerciseSpec spec = draft.exercise();
     Engine engine = Engines.named(spec.engine());
     Preset preset =
-        engine.presets().stream()
+        engine.presets(spec.role()).stream()
             .filter(it -> it.role().equals(spec.role()))
             .findFirst()
             .orElseThrow(() -> RequestRefusedException.of(HttpStatus.NOT_FOUND, "play-no-panel"));

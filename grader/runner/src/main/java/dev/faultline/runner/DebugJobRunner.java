@@ -4,6 +4,8 @@ import dev.faultline.custom.run.SpecException;
 import dev.faultline.runner.debug.CallRecorder;
 import dev.faultline.runner.debug.CallRecording;
 import dev.faultline.runner.debug.CallWindow;
+import dev.faultline.runner.debug.RunRecorder;
+import dev.faultline.runner.debug.TaskRecorder;
 import dev.faultline.runner.debug.ValueRenderer;
 import dev.faultline.runner.ipc.FrameFieldReader;
 import dev.faultline.runner.ipc.IpcFrame;
@@ -15,6 +17,7 @@ import dev.faultline.runner.savedtest.SavedRun;
 import dev.faultline.runner.savedtest.SavedTestResult;
 import dev.faultline.runner.savedtest.SavedTestRunner;
 import dev.faultline.sim.Engine;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.Plan;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.RandomSource;
@@ -231,9 +234,12 @@ final class DebugJobRunner {
   private RunnerReport run(Engine engine, LoadedStrategy.Loaded loaded) throws IOException {
     Replay replay = replay(engine, loaded.strategy());
     // The first replay has an empty window, so it only counts the calls and notes their positions.
-    CallRecorder counter =
-        new CallRecorder(
-            new CallWindow(0, 0, 0), new ValueRenderer(loaded.loader(), List.of()), () -> "");
+    RunRecorder counter =
+        recorder(
+            engine,
+            new CallWindow(0, 0, 0),
+            new ValueRenderer(loaded.loader(), List.of()),
+            () -> "");
     RunResult result =
         counter.observe(loaded.strategy(), it -> replay.run(it, counter, /* withTrace= */ true));
     reuseCheck.onOutcome(result.outcome());
@@ -264,7 +270,7 @@ final class DebugJobRunner {
                   selected, isFlow ? MAX_FLOW_CALLS : CallRecording.MAX_CALLS, positions.length);
       ValueRenderer renderer =
           new ValueRenderer(loaded.loader(), isFlow ? List.of() : trace.nodes());
-      CallRecorder recorder = new CallRecorder(window, renderer, OutputCapture::take);
+      RunRecorder recorder = recorder(engine, window, renderer, OutputCapture::take);
       var second =
           OutputCapture.of(() ->
               recorder.observe(
@@ -276,6 +282,13 @@ final class DebugJobRunner {
       recording = window.toRecording();
     }
     return InteractiveRunnerSession.report(result, trace);
+  }
+
+  private RunRecorder recorder(
+      Engine engine, CallWindow window, ValueRenderer renderer, Supplier<String> output) {
+    return engine.controls(job.role()) == PanelControls.STEPS
+        ? new TaskRecorder(window, renderer, output)
+        : new CallRecorder(window, renderer, output);
   }
 
   private Replay replay(Engine engine, Strategy unobserved) throws IOException {

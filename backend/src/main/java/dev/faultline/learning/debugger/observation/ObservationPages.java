@@ -19,7 +19,6 @@ import dev.faultline.learning.submission.grading.GraderGateway;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.springframework.http.HttpHeaders;
@@ -86,9 +85,10 @@ final class ObservationPages {
               stored.visitor(),
               run,
               language);
-      found =
-          Objects.requireNonNullElseGet(
-              cache.getIfPresent(key), () -> limiter.runInBackground(exchange, () -> observe(key)));
+      found = exercise.acceptsSchema() ? List.of() : cache.getIfPresent(key);
+      if (found == null) {
+        found = limiter.runInBackground(exchange, () -> observe(key));
+      }
     } catch (RequestRefusedException _) {
       // The learner did not ask for them, so a busy server or a closed exercise shows no error.
       found = List.of();

@@ -50,6 +50,11 @@ record SimulationPanelRun(
     return engine.controls(preset.role()) == PanelControls.HTTP && preset.isPrologue();
   }
 
+  /// Whether it is shown as a table of steps, which a reader continues at its end.
+  boolean isService() {
+    return engine.controls(setup.role()) == PanelControls.STEPS;
+  }
+
   /// The last event of the group that contains `event`, which is clamped to the trace.
   int cursor(int event) {
     int last = trace.events().size() - 1;
@@ -59,6 +64,10 @@ record SimulationPanelRun(
   /// The event after which a manual action applies when `event` is selected. A liveness violation
   /// is recorded at the end of the run, so an action there goes before it.
   int actionEvent(int event) {
+    if (isService()) {
+      // A service's moves only need an order.
+      return panel.actions().size();
+    }
     int at = cursor(event);
     return isViolatedAtEnd() && at == trace.events().size() - 1 ? Math.max(at - 1, 0) : at;
   }
@@ -138,6 +147,7 @@ record SimulationPanelRun(
   /// actors, since it has no in-flight messages to act on.
   private boolean startsAtEnd() {
     return setup.isPrologue()
+        || isService()
         || (trace.nodes().size() == 1 && engine.view(trace).actors().isEmpty());
   }
 

@@ -8,7 +8,6 @@ import dev.faultline.content.trace.FigureRunInputs;
 import dev.faultline.grader.ReplayCompatibility;
 import dev.faultline.infrastructure.web.RequestRefusedException;
 import dev.faultline.infrastructure.web.content.ContentSnapshotHolder;
-import dev.faultline.learning.access.ReplaySupport;
 import dev.faultline.learning.failingrun.FailingRunTable;
 import dev.faultline.learning.failingrun.StoredFailingRun;
 import dev.faultline.learning.failingrun.TraceJsonReader;
@@ -19,6 +18,7 @@ import dev.faultline.runner.savedtest.SavedRun;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.ManualAction;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.Preset;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunResult;
@@ -173,6 +173,10 @@ public final class SimulationPanelService {
   /// Runs the engine's built-in strategy in this process.
   static SimulationPanelRun run(
       Engine engine, ShareLinkToken.Panel panel, SimulationPanelSetup setup) {
+    if (engine.controls(setup.role()) == PanelControls.STEPS) {
+      // Only a runner has Spring's container, and the engine's own service is a solution.
+      throw RequestRefusedException.of(HttpStatus.FORBIDDEN, "panel-private");
+    }
     List<Integer> allowed = allowed(engine, panel, setup);
     RunOptions options =
         new RunOptions(STEP_BUDGET, /* recorded= */ true, setup.maxEvents(panel.actions()));
@@ -377,7 +381,6 @@ public final class SimulationPanelService {
   }
 
   private static Engine engine(String name) {
-    ReplaySupport.require(name);
     return Engines.find(name)
         .orElseThrow(() -> RequestRefusedException.of(HttpStatus.GONE, "panel-engine", name));
   }

@@ -1,6 +1,7 @@
 package dev.faultline.learning.panel.simulation;
 
 import dev.faultline.diagram.SequenceDiagram;
+import dev.faultline.learning.failingrun.StepTable;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -76,13 +77,15 @@ public record SimulationPanelView(
 
   /// The ways in which the run is drawn.
   ///
-  /// @param diagram the whole run, including later events
+  /// @param diagram the whole run, including later events; null if it has `steps`
   /// @param timelineJson the `StateTimeline` for the state view; empty if the run has none
   /// @param network the network tab that replaces the diagram; null unless the role is a web role
+  /// @param steps null unless the strategy is a service
   public record Pictures(
-      SequenceDiagram.Rendered diagram,
+      SequenceDiagram.@Nullable Rendered diagram,
       String timelineJson,
-      @Nullable BrowserNetworkTabView network) {
+      @Nullable BrowserNetworkTabView network,
+      @Nullable StepTable steps) {
 
     /// Whether the panel has tabs, and the state view among them.
     public boolean hasStateView() {

@@ -4,6 +4,7 @@ import dev.faultline.content.model.Difficulty;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Puzzle;
 import dev.faultline.diagram.SequenceDiagram;
+import dev.faultline.learning.failingrun.StepTable;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.ManualActionKind;
@@ -103,6 +104,11 @@ final class SimulationPanelViewFactory {
   }
 
   private SimulationPanelView.Pictures pictures() {
+    Optional<StepTable> steps = StepTable.of(run.trace(), language.locale());
+    if (steps.isPresent()) {
+      return new SimulationPanelView.Pictures(
+          /* diagram= */ null, /* timelineJson= */ "", /* network= */ null, steps.get());
+    }
     SequenceDiagram diagram =
         SequenceDiagram.of(run.trace(), violationEvent(), language.locale())
             .withPartitionsOf(run.setup().plan());
@@ -111,13 +117,15 @@ final class SimulationPanelViewFactory {
       BrowserNetworkTabView network =
           new NetworkTabViewFactory(run, messages, diagram.stateTimeline(at))
               .view(violationEvent());
-      return new SimulationPanelView.Pictures(drawn, /* timelineJson= */ "", network);
+      return new SimulationPanelView.Pictures(
+          drawn, /* timelineJson= */ "", network, /* steps= */ null);
     }
     String timelineJson =
         run.hasStateView()
             ? JsonMapper.shared().writeValueAsString(diagram.stateTimeline(at, actionEvents()))
             : "";
-    return new SimulationPanelView.Pictures(drawn, timelineJson, /* network= */ null);
+    return new SimulationPanelView.Pictures(
+        drawn, timelineJson, /* network= */ null, /* steps= */ null);
   }
 
   /// The event that each manual action recorded, with the label of its request if it has one.
@@ -167,16 +175,21 @@ final class SimulationPanelViewFactory {
       return puzzle.get().title().in(language);
     }
     return switch (run.setup()) {
-      case SimulationPanelSetup.FromPreset(Preset preset, _) ->
-          messages.render(Sentence.of("preset." + preset.name()));
+      case SimulationPanelSetup.FromPreset(Preset preset, _) -> titleOf(preset);
       case SimulationPanelSetup.FromStoredRun stored ->
           stored.title().isEmpty() ? violation() : stored.title();
     };
   }
 
-  /// The preset's description; empty for a puzzle or a stored run.
+  /// A service's presets are named after its families.
+  private String titleOf(Preset preset) {
+    return messages.render(Sentence.of((run.isService() ? "family." : "preset.") + preset.name()));
+  }
+
+  /// The preset's description; empty for a puzzle, a stored run or a service.
   private String about() {
     return run.setup().puzzle().isEmpty()
+            && !run.isService()
             && run.setup() instanceof SimulationPanelSetup.FromPreset(Preset preset, _)
         ? messages.render(Sentence.of("preset." + preset.name() + ".about"))
         : "";
@@ -243,7 +256,7 @@ final class SimulationPanelViewFactory {
           ShareLinkToken.Panel panel = presetToken(preset);
           return new SimulationPanelView.Choice(
               preset.name(),
-              messages.render(Sentence.of("preset." + preset.name())),
+              titleOf(preset),
               PanelUrl.of(panel, language),
               panel.base().equals(run.panel().base()));
         })

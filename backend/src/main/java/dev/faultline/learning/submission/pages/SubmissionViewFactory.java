@@ -247,16 +247,17 @@ final class SubmissionViewFactory {
     }
     StoredFailingRun run = new StoredFailingRun(shown.traceJson(), shown.brokenAt(), shown.says());
     String url = "/" + language.code() + "/runs/" + run.hash();
-    Optional<StepTable> table = StepTable.of(parsed.trace(), language.locale());
-    if (table.isPresent()) {
-      return CounterexampleView.of(
-          table.get(), url, texts.render(shown.says()), shown.brokenAt(), parsed.isMinimal());
-    }
-    SequenceDiagram diagram =
-        SequenceDiagram.of(parsed.trace(), shown.brokenAt(), language.locale()).inResultPane();
     Optional<ReplayableRun> replay = TraceJsonReader.replay(run.json());
-    replay.map(ReplayableRun::plan).ifPresent(diagram::withPartitionsOf);
-    var drawn = CounterexampleView.draw(diagram, url, SequenceDiagram.NONE, /* expanded= */ false);
+    @Nullable StepTable table = StepTable.of(parsed.trace(), language.locale()).orElse(null);
+    SequenceDiagram.@Nullable Rendered drawn = null;
+    String timelineJson = "";
+    if (table == null) {
+      SequenceDiagram diagram =
+          SequenceDiagram.of(parsed.trace(), shown.brokenAt(), language.locale()).inResultPane();
+      replay.map(ReplayableRun::plan).ifPresent(diagram::withPartitionsOf);
+      drawn = CounterexampleView.draw(diagram, url, SequenceDiagram.NONE, /* expanded= */ false);
+      timelineJson = CounterexampleView.timelineOf(diagram, drawn);
+    }
     return new CounterexampleView(
         url,
         contentHolder
@@ -272,11 +273,11 @@ final class SubmissionViewFactory {
         parsed.isModelChecked(),
         replay.filter(it -> SavedRun.of(it, List.of(), parsed.trace()).fitsInATest()).isPresent(),
         drawn,
-        /* table= */ null,
+        table,
         replay.isEmpty()
             ? ""
             : SimulationPanelService.address(
                 parsed.trace(), run.hash(), submission.id(), run.violationAt(), language),
-        CounterexampleView.timelineOf(diagram, drawn));
+        timelineJson);
   }
 }

@@ -14,7 +14,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// and its file as one number, and an event's *origin* is the location that caused it. An
 /// *overview* window also records field accesses and API calls. `effects` is set only while quiz
 /// questions are generated, and then gets the same notifications.
-public final class CallRecorder implements FlowListener {
+public final class CallRecorder extends RunRecorder implements FlowListener {
 
   private static final int MAX_ORIGINS = 200;
   private static final int MAX_ARGUMENTS = 12;
@@ -35,8 +34,6 @@ public final class CallRecorder implements FlowListener {
   private static final int MAX_NAME = 100;
   private static final int MAX_API_CALLS = 12;
 
-  private final CallWindow window;
-  private final ValueRenderer renderer;
   private final Supplier<String> output;
   private final IncidentDetector incidents;
   private final LongStream.Builder positions = LongStream.builder();
@@ -48,9 +45,8 @@ public final class CallRecorder implements FlowListener {
   private final IdentityHashMap<Object, Integer> flowInstances = new IdentityHashMap<>();
 
   private final Map<Integer, @Nullable Object> statics = new TreeMap<>();
-  final LocalVariableStack locals = new LocalVariableStack();
+  private final LocalVariableStack locals = new LocalVariableStack();
   private final BitSet executed = new BitSet();
-  @Nullable EffectRecorder effects;
   private @Nullable Flow flow;
   private @Nullable Class<?> strategyType;
 
@@ -83,24 +79,23 @@ public final class CallRecorder implements FlowListener {
 
   /// @param output takes what the strategy has printed since it was last called
   public CallRecorder(CallWindow window, ValueRenderer renderer, Supplier<String> output) {
-    this.window = window;
-    this.renderer = renderer;
+    super(window, renderer);
     this.output = output;
     incidents = new IncidentDetector(renderer);
     renderer.showsListEnds = window.isOverview();
   }
 
-  /// Calls `run` with an observed `strategy`. The run must have this recorder as its listener.
-  public <T> T observe(Strategy strategy, Function<Strategy, T> run) {
-    DebugProbes.recorder = this;
-    try {
-      return run.apply(() -> create(strategy));
-    } finally {
-      DebugProbes.recorder = null;
-    }
+  @Override
+  Strategy observed(Strategy strategy) {
+    return () -> create(strategy);
   }
 
-  /// After the run: the [RecordedCall#position] of every call.
+  @Override
+  LocalVariableStack locals() {
+    return locals;
+  }
+
+  @Override
   public long[] positions() {
     return positions.build().toArray();
   }
@@ -178,10 +173,7 @@ public final class CallRecorder implements FlowListener {
         && RoleFactory.class.isAssignableFrom(strategyType);
   }
 
-  void guard() {
-    renderer.refuseStrategyCode();
-  }
-
+  @Override
   void enter(@Nullable Object receiver, String method) {
     locals.enter(method);
     if (depth++ > 0) {
@@ -223,6 +215,7 @@ public final class CallRecorder implements FlowListener {
     }
   }
 
+  @Override
   void argument(@Nullable Object value) {
     if (depth == 1 && effects != null) {
       effects.argument(value);
@@ -232,6 +225,7 @@ public final class CallRecorder implements FlowListener {
     }
   }
 
+  @Override
   void line(int location) {
     if (effects != null) {
       effects.line(location);
@@ -254,6 +248,7 @@ public final class CallRecorder implements FlowListener {
     }
   }
 
+  @Override
   void access(String name, boolean isWrite) {
     if (effects != null) {
       effects.access(name, isWrite, locals.location());
@@ -272,6 +267,7 @@ public final class CallRecorder implements FlowListener {
 
   /// Records an API call that the trace does not show. Calls on the strategy's own objects and on
   /// payloads are skipped, as are repeated reads and getters that return an opaque object.
+  @Override
   void apiCall(@Nullable Object result, String method, Object[] operands, boolean isRead) {
     if (effects != null) {
       effects.apiCall(result, method, operands, isRead);
@@ -292,18 +288,21 @@ public final class CallRecorder implements FlowListener {
     }
   }
 
+  @Override
   void caught(Throwable thrown) {
     if (open != null && window.isOverview()) {
       incidents.caught(thrown, locals.originOf(thrown));
     }
   }
 
+  @Override
   void compared(@Nullable Object left, @Nullable Object right) {
     if (open != null && window.isOverview()) {
       incidents.compared(left, right, locals.location());
     }
   }
 
+  @Override
   void callSite(int location) {
     isTraced = false;
     if (depth > 0) {
@@ -311,6 +310,7 @@ public final class CallRecorder implements FlowListener {
     }
   }
 
+  @Override
   void exit(RecordedCall.Ending ending, @Nullable Object result) {
     locals.exit(ending == RecordedCall.Ending.THREW ? result : null);
     if (depth == 1 && result != null && isRole(result)) {

@@ -3,7 +3,7 @@ package dev.faultline.runner.debug;
 import org.jspecify.annotations.Nullable;
 
 /// The methods that a strategy's classes call once they are instrumented for the debugger. The
-/// state is static, because one process runs one strategy on one thread.
+/// state is static, because one process runs one strategy, and its threads take turns.
 ///
 /// A *location* is a source line plus [#LINES_PER_FILE] times the index of its file; 0 is none.
 public final class DebugProbes {
@@ -14,7 +14,7 @@ public final class DebugProbes {
   /// Among the reads of a call, stands for those that were not recorded.
   public static final String ANY_FIELD = "*";
 
-  static @Nullable CallRecorder recorder;
+  static @Nullable RunRecorder recorder;
 
   private DebugProbes() {}
 
@@ -41,7 +41,7 @@ public final class DebugProbes {
   /// A variable is assigned, whose scope is from the location `from` to `to`.
   public static void variable(@Nullable Object value, String name, int from, int to) {
     if (recorder != null) {
-      recorder.locals.set(name, new LocalVariableStack.Variable(value, from, to));
+      recorder.locals().set(name, new LocalVariableStack.Variable(value, from, to));
     }
   }
 
@@ -55,7 +55,7 @@ public final class DebugProbes {
   /// The line at `location` is about to be executed.
   public static void line(int location) {
     if (recorder != null) {
-      recorder.locals.moveTo(location);
+      recorder.locals().moveTo(location);
       recorder.line(location);
     }
   }

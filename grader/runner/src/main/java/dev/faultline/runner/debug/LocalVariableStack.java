@@ -81,19 +81,35 @@ final class LocalVariableStack {
 
   /// The frames that the last exception has left, innermost first.
   List<RecordedCall.StackFrame> render(ValueRenderer renderer) {
-    List<RecordedCall.StackFrame> frames = new ArrayList<>();
-    for (Frame frame : unwound) {
-      Map<String, String> values = new LinkedHashMap<>();
-      frame.variables.forEach((name, it) -> {
-        if (values.size() < MAX_VARIABLES
-            && it.from() <= frame.location
-            && frame.location <= it.to()) {
-          values.put(name, renderer.value(it.value()));
-        }
-      });
-      frames.add(new RecordedCall.StackFrame(frame.method, frame.location, values));
-    }
     exception = null;
-    return frames;
+    return unwound.stream().map(it -> render(it, renderer, Map.of())).toList();
+  }
+
+  /// The innermost active frames.
+  ///
+  /// @param fields are shown after the variables of the last of them
+  List<RecordedCall.StackFrame> renderActive(ValueRenderer renderer, Map<String, String> fields) {
+    List<Frame> shown = active.stream().limit(MAX_FRAMES).toList();
+    return shown.stream()
+        .map(it -> render(it, renderer, it.equals(shown.getLast()) ? fields : Map.of()))
+        .toList();
+  }
+
+  private static RecordedCall.StackFrame render(
+      Frame frame, ValueRenderer renderer, Map<String, String> fields) {
+    Map<String, String> values = new LinkedHashMap<>();
+    frame.variables.forEach((name, it) -> {
+      if (values.size() < MAX_VARIABLES
+          && it.from() <= frame.location
+          && frame.location <= it.to()) {
+        values.put(name, renderer.value(it.value()));
+      }
+    });
+    fields.forEach((name, text) -> {
+      if (values.size() < MAX_VARIABLES) {
+        values.put(name, text);
+      }
+    });
+    return new RecordedCall.StackFrame(frame.method, frame.location, values);
   }
 }

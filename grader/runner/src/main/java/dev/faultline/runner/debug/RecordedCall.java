@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// @param origins the location that caused each trace event, by the event's index
 /// @param changes the new values of the fields that it changed
 /// @param output what it printed
-/// @param stack if it threw, the methods that the exception left, innermost first
+/// @param stack innermost first: the methods that its exception left, or those that a service is in
 public record RecordedCall(
     long position,
     int node,

@@ -6,6 +6,7 @@ import dev.faultline.sim.Engine;
 import dev.faultline.sim.FaultPlan;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.Operation;
+import dev.faultline.sim.PanelControls;
 import dev.faultline.sim.Property;
 import dev.faultline.sim.RunOutcome;
 import dev.faultline.sim.RunResult;
@@ -71,6 +72,9 @@ public final class SavedTestRunner {
   }
 
   public SavedTestResult run() {
+    if (engine.controls(replay.role()) == PanelControls.STEPS) {
+      return runService();
+    }
     if (mapping.lacksNodes()) {
       return new SavedTestResult(misfit("exercise"));
     }
@@ -111,6 +115,26 @@ public final class SavedTestRunner {
     }
     addFaults(faults);
     return finish(faultCount > 0 && missedFaults == faultCount);
+  }
+
+  /// A service's faults and moves name a request's calls by their order, so they need no placing. A
+  /// run that was saved while it was paused goes on to its end.
+  private SavedTestResult runService() {
+    actions.addAll(saved.actions());
+    RunResult run = simulate(Integer.MAX_VALUE);
+    if (run.isTruncated()) {
+      actions.add(new ManualAction.Heal(actions.size()));
+      run = simulate(Integer.MAX_VALUE);
+    }
+    boolean missesFaults =
+        run.outcome() instanceof RunOutcome.Passed
+            && isDisturbed(saved.events())
+            && !isDisturbed(events(run));
+    return result(run, missesFaults ? misfit("calls") : run.outcome());
+  }
+
+  private static boolean isDisturbed(List<TraceEvent> events) {
+    return events.stream().anyMatch(it -> it.type().equals(TraceEvent.DISTURBED));
   }
 
   /// Adds each of `faults` to the replay at the corresponding message, and then clears the map.

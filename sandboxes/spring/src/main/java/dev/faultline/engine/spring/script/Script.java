@@ -64,9 +64,14 @@ public record Script(List<Request> requests, List<Disturbance> disturbances) {
     return plan.operations().contains(MANUAL);
   }
 
-  /// A plan with these requests, whose calls wait for a reader's moves.
+  /// A plan with these requests, whose calls wait for a reader's moves. The instances take turns,
+  /// since a lock within one instance would hide most races.
   public Plan toManualPlan() {
-    Plan plan = new Script(requests, List.of()).toPlan();
+    List<Request> spread =
+        requests.stream()
+            .map(it -> new Request(it.id(), it.atMicros(), (it.id() - 1) % INSTANCES, it.action()))
+            .toList();
+    Plan plan = new Script(spread, List.of()).toPlan();
     List<Operation> operations = new ArrayList<>(plan.operations());
     operations.add(MANUAL);
     return plan.with(operations);
