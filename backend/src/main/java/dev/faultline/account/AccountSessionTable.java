@@ -54,25 +54,23 @@ final class AccountSessionTable implements UserRecords {
 
   Optional<Account> accountOf(String token) {
     return jdbc.sql(
-            """
-            select a.* from account_session s join account a on a.visitor = s.visitor
-            where s.token_hash = ? and s.created_at > ?
-            """)
+            AccountTable.SELECT
+                + " join account_session s on s.visitor = a.visitor"
+                + " where s.token_hash = ? and s.created_at > ?")
         .params(SecretTokens.hash(token), oldest())
-        .query(AccountTable::read)
+        .query(Account.class)
         .optional();
   }
 
   /// The account's live sessions, newest first.
   List<AccountSession> of(UUID account) {
     return jdbc.sql(
-            "select * from account_session where visitor = ? and created_at > ? order by created_at desc")
+            """
+            select token_hash as id, user_agent, created_at as signed_in_at from account_session
+            where visitor = ? and created_at > ? order by created_at desc
+            """)
         .params(account, oldest())
-        .query((row, _) ->
-            new AccountSession(
-                row.getString("token_hash"),
-                row.getString("user_agent"),
-                row.getObject("created_at", OffsetDateTime.class).toInstant()))
+        .query(AccountSession.class)
         .list();
   }
 

@@ -5,8 +5,6 @@ import dev.faultline.infrastructure.visitor.AccountRole;
 import dev.faultline.infrastructure.visitor.UserDataExportZip;
 import dev.faultline.infrastructure.visitor.UserRecords;
 import dev.faultline.infrastructure.web.RequestRefusedException;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -21,6 +19,10 @@ import org.springframework.stereotype.Repository;
 @Repository
 public final class AccountTable implements UserRecords {
 
+  /// Selects the components of an [Account] from the table, whose alias is `a`.
+  static final String SELECT =
+      "select a.visitor as id, a.email, a.name, a.site_role as role from account a";
+
   private final JdbcClient jdbc;
   private final Clock clock;
 
@@ -31,18 +33,12 @@ public final class AccountTable implements UserRecords {
 
   /// The account with this id.
   public Optional<Account> find(UUID id) {
-    return jdbc.sql("select * from account where visitor = ?")
-        .param(id)
-        .query(AccountTable::read)
-        .optional();
+    return jdbc.sql(SELECT + " where visitor = ?").param(id).query(Account.class).optional();
   }
 
   /// The account with this normalised address.
   public Optional<Account> withEmail(String email) {
-    return jdbc.sql("select * from account where email = ?")
-        .param(email)
-        .query(AccountTable::read)
-        .optional();
+    return jdbc.sql(SELECT + " where email = ?").param(email).query(Account.class).optional();
   }
 
   /// Creates an account without a password; empty if the address is taken.
@@ -62,14 +58,12 @@ public final class AccountTable implements UserRecords {
   /// The first `limit` accounts whose address or name contains `text`, staff first.
   List<Account> search(String text, int limit) {
     return jdbc.sql(
-            """
-            select * from account
-            where position(:text in email) > 0 or position(:text in lower(name)) > 0
-            order by site_role, email limit :limit
-            """)
+            SELECT
+                + " where position(:text in email) > 0 or position(:text in lower(name)) > 0"
+                + " order by site_role, email limit :limit")
         .param("text", AccountFields.normalisedEmail(text))
         .param("limit", limit)
-        .query(AccountTable::read)
+        .query(Account.class)
         .list();
   }
 
@@ -151,13 +145,5 @@ public final class AccountTable implements UserRecords {
     if (administrators.size() < 2) {
       throw RequestRefusedException.of(HttpStatus.CONFLICT, "only-administrator");
     }
-  }
-
-  static Account read(ResultSet row, int number) throws SQLException {
-    return new Account(
-        row.getObject("visitor", UUID.class),
-        row.getString("email"),
-        row.getString("name"),
-        AccountRole.valueOf(row.getString("site_role")));
   }
 }

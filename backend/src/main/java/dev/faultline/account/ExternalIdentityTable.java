@@ -44,12 +44,11 @@ public final class ExternalIdentityTable implements UserRecords {
   /// The account that `identity` signs in to.
   public Optional<Account> find(ExternalIdentity identity) {
     return jdbc.sql(
-            """
-            select a.* from external_identity e join account a on a.visitor = e.visitor
-            where e.issuer = ? and e.subject = ?
-            """)
-        .params(identity.issuer(), identity.subject())
-        .query(AccountTable::read)
+            AccountTable.SELECT
+                + " join external_identity e on e.visitor = a.visitor"
+                + " where e.issuer = :issuer and e.subject = :subject")
+        .paramSource(identity)
+        .query(Account.class)
         .optional();
   }
 

@@ -3,9 +3,7 @@ package dev.faultline.account;
 import dev.faultline.content.model.Language;
 import dev.faultline.infrastructure.web.content.ContentSnapshotHolder;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -22,13 +20,20 @@ final class GuestWorkReader {
   /// @param at of the latest work; null if there is none in any lesson
   record GuestWork(List<String> lessons, @Nullable Instant at) {}
 
+  /// @param item the id of an exercise, a case or a quiz, which starts with its lesson's
+  private record WorkedItem(String item, Instant doneAt) {
+    String lesson() {
+      return item.split("/", 2)[0];
+    }
+  }
+
   GuestWorkReader(JdbcClient jdbc, ContentSnapshotHolder content) {
     this.jdbc = jdbc;
     this.content = content;
   }
 
   GuestWork of(UUID guest, Language language) {
-    List<Map.Entry<String, Instant>> items =
+    List<WorkedItem> items =
         jdbc.sql(
                 """
                 select exercise as item, updated_at as done_at from draft where visitor = :guest
@@ -40,18 +45,15 @@ final class GuestWorkReader {
                 order by 2 desc
                 """)
             .param("guest", guest)
-            .query((row, _) ->
-                Map.entry(
-                    row.getString("item"),
-                    row.getObject("done_at", OffsetDateTime.class).toInstant()))
+            .query(WorkedItem.class)
             .list();
     List<String> lessons =
         items.stream()
-            .map(it -> it.getKey().split("/", 2)[0])
+            .map(WorkedItem::lesson)
             .distinct()
             .flatMap(id -> content.current().catalogue().lesson(id).stream())
             .map(it -> it.text(language).title())
             .toList();
-    return new GuestWork(lessons, items.isEmpty() ? null : items.getFirst().getValue());
+    return new GuestWork(lessons, items.isEmpty() ? null : items.getFirst().doneAt());
   }
 }

@@ -40,11 +40,10 @@ final class PasswordLinkTable {
   }
 
   Optional<PasswordLink> find(String token) {
-    return jdbc.sql("select * from password_link where token_hash = ? and expires_at > ?")
+    return jdbc.sql(
+            "select email, site_role as role from password_link where token_hash = ? and expires_at > ?")
         .params(SecretTokens.hash(token), OffsetDateTime.now(clock))
-        .query((row, _) ->
-            new PasswordLink(
-                row.getString("email"), AccountRole.valueOf(row.getString("site_role"))))
+        .query(PasswordLink.class)
         .optional();
   }
 
@@ -52,7 +51,7 @@ final class PasswordLinkTable {
   List<AccountRole> roles(String email) {
     return jdbc.sql("select site_role from password_link where email = ? and expires_at > ?")
         .params(email, OffsetDateTime.now(clock))
-        .query((row, _) -> AccountRole.valueOf(row.getString("site_role")))
+        .query(AccountRole.class)
         .list();
   }
 

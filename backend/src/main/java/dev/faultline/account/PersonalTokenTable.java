@@ -4,8 +4,6 @@ import dev.faultline.infrastructure.storage.NamedLocks;
 import dev.faultline.infrastructure.visitor.PersonalToken;
 import dev.faultline.infrastructure.visitor.UserDataExportZip;
 import dev.faultline.infrastructure.visitor.UserRecords;
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -22,6 +20,9 @@ import org.springframework.stereotype.Repository;
 final class PersonalTokenTable implements UserRecords {
 
   static final Duration TTL = Duration.ofDays(180);
+
+  private static final String SELECT =
+      "select token_hash as id, visitor, name, expires_at, last_used_at from personal_token";
 
   private final JdbcClient jdbc;
   private final NamedLocks locks;
@@ -56,18 +57,17 @@ final class PersonalTokenTable implements UserRecords {
 
   /// Empty if the token is unknown, revoked or expired.
   Optional<PersonalToken> find(String secret) {
-    return jdbc.sql("select * from personal_token where token_hash = ? and expires_at > ?")
+    return jdbc.sql(SELECT + " where token_hash = ? and expires_at > ?")
         .params(SecretTokens.hash(secret), OffsetDateTime.now(clock))
-        .query(PersonalTokenTable::read)
+        .query(PersonalToken.class)
         .optional();
   }
 
   /// The visitor's valid tokens, newest first.
   List<PersonalToken> of(UUID visitor) {
-    return jdbc.sql(
-            "select * from personal_token where visitor = ? and expires_at > ? order by expires_at desc")
+    return jdbc.sql(SELECT + " where visitor = ? and expires_at > ? order by expires_at desc")
         .params(visitor, OffsetDateTime.now(clock))
-        .query(PersonalTokenTable::read)
+        .query(PersonalToken.class)
         .list();
   }
 
@@ -112,15 +112,5 @@ final class PersonalTokenTable implements UserRecords {
   @Override
   public void delete(UUID visitor) {
     jdbc.sql("delete from personal_token where visitor = ?").param(visitor).update();
-  }
-
-  private static PersonalToken read(ResultSet row, int index) throws SQLException {
-    OffsetDateTime lastUsedAt = row.getObject("last_used_at", OffsetDateTime.class);
-    return new PersonalToken(
-        row.getString("token_hash"),
-        row.getObject("visitor", UUID.class),
-        row.getString("name"),
-        row.getObject("expires_at", OffsetDateTime.class).toInstant(),
-        lastUsedAt == null ? null : lastUsedAt.toInstant());
   }
 }

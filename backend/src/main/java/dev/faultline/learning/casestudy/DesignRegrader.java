@@ -30,17 +30,15 @@ public final class DesignRegrader {
     List<NewResult> stored =
         jdbc.sql(
                 """
-                select t.design, t.is_passed
-                from course_member m join case_attempt t on t.visitor = m.visitor
+                select t.exercise as case_id, t.design, t.is_passed from course_member m join case_attempt t on t.visitor = m.visitor
                 where m.course = :course and t.exercise = :id and t.is_passed is not null
-                union select r.answer, r.score = 100
+                union select r.item, r.answer, r.score = 100
                 from course_member m join recorded_attempt r on r.member = m.id
                 where m.course = :course and r.kind = 'CASE' and r.item = :id and r.is_assessed and r.score is not null
                 """)
             .param("course", course)
             .param("id", id)
-            .query(
-                (row, _) -> new NewResult(id, row.getString("design"), row.getBoolean("is_passed")))
+            .query(NewResult.class)
             .list();
     return stored.stream()
         .filter(it ->
@@ -62,8 +60,9 @@ public final class DesignRegrader {
             "update recorded_attempt set score = ? where kind = 'CASE' and item = ? and answer = ? and is_assessed")
         .params(result.isPassed() ? 100 : 0, result.caseId(), result.design())
         .update();
-    jdbc.sql("update case_attempt set is_passed = ? where exercise = ? and design = ?")
-        .params(result.isPassed(), result.caseId(), result.design())
+    jdbc.sql(
+            "update case_attempt set is_passed = :isPassed where exercise = :caseId and design = :design")
+        .paramSource(result)
         .update();
   }
 }

@@ -54,12 +54,7 @@ public final class SolutionRevealTable implements UserRecords {
             where visitor = :visitor order by exercise, stage
             """)
         .param("visitor", visitor)
-        .query((row, _) ->
-            new Entry(
-                row.getString("exercise"),
-                row.getInt("stage"),
-                row.getObject("created_at", OffsetDateTime.class),
-                row.getBoolean("forfeits")))
+        .query(Entry.class)
         .list();
   }
 

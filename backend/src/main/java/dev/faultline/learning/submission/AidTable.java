@@ -83,12 +83,7 @@ public final class AidTable {
             """
                 .formatted(IS_IN_ROUND))
         .param(visitor)
-        .query((row, _) ->
-            new Pass(
-                row.getString("exercise"),
-                row.getBoolean("is_aided"),
-                row.getBoolean("is_in_round"),
-                row.getObject("created_at", OffsetDateTime.class)))
+        .query(Pass.class)
         .list();
   }
 

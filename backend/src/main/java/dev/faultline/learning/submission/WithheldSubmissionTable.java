@@ -47,7 +47,7 @@ public final class WithheldSubmissionTable {
             .param("at", submission.createdAt().atOffset(ZoneOffset.UTC))
             .param("id", submission.id())
             .param("visitors", submitterAccounts(submission))
-            .query((row, _) -> row.getObject("id", UUID.class))
+            .query(UUID.class)
             .list();
     for (UUID id : older) {
       if (remove(id)) {
@@ -149,7 +149,7 @@ public final class WithheldSubmissionTable {
             """)
         .param("id", submission.id())
         .param("visitor", submission.visitor())
-        .query((row, _) -> row.getObject("visitor", UUID.class))
+        .query(UUID.class)
         .list();
   }
 }

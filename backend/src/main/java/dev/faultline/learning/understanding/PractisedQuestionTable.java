@@ -25,7 +25,7 @@ public final class PractisedQuestionTable implements UserRecords {
             "select distinct fingerprint from practised_question where visitor = :visitor and exercise in (:exercises)")
         .param("visitor", visitor)
         .param("exercises", exercises)
-        .query((row, _) -> row.getLong("fingerprint"))
+        .query(Long.class)
         .list();
   }
 

@@ -1,10 +1,7 @@
 package dev.faultline.teaching.course;
 
-import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.time.Clock;
 import java.time.OffsetDateTime;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -14,6 +11,9 @@ import org.springframework.stereotype.Repository;
 /// The table of courses.
 @Repository
 public final class CourseTable {
+
+  private static final String SELECT =
+      "select c.id, c.title, c.time_zone as zone, c.join_code, c.free_late_days from course c";
 
   private final JdbcClient jdbc;
   private final Clock clock;
@@ -37,29 +37,22 @@ public final class CourseTable {
   }
 
   public Optional<Course> find(UUID id) {
-    return jdbc.sql("select * from course where id = ?")
-        .param(id)
-        .query(CourseTable::read)
-        .optional();
+    return jdbc.sql(SELECT + " where id = ?").param(id).query(Course.class).optional();
   }
 
   /// The courses of which `account` is an active member, the newest first.
   public List<Course> of(UUID account) {
     return jdbc.sql(
-            """
-            select c.* from course c join course_member m on m.course = c.id
-            where m.visitor = ? and m.status = 'ACTIVE' order by c.created_at desc, c.id
-            """)
+            SELECT
+                + " join course_member m on m.course = c.id"
+                + " where m.visitor = ? and m.status = 'ACTIVE' order by c.created_at desc, c.id")
         .param(account)
-        .query(CourseTable::read)
+        .query(Course.class)
         .list();
   }
 
   public Optional<Course> withJoinCode(String code) {
-    return jdbc.sql("select * from course where join_code = ?")
-        .param(code)
-        .query(CourseTable::read)
-        .optional();
+    return jdbc.sql(SELECT + " where join_code = ?").param(code).query(Course.class).optional();
   }
 
   public void update(Course course) {
@@ -77,14 +70,5 @@ public final class CourseTable {
   /// Deletes the course with its members, assignments and audit log.
   public void delete(UUID id) {
     jdbc.sql("delete from course where id = ?").param(id).update();
-  }
-
-  private static Course read(ResultSet row, int number) throws SQLException {
-    return new Course(
-        row.getObject("id", UUID.class),
-        row.getString("title"),
-        ZoneId.of(row.getString("time_zone")),
-        row.getString("join_code"),
-        row.getInt("free_late_days"));
   }
 }

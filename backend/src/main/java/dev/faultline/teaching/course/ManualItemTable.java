@@ -22,15 +22,9 @@ final class ManualItemTable {
   Map<String, ManualItem> of(UUID course) {
     return jdbc
         .sql(
-            "select i.id, i.title, i.prompt, i.exercise from assignment a join manual_item i on i.assignment = a.id where a.course = ?")
+            "select i.id, a.course, i.title, i.prompt, i.exercise from assignment a join manual_item i on i.assignment = a.id where a.course = ?")
         .param(course)
-        .query((row, _) ->
-            new ManualItem(
-                row.getObject("id", UUID.class),
-                course,
-                row.getString("title"),
-                row.getString("prompt"),
-                row.getString("exercise")))
+        .query(ManualItem.class)
         .list()
         .stream()
         .collect(Collectors.toMap(it -> it.id().toString(), it -> it));

@@ -48,7 +48,8 @@ public final class SubmissionCommentTable {
   public List<SubmissionComment> of(CourseMember learner) {
     return jdbc.sql(
             """
-            select s.id, s.exercise, s.created_at as submitted_at, coalesce(a.name, '') as author, c.body, c.created_at
+            select s.id as submission, s.exercise, s.created_at as submitted_at,
+              coalesce(a.name, '') as author, c.body as text, c.created_at as at
             from submission_comment c join submission s on s.id = c.submission
               left join course_member a on a.id = c.author
             where c.id in (select id from submission_comment where member = :member
@@ -59,14 +60,7 @@ public final class SubmissionCommentTable {
             """)
         .param("member", learner.id())
         .param("course", learner.course())
-        .query((row, _) ->
-            new SubmissionComment(
-                row.getObject("id", UUID.class),
-                row.getString("exercise"),
-                Timestamps.read(row, "submitted_at"),
-                row.getString("author"),
-                row.getString("body"),
-                Timestamps.read(row, "created_at")))
+        .query(SubmissionComment.class)
         .list();
   }
 }

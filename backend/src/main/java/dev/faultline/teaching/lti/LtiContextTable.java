@@ -47,13 +47,9 @@ final class LtiContextTable {
   }
 
   Optional<LtiContext> find(UUID course) {
-    return jdbc.sql("select * from lti_context where course = ?")
+    return jdbc.sql("select issuer, platform, roster_url from lti_context where course = ?")
         .param(course)
-        .query((row, _) ->
-            new LtiContext(
-                row.getString("issuer"),
-                Optional.ofNullable(row.getObject("platform", UUID.class)),
-                row.getString("roster_url")))
+        .query(LtiContext.class)
         .optional();
   }
 
@@ -64,12 +60,10 @@ final class LtiContextTable {
   }
 
   LtiGradePolicy policy(UUID course) {
-    return jdbc.sql("select is_canvas, sends_zeros from lti_context where course = ?")
+    return jdbc.sql(
+            "select is_canvas, sends_zeros as zero_choice from lti_context where course = ?")
         .param(course)
-        .query((row, _) ->
-            new LtiGradePolicy(
-                row.getBoolean("is_canvas"),
-                Optional.ofNullable(row.getObject("sends_zeros", Boolean.class))))
+        .query(LtiGradePolicy.class)
         .optional()
         .orElseGet(() -> new LtiGradePolicy(/* isCanvas= */ false, Optional.empty()));
   }
@@ -126,7 +120,7 @@ final class LtiContextTable {
   Set<UUID> unlisted(UUID course) {
     return jdbc.sql("select member from lti_member where course = ? and is_unlisted")
         .param(course)
-        .query((row, _) -> row.getObject("member", UUID.class))
+        .query(UUID.class)
         .set();
   }
 

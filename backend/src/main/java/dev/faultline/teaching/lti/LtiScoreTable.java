@@ -86,7 +86,7 @@ final class LtiScoreTable {
     return jdbc.sql(
             "select a.title from lti_ungraded_link u join assignment a on a.id = u.assignment where a.course = ? order by a.due_at, a.title")
         .param(course)
-        .query((row, _) -> row.getString("title"))
+        .query(String.class)
         .list();
   }
 
@@ -160,7 +160,7 @@ final class LtiScoreTable {
   /// The courses that have line items.
   List<UUID> courses() {
     return jdbc.sql("select distinct course from lti_line_item where assignment is not null")
-        .query((row, _) -> row.getObject("course", UUID.class))
+        .query(UUID.class)
         .list();
   }
 

@@ -53,13 +53,7 @@ public final class GradingQueue {
             "select submission, exercise, priority, turn, is_replaceable from grading_job join submission s on s.id = submission where s.visitor = ? and "
                 + WAITING)
         .param(visitor)
-        .query((row, _) ->
-            new WaitingJob(
-                row.getObject("submission", UUID.class),
-                row.getString("exercise"),
-                row.getInt("priority"),
-                row.getLong("turn"),
-                row.getBoolean("is_replaceable")))
+        .query(WaitingJob.class)
         .list();
   }
 

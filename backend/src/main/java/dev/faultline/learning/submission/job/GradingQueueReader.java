@@ -110,14 +110,9 @@ public final class GradingQueueReader {
   /// The newest `max` jobs that were set aside.
   public List<SetAsideJob> setAside(int max) {
     return jdbc.sql(
-            "select submission, kind, exercise, s.created_at from grading_job join submission s on s.id = submission where is_set_aside order by s.created_at desc limit ?")
+            "select submission, kind, exercise, s.created_at as submitted_at from grading_job join submission s on s.id = submission where is_set_aside order by s.created_at desc limit ?")
         .param(max)
-        .query((row, _) ->
-            new SetAsideJob(
-                row.getObject("submission", UUID.class),
-                GradingJobKind.valueOf(row.getString("kind")),
-                row.getString("exercise"),
-                row.getObject("created_at", OffsetDateTime.class).toInstant()))
+        .query(SetAsideJob.class)
         .list();
   }
 

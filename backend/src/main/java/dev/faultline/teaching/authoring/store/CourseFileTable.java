@@ -21,7 +21,7 @@ public final class CourseFileTable {
   public Optional<byte[]> read(UUID course, String hash) {
     return jdbc.sql("select content from course_file where course = ? and hash = ?")
         .params(course, hash)
-        .query((row, _) -> row.getBytes("content"))
+        .query(byte[].class)
         .optional();
   }
 
@@ -58,7 +58,7 @@ public final class CourseFileTable {
     for (String hash :
         jdbc.sql("select hash from course_file where course = ? and not is_kept")
             .param(course)
-            .query((row, _) -> row.getString("hash"))
+            .query(String.class)
             .list()) {
       if (!used.contains(hash)) {
         jdbc.sql("delete from course_file where course = ? and hash = ?")

@@ -91,17 +91,18 @@ final class CourseSnapshotReader {
   }
 
   private Set<UUID> withTeammates(UUID member) {
-    Set<UUID> all = new HashSet<>(Set.of(member));
-    jdbc.sql(
-            """
-            select mate.member from team_member own
-              join team_member mate on mate.assignment = own.assignment and mate.name = own.name
-            where own.member = ?
-            """)
-        .param(member)
-        .query(row -> {
-          all.add(row.getObject("member", UUID.class));
-        });
+    Set<UUID> all =
+        new HashSet<>(
+            jdbc.sql(
+                    """
+                    select mate.member from team_member own
+                      join team_member mate on mate.assignment = own.assignment and mate.name = own.name
+                    where own.member = ?
+                    """)
+                .param(member)
+                .query(UUID.class)
+                .list());
+    all.add(member);
     return all;
   }
 

@@ -100,7 +100,7 @@ final class AnswerTable {
         .mapToObj(part ->
             jdbc.sql("select content from answer_file where document = ? and part = ?")
                 .params(id, part)
-                .query((row, _) -> row.getBytes("content"))
+                .query(byte[].class)
                 .optional())
         .takeWhile(Optional::isPresent)
         .map(Optional::orElseThrow);

@@ -2,11 +2,9 @@ package dev.faultline.teaching.course.member;
 
 import dev.faultline.account.AccountFields;
 import dev.faultline.infrastructure.visitor.Account;
-import dev.faultline.teaching.course.Timestamps;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -66,12 +64,8 @@ final class ErasureTable {
   /// Newest first.
   List<LoggedErasure> entries() {
     return jdbc.sql(
-            "select administrator, reason, created_at from erasure_log order by created_at desc")
-        .query((row, _) ->
-            new LoggedErasure(
-                row.getString("administrator"),
-                row.getString("reason"),
-                Timestamps.read(row, "created_at").truncatedTo(ChronoUnit.SECONDS)))
+            "select administrator, reason, date_trunc('second', created_at) as at from erasure_log order by created_at desc")
+        .query(LoggedErasure.class)
         .list();
   }
 }

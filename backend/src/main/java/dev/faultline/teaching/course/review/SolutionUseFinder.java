@@ -11,7 +11,6 @@ import dev.faultline.learning.submission.SubmissionTable;
 import dev.faultline.teaching.course.Assignment;
 import dev.faultline.teaching.course.AssignmentTable;
 import dev.faultline.teaching.course.CourseMember;
-import dev.faultline.teaching.course.Timestamps;
 import dev.faultline.teaching.course.grade.AssignmentGrade;
 import dev.faultline.teaching.course.grade.ItemAttempt;
 import dev.faultline.teaching.course.grade.ItemGrade;
@@ -87,15 +86,13 @@ final class SolutionUseFinder {
   List<StageReveal> reveals(CourseMember learner) {
     return jdbc.sql(
             """
-            select exercise, stage, created_at from solution_reveal where visitor = :account
+            select exercise, stage, created_at as at from solution_reveal where visitor = :account
             union select exercise, stage, created_at from recorded_reveal where member = :member
             order by 3
             """)
         .param("account", learner.activeAccount().orElse(null))
         .param("member", learner.id())
-        .query((row, _) ->
-            new StageReveal(
-                row.getString("exercise"), row.getInt("stage"), Timestamps.read(row, "created_at")))
+        .query(StageReveal.class)
         .list();
   }
 

@@ -47,7 +47,7 @@ final class RosterUploadTable implements MaintenanceTask {
     return jdbc.sql(
             "select content from roster_upload where id = ? and member = ? and expires_at > ?")
         .params(id, teacher.id(), OffsetDateTime.now(clock))
-        .query((row, _) -> row.getBytes("content"))
+        .query(byte[].class)
         .optional();
   }
 

@@ -49,20 +49,15 @@ final class TeamRecordTable {
   TeamTimes times(MemberAssignment cell) {
     return bind(
             """
-            select t.started_at, e.due_at, t.extra_minutes, t.extra_attempts, coalesce(t.time_percent, 100) as time_percent
+            select t.started_at, e.due_at, coalesce(t.extra_minutes, 0) as extra_minutes,
+              coalesce(t.extra_attempts, 0) as extra_attempts, coalesce(t.time_percent, 100) as time_percent
             from course_member m
               left join assignment_timer t on t.member = m.id and t.assignment = :assignment
               left join assignment_extension e on e.member = m.id and e.assignment = :assignment
             where m.id = :member
             """,
             cell)
-        .query((row, _) ->
-            new TeamTimes(
-                Timestamps.readOptional(row, "started_at"),
-                Timestamps.readOptional(row, "due_at"),
-                row.getInt("extra_minutes"),
-                row.getInt("extra_attempts"),
-                row.getInt("time_percent")))
+        .query(TeamTimes.class)
         .single();
   }
 

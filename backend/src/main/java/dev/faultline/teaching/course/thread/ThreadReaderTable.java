@@ -50,19 +50,14 @@ public final class ThreadReaderTable {
   public List<ActiveThread> active(UUID account) {
     return jdbc.sql(
             """
-            select r.thread, m.course, t.item, r.is_unread
+            select r.thread as id, m.course, t.item, r.is_unread
             from course_member m join thread_reader r on r.member = m.id
             left join course_thread t on t.id = r.thread
             where m.visitor = ? and m.status = 'ACTIVE' and (r.is_unread or not t.is_closed)
             order by t.updated_at desc, t.id
             """)
         .param(account)
-        .query((row, _) ->
-            new ActiveThread(
-                row.getObject("thread", UUID.class),
-                row.getObject("course", UUID.class),
-                row.getString("item"),
-                row.getBoolean("is_unread")))
+        .query(ActiveThread.class)
         .list();
   }
 

@@ -72,9 +72,7 @@ public final class ThreadTable {
   Optional<LockedThread> lock(UUID thread) {
     return jdbc.sql("select kind, is_closed from course_thread where id = ? for update")
         .param(thread)
-        .query((row, _) ->
-            new LockedThread(
-                ThreadKind.valueOf(row.getString("kind")), row.getBoolean("is_closed")))
+        .query(LockedThread.class)
         .optional();
   }
 
@@ -175,19 +173,12 @@ public final class ThreadTable {
         ? List.of()
         : jdbc.sql(
                 """
-                select e.id, e.thread, coalesce(a.name, '') as author, e.learner is null as is_staff, e.body, e.created_at
+                select e.id, e.thread, coalesce(a.name, '') as author, e.learner is null as is_staff, e.body as text, e.created_at as at
                 from thread_message e left join course_member a on a.id = coalesce(e.learner, e.staff)
                 where e.thread in (:threads) order by e.position, e.created_at
                 """)
             .param("threads", threads)
-            .query((row, _) ->
-                new ThreadMessage(
-                    row.getObject("id", UUID.class),
-                    row.getObject("thread", UUID.class),
-                    row.getString("author"),
-                    row.getBoolean("is_staff"),
-                    row.getString("body"),
-                    Timestamps.read(row, "created_at")))
+            .query(ThreadMessage.class)
             .list();
   }
 
