@@ -1,5 +1,8 @@
 package dev.faultline.operations.retention;
 
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -98,8 +101,8 @@ class RetentionTest {
     assertThat(opened.learner().get(finished.page()).getStatus().value()).isEqualTo(404);
     awaitUse("course_use where course = ?", id(opened));
     passDays(70);
-    assertThat(administrator().body("/en/admin/retention?days=80")).contains("Old term");
-    assertThat(administrator().body("/en/admin/retention")).doesNotContain("Old term");
+    assertThat(administrator().body("/en/admin/retention?days=80")).has(mainText("Old term"));
+    assertThat(administrator().body("/en/admin/retention")).has(noText("Old term"));
     passDays(19);
 
     assertThat(existing("course", id(finished))).isEmpty();
@@ -118,8 +121,8 @@ class RetentionTest {
     passDays(400);
 
     assertThat(administrator().body("/en/admin/retention"))
-        .contains("Off: guests", "Off: courses", term.course().course().title())
-        .containsPattern("would delete the work of \\d+ guest");
+        .has(mainText("Off: guests", "Off: courses", term.course().course().title()))
+        .has(elements("main:matches(would delete the work of \\d+ guest)"));
     assertThat(existing("submission", submission)).hasSize(1);
     assertThat(existing("course", id(term))).hasSize(1);
   }
@@ -127,7 +130,7 @@ class RetentionTest {
   @Test
   void previewRefusesAPeriodThatCannotBeSet() {
     assertThat(administrator().get("/zh/admin/retention?days=12").getResponseBody())
-        .contains("“12”不是有效的保留天数", "30");
+        .has(mainText("“12”不是有效的保留天数", "30"));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.faultline.server.access;
 
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.Exercise;
@@ -105,7 +106,7 @@ class AssessmentAccessTest {
             "on");
     report = term.record(exam).items().getLast().item().id();
     String page = term.teacher().body(lesson.page());
-    assertThat(page).contains(SECRETS);
+    assertThat(page).has(mainText(SECRETS));
     image = find("/files/([^/]+)/", page);
     starter = lesson.text("counter/Starter.java");
   }

@@ -1,5 +1,9 @@
 package dev.faultline.server.access;
 
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.elements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.ContentNamespace;
@@ -63,7 +67,7 @@ class CourseContentAccessTest extends WithServer {
     }
     assertThat(outsider.submit(lesson + "/call", "class A {}", "submit").getStatus().value())
         .isEqualTo(404);
-    assertThat(member.body(image.group())).contains("<rect").doesNotContain("script");
+    assertThat(member.body(image.group())).has(elements("rect")).doesNotContain("script");
   }
 
   @Test
@@ -129,7 +133,7 @@ class CourseContentAccessTest extends WithServer {
     String draft = "/en/lessons/" + ContentNamespace.draft(author.id()).qualify("my-retries");
     Browser learner = author.course().learner().browser();
 
-    assertThat(author.browser().body(draft)).contains("Replace this text");
+    assertThat(author.browser().body(draft)).has(mainText("Replace this text"));
     assertThat(learner.get(draft).getStatus().value()).isEqualTo(404);
     assertThat(learner.get("/en/lessons/" + author.published()).getStatus().value()).isEqualTo(404);
   }
@@ -208,6 +212,6 @@ class CourseContentAccessTest extends WithServer {
         author
             .browser()
             .body("/en/lessons/" + ContentNamespace.draft(author.id()).qualify("my-retries"));
-    assertThat(page).doesNotContain("<script>alert", "onerror=alert(2)>", "/files/");
+    assertThat(page).has(noElement("script:containsData(alert)", "[onerror]")).has(noLink("/files/"));
   }
 }

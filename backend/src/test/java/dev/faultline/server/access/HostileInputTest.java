@@ -1,5 +1,6 @@
 package dev.faultline.server.access;
 
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -281,7 +282,7 @@ class HostileInputTest {
 
     assertThat(response.getResponseBody())
         .has(mainText(message))
-        .doesNotContain("source is too long");
+        .has(noText("source is too long"));
   }
 
   private static void assertLeaksNoInternals(EntityExchangeResult<String> result) {

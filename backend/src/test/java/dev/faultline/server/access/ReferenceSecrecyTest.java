@@ -1,5 +1,8 @@
 package dev.faultline.server.access;
 
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.Submission;
@@ -102,7 +105,7 @@ class ReferenceSecrecyTest {
       grader.awaitStarted();
 
       assertThat(browser.get(comparison(id)).getStatus().value()).isEqualTo(404);
-      assertThat(plain(browser.get("/en/submissions/" + id))).doesNotContain("comparison\"");
+      assertThat(plain(browser.get("/en/submissions/" + id))).has(noElement("[href$=comparison], [hx-get$=comparison], .comparison"));
       grader.release(1);
     }
   }
@@ -192,9 +195,9 @@ class ReferenceSecrecyTest {
     UUID run = grade(browser, PASSES, "run");
 
     assertThat(plain(browser.get("/zh/submissions/" + passed)))
-        .contains("href=\"/zh/submissions/" + passed + "/comparison\"")
-        .contains("class=\"next\" href=\"/zh/exercises/paxos/node\"");
-    assertThat(plain(browser.get("/zh/submissions/" + run))).doesNotContain("class=\"next\"");
+        .has(elements("a[href='/zh/submissions/" + passed + "/comparison']"))
+        .has(elements("a.next[href='/zh/exercises/paxos/node']"));
+    assertThat(plain(browser.get("/zh/submissions/" + run))).has(noElement(".next"));
   }
 
   /// Tries each request variant.
@@ -212,7 +215,7 @@ class ReferenceSecrecyTest {
         assertThat(plain(response)).doesNotContain(referenceLines);
       }
     }
-    assertThat(plain(browser.get("/en/submissions/" + id))).doesNotContain("/comparison");
+    assertThat(plain(browser.get("/en/submissions/" + id))).has(noLink("/comparison"));
     assertThat(browser.get("/api/submissions/" + id + "/comparison").getStatus().value())
         .isEqualTo(404);
   }

@@ -1,5 +1,6 @@
 package dev.faultline.server.access;
 
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.infrastructure.visitor.ComputeLimiter;
@@ -82,7 +83,7 @@ class TurnTakingTest extends WithServer {
 
     assertThat(ownSearch).isNotDone();
     flood.forEach(Thread::interrupt);
-    assertThat(ownSearch.get()).contains("Paxos");
+    assertThat(ownSearch.get()).has(mainText("Paxos"));
   }
 
   private static List<HandlerMethod> handlers() {

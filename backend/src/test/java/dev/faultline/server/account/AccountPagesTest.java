@@ -172,7 +172,7 @@ class AccountPagesTest extends WithServer {
     assertThat(status(server.browser().get(link.group()))).isEqualTo(400);
     assertThat(ida.body("/en/account")).has(mainText("ida@example.edu · Instructor"));
     assertThat(status(ida.get("/en/admin/accounts"))).isEqualTo(404);
-    assertThat(admin.body("/zh/admin/accounts")).contains("&lt;b&gt;Root");
+    assertThat(admin.body("/zh/admin/accounts")).has(mainText("<b>Root"));
   }
 
   @ParameterizedTest

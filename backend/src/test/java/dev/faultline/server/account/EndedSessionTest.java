@@ -1,5 +1,9 @@
 package dev.faultline.server.account;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.QUIZ;
@@ -39,7 +43,7 @@ class EndedSessionTest {
   void submitIsRefusedUntilTheLearnerSignsInAgain() {
     String exam = term.assign("EXERCISE:" + COFFEE, "assessed", "true");
     assertThat(learner.body("/en/exercises/" + COFFEE))
-        .contains("name=\"_account\" value=\"" + account + "\"");
+        .has(elements("[name=_account][value='" + account + "']"));
     term.endSessions();
 
     EntityExchangeResult<String> refused = submit(account);
@@ -107,8 +111,8 @@ class EndedSessionTest {
 
     assertThat(learner.submit(COFFEE, RIGHT, "submit").getStatus().value()).isEqualTo(401);
     assertThat(learner.body("/en/exercises/" + COFFEE))
-        .contains("name=\"_account\" value=\"anonymous\"")
-        .doesNotContain("Lea<");
+        .has(elements("[name=_account][value=anonymous]"))
+        .doesNotHave(elementWithText("*", "Lea"));
     assertThat(submit("anonymous").getStatus().value()).isEqualTo(303);
   }
 
@@ -137,12 +141,12 @@ class EndedSessionTest {
   @Test
   void statusSaysWhenThePagesAccountIsGone() {
     String status = "/en/session?account=" + account;
-    assertThat(learner.body(status)).has(mainText("Lea")).doesNotContain("<aside");
+    assertThat(learner.body(status)).has(mainText("Lea")).has(noElement("aside"));
     assertThat(term.teacher().body(status)).has(mainText("now signed in as Ida"));
 
     term.endSessions();
 
-    assertThat(learner.body(status)).has(mainText("You are signed out")).doesNotContain("Lea");
+    assertThat(learner.body(status)).has(mainText("You are signed out")).has(noText("Lea"));
   }
 
   private EntityExchangeResult<String> submit(String shownAccount) {

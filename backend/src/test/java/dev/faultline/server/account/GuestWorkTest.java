@@ -1,5 +1,7 @@
 package dev.faultline.server.account;
 
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,8 +27,8 @@ class GuestWorkTest {
 
     assertThat(browser.body("/en/sign-in"))
         .has(mainText("A guest has worked on: Hello, fault."))
-        .contains("name=\"keep\"")
-        .doesNotContain("checked");
+        .has(elements("[name=keep]"))
+        .has(noElement("[checked]"));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.faultline.server.account;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -81,7 +83,7 @@ class OidcSignInTest {
         .isEqualTo(303);
     assertThat(signIn(second, "u1", Map.of("email", "renamed@example.edu"))).isEqualTo(303);
 
-    assertThat(second.body("/en/account")).has(mainText("uma@example.edu")).contains("Uma");
+    assertThat(second.body("/en/account")).has(mainText("uma@example.edu")).has(elementWithText(".account-link", "Uma"));
   }
 
   @Test
@@ -228,7 +230,7 @@ class OidcSignInTest {
             CourseMember.RosterIds.NONE);
     members.insert(entry);
     String link = "/en/join/" + course.joinCode();
-    assertThat(browser.body(link)).has(mainText("You will join as")).doesNotContain(".invalid");
+    assertThat(browser.body(link)).has(mainText("You will join as")).has(noText(".invalid"));
     browser.post(link);
     assertThat(browser.get("/en/courses/" + course.id()).getStatus().value()).isEqualTo(200);
     return !members.find(course.id(), entry.id()).orElseThrow().isUnclaimed();

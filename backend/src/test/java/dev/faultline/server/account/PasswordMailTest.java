@@ -1,5 +1,8 @@
 package dev.faultline.server.account;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.icegreen.greenmail.util.GreenMail;
@@ -57,7 +60,7 @@ class PasswordMailTest {
       assertThat(server.context().getBean(AccountTable.class).withEmail("li@example.edu"))
           .isEmpty();
       first.post(link(smtp, 1), "name", "李雷", "password", "the first password");
-      assertThat(first.body("/zh/account")).contains("李雷");
+      assertThat(first.body("/zh/account")).has(elementWithText(".account-link", "李雷"));
 
       Browser second = server.browser();
       String unknown =
@@ -66,7 +69,7 @@ class PasswordMailTest {
       second.post(link(smtp, 2), "password", "the second password");
 
       assertThat(known).isEqualTo(Objects.requireNonNull(unknown).replace("wu@", "li@"));
-      assertThat(second.body("/zh/account")).contains("李雷");
+      assertThat(second.body("/zh/account")).has(elementWithText(".account-link", "李雷"));
       assertThat(first.get("/zh/account").getStatus().value()).isEqualTo(303);
       assertThat(smtp.getReceivedMessages())
           .extracting(it -> it.getSubject())
@@ -103,7 +106,7 @@ class PasswordMailTest {
 
   private static void failuresAreShownToAdministrators(TestServer server, GreenMail smtp) {
     Browser admin = TestAccounts.signedIn(server, "Root", AccountRole.ADMINISTRATOR).browser();
-    assertThat(admin.body("/en/admin/accounts")).doesNotContain("could not be sent");
+    assertThat(admin.body("/en/admin/accounts")).has(noText("could not be sent"));
 
     smtp.getUserManager().getUser("site").setPassword("changed");
     server.browser().post("/en/password-reset", "email", "li@example.edu");
@@ -117,7 +120,7 @@ class PasswordMailTest {
   private static void awaitText(Browser admin, String... texts) {
     Awaitility.await()
         .atMost(TestServer.TIMEOUT)
-        .untilAsserted(() -> assertThat(admin.body("/en/admin/accounts")).contains(texts));
+        .untilAsserted(() -> assertThat(admin.body("/en/admin/accounts")).has(mainText(texts)));
   }
 
   private static String link(GreenMail smtp, int count) throws IOException, MessagingException {

@@ -1,5 +1,7 @@
 package dev.faultline.server.account;
 
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
@@ -64,7 +66,7 @@ class PersonalTokenTest {
                         ProjectZip.unzip(Objects.requireNonNull(export)).get("tokens.csv")),
                     StandardCharsets.UTF_8)))
         .allSatisfy(it -> assertThat(it).contains("Laptop").doesNotContain(client.secret()));
-    assertThat(learner.body(PAGE)).has(mainText("Last used")).contains("&lt;b&gt;Laptop");
+    assertThat(learner.body(PAGE)).has(mainText("Last used")).has(mainText("<b>Laptop"));
   }
 
   @Test
@@ -82,7 +84,7 @@ class PersonalTokenTest {
                 "/api/mine.zip"))
         .allMatch(it -> client.get(it).getStatus().value() == 404);
     assertThat(client.get("/api/courses").getStatus().value()).isEqualTo(401);
-    assertThat(client.get(PAGE).getResponseBody()).doesNotContain("Your tokens");
+    assertThat(client.get(PAGE).getResponseBody()).has(noText("Your tokens"));
     assertThat(client.http().cookie("visitor")).isEmpty();
   }
 
@@ -181,6 +183,6 @@ class PersonalTokenTest {
     }
     assertThat(learner.post(PAGE, "name", "Spare").getResponseBody())
         .has(mainText("limit of 10 tokens"))
-        .contains("value=\"Spare\"");
+        .has(elements("[value=Spare]"));
   }
 }

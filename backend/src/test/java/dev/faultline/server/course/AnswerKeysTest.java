@@ -1,5 +1,9 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.textOnce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Browser;
@@ -40,9 +44,9 @@ class AnswerKeysTest {
     assertThat(own.assess(item, "acceptsPublicItems", "on")).isPresent();
 
     assertThat(term.teacher().body(term.page() + "/gradebook"))
-        .containsOnlyOnce("Has public items");
+        .has(textOnce("Has public items"));
     assertThat(server.browser().body("/en/quizzes/" + TestTerm.QUIZ + "?answer=2"))
-        .contains("Your answer is correct");
+        .has(mainText("Your answer is correct"));
   }
 
   @Test
@@ -65,9 +69,9 @@ class AnswerKeysTest {
   void newItemIsPrivateUntilItIsOpened() {
     assertThat(learner.get(own.url("first")).getStatus().value()).isEqualTo(403);
     assertThat(learner.body("/en/lessons/" + author.published()))
-        .doesNotContain("A request times out");
+        .has(noText("A request times out"));
     assertThat(learner.body("/en/search?q=server+execute")).doesNotContain(own.id("first"));
-    assertThat(author.browser().body(author.base())).contains("value=\"" + first + "\"");
+    assertThat(author.browser().body(author.base())).has(elements("[value='" + first + "']"));
 
     own.open("first");
 
@@ -94,14 +98,14 @@ class AnswerKeysTest {
     String copy = "/en/quizzes/" + own.publishCopyOfFirstLesson() + "/duplicate-request";
 
     assertThat(learner.body(copy + "?answer=2"))
-        .contains("assesses this question elsewhere")
-        .doesNotContain("Correct");
+        .has(mainText("assesses this question elsewhere"))
+        .has(noText("Correct"));
     assertThat(learner.post(copy, "answer", "2").getStatus().value()).isEqualTo(403);
     assertThat(learner.post(failure + "/solution").getStatus().value()).isEqualTo(403);
 
     term.waitMinutes(62);
 
-    assertThat(learner.body(copy + "?answer=2")).contains("Your answer is correct");
+    assertThat(learner.body(copy + "?answer=2")).has(mainText("Your answer is correct"));
     assertThat(learner.post(failure + "/solution").getStatus().value()).isEqualTo(303);
   }
 
@@ -114,7 +118,7 @@ class AnswerKeysTest {
 
     assertThat(own.showsKey(present.learner(), "first")).isTrue();
     assertThat(own.showsKey(learner, "first")).isFalse();
-    assertThat(learner.body(term.page())).doesNotContain("A request times out");
+    assertThat(learner.body(term.page())).has(noText("A request times out"));
     term.extend(exam, "due", term.in(30));
     learner.post(own.url("first"), "answer", "2");
     term.waitMinutes(32);
@@ -134,7 +138,7 @@ class AnswerKeysTest {
     term.waitMinutes(32);
 
     assertThat(term.record(exam).summary()).isEqualTo("?");
-    assertThat(term.teacher().body(term.page() + "/waiting")).contains("had seen the answer");
+    assertThat(term.teacher().body(term.page() + "/waiting")).has(mainText("had seen the answer"));
   }
 
   @Test
@@ -208,7 +212,7 @@ class AnswerKeysTest {
 
     learner.post(term.page() + "/assignments/" + exam + "/start", "roomCode", value);
 
-    pages.forEach(it -> assertThat(learner.body(it)).contains("Assessed assignment"));
+    pages.forEach(it -> assertThat(learner.body(it)).has(mainText("Assessed assignment")));
     assertThat(term.record(exam).hasWork()).isFalse();
   }
 
@@ -242,14 +246,14 @@ class AnswerKeysTest {
 
     assertThat(second.start(exam).getStatus().value()).isEqualTo(403);
     assertThat(second.learner().get(own.url("first")).getStatus().value()).isEqualTo(403);
-    assertThat(second.learner().body(term.page())).contains("not on the class list");
+    assertThat(second.learner().body(term.page())).has(mainText("not on the class list"));
     term.start(exam);
-    assertThat(learner.body(own.url("first"))).contains("A request times out");
-    assertThat(term.teacher().body(term.page() + "/members")).contains("Not on the class list (1)");
+    assertThat(learner.body(own.url("first"))).has(mainText("A request times out"));
+    assertThat(term.teacher().body(term.page() + "/members")).has(mainText("Not on the class list (1)"));
 
     term.save("/admissions", "member", second.course().member().id().toString());
     second.start(exam);
 
-    assertThat(second.learner().body(own.url("first"))).contains("A request times out");
+    assertThat(second.learner().body(own.url("first"))).has(mainText("A request times out"));
   }
 }

@@ -1,5 +1,11 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.BROKEN;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.QUIZ;
@@ -43,9 +49,9 @@ class AssessedExerciseTest {
     term.signIn(anonymous);
 
     assertThat(term.grade(exam)).isZero();
-    assertThat(learner.body(merged)).contains("does not count for “Lab 1”");
+    assertThat(learner.body(merged)).has(mainText("does not count for “Lab 1”"));
     assertThat(learner.body(term.submit(learner, COFFEE, RIGHT)))
-        .contains("This submission counts for “Lab 1”");
+        .has(mainText("This submission counts for “Lab 1”"));
     assertThat(term.grade(exam)).isEqualTo(100);
   }
 
@@ -82,7 +88,7 @@ class AssessedExerciseTest {
 
     assertThat(learner.submit(COFFEE, RIGHT, "submit").getStatus().value()).isEqualTo(409);
     assertThat(learner.submit(COFFEE, RIGHT, "run").getStatus().value()).isEqualTo(303);
-    assertThat(learner.body("/en/exercises/" + COFFEE)).contains("Attempts used: 1 of 1");
+    assertThat(learner.body("/en/exercises/" + COFFEE)).has(mainText("Attempts used: 1 of 1"));
   }
 
   @Test
@@ -93,7 +99,7 @@ class AssessedExerciseTest {
             + term.assign("EXERCISE:" + COFFEE, "assessed", "true", "limitMinutes", "20");
     term.submit(learner, COFFEE, RIGHT);
     learner.post(exam + "/start");
-    assertThat(learner.body("/en/exercises/" + COFFEE)).contains("No work is recorded");
+    assertThat(learner.body("/en/exercises/" + COFFEE)).has(mainText("No work is recorded"));
     term.submit(learner, COFFEE, WRONG);
     term.waitMinutes(21);
     learner.post(exam + "/start");
@@ -108,8 +114,8 @@ class AssessedExerciseTest {
         "extraMinutes",
         "20");
     term.submit(learner, COFFEE, RIGHT);
-    assertThat(learner.body(term.page())).contains("10 / 10", "Time limit: 40 min");
-    assertThat(teacher.body(exam)).contains("Time limit: 40 min");
+    assertThat(learner.body(term.page())).has(mainText("10 / 10", "Time limit: 40 min"));
+    assertThat(teacher.body(exam)).has(mainText("Time limit: 40 min"));
   }
 
   @ParameterizedTest
@@ -121,18 +127,18 @@ class AssessedExerciseTest {
     String broken = term.submit(learner, COFFEE, BROKEN);
 
     assertThat(learner.body(broken))
-        .contains("data-kind=\"rejected\"", "does not count", "Your submission from");
+        .has(elements("[data-kind=rejected]")).has(mainText("does not count", "Your submission from"));
     assertThat(learner.body(right))
-        .contains("data-kind=\"passed\"", "will count")
-        .contains("passed the visible scenarios")
-        .doesNotContain("100 of 100");
-    assertThat(learner.body(term.page())).contains(right);
+        .has(elements("[data-kind=passed]")).has(mainText("will count"))
+        .has(mainText("passed the visible scenarios"))
+        .has(noText("100 of 100"));
+    assertThat(learner.body(term.page())).has(links(right));
     assertThat(learner.body("/en/mine") + learner.body("/en/mine/history"))
-        .doesNotContain(">passed<", "of 100", "data-state=\"done\"");
+        .doesNotHave(elementWithText("*", "passed")).has(noText("of 100")).has(noElement("[data-state=done]"));
     assertThat(teacher.body(term.learnerPage()))
-        .contains(replaced.replace("/en", term.page()), "Replaced");
+        .has(links(replaced.replace("/en", term.page()))).has(mainText("Replaced"));
     assertThat(teacher.body(term.page() + "/progress?assignment=" + lab))
-        .contains("class=\"waiting\"");
+        .has(elements(".waiting"));
     assertThat(term.grade(lab)).isZero();
     term.waitMinutes(90);
     assertThat(term.grade(lab)).isEqualTo(100);
@@ -143,28 +149,28 @@ class AssessedExerciseTest {
     term.assign("EXERCISE:" + COFFEE, "withholds", "on");
     term.assign("EXERCISE:" + COFFEE);
     assertThat(learner.body(term.submit(learner, COFFEE, RIGHT)))
-        .contains("replaces no earlier one")
-        .doesNotContain("will count", "Only your last");
+        .has(mainText("replaces no earlier one"))
+        .has(noText("will count", "Only your last"));
 
     learner.post(term.page() + "/leave");
 
     assertThat(learner.body(term.submit(learner, COFFEE, WRONG)))
-        .contains("no longer a member")
-        .doesNotContain("will count");
+        .has(mainText("no longer a member"))
+        .has(noText("will count"));
   }
 
   @Test
   void pagesShowWhetherWorkStillCounts() {
     term.assign("EXERCISE:" + COFFEE);
     assertThat(learner.body("/en/exercises/" + COFFEE))
-        .contains("Lab 1", "New work counts", "Signed in as Lea");
+        .has(mainText("Lab 1", "New work counts")).has(elements("[title='Signed in as Lea']"));
 
     term.waitMinutes(90);
 
     assertThat(learner.body("/en/assigned?kind=EXERCISE&id=" + COFFEE))
-        .contains("New work does not count");
+        .has(mainText("New work does not count"));
     assertThat(learner.body(term.submit(learner, COFFEE, RIGHT)))
-        .contains("does not count for “Lab 1”, which closed");
+        .has(mainText("does not count for “Lab 1”, which closed"));
   }
 
   @Test
@@ -196,7 +202,7 @@ class AssessedExerciseTest {
 
     term.assign("QUIZ:" + QUIZ, "due", "2100-11-06T23:59", "lateDays", "1");
 
-    assertThat(learner.body(term.page())).contains("until 2100-11-07 23:59");
+    assertThat(learner.body(term.page())).has(mainText("until 2100-11-07 23:59"));
   }
 
   @Test
@@ -215,7 +221,7 @@ class AssessedExerciseTest {
       assertThat(anonymous.get("/en/quizzes/" + QUIZ + "?answer=2").getStatus().value())
           .isEqualTo(303);
       assertThat(anonymous.body("/en/exercises/" + COFFEE))
-          .contains("/en/sign-in?next=/en/exercises/" + COFFEE);
+          .has(links("/en/sign-in?next=/en/exercises/" + COFFEE));
       assertThat(
               TestAccounts.signedIn(strict, "Lea", AccountRole.LEARNER)
                   .browser()
@@ -252,7 +258,7 @@ class AssessedExerciseTest {
     term.submit(learner, COFFEE, WRONG);
     term.waitMinutes(90);
     assertThat(term.grade(lab)).isZero();
-    assertThat(teacher.body(term.page() + "/audit")).contains("with a new account");
+    assertThat(teacher.body(term.page() + "/audit")).has(mainText("with a new account"));
   }
 
   @Test
@@ -272,7 +278,7 @@ class AssessedExerciseTest {
         term.in(60));
     learner.post("/en/quizzes/" + QUIZ, "answer", "2");
 
-    assertThat(classmate.body(term.page())).contains("1 / 1", "Your answer:");
+    assertThat(classmate.body(term.page())).has(mainText("1 / 1", "Your answer:"));
     assertThat(term.grade(exam)).isZero();
   }
 }

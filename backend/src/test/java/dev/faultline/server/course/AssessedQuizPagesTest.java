@@ -1,5 +1,11 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.oneElement;
+import static dev.faultline.server.fixture.Html.textOnce;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.infrastructure.visitor.AccountRole;
@@ -38,24 +44,24 @@ class AssessedQuizPagesTest {
     String exam = term.assign("QUIZ:" + quiz, "assessed", "true");
 
     assertThat(learner.body(url + "?answer=2"))
-        .doesNotContain("look the same", "Correct", "\"right\"");
+        .has(noText("look the same", "Correct")).doesNotContain("\"right\"");
     learner.post(url, "answer", "2");
     String afterRight =
         learner.body("/api/courses/" + author.id() + "/grades") + learner.body("/api/progress");
     assertThat(learner.body(url))
-        .contains("Your answer is recorded")
-        .doesNotContain("look the same");
+        .has(mainText("Your answer is recorded"))
+        .has(noText("look the same"));
     learner.post(url, "answer", "1");
 
     assertThat(
             learner.body("/api/courses/" + author.id() + "/grades") + learner.body("/api/progress"))
         .isEqualTo(afterRight);
     assertThat(teacher.body(term.learnerPage()))
-        .contains("Correct. The client cannot tell.", "Incorrect. No.");
-    assertThat(teacher.body(term.page() + "/progress")).contains("class=\"stuck\"");
+        .has(mainText("Correct. The client cannot tell.", "Incorrect. No."));
+    assertThat(teacher.body(term.page() + "/progress")).has(elements(".stuck"));
     assertThat(learner.body("/api/mine.zip")).contains("quiz-answers.csv");
     term.waitMinutes(90);
-    assertThat(learner.body(url + "?answer=2")).contains("look the same");
+    assertThat(learner.body(url + "?answer=2")).has(mainText("look the same"));
     learner.post(url, "answer", "2");
     assertThat(term.grade(exam)).isZero();
   }
@@ -66,14 +72,14 @@ class AssessedQuizPagesTest {
 
     learner.post(url, "answer", "2");
 
-    assertThat(learner.body("/en/mine")).containsOnlyOnce("/en/lessons/" + author.published());
+    assertThat(learner.body("/en/mine")).has(oneElement("[href*='/en/lessons/" + author.published() + "']"));
   }
 
   @Test
   void itemsAreHiddenFromPublicationUntilTheStart() {
     String exercise = author.published() + "/call";
     assertThat(teacher.body(term.page() + "/assignments/new"))
-        .contains("QUIZ:" + quiz, "are public");
+        .has(elements("[value='QUIZ:" + quiz + "']")).has(mainText("are public"));
     String exam =
         term.assign(
             "QUIZ:" + quiz,
@@ -91,7 +97,7 @@ class AssessedQuizPagesTest {
     for (int wait : List.of(0, 15)) {
       term.waitMinutes(wait);
       assertThat(learner.body(lesson) + learner.body(term.page()))
-          .doesNotContain("A request times out", "data-exercise");
+          .has(noText("A request times out")).has(noElement("[data-exercise]"));
       assertThat(
               List.of(
                   url + "?answer=2",
@@ -101,7 +107,7 @@ class AssessedQuizPagesTest {
     }
     learner.post(term.page() + "/assignments/" + exam + "/start");
     assertThat(learner.body(lesson))
-        .contains("A request times out", "Submit answer", "data-exercise");
+        .has(mainText("A request times out", "Submit answer")).has(elements("[data-exercise]"));
   }
 
   @Test
@@ -126,7 +132,7 @@ class AssessedQuizPagesTest {
 
     assertThat(statuses.stream().map(CompletableFuture::join))
         .containsExactlyInAnyOrder(303, 303, 303, 409, 409, 409);
-    assertThat(learner.body(url)).contains("Attempts used: 1 of 1");
+    assertThat(learner.body(url)).has(mainText("Attempts used: 1 of 1"));
   }
 
   @ParameterizedTest
@@ -144,10 +150,10 @@ class AssessedQuizPagesTest {
                 : text.replace("[x]", "[ ]").replace("[ ] No.", "[x] It did not."));
     author.publish();
     assertThat(learner.post(url + "?version=0", "answer", "2").getResponseBody())
-        .contains("options have changed");
+        .has(mainText("options have changed"));
     term.waitMinutes(90);
     String preview = teacher.body(term.page() + "/regrade");
-    assertThat(preview).contains("Lea", "0% → 100%");
+    assertThat(preview).has(mainText("Lea", "0% → 100%"));
     assertThat(term.grade(exam)).isZero();
 
     teacher.post(
@@ -156,7 +162,7 @@ class AssessedQuizPagesTest {
         preview.replaceFirst("(?s).*name=\"run\" value=\"([^\"]+).*", "$1"));
 
     assertThat(term.grade(exam)).isEqualTo(100);
-    assertThat(teacher.body(term.page() + "/audit")).contains("corrected key");
+    assertThat(teacher.body(term.page() + "/audit")).has(mainText("corrected key"));
   }
 
   @Test
@@ -178,16 +184,16 @@ class AssessedQuizPagesTest {
     author.edit(TestAuthor.TEXT, text -> text.replace("[ ] Four", "[x] Four"));
     author.check();
     assertThat(teacher.body(author.base() + "/publish"))
-        .contains("from single choice to multiple choice", "NAME any");
+        .has(mainText("from single choice to multiple choice", "NAME any"));
     author.publish();
-    assertThat(teacher.body(term.page() + "/regrade")).contains("as single choice", "NAME any");
+    assertThat(teacher.body(term.page() + "/regrade")).has(mainText("as single choice", "NAME any"));
     author.edit(TestAuthor.TEXT, text -> text.replace("first fixed", "first fixed any"));
     author.publish();
     term.applyQuizKeys();
 
     assertThat(all).map(it -> it.grade(exam)).containsExactly(0.0, 100.0, 100.0);
     assertThat(learner.body(url + "?answer=3"))
-        .contains("type=\"radio\"", "data-result=\"correct\"");
+        .has(elements("[type=radio]", "[data-result=correct]"));
   }
 
   @Test
@@ -217,7 +223,7 @@ class AssessedQuizPagesTest {
             .toArray(String[]::new));
 
     assertThat(displayed.getFirst()).hasSize(3).isEqualTo(displayed.getLast());
-    assertThat(teacher.body(term.learnerPage())).contains("Correct. StepC | StepA | StepB");
+    assertThat(teacher.body(term.learnerPage())).has(mainText("Correct. StepC | StepA | StepB"));
   }
 
   @Test
@@ -240,7 +246,7 @@ class AssessedQuizPagesTest {
         .isEqualTo(400);
     term.waitMinutes(90);
     teacher.post(term.page() + "/copy", "title", "Next term", "firstDay", "2100-01-01");
-    assertThat(learner.body(url + "?answer=2")).doesNotContain("look the same");
+    assertThat(learner.body(url + "?answer=2")).has(noText("look the same"));
     assertThat(learner.post(url, "answer", "2").getStatus().value()).isEqualTo(409);
   }
 
@@ -262,8 +268,8 @@ class AssessedQuizPagesTest {
 
     classmate.post(url, "answer", "2");
 
-    assertThat(classmate.body(term.page())).containsOnlyOnce("1 / 1");
-    assertThat(learner.body(url + "?answer=2")).doesNotContain("look the same");
+    assertThat(classmate.body(term.page())).has(textOnce("1 / 1"));
+    assertThat(learner.body(url + "?answer=2")).has(noText("look the same"));
     assertThat(classmate.submit(exercise, TestTerm.RIGHT, "submit").getStatus().value())
         .isEqualTo(409);
     term.waitMinutes(60);

@@ -1,5 +1,7 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
@@ -27,21 +29,21 @@ class AssignmentTimerTest {
   @Test
   void timerLastsExactlyItsLimitAndItsPageFollowsAnExtension() {
     String exam = exam(COFFEE);
-    assertThat(status()).doesNotContain("data-ends");
+    assertThat(status()).has(noElement("[data-ends]"));
 
     term.start(exam);
     Instant startedAt = term.record(exam).schedule().startedAt().orElseThrow();
     assertThat(term.record(exam).closesAt()).isEqualTo(startedAt.plusSeconds(1200));
-    assertThat(status()).contains("data-ends=\"" + startedAt.plusSeconds(1200).toEpochMilli());
+    assertThat(status()).has(elements("[data-ends=" + startedAt.plusSeconds(1200).toEpochMilli() + "]"));
 
     term.waitMinutes(20);
     assertThat(term.learner().submit(COFFEE, RIGHT, "submit").getStatus().value()).isEqualTo(409);
 
     term.extend(exam, "extraMinutes", "5");
-    assertThat(status()).contains("data-ends=\"" + startedAt.plusSeconds(1500).toEpochMilli());
+    assertThat(status()).has(elements("[data-ends=" + startedAt.plusSeconds(1500).toEpochMilli() + "]"));
 
     term.waitMinutes(20);
-    assertThat(status()).doesNotContain("data-ends");
+    assertThat(status()).has(noElement("[data-ends]"));
   }
 
   @Test

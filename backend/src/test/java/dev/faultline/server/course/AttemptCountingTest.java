@@ -1,5 +1,7 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.BROKEN;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
@@ -36,10 +38,10 @@ class AttemptCountingTest {
     // Practice grades are read from a summary once their submissions have settled.
     term.waitMinutes(15);
 
-    assertThat(learner.body("/en/exercises/" + COFFEE)).doesNotContain("Your work from");
+    assertThat(learner.body("/en/exercises/" + COFFEE)).has(noText("Your work from"));
     assertThat(learner.body(term.page()))
         .has(mainText("Not submitted, or rejected"))
-        .doesNotContain(broken);
+        .has(noLink(broken));
     assertThat(TokenClient.create(server, learner).verdict(WRONG))
         .contains("This submission counts for");
     assertThat(learner.body(broken)).has(mainText("does not count"));
@@ -55,7 +57,7 @@ class AttemptCountingTest {
 
     assertThat(slow.learner().body("/en/exercises/" + COFFEE))
         .has(mainText("has not been graded yet"))
-        .doesNotContain("Your work from");
+        .has(noText("Your work from"));
     grader.releaseAll();
   }
 

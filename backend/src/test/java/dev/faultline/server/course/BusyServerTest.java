@@ -1,5 +1,7 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.Language;
@@ -83,13 +85,13 @@ class BusyServerTest {
       }
       server.clock().advanceMinutes(120);
 
-      assertThat(mira.teacher().body(mira.page())).contains("30 of 30");
+      assertThat(mira.teacher().body(mira.page())).has(mainText("30 of 30"));
       assertThat(mira.record(exam).isPending()).isTrue();
       assertThat(mira.record(exam).items().getFirst().assessed()).hasSize(1);
-      assertThat(mira.learner().body(mira.page())).contains("It is waiting to be graded");
+      assertThat(mira.learner().body(mira.page())).has(mainText("It is waiting to be graded"));
       assertThat(mira.learner().body(study.link(study.right())))
-          .contains("Your design is submitted")
-          .doesNotContain("The design passes");
+          .has(mainText("Your design is submitted"))
+          .has(noText("The design passes"));
     }
 
     try (TestServer server = TestServer.start(data, TestTerm.grader())) {

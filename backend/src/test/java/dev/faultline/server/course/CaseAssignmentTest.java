@@ -1,5 +1,10 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.oneElement;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.elements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.CaseDesign;
@@ -51,7 +56,7 @@ class CaseAssignmentTest {
   void practiceCountsAnEarlierPassAndNoLaterFailure() {
     study.submit(learner, study.right());
     assertThat(term.teacher().body(term.page() + "/assignments/" + term.course().assignment().id()))
-        .contains("value=\"" + study.item() + "\"");
+        .has(elements("[value='" + study.item() + "']"));
     String practice = term.assign(study.item());
     String exam = term.assign(study.item(), "assessed", "true");
 
@@ -59,7 +64,7 @@ class CaseAssignmentTest {
 
     assertThat(term.grade(practice)).isEqualTo(100);
     assertThat(term.grade(exam)).isZero();
-    assertThat(learner.body(term.page())).contains("Solved ", "It did not pass.", study.page());
+    assertThat(learner.body(term.page())).has(mainText("Solved ", "It did not pass.")).has(links(study.page()));
   }
 
   @Test
@@ -69,7 +74,7 @@ class CaseAssignmentTest {
     learner.body(study.page() + "/design?" + study.right().query() + "&show=run");
     study.submit(learner, study.wrong(), study.wrong(), study.otherWrong(), study.wrong());
 
-    assertThat(learner.body(study.page() + "/design")).contains("Attempts used: 2 of 2");
+    assertThat(learner.body(study.page() + "/design")).has(mainText("Attempts used: 2 of 2"));
     assertThat(study.post(learner, study.right()).getStatus().value()).isEqualTo(409);
     assertThat(term.grade(exam)).isZero();
     assertThat(learner.body("/api/progress?lang=en")).doesNotContain("\"solved");
@@ -119,10 +124,10 @@ class CaseAssignmentTest {
     assertThat(term.record(id).isPending()).isTrue();
     assertThat(term.record(id).percent()).isZero();
     assertThat(learner.body(term.page()))
-        .contains("The result appears at the deadline.")
-        .doesNotContain("Solved ");
+        .has(mainText("The result appears at the deadline."))
+        .has(noText("Solved "));
     assertThat(learner.body("/en/assigned?kind=CASE&id=" + TestCase.FIRST))
-        .contains("Only your last design counts.");
+        .has(mainText("Only your last design counts."));
     assertThat(learner.body("/api/progress?lang=en"))
         .contains("started")
         .doesNotContain("\"solved");
@@ -159,7 +164,7 @@ class CaseAssignmentTest {
     assertThat(term.grade(id)).isZero();
     term.waitMinutes(90);
     assertThat(term.grade(id)).isEqualTo(100);
-    assertThat(staffPage()).contains(study.link(study.right()));
+    assertThat(staffPage()).has(links(study.link(study.right())));
   }
 
   @Test
@@ -176,7 +181,7 @@ class CaseAssignmentTest {
     assertThat(study.post(learner, study.otherWrong()).getStatus().value()).isEqualTo(409);
     assertThat(term.grade(exam)).isEqualTo(100);
     assertThat(mate.grade(exam)).isEqualTo(100);
-    assertThat(staffPage()).contains(study.link(study.right()));
+    assertThat(staffPage()).has(links(study.link(study.right())));
   }
 
   @ParameterizedTest
@@ -188,13 +193,13 @@ class CaseAssignmentTest {
 
     study.submit(learner, study.wrong(), study.right());
 
-    assertThat(staffPage()).contains("Revealed the solution at");
+    assertThat(staffPage()).has(mainText("Revealed the solution at"));
     for (CaseDesign design : new CaseDesign[] {study.wrong(), study.right()}) {
-      assertThat(staffPage()).containsOnlyOnce(study.link(design));
+      assertThat(staffPage()).has(oneElement("[href*='" + study.link(design) + "']"));
       term.teacher().body(study.link(design));
     }
     assertThat(term.teacher().body(term.page() + "/progress?assignment=" + id))
-        .contains("Case · ", "✓⚑");
+        .has(mainText("Case · ", "✓⚑"));
   }
 
   @Test
@@ -218,9 +223,9 @@ class CaseAssignmentTest {
     term.waitMinutes(20);
     own.submit(learner, own.right());
 
-    assertThat(learner.body(lesson)).contains("Charge every customer once.", own.page());
-    assertThat(learner.body("/en/search?q=Paid+twice")).contains(lesson);
-    assertThat(learner.body("/en/mine")).contains("Paid twice");
+    assertThat(learner.body(lesson)).has(mainText("Charge every customer once.")).has(links(own.page()));
+    assertThat(learner.body("/en/search?q=Paid+twice")).has(links(lesson));
+    assertThat(learner.body("/en/mine")).has(mainText("Paid twice"));
     assertThat(term.grade(exam)).isEqualTo(100);
     assertThat(server.browser().body("/en/")).doesNotContain("Paid twice");
     assertThat(server.browser().get(own.link(own.right())).getStatus().value()).isNotEqualTo(200);

@@ -1,5 +1,9 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.CaseStudy;
@@ -60,12 +64,12 @@ class ChangedContentGradesTest {
                 .replace("[x]", "[ ]")
                 .replace("look the same.\n", "look the same.\n- [x] Four\n  > Yes.\n"));
     author.publishPrivately();
-    assertThat(learner.body(own.url("first"))).contains("Four").doesNotContain("checked");
+    assertThat(learner.body(own.url("first"))).has(mainText("Four")).has(noElement("[checked]"));
     term.applyQuizKeys();
     term.waitMinutes(62);
 
     assertThat(term.grade(exam)).isZero();
-    assertThat(learner.body(term.page())).contains("reworded or replaced").doesNotContain("Four");
+    assertThat(learner.body(term.page())).has(mainText("reworded or replaced")).has(noText("Four"));
   }
 
   @Test
@@ -77,8 +81,8 @@ class ChangedContentGradesTest {
     author.publishPrivately();
 
     assertThat(term.teacher().body(term.page() + "/regrade"))
-        .contains("reworded or replaced", "100%")
-        .doesNotContain("Four");
+        .has(mainText("reworded or replaced", "100%"))
+        .has(noText("Four"));
   }
 
   @ParameterizedTest
@@ -115,11 +119,11 @@ class ChangedContentGradesTest {
     TestCase study = TestCase.of(server, copy + "/charged-twice");
 
     assertThat(learner.body("/en/lessons/" + copy))
-        .contains("New work counts")
-        .doesNotContain("does not count");
+        .has(mainText("New work counts"))
+        .has(noText("does not count"));
     assertThat(learner.body("/en/assigned?kind=EXERCISE&id=" + copy + "/coffee"))
-        .contains("New work counts")
-        .doesNotContain("does not count");
+        .has(mainText("New work counts"))
+        .has(noText("does not count"));
     learner.post("/en/quizzes/" + copy + "/duplicate-request", "answer", "2");
     String pass = term.submit(learner, copy + "/coffee", TestTerm.RIGHT);
     study.submit(learner, study.right());
@@ -127,7 +131,7 @@ class ChangedContentGradesTest {
     assertThat(term.grade(lab)).isEqualTo(100);
     term.saveForLearner("/removal");
     assertThat(term.grade(lab)).isEqualTo(100);
-    assertThat(term.teacher().body(pass.replace("/en", term.page()))).contains(TestTerm.RIGHT);
+    assertThat(term.teacher().body(pass.replace("/en", term.page()))).has(mainText(TestTerm.RIGHT));
   }
 
   @Test
@@ -151,11 +155,11 @@ class ChangedContentGradesTest {
                 .replace("timeout: 2s", "timeout: 1900ms"));
     author.check();
     assertThat(author.browser().body(author.base() + "/publish"))
-        .contains("0% → 100%", "100% → 0%")
-        .doesNotContain("No existing grade");
+        .has(mainText("0% → 100%", "100% → 0%"))
+        .has(noText("No existing grade"));
     author.publishPrivately();
     assertThat(List.of(term.grade(exam), abel.grade(exam))).containsExactly(100.0, 0.0);
-    assertThat(term.teacher().body(term.page() + "/regrade")).contains("judge differently: 2");
+    assertThat(term.teacher().body(term.page() + "/regrade")).has(mainText("judge differently: 2"));
     term.save("/regrade/cases");
 
     assertThat(List.of(term.grade(exam), abel.grade(exam))).containsExactly(0.0, 100.0);
@@ -203,7 +207,7 @@ class ChangedContentGradesTest {
 
     term.submit(learner, TestTerm.COFFEE, TestTerm.RIGHT);
     assertThat(term.record(lab).summary()).isEqualTo("?");
-    assertThat(term.teacher().body(term.page() + "/waiting")).contains("after an override");
+    assertThat(term.teacher().body(term.page() + "/waiting")).has(mainText("after an override"));
 
     term.override(lab, "50", "item", item);
     assertThat(term.record(lab).summary()).isEqualTo("50*");
@@ -220,10 +224,10 @@ class ChangedContentGradesTest {
             term.teacher()
                 .post(settings, "title", "T", "timeZone", "Europe/London", "_revision", revision)
                 .getResponseBody())
-        .contains("Deadline in the new time zone", "(Europe/London)", "keepsLocalTimes");
+        .has(mainText("Deadline in the new time zone", "(Europe/London)")).has(elements("[name=keepsLocalTimes]"));
     term.save("/settings", "title", "T", "timeZone", "Europe/London", "keepsLocalTimes", "on");
 
-    assertThat(learner.body(term.page())).contains("Due " + due);
+    assertThat(learner.body(term.page())).has(mainText("Due " + due));
     assertThat(term.record(lab).assignment().latePolicy().zone().getId())
         .isEqualTo("Europe/London");
   }

@@ -1,5 +1,6 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,7 +43,7 @@ class ClaimedAddressTest {
     assertThat(mira.body(exam.path())).has(mainText("Lucid"));
     assertThat(teacher.body(term.page() + "/members"))
         .has(mainText("mira@example.org"))
-        .doesNotContain("Learners to confirm", ".invalid");
+        .has(noText("Learners to confirm", ".invalid"));
   }
 
   @Test

@@ -1,5 +1,9 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.mainText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -69,7 +73,7 @@ class ClassListPagesTest {
 
     assertThat(refused)
         .has(mainText("Nothing was imported", "B (Email 1), C (Email 2)"))
-        .doesNotContain("<i>Mira");
+        .has(noElement("i:contains(Mira)"));
     assertThat(secondPreview).has(mainText("were not applied"));
     assertThat(all()).hasSize(2);
     assertThat(applySecondAddress(preview, secondPreview)).has(mainText("1 added"));
@@ -84,11 +88,11 @@ class ClassListPagesTest {
 
     assertThat(shown)
         .has(mainText("Nothing was imported", "a guess: Cyrillic"))
-        .contains("?encoding=GB18030")
-        .doesNotContain("??roster");
+        .has(links("?encoding=GB18030"))
+        .has(noText("??roster"));
     assertThat(teacher.body(preview + "?encoding=windows-1252"))
         .has(mainText("Encoding: Western"))
-        .contains("<td>Âåðà", "value=\"windows-1252\"");
+        .has(elements("td:contains(Âåðà)", "[value=windows-1252]"));
     assertThat(teacher.get(preview + "?encoding=none").getStatus().value()).isEqualTo(400);
     teacher.post(
         preview, "encoding", "windows-1251", "apply", Html.first(shown, "[name=apply]").val());
@@ -100,11 +104,11 @@ class ClassListPagesTest {
     assertThat(upload(REGISTRAR, Charset.forName("GB18030")))
         .as("a list that is too short to recognise")
         .has(mainText("Nothing was imported"))
-        .contains("?encoding=GB18030");
+        .has(links("?encoding=GB18030"));
     assertThat(upload(REGISTRAR + "00125,张建国\n00126,王小明\n00127,李文华\n", Charset.forName("GB18030")))
         .has(mainText("4 added", "a guess: Simplified Chinese"))
         .containsPattern("class-lists/[\\w-]{36}\\?encoding=");
-    assertThat(upload(REGISTRAR)).doesNotContain("a guess");
+    assertThat(upload(REGISTRAR)).has(noText("a guess"));
     assertThat(upload(REGISTRAR + "00124,Teo\b\n")).has(mainText("Line 3", "U+0008"));
   }
 
@@ -113,7 +117,7 @@ class ClassListPagesTest {
     String preview = find(upload(AMBIGUOUS), "(/class-lists/[^\"]+)");
     TestCourse other = TestCourse.create(server);
 
-    assertThat(teacher.body(page + preview + "?omit")).contains("mira@x.org");
+    assertThat(teacher.body(page + preview + "?omit")).has(mainText("mira@x.org"));
     assertThat(teacher.get(page + preview + "?sheet=7").getStatus().value()).isEqualTo(400);
     assertThat(
             other
@@ -183,7 +187,7 @@ class ClassListPagesTest {
     assertThat(rosterEntry().id()).isEqualTo(course.member().id());
     assertThat(rosterEntry().email()).isEqualTo(course.member().email());
     assertThat(all()).hasSize(2);
-    assertThat(learner.body(page)).contains("Oral exam");
+    assertThat(learner.body(page)).has(mainText("Oral exam"));
     assertThat(
             assignments
                 .schedule(MemberScope.only(course.member()))
@@ -219,7 +223,7 @@ class ClassListPagesTest {
 
     teacher.post(page + "/matches", "reject", rob.toString());
 
-    assertThat(teacher.body(page + "/members")).doesNotContain("Learners to confirm");
+    assertThat(teacher.body(page + "/members")).has(noText("Learners to confirm"));
   }
 
   @Test
@@ -229,7 +233,7 @@ class ClassListPagesTest {
     override(course.member(), "Was ill");
 
     assertThat(match()).has(mainText("both have an override"));
-    assertThat(teacher.body(page + "/members/" + rosterEntry().id())).contains("Oral exam");
+    assertThat(teacher.body(page + "/members/" + rosterEntry().id())).has(elements("[name=reason][value='Oral exam']"));
     assertThat(learner.body(page)).has(mainText("Was ill")).doesNotContain("Oral exam");
   }
 

@@ -1,5 +1,8 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainTextInOrder;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,7 +33,7 @@ class CoursePagesTest extends WithServer {
     early.post(link);
     course.instructor().browser().post(page(course) + "/join-link");
 
-    assertThat(early.body(page(course))).contains("Week 1").doesNotContain("/join/");
+    assertThat(early.body(page(course))).has(mainText("Week 1")).doesNotContain("/join/");
     assertThat(
             TestAccounts.signedIn(server, "Late", AccountRole.LEARNER)
                 .browser()
@@ -47,7 +50,7 @@ class CoursePagesTest extends WithServer {
 
     assertThat(term.learner().body(term.page()))
         .has(mainText("No grade counts"))
-        .doesNotContain("Total so far");
+        .has(noText("Total so far"));
     assertThat(term.json("/grades").path(0).path("total").isNull()).isTrue();
     term.override(assignment, "0");
     assertThat(term.learner().body(term.page())).has(mainText("Total so far: 0%"));
@@ -74,10 +77,10 @@ class CoursePagesTest extends WithServer {
         "yes");
 
     assertThat(term.teacher().body(term.page()))
-        .containsSubsequence("Needs attention", "“Exams” has no assignment", "Week 1", "Labs · ")
-        .doesNotContain("“Labs” has no");
+        .has(mainTextInOrder("Needs attention", "“Exams” has no assignment", "Week 1", "Labs · "))
+        .has(noText("“Labs” has no"));
     term.assign("QUIZ:" + TestTerm.QUIZ, "category", "Exams");
-    assertThat(term.teacher().body(term.page())).doesNotContain("has no assignment");
+    assertThat(term.teacher().body(term.page())).has(noText("has no assignment"));
   }
 
   @Test
@@ -114,7 +117,7 @@ class CoursePagesTest extends WithServer {
     assertThat(late).has(mainText("8 / 10", "2 days late"));
     assertThat(learner.body(page(course)))
         .has(mainText("10 / 10", "extension"))
-        .doesNotContain("days late");
+        .has(noText("days late"));
     assertThat(teacher.body(assignment)).has(mainText(course.member().name()));
   }
 
@@ -163,7 +166,7 @@ class CoursePagesTest extends WithServer {
     assertThat(page.getStatus().value()).isEqualTo(400);
     assertThat(page.getResponseBody())
         .has(mainText("2020-01-01 00:00 is before"))
-        .contains("&lt;Week 2&gt;", "value=\"77\"");
+        .has(elements("[value='<Week 2>']", "[value=77]"));
   }
 
   @Test
@@ -190,7 +193,7 @@ class CoursePagesTest extends WithServer {
         .contains("Exam", "\"weight\":3", "\"opensAt\":\"2198-12-31T16:00:00Z\"", "/join/");
     assertThat(other.body(api)).contains("Week 1").doesNotContain("Exam", "/join/");
     assertThat(other.body(api + "/grades")).contains("Other").doesNotContain("Lea\"");
-    assertThat(other.body(page(course))).doesNotContain("Exam");
+    assertThat(other.body(page(course))).has(noText("Exam"));
   }
 
   @Test
@@ -256,7 +259,7 @@ class CoursePagesTest extends WithServer {
     teacher.post(page(course) + "/deletion", "title", "Distributed");
     assertThat(teacher.body("/en/courses")).has(mainText("Distributed Systems"));
     teacher.post(page(course) + "/deletion", "title", "Distributed Systems");
-    assertThat(teacher.body("/en/courses")).doesNotContain("Distributed Systems");
+    assertThat(teacher.body("/en/courses")).has(noText("Distributed Systems"));
   }
 
   private static String page(TestCourse course) {

@@ -1,5 +1,7 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.QUIZ;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
@@ -40,8 +42,8 @@ class CourseRecordsTest {
     term.signIn(anonymous).post(term.joinLink());
 
     assertThat(term.grade(lab)).isZero();
-    assertThat(anonymous.body(term.page())).contains("Copied");
-    assertThat(teacher.body(term.page() + "/audit")).contains("Copied", "Deleted the account");
+    assertThat(anonymous.body(term.page())).has(mainText("Copied"));
+    assertThat(teacher.body(term.page() + "/audit")).has(mainText("Copied", "Deleted the account"));
   }
 
   @Test
@@ -52,13 +54,13 @@ class CourseRecordsTest {
     learner.post(failure + "/solution");
     term.submit(learner, "paxos/node", RIGHT);
     learner.post("/en/quizzes/" + QUIZ, "answer", "2");
-    assertThat(learner.body("/en/mine/deletion")).contains("until its owner deletes the course");
+    assertThat(learner.body("/en/mine/deletion")).has(mainText("until its owner deletes the course"));
 
     learner.post("/en/mine/deletion", "sure", "yes");
 
     assertThat(term.grade(lab)).isEqualTo(100);
-    assertThat(teacher.body(pass.replace("/en", term.page()))).contains(RIGHT);
-    assertThat(teacher.body(term.learnerPage())).contains("Revealed the solution of stage 1");
+    assertThat(teacher.body(pass.replace("/en", term.page()))).has(mainText(RIGHT));
+    assertThat(teacher.body(term.learnerPage())).has(mainText("Revealed the solution of stage 1"));
     assertThat(storedExercises()).containsExactly(COFFEE, COFFEE);
     assertThat(
             teacher
@@ -104,7 +106,7 @@ class CourseRecordsTest {
         .isEqualTo(404);
     assertThat(learner.post(term.joinLink()).getStatus().value()).isEqualTo(403);
     teacher.post(term.learnerPage() + "/restoration");
-    assertThat(learner.body(term.page())).contains("10 / 10");
+    assertThat(learner.body(term.page())).has(mainText("10 / 10"));
   }
 
   @ParameterizedTest
@@ -121,13 +123,13 @@ class CourseRecordsTest {
     String person =
         (isAccountDeleted ? term.course().member().id() : term.course().learner().account().id())
             .toString();
-    assertThat(admin.body(search)).contains(person);
+    assertThat(admin.body(search)).has(elements("[name=person][value='" + person + "']"));
 
     admin.post("/en/admin/erasure", "person", person, "reason", "Request " + lab);
 
-    assertThat(admin.body(search)).contains("Nobody matches", "Request " + lab);
+    assertThat(admin.body(search)).has(mainText("Nobody matches", "Request " + lab));
     assertThat(teacher.body(term.page() + "/audit"))
-        .contains("Root", "has been erased")
+        .has(mainText("Root", "has been erased"))
         .doesNotContain("Was ill", "For Lea");
     assertThat(term.json("/grades").size()).isZero();
     assertThat(storedExercises()).isEmpty();

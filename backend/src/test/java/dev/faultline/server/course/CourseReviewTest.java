@@ -1,5 +1,10 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,9 +56,9 @@ class CourseReviewTest {
 
     assertThat(page.getResponseBody())
         .has(mainText("Retries"))
-        .doesNotContain("data-worker", "data-public");
+        .has(noElement("[data-worker]", "[data-public]"));
     assertThat(page.getResponseHeaders().getCacheControl()).doesNotContain("public");
-    assertThat(learner.body("/en/lessons/hello-fault")).contains("data-worker", "data-public");
+    assertThat(learner.body("/en/lessons/hello-fault")).has(elements("[data-worker]", "[data-public]"));
   }
 
   @Test
@@ -68,11 +73,11 @@ class CourseReviewTest {
 
     assertThat(learner.body("/en/review"))
         .has(mainText("A courier"))
-        .doesNotContain("Retries", "/lessons/", "Duplicates");
+        .doesNotContain("Retries", "Duplicates").has(noLink("/lessons/"));
     ReviewForm transfer = ReviewForm.of(learner, author.published() + "/parcel");
     assertThat(transfer.answer("2"))
         .has(mainText("limits time", "identifies the order", "saves reads"))
-        .contains(author.published() + "#duplicates");
+        .has(links(author.published() + "#duplicates"));
 
     server
         .context()
@@ -102,7 +107,7 @@ class CourseReviewTest {
                 + learner.body(result)
                 + learner.body("/en/mine"))
         .has(mainText(UNAVAILABLE))
-        .doesNotContain(EXPLANATION, "A request times out");
+        .has(noText(EXPLANATION, "A request times out"));
     term.waitMinutes(90);
     assertThat(learner.body(result)).has(mainText(EXPLANATION));
   }
@@ -123,7 +128,7 @@ class CourseReviewTest {
         "opens",
         term.in(10));
 
-    assertThat(open.answer("2")).has(mainText(UNAVAILABLE)).doesNotContain("review-verdict");
+    assertThat(open.answer("2")).has(mainText(UNAVAILABLE)).has(noElement(".review-verdict"));
   }
 
   @Test
@@ -138,12 +143,12 @@ class CourseReviewTest {
     author.publish();
     assertThat(open.answer("2"))
         .has(mainText("have changed", "Question 1 of 1"))
-        .doesNotContain("review-verdict");
+        .has(noElement(".review-verdict"));
 
     author.edit(TestAuthor.TEXT, text -> text.replaceAll("(?s):::quiz first.*?\n:::\n", ""));
     author.publish();
     assertThat(open.answer("2")).has(mainText(UNAVAILABLE, "nothing to review"));
-    assertThat(learner.body("/en/mine")).doesNotContain("Weak topics");
+    assertThat(learner.body("/en/mine")).has(noText("Weak topics"));
   }
 
   private void makeMistake(String id) {

@@ -1,5 +1,6 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.ContentNamespace;
@@ -77,8 +78,8 @@ class CourseSearchTest extends WithServer {
     String draft = ContentNamespace.draft(author.id()).qualify("my-retries");
     String published = author.published();
 
-    assertThat(author.browser().body("/en/lessons/" + draft)).contains("quokka");
-    assertThat(author.browser().body("/en/quizzes/" + draft + "/pick?answer=2")).contains("wombat");
+    assertThat(author.browser().body("/en/lessons/" + draft)).has(mainText("quokka"));
+    assertThat(author.browser().body("/en/quizzes/" + draft + "/pick?answer=2")).has(mainText("wombat"));
     assertThat(term.learner().body("/en/lessons/" + published)).doesNotContain("quokka");
     assertThat(finds(term.learner(), "quokka")).isFalse();
     for (String lesson : List.of(draft, published)) {

@@ -1,5 +1,8 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
@@ -62,8 +65,8 @@ class CourseStaffTest {
     for (String route : List.of("", "/progress", "/violations", "/gradebook", "/audit")) {
       assertThat(learner.body(term.page() + route))
           .as(route)
-          .contains("/gradebook")
-          .doesNotContain("/regrade", "/join/");
+          .has(links("/gradebook"))
+          .has(noLink("/regrade")).doesNotContain("/join/");
     }
     for (String route :
         List.of(
@@ -91,10 +94,10 @@ class CourseStaffTest {
     assertThat(term.grade(lab)).isEqualTo(25);
     assertThat(learner.body(term.page()))
         .has(mainText("5 / 10", "Right idea"))
-        .contains("Use &lt;ids&gt;");
+        .has(mainText("Use <ids>"));
     assertThat(teacher.body(code))
-        .contains("Use &lt;ids&gt;")
-        .doesNotContain("matches a published");
+        .has(mainText("Use <ids>"))
+        .has(noText("matches a published"));
     assertThat(teacher.body(term.page() + "/audit")).has(mainText(COFFEE, "from 0% to 50%"));
   }
 
@@ -137,7 +140,7 @@ class CourseStaffTest {
     assertThat(copy).startsWith("/en/courses/");
     assertThat(old.teacher().body(copy))
         .has(mainText("Due 2020-07-12 23:59", "Assessed"))
-        .doesNotContain("cannot open all");
+        .has(noText("cannot open all"));
     assertThat(old.teacher().body(copy + "/gradebook")).has(mainText("no learners"));
   }
 

@@ -1,5 +1,6 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.CourseCatalogue;
@@ -34,7 +35,7 @@ class EarnedMarksTest {
     Exercise coffee = site.exercise(TestTerm.COFFEE).orElseThrow();
     String lab = term.assign("EXERCISE:" + coffee.id());
     String page = submit(coffee, coffee.starter());
-    assertThat(learner.body(page)).contains("no longer earns points");
+    assertThat(learner.body(page)).has(mainText("no longer earns points"));
 
     for (ExerciseStageText stage : coffee.stages()) {
       learner.post(page + "/solution");
@@ -43,9 +44,9 @@ class EarnedMarksTest {
     }
 
     assertThat(term.record(lab).items().getFirst().passingSubmission()).isPresent();
-    assertThat(learner.body(term.page())).contains("It earns 0%");
+    assertThat(learner.body(term.page())).has(mainText("It earns 0%"));
     assertThat(term.teacher().body(term.page() + "/solution-use"))
-        .contains(term.course().member().name());
+        .has(mainText(term.course().member().name()));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
@@ -40,7 +42,7 @@ class ExtensionTest {
     term.extend(exam, "due", deadline(exam), "extraMinutes", "30");
     assertThat(window(exam)).isEqualTo(later + ", 80 min, 3 attempts");
     assertThat(teacher.body(page(exam) + "/extensions?member=" + term.course().member().id()))
-        .contains("value=\"" + later.replace(' ', 'T'), "value=\"30\"", "value=\"2\"");
+        .has(elements("[value='" + later.replace(' ', 'T') + "']", "[value=30]", "[value=2]"));
 
     term.extend(
         exam, "complete", "yes", "due", deadline(exam), "extraMinutes", "30", "extraAttempts", "");
@@ -100,7 +102,7 @@ class ExtensionTest {
 
     term.extend(exam, "due", term.in(70));
     assertThat(teacher.body(page(exam)) + teacher.body(term.page()))
-        .doesNotContain("of these 60 minutes", "cuts off");
+        .has(noText("of these 60 minutes", "cuts off"));
   }
 
   @Test
@@ -126,7 +128,7 @@ class ExtensionTest {
     assertThat(refused.getStatus().value()).isEqualTo(400);
     assertThat(refused.getResponseBody())
         .has(mainText("is not later than the deadline"))
-        .contains("value=\"25\"");
+        .has(elements("[value=25]"));
     assertThat(window(exam)).contains("50 min");
   }
 
@@ -166,7 +168,7 @@ class ExtensionTest {
   void accommodationMovesADeadlineThatWouldCutItOff() {
     accommodate("1.5");
     String exam = exam(60, 60);
-    assertThat(learner.body(term.page())).doesNotContain("leaves only 60", "leaves only 59");
+    assertThat(learner.body(term.page())).has(noText("leaves only 60", "leaves only 59"));
 
     term.start(exam);
     term.waitMinutes(85);

@@ -1,5 +1,9 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.elements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.Submission;
@@ -50,8 +54,8 @@ class FinalGradeTest {
     gradeWith(ScriptedGrader::runnerFailed, ScriptedGrader::passed);
 
     assertThat(term.learner().body(submit() + "/events"))
-        .contains("data-kind=\"passed\"")
-        .doesNotContain("inconclusive");
+        .has(elements("[data-kind=passed]"))
+        .has(noText("inconclusive"));
     assertFinalGrade(100);
   }
 
@@ -85,7 +89,7 @@ class FinalGradeTest {
           throw new IllegalStateException("a bug in the grader");
         },
         it -> gradings.get() == 2 ? ScriptedGrader.runnerFailed(it) : ScriptedGrader.passed(it));
-    assertThat(term.learner().body(submit() + "/events")).contains("data-kind=\"inconclusive\"");
+    assertThat(term.learner().body(submit() + "/events")).has(elements("[data-kind=inconclusive]"));
 
     for (int delay = 0; delay < 2; delay++) {
       awaitDueJobs();
@@ -112,7 +116,7 @@ class FinalGradeTest {
         it ->
             gradings.incrementAndGet() == 2 ? ScriptedGrader.runnerFailed(it) : passesOneFamily(it);
 
-    assertThat(term.learner().body(submit() + "/events")).contains("data-kind=\"inconclusive\"");
+    assertThat(term.learner().body(submit() + "/events")).has(elements("[data-kind=inconclusive]"));
     awaitDueJobs();
     assertThat(isPending()).isTrue();
     term.server().context().getBean(GradingJobLeases.class).expireAll();
@@ -179,9 +183,9 @@ class FinalGradeTest {
 
     assertThat(gradings).hasValue(1);
     assertThat(term.learner().body("/en/submissions/" + id))
-        .contains("has been corrected")
-        .doesNotContain("Submit again");
-    assertThat(term.teacher().body(term.page())).contains("Spec.java:17");
+        .has(mainText("has been corrected"))
+        .has(noText("Submit again"));
+    assertThat(term.teacher().body(term.page())).has(mainText("Spec.java:17"));
 
     author.edit(
         TestAuthor.FOLDER + "/call/exercise.yaml",
@@ -190,7 +194,7 @@ class FinalGradeTest {
     term.finishGrading();
 
     assertThat(term.grade(lab)).isEqualTo(100);
-    assertThat(term.teacher().body(term.page())).doesNotContain("Spec.java:17");
+    assertThat(term.teacher().body(term.page())).has(noText("Spec.java:17"));
   }
 
   @Test
@@ -200,8 +204,8 @@ class FinalGradeTest {
     String page = submit();
     awaitDueJobs();
 
-    assertThat(term.learner().body(page)).contains("has been corrected");
-    assertThat(term.teacher().body(term.page())).contains("Spec.java:17");
+    assertThat(term.learner().body(page)).has(mainText("has been corrected"));
+    assertThat(term.teacher().body(term.page())).has(mainText("Spec.java:17"));
     assertThat(jobs("kind = 'EXTENDED_CHECK'")).isEqualTo(1);
   }
 
@@ -212,7 +216,7 @@ class FinalGradeTest {
     String page = submit();
 
     assertFinalGrade(100);
-    assertThat(term.learner().body(page)).contains("data-look=\"held\"");
+    assertThat(term.learner().body(page)).has(elements("[data-look=held]"));
   }
 
   @Test
@@ -224,8 +228,8 @@ class FinalGradeTest {
 
     assertFinalGrade(100);
     assertThat(term.learner().body(page))
-        .contains("data-kind=\"passed\"")
-        .doesNotContain("data-look=\"held\"");
+        .has(elements("[data-kind=passed]"))
+        .has(noElement("[data-look=held]"));
   }
 
   @Test

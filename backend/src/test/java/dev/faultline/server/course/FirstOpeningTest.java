@@ -1,5 +1,7 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.TestTerm;
@@ -24,7 +26,7 @@ class FirstOpeningTest extends WithServer {
         "2090-02-10T17:00");
 
     assertThat(term.learner().body(term.page()))
-        .contains("The first assignment opens on 2090-02-06 09:00")
-        .doesNotContain("no assignments yet");
+        .has(mainText("The first assignment opens on 2090-02-06 09:00"))
+        .has(noText("no assignments yet"));
   }
 }

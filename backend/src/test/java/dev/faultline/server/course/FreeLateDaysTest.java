@@ -1,5 +1,6 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.QUIZ;
@@ -100,7 +101,7 @@ class FreeLateDaysTest {
     assertThat(term.teacher().body(copy.replace("/en/", "/api/")))
         .contains("\"freeLateDays\":4", "\"usesFreeLateDays\":true");
     assertThat(term.teacher().body(term.page() + "/audit")).has(mainText("from 0 to 4"));
-    assertThat(term.teacher().body(term.page() + "/gradebook")).contains("<td>4</td>");
+    assertThat(term.teacher().body(term.page() + "/gradebook")).has(elementWithText("td", "4"));
   }
 
   private String assign(String item, String... fields) {

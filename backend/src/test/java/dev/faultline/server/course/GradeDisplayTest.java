@@ -1,5 +1,9 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.textOnce;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.BROKEN;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
@@ -45,7 +49,7 @@ class GradeDisplayTest {
                 teacher.body(term.page()),
                 teacher.body(term.page() + "/audit")))
         .allMatch(it -> it.contains(percent + "%"));
-    assertThat(teacher.body(term.page() + "/gradebook")).contains(">" + percent + "*<");
+    assertThat(teacher.body(term.page() + "/gradebook")).has(elementWithText("td", percent + "*"));
     assertThat(csv("moodle")).contains("," + percent + ",");
     assertThat(csv("canvas")).contains("," + points + ",");
     assertThat(term.grade(lab)).isEqualTo(Double.parseDouble(percent));
@@ -66,7 +70,7 @@ class GradeDisplayTest {
     term.submit(learner, COFFEE, RIGHT);
 
     assertThat(term.grade(lab)).isEqualTo(99.99);
-    assertThat(learner.body(term.page())).has(mainText("99.99%")).doesNotContain("100%");
+    assertThat(learner.body(term.page())).has(mainText("99.99%")).has(noText("100%"));
   }
 
   @Test
@@ -78,7 +82,7 @@ class GradeDisplayTest {
     assertThat(term.grade(lab)).isEqualTo(100);
     assertThat(learner.body(term.page())).has(mainText("0.5 / 0.5"));
     assertThat(teacher.body(term.page())).has(mainText("0.5 points"));
-    assertThat(teacher.body(term.page() + "/assignments/" + lab)).contains("value=\"0.5\"");
+    assertThat(teacher.body(term.page() + "/assignments/" + lab)).has(elements("[value='0.5']"));
     assertThat(term.json("").toString()).contains("\"points\":0.5}", "\"points\":100}");
     assertThat(csv("canvas")).contains(",0.5,100", ",0.50,\r\n");
   }
@@ -126,7 +130,7 @@ class GradeDisplayTest {
 
     assertThat(teacher.body(term.page()))
         .has(mainText("Submitted: 2 of 3", "graded: 50%", "Submitted: 0 of 3"))
-        .containsOnlyOnce("Mean of");
+        .has(textOnce("Mean of"));
   }
 
   @Test
@@ -137,7 +141,7 @@ class GradeDisplayTest {
 
     assertThat(teacher.body(term.page()))
         .has(mainText("Submitted: 1 of 1"))
-        .doesNotContain("Mean of");
+        .has(noText("Mean of"));
   }
 
   private String csv(String format) {

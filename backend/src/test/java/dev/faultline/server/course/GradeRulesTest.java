@@ -1,5 +1,8 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.textOnce;
+import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -41,9 +44,9 @@ class GradeRulesTest {
 
     assertThat(term.learner().body(term.learnerPage() + "/total"))
         .has(mainText("Dropped:", "Not due:", "no grade yet"))
-        .contains("(&lt;i&gt;Labs 90 × 30 + Midterm 70 × 20) ÷ 50 = <b>82</b>");
+        .has(mainText("(<i>Labs 90 × 30 + Midterm 70 × 20) ÷ 50 = 82")).has(elementWithText("b", "82"));
     assertThat(term.teacher().body(term.page() + "/gradebook"))
-        .contains("<td>(40*)</td>", "<td>90</td>");
+        .has(elementWithText("td", "(40*)")).has(elementWithText("td", "90"));
     assertThat(
             term.withNewLearner("Max")
                 .learner()
@@ -62,7 +65,7 @@ class GradeRulesTest {
     assertThat(preview).has(mainText("add up to 90"));
     assertThat(post("name1", "Labs", "save", "yes"))
         .has(mainText("both a name and a weight"))
-        .contains("value=\"Labs\"");
+        .has(elements("[value=Labs]"));
     assertThat(
             post(
                 "name1",
@@ -90,7 +93,7 @@ class GradeRulesTest {
         .doesNotContain(".00");
     assertThat(term.teacher().body(term.page() + "/gradebook.csv?unfinished=true&format=canvas"))
         .contains("EX");
-    assertThat(term.teacher().body(term.page() + "/audit")).containsOnlyOnce("Conference");
+    assertThat(term.teacher().body(term.page() + "/audit")).has(textOnce("Conference"));
     term.saveForLearner("/excusals/" + id, "excused", "no");
     assertThat(term.grade(id)).isEqualTo(37);
   }

@@ -1,5 +1,9 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,10 +50,10 @@ class KeptWorkTest {
     assertThat(review.grade(lea).awaitsMark()).isTrue();
     Map.of(ida, review.markPage(lea), lea.learner(), review.path())
         .forEach((reader, page) -> {
-          assertThat(reader.body(page)).has(mainText("9 / 10")).contains("?version=" + first);
+          assertThat(reader.body(page)).has(mainText("9 / 10")).has(links("?version=" + first));
           assertThat(reader.body(page + "?version=" + first))
               .has(mainText("Lucid", "Rename"))
-              .doesNotContain("// Done");
+              .has(noText("// Done"));
         });
     assertThat(lea.learner().export().get("marks.csv")).contains("Lucid");
     assertThat(
@@ -94,7 +98,7 @@ class KeptWorkTest {
 
     submit(lea, TestTerm.RIGHT);
 
-    assertThat(lea.learner().body(review.path())).contains("?version=" + first);
+    assertThat(lea.learner().body(review.path())).has(links("?version=" + first));
     assertThat(lea.learner().body(review.path() + "?version=" + first)).has(mainText("Retry"));
   }
 
@@ -102,7 +106,7 @@ class KeptWorkTest {
   void autosavedTextIsOneVersionAndCountsWhenTimeEnds() {
     TestMarking exam = TestMarking.assign(lea, "WRITTEN", "assessed", "true", "limitMinutes", "10");
     lea.start(exam.assignment());
-    assertThat(lea.learner().body(exam.path())).contains("data-starts-in=\"0\"");
+    assertThat(lea.learner().body(exam.path())).has(elements("[data-starts-in=0]"));
     assertThat(List.of(autosave(exam, TAB, "Quo"), autosave(exam, TAB, "Quorums overlap")))
         .containsOnly(204);
     assertThat(autosave(exam, UUID.randomUUID().toString(), "Old tab")).isEqualTo(409);
@@ -128,7 +132,7 @@ class KeptWorkTest {
     autosave(report, TAB, "Marked");
     report.mark(lea, "adjustment", "6");
     autosave(report, TAB, "On time");
-    assertThat(lea.learner().body(report.path())).doesNotContain("data-starts-in");
+    assertThat(lea.learner().body(report.path())).has(noElement("[data-starts-in]"));
 
     lea.waitMinutes(90);
 
@@ -186,7 +190,7 @@ class KeptWorkTest {
 
     assertThat(ida.body(report.markPage(lea)))
         .has(mainText("is released, and appears at the learner’s deadline"))
-        .doesNotContain("has not been released", "immediately");
+        .has(noText("has not been released", "immediately"));
   }
 
   @Test
@@ -201,7 +205,7 @@ class KeptWorkTest {
 
     assertThat(ida.body(lea.page() + "/threads"))
         .has(mainText("Unanswered, and the learner has left", "See line 3"))
-        .doesNotContain("Answered or resolved");
+        .has(noText("Answered or resolved"));
   }
 
   private void submit(TestTerm who, String source) {

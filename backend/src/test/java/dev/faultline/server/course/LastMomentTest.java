@@ -1,5 +1,6 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Browser;
@@ -85,7 +86,7 @@ class LastMomentTest {
         "inTime",
         "true");
 
-    assertThat(learner.body(report.path())).contains("Half, and the rest");
+    assertThat(learner.body(report.path())).has(mainText("Half, and the rest"));
     assertThat(report.grade(term).assessed()).hasSize(versions);
     assertThat(report.grade(term).review().isPresent()).isEqualTo(waits);
   }
@@ -100,6 +101,6 @@ class LastMomentTest {
 
     term.extend(report.assignment(), "due", term.in(30));
     term.start(report.assignment());
-    assertThat(learner.body(report.path())).contains("Report");
+    assertThat(learner.body(report.path())).has(mainText("Report"));
   }
 }

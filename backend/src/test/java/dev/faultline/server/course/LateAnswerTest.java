@@ -1,5 +1,6 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.QUIZ;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,7 +44,7 @@ class LateAnswerTest {
     ada.setFreeLateDays(budget);
     String id = answerInTime(penalty, inTime);
 
-    assertThat(ben.learner().body(URL)).contains(notice);
+    assertThat(ben.learner().body(URL)).has(mainText(notice));
     answer(ben, late);
     ada.waitMinutes(24 * 60);
 

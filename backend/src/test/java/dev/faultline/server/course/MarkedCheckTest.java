@@ -1,5 +1,11 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
 import static dev.faultline.server.fixture.TestTerm.WRONG;
@@ -24,7 +30,7 @@ import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 @Tag("slow")
 class MarkedCheckTest {
-  private static final String KEY = "check-option check-key";
+  private static final String KEY = ".check-option.check-key";
 
   private final ScriptedGrader grader = TestTerm.grader();
   private final TestTerm term = TestTerm.create(SharedServers.scripted(grader));
@@ -44,15 +50,15 @@ class MarkedCheckTest {
     term.waitMinutes(70);
     assertThat(term.grade(id)).isZero();
     assertThat(term.learner().body(term.checkPage(id)))
-        .contains("not released")
-        .doesNotContain(KEY);
+        .has(mainText("not released"))
+        .has(noElement(KEY));
     assertThat(status(term.learner().post(term.checkPage(id) + "/debug/0"))).isEqualTo(404);
     assertThat(status(term.learner().get(keyPage(id)))).isEqualTo(404);
-    assertThat(term.teacher().body(keyPage(id))).contains("A B C - -", KEY);
-    assertThat(term.teacher().body(term.learnerPage())).contains("Score 60", keyPage(id));
+    assertThat(term.teacher().body(keyPage(id))).has(mainText("A B C - -")).has(elements(KEY));
+    assertThat(term.teacher().body(term.learnerPage())).has(mainText("Score 60")).has(links(keyPage(id)));
     term.waitMinutes(60);
     assertThat(term.grade(id)).isEqualTo(60);
-    assertThat(term.learner().body(term.checkPage(id))).contains("score 60", KEY);
+    assertThat(term.learner().body(term.checkPage(id))).has(mainText("score 60")).has(elements(KEY));
   }
 
   @Test
@@ -64,7 +70,7 @@ class MarkedCheckTest {
 
     begin(term, id);
 
-    assertThat(term.learner().body(term.checkPage(id))).contains(answers[1]).doesNotContain(KEY);
+    assertThat(term.learner().body(term.checkPage(id))).has(elements("[data-attempt='" + answers[1] + "']")).has(noElement(KEY));
     assertThat(List.of(answers, answers, better))
         .map(it -> answer(id, it))
         .containsExactly(303, 303, 409);
@@ -95,7 +101,7 @@ class MarkedCheckTest {
     assertThat(status(term.learner().get(panel))).isEqualTo(200);
     assertThat(answer(id, answers)).isEqualTo(409);
     term.waitMinutes(60);
-    assertThat(term.learner().body(term.checkPage(id))).doesNotContain(KEY);
+    assertThat(term.learner().body(term.checkPage(id))).has(noElement(KEY));
   }
 
   @Test
@@ -137,12 +143,12 @@ class MarkedCheckTest {
     grader.setQuestions(new DebugResult.Questions(SampleQuestions.of(2)));
     begin(term, id);
 
-    assertThat(term.learner().body(term.page())).contains("too few good questions");
+    assertThat(term.learner().body(term.page())).has(mainText("too few good questions"));
     term.waitMinutes(70);
     assertThat(term.record(id).waitsForStaff()).isTrue();
     assertThat(term.teacher().body(term.page() + "/gradebook"))
-        .contains("<td>?</td>", "wait for staff: 1");
-    assertThat(term.teacher().body(term.learnerPage())).contains("answered no questions");
+        .has(elementWithText("td", "?")).has(mainText("wait for staff: 1"));
+    assertThat(term.teacher().body(term.learnerPage())).has(mainText("answered no questions"));
 
     term.teacher()
         .post(
@@ -156,7 +162,7 @@ class MarkedCheckTest {
     assertThat(
             term.teacher().body(term.page() + "/gradebook")
                 + term.teacher().body(term.learnerPage()))
-        .doesNotContain("<td>?</td>", "answered no questions");
+        .doesNotHave(elementWithText("td", "?")).has(noText("answered no questions"));
   }
 
   @Test
@@ -177,14 +183,14 @@ class MarkedCheckTest {
     term.submit(term.learner(), COFFEE, WRONG);
 
     assertThat(begin(term, id)).isEqualTo(409);
-    assertThat(term.teacher().body(keyPage(id))).contains("no passing submission");
+    assertThat(term.teacher().body(keyPage(id))).has(mainText("no passing submission"));
     assertThat(
             term.teacher()
                 .post(term.page() + "/assignments/" + homework + "/deletion")
                 .getResponseBody())
-        .contains("needs a verdict");
+        .has(mainText("needs a verdict"));
     term.submit(term.learner(), COFFEE, RIGHT);
-    assertThat(term.teacher().body(keyPage(id))).contains("oral check", KEY);
+    assertThat(term.teacher().body(keyPage(id))).has(mainText("oral check")).has(elements(KEY));
   }
 
   @Test
@@ -199,8 +205,8 @@ class MarkedCheckTest {
     assertThat(choose(id, "attempt", attempt, "q1", "7")).isEqualTo(400);
     assertThat(begin(term, id)).isEqualTo(303);
     assertThat(term.learner().body(term.checkPage(id)))
-        .contains("name=\"q0\" value=\"3\" checked")
-        .doesNotContain(KEY, "check-right", "check-wrong", "no attempts left");
+        .has(elements("[name=q0][value=3][checked]"))
+        .has(noElement(KEY, ".check-right", ".check-wrong")).has(noText("no attempts left"));
     assertThat(term.record(id).percent()).isZero();
     term.waitMinutes(4);
     assertThat(choose(id, "attempt", attempt, "q4", "0")).isEqualTo(409);
@@ -208,8 +214,8 @@ class MarkedCheckTest {
 
     assertThat(term.grade(id)).isEqualTo(60);
     assertThat(term.record(id).items().getFirst().attemptsUsed()).isOne();
-    assertThat(term.teacher().body(keyPage(id))).contains("D B C D -");
-    assertThat(term.learner().body(term.checkPage(id))).contains(KEY);
+    assertThat(term.teacher().body(keyPage(id))).has(mainText("D B C D -"));
+    assertThat(term.learner().body(term.checkPage(id))).has(elements(KEY));
     term.extend(id, "due", term.in(60), "extraMinutes", "120");
     assertThat(choose(id, "attempt", attempt, "q4", "0")).isEqualTo(409);
   }
@@ -221,7 +227,7 @@ class MarkedCheckTest {
     String[] answers = term.checkAnswers(id, 5);
     choose(id, answers);
     term.waitMinutes(70);
-    assertThat(term.learner().body(term.checkPage(id))).contains("50%");
+    assertThat(term.learner().body(term.checkPage(id))).has(mainText("50%"));
 
     assertThat(answer(id, answers)).isEqualTo(303);
 
@@ -238,13 +244,13 @@ class MarkedCheckTest {
                     term.checkPage(id)
                         + "/key/"
                         + term.withNewLearner("Max").course().member().id()))
-        .contains("Follow one request");
+        .has(mainText("Follow one request"));
     grader.setQuestions(new DebugResult.Failed());
 
     begin(term, id);
 
     assertThat(term.record(id).waitsForStaff()).isTrue();
-    assertThat(term.teacher().body(keyPage(id))).contains("Follow one request", "check-listing");
+    assertThat(term.teacher().body(keyPage(id))).has(mainText("Follow one request")).has(elements(".check-listing"));
     grader.setQuestions(new DebugResult.Questions(SampleQuestions.of(5)));
     begin(term, id);
     assertThat(term.record(id).waitsForStaff()).isFalse();
@@ -263,13 +269,13 @@ class MarkedCheckTest {
       return new DebugResult.Questions(SampleQuestions.of(5));
     });
 
-    assertThat(term.learner().get(practice).getResponseBody()).contains("has closed the practice");
+    assertThat(term.learner().get(practice).getResponseBody()).has(mainText("has closed the practice"));
     term.waitMinutes(20);
     take(id, 5);
 
     assertThat(avoided)
         .hasSameElementsAs(SampleQuestions.of(5).stream().map(Question::fingerprint).toList());
-    assertThat(term.teacher().body(keyPage(id))).contains("had seen 5 of these");
+    assertThat(term.teacher().body(keyPage(id))).has(mainText("had seen 5 of these"));
     term.waitMinutes(60);
     assertThat(status(term.learner().get(practice))).isEqualTo(200);
   }

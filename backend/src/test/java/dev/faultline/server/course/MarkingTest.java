@@ -1,5 +1,12 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.oneElement;
+import static dev.faultline.server.fixture.Html.textOnce;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,12 +57,12 @@ class MarkingTest {
 
     assertThat(lea.learner().body(report.path()))
         .has(mainText("Pending"))
-        .contains("<h3>Design</h3>", "&lt;script&gt;x", "<td>v</td>")
-        .doesNotContain("7.25", "Lucid", "Unclear", "<img", "href=\"javascript");
+        .has(elementWithText("h3", "Design")).has(elementWithText("td", "v")).has(mainText("<script>x"))
+        .doesNotContain("7.25", "Lucid", "Unclear").has(noElement("img", "[href^=javascript]"));
     assertThat(export()).contains("# Design").doesNotContain("7.25 ", "Lucid", "Unclear");
     assertThat(lea.learner().body(lea.page())).has(mainText("? / 10"));
     assertThat(ida.body(lea.page())).has(mainText("1 to mark or release"));
-    assertThat(ida.body(lea.learnerPage())).contains(report.markPage(lea));
+    assertThat(ida.body(lea.learnerPage())).has(links(report.markPage(lea)));
     assertThat(lea.json("/grades").get(0).path("total").isNull()).isTrue();
     assertThat(ida.body(lea.page() + "/gradebook.csv?unfinished=true")).contains("Lea,,,");
 
@@ -64,7 +71,7 @@ class MarkingTest {
     assertThat(lea.grade(report.assignment())).isEqualTo(72.5);
     assertThat(lea.learner().body(report.path()))
         .has(mainText("7.25 / 10", "Not earned (4): Invariant", "Unclear"))
-        .contains("Lucid &lt;b&gt;");
+        .has(mainText("Lucid <b>"));
     assertThat(export()).contains("'=Lucid", "Unclear");
   }
 
@@ -105,8 +112,8 @@ class MarkingTest {
     assertThat(responses).extracting(it -> it.getStatus().value()).containsExactly(303, 409);
     assertThat(responses.getLast().getResponseBody())
         .has(mainText("Hers", "Toms"))
-        .contains("type=\"checkbox\" required name=\"revision\"")
-        .containsOnlyOnce("name=\"revision\"");
+        .has(elements("[type=checkbox][required][name=revision]"))
+        .has(oneElement("[name=revision]"));
     report.answer(lea, "Newer");
     assertThat(report.mark(lea, "work", work, "adjustment", "9")).isEqualTo(409);
   }
@@ -158,7 +165,7 @@ class MarkingTest {
       assertThat(Stream.of(max, tom).map(it -> it.learner().get(path).getStatus().value()))
           .containsOnly(404);
     }
-    assertThat(tom.learner().body(report.path())).doesNotContain(report.markPage(lea));
+    assertThat(tom.learner().body(report.path())).has(noLink(report.markPage(lea)));
   }
 
   @Test
@@ -195,7 +202,7 @@ class MarkingTest {
     assertThat(List.of(review.requestRegrade(lea), review.requestRegrade(lea))).containsOnly(303);
     assertThat(ida.body(lea.page() + "/threads"))
         .has(mainText("Report"))
-        .containsOnlyOnce("See line 3");
+        .has(textOnce("See line 3"));
     assertThat(
             ida.post(review.markPage(lea), "work", review.work(lea), "adjustment", "5", "next", "")
                 .getResponseHeaders()
@@ -268,7 +275,7 @@ class MarkingTest {
             ida.post(form, "title", "Lab", "due", lea.in(60), "item", "QUIZ:" + TestTerm.QUIZ)
                 .getResponseBody())
         .has(mainText("cannot be removed"))
-        .contains(report.item());
+        .has(elements("[name=manualId][value='" + report.item() + "']"));
     ida.post(
         form,
         "title",
@@ -291,7 +298,7 @@ class MarkingTest {
 
     String item = copy + ida.body(copy).replaceAll("(?s).*(/items/[0-9a-f-]{36}).*", "$1");
     assertThat(ida.body(item)).has(mainText("Essay", "Unmarked: 0"));
-    assertThat(ida.body(item + "/rubric")).contains("Invariant");
+    assertThat(ida.body(item + "/rubric")).has(elements("[value=Invariant]"));
     report.mark(lea, "entry", "0.0", "at", "1", "comment", "Why");
     assertThat(
             ida.post(lea.page() + "/deletion", "title", lea.course().course().title())

@@ -1,5 +1,8 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,7 +45,7 @@ class OfflineMarkingTest {
 
     exam.rubric(4, "");
     exam.mark(lea, "entry", "0.0", "feedback", "Lucid");
-    assertThat(lea.learner().body(exam.path())).doesNotContain("Lucid", "Submitted");
+    assertThat(lea.learner().body(exam.path())).doesNotContain("Lucid").has(noText("Submitted"));
     exam.release();
 
     assertThat(lea.grade(exam.assignment())).isEqualTo(40);
@@ -98,7 +101,7 @@ class OfflineMarkingTest {
     assertThat(upload(exam, "Name,Score,Total\nLea,1,2\n")).has(mainText("columns B, C"));
     assertThat(upload(exam, "Name,Points\nLea,7\nMax,8\nZoe,11\nZoe,absent\n<b>Eve,1\n"))
         .has(mainText("problem: 4", "Row 2 gives the same", "Row 4 (Zoe 11)", "Row 5"))
-        .contains("Row 6 (&lt;b&gt;Eve 1)");
+        .has(mainText("Row 6 (<b>Eve 1)"));
     assertThat(upload(exam, "Email,Name,Points\n" + zoe.course().member().email() + ",Lea,1\n"))
         .has(mainText("None of your learners"));
     assertThat(ida.body(exam.path())).has(mainText("Held back: 0"));
@@ -232,10 +235,10 @@ class OfflineMarkingTest {
     first.rubric(4, "");
     String reuse = second.path() + "/rubric?from=";
 
-    assertThat(ida.body(reuse + first.item())).contains("value=\"Invariant\"", "value=\"4\"");
+    assertThat(ida.body(reuse + first.item())).has(elements("[value=Invariant]", "[value=4]"));
     assertThat(ida.body(second.path() + "/rubric"))
-        .contains(reuse + first.item())
-        .doesNotContain("Invariant");
+        .has(links(reuse + first.item()))
+        .has(noText("Invariant"));
     assertThat(ida.get(reuse + foreign.item()).getStatus().value()).isEqualTo(404);
   }
 

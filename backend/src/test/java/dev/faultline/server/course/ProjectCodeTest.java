@@ -1,5 +1,11 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.textOnce;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.learning.exercise.project.ProjectZip;
@@ -39,14 +45,14 @@ class ProjectCodeTest {
     }
 
     assertThat(lea.teacher().body(flags))
-        .contains(">Lea<", "100% of a solution of “Milestone 6")
-        .doesNotContain(">Max<");
-    assertThat(lea.teacher().body(lea.learnerPage())).contains("matches a published solution");
+        .has(elementWithText("*", "Lea")).has(mainText("100% of a solution of “Milestone 6"))
+        .doesNotHave(elementWithText("*", "Max"));
+    assertThat(lea.teacher().body(lea.learnerPage())).has(mainText("matches a published solution"));
     assertThat(List.of("", "/gradebook"))
         .allMatch(it -> lea.teacher().body(lea.page() + it).contains("hx-get=\"" + flags));
-    assertThat(summary()).contains("published solution: 2");
+    assertThat(summary()).has(mainText("published solution: 2"));
     lea.teacher().post(lea.learnerPage() + "/overrides/" + id, "percent", "0", "reason", "Copied");
-    assertThat(summary()).doesNotContain("⚑");
+    assertThat(summary()).has(noText("⚑"));
   }
 
   @Test
@@ -61,9 +67,9 @@ class ProjectCodeTest {
     lea.submit(lea.learner(), SECOND, reference(FIRST));
     max.extend(first, "due", max.in(60));
 
-    assertThat(lea.teacher().body(flags)).contains(">Max<").doesNotContain(">Lea<");
+    assertThat(lea.teacher().body(flags)).has(elementWithText("*", "Max")).doesNotHave(elementWithText("*", "Lea"));
     assertThat(lea.teacher().body(lea.page() + "/progress?assignment=" + first))
-        .doesNotContain("✓⚑");
+        .has(noText("✓⚑"));
   }
 
   @Test
@@ -80,14 +86,13 @@ class ProjectCodeTest {
     String page = lea.page() + "/assignments/" + id;
     String passed = lea.submit(lea.learner(), FIRST, CODE);
     assertThat(lea.teacher().body(page + "/extensions?member=" + max.course().member().id()))
-        .contains("open that starting code");
+        .has(mainText("open that starting code"));
     max.extend(id, "due", max.in(200));
     lea.waitMinutes(70);
     assertThat(loadReference(lea)).isEqualTo(403);
-    assertThat(lea.teacher().body(lea.page())).contains("Open the starting code");
+    assertThat(lea.teacher().body(lea.page())).has(mainText("Open the starting code"));
     assertThat(lea.teacher().body(page))
-        .contains(
-            "Open the starting code", "learners could have its answer", "for=\"CHECK:" + FIRST);
+        .has(mainText("Open the starting code", "learners could have its answer")).has(elements("[for='CHECK:" + FIRST + "']"));
 
     TestChange opening =
         TestChange.send(lea, "/assignments/" + id + "/starting-code", "open", "true");
@@ -99,7 +104,7 @@ class ProjectCodeTest {
 
     assertThat(List.of(lea, max)).map(ProjectCodeTest::loadReference).containsExactly(303, 403);
     assertThat(lea.learner().get(passed + "/comparison").getStatus().value()).isEqualTo(403);
-    assertThat(lea.teacher().body(lea.page() + "/audit")).containsOnlyOnce("Opened the reference");
+    assertThat(lea.teacher().body(lea.page() + "/audit")).has(textOnce("Opened the reference"));
     lea.teacher().post(page + "/starting-code", "open", "false");
     assertThat(loadReference(lea)).isEqualTo(403);
   }
@@ -113,11 +118,11 @@ class ProjectCodeTest {
     max.submit(max.learner(), FIRST, TestTerm.BROKEN);
     Browser browser = lea.learner();
 
-    assertThat(browser.body("/en/exercises/" + SECOND + "/files")).contains("class TeamLog");
+    assertThat(browser.body("/en/exercises/" + SECOND + "/files")).has(mainText("class TeamLog"));
     assertThat(List.of(PROJECT, "/api/mine.zip", code + "/code.zip"))
         .allMatch(it -> browser.body(it).contains("TeamLog.java"));
     assertThat(browser.body("/api/mine.zip")).doesNotContain("verdict.json");
-    assertThat(browser.body(code)).contains(code + "/draft", code + "/code.zip");
+    assertThat(browser.body(code)).has(links(code + "/draft", code + "/code.zip"));
     browser.post(START, "from", "own");
     assertThat(browser.body("/drafts/" + SECOND)).contains("OwnDraft");
     browser.post(START, "from", "team");

@@ -1,5 +1,11 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elementsInOrder;
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
@@ -55,8 +61,8 @@ class QuestionsTest {
 
     zoe.saveForLearner("/assisted-sections", "section", "A");
 
-    assertThat(zoe.learner().body(inbox)).contains(own);
-    assertThat(lea.teacher().body(inbox + "?section=B")).contains(other).doesNotContain(own);
+    assertThat(zoe.learner().body(inbox)).has(links(own));
+    assertThat(lea.teacher().body(inbox + "?section=B")).has(links(other)).has(noLink(own));
     assertClosedTo(zoe, other);
   }
 
@@ -68,14 +74,14 @@ class QuestionsTest {
     lea.teacher().post(thread, "text", "See Log.java:3, Step 7 and 第 2 行, before deadline 9.");
 
     String notices = "/en/assigned?kind=EXERCISE&id=" + COFFEE;
-    assertThat(lea.learner().body(notices)).has(mainText("new message")).contains(thread);
+    assertThat(lea.learner().body(notices)).has(mainText("new message")).has(links(thread));
     assertThat(lea.learner().body(inbox)).has(mainText("New message"));
     lea.learner().get(thread);
-    assertThat(lea.learner().body(notices)).contains(thread).doesNotContain("new message");
+    assertThat(lea.learner().body(notices)).has(links(thread)).has(noText("new message"));
     assertThat(lea.learner().body(thread))
         .has(mainText(WRONG, "deadline 9"))
-        .contains("&lt;b&gt;this", "\"line 3\" data-file=\"Log.java\"", "\"step 7\"", "\"line 2\"");
-    assertThat(lea.learner().body(inbox)).doesNotContain("New message");
+        .has(mainText("<b>this")).has(elements("[data-place='line 3'][data-file='Log.java']", "[data-place='step 7']", "[data-place='line 2']"));
+    assertThat(lea.learner().body(inbox)).has(noText("New message"));
     assertThat(lea.teacher().body(lea.page() + "/audit")).has(mainText("Gave help with " + COFFEE));
     assertClosedTo(max, thread);
   }
@@ -95,7 +101,7 @@ class QuestionsTest {
     assertThat(clicks).map(CompletableFuture::join).containsOnly(303);
     assertThat(lea.learner().post(form, "text", "x".repeat(8001)).getResponseBody())
         .has(mainText("8001 characters", "x".repeat(8001)));
-    assertThat(lea.teacher().body(lea.page() + "/thread-count")).contains("reply: 1<");
+    assertThat(lea.teacher().body(lea.page() + "/thread-count")).has(elementWithText("a", "Waiting for a reply: 1"));
     assertThat(status(max.learner().get(form))).isEqualTo(404);
     assertThat(status(lea.teacher().get(form))).as("not assigned").isEqualTo(404);
     assertThat(
@@ -116,15 +122,15 @@ class QuestionsTest {
     lea.teacher().post(first + "/state", "change", "claim");
 
     assertThat(lea.teacher().body(inbox))
-        .containsSubsequence("(2)", first, "Zoe is answering", "10 min", second);
+        .has(elementsInOrder(":containsOwn((2))", "[href='" + first + "']", ":containsOwn(Zoe is answering)", ":containsOwn(10 min)", "[href='" + second + "']"));
     lea.teacher()
         .post(first + "/state", "change", "claim", "from", zoe.course().member().id().toString());
     assertThat(max.learner().body(first)).has(mainText("Ida is answering"));
     lea.waitMinutes(31);
     assertThat(status(max.learner().post(first + "/state", "change", "claim"))).isEqualTo(404);
-    assertThat(lea.teacher().body(inbox)).doesNotContain("is answering");
+    assertThat(lea.teacher().body(inbox)).has(noText("is answering"));
     lea.teacher().post(first + "/state", "change", "close");
-    assertThat(lea.teacher().body(inbox)).containsSubsequence(second, first, "Resolved");
+    assertThat(lea.teacher().body(inbox)).has(elementsInOrder("[href='" + second + "']", "[href='" + first + "']", ":containsOwn(Resolved)"));
   }
 
   @Test
@@ -133,16 +139,16 @@ class QuestionsTest {
     String stuck = lea.page() + "/stuck-learners";
     String form = "";
     for (int i = 0; i < 5; i++) {
-      assertThat(lea.teacher().body(stuck)).doesNotContain("Offer help");
+      assertThat(lea.teacher().body(stuck)).has(noText("Offer help"));
       max.learner().submitForId(COFFEE, WRONG);
       form = lea.submit(lea.learner(), COFFEE, WRONG).replace("submissions", "ask");
     }
-    assertThat(lea.teacher().body(stuck)).has(mainText("5 failures", "Max")).contains(form);
+    assertThat(lea.teacher().body(stuck)).has(mainText("5 failures", "Max")).has(links(form));
 
     lea.teacher().post(form, "text", "Need a hand?");
     max.submit(max.learner(), COFFEE, RIGHT);
 
-    assertThat(lea.teacher().body(stuck)).doesNotContain("Offer help");
+    assertThat(lea.teacher().body(stuck)).has(noText("Offer help"));
     assertThat(lea.learner().body(inbox)).has(mainText("Need a hand?", "New message"));
   }
 
@@ -235,7 +241,7 @@ class QuestionsTest {
         lea.course().member(),
         "Please check");
     String page = inbox + "/" + request;
-    assertThat(lea.teacher().body(inbox)).has(mainText("Regrade request")).contains(page);
+    assertThat(lea.teacher().body(inbox)).has(mainText("Regrade request")).has(links(page));
 
     lea.teacher().post(page + "/state", "change", "close");
 
@@ -255,7 +261,7 @@ class QuestionsTest {
                 browser.post(thread + "/debug")))
         .map(QuestionsTest::status)
         .containsOnly(404);
-    assertThat(browser.body(inbox)).doesNotContain(thread);
+    assertThat(browser.body(inbox)).has(noLink(thread));
   }
 
   private String exportedThreads() throws IOException {

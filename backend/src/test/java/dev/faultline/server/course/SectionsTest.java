@@ -1,5 +1,7 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
@@ -45,8 +47,8 @@ class SectionsTest {
     assertThat(List.of(start(max, id, "general"), start(max, id, "thursday")))
         .containsExactly(400, 303);
     assertThat(max.learner().body(max.page()))
-        .contains(id)
-        .doesNotContain("your extension", "thursday");
+        .has(elements("#assignment-" + id))
+        .has(noText("your extension")).doesNotContain("thursday");
     assertThat(lea.record(id).schedule().resultsAt()).isEqualTo(max.record(id).dueAt());
   }
 
@@ -150,8 +152,8 @@ class SectionsTest {
                     "2090-01-01T10:00")
                 .getResponseBody())
         .has(mainText("“Mon” would be due"))
-        .contains("2090-01-01T10:00");
-    assertThat(lea.learner().body(lea.page())).contains(id);
+        .has(elements("[value='2090-01-01T10:00']"));
+    assertThat(lea.learner().body(lea.page())).has(elements("#assignment-" + id));
   }
 
   @Test
@@ -161,7 +163,7 @@ class SectionsTest {
     TestTerm assistant = lea.withNewLearner("Tom");
     Browser tom = assistant.learner();
     assistant.saveForLearner("/role", "role", "ASSISTANT");
-    assertThat(tom.body(code)).contains("Maxim");
+    assertThat(tom.body(code)).has(mainText("Maxim"));
 
     assistant.saveForLearner("/assisted-sections", "section", "Mon");
 
@@ -196,7 +198,7 @@ class SectionsTest {
     assertThat(tom.body(lea.page() + "/submissions.zip")).doesNotContain("/submissions/");
     lea.moveTo(id, "Red");
     max.moveTo(id, "Red");
-    assertThat(tom.body(code)).contains("Maxim");
+    assertThat(tom.body(code)).has(mainText("Maxim"));
   }
 
   @Test
@@ -230,11 +232,11 @@ class SectionsTest {
                 .readTree(lea.teacher().body(copy.replace("/en/", "/api/")))
                 .at("/assignments/0/id")
                 .asString();
-    assertThat(lea.teacher().body(exam)).contains("selected=\"selected\">Exams");
+    assertThat(lea.teacher().body(exam)).has(elements("option[selected][value=Exams]"));
     assertThat(lea.teacher().body(exam + "/sections"))
         .has(mainText("Thu"))
-        .contains("value=\"2090-01")
-        .containsPattern("value=\"[0-9a-f]{8}\"")
+        .has(elements("[value^=2090-01]"))
+        .has(elements("[value~=^[0-9a-f]{8}$]"))
         .doesNotContain("thursday");
   }
 

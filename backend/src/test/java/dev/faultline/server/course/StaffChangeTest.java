@@ -1,5 +1,9 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.elements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Html;
@@ -43,7 +47,7 @@ class StaffChangeTest {
         .contains(
             "Lab 1 · Grade: 80% → 0% Lea",
             "Lab 1 · Due: " + term.in(60) + " → " + mistyped + " Lea");
-    assertThat(change.page()).as("the form keeps its input").contains("value=\"" + mistyped + "\"");
+    assertThat(change.page()).as("the form keeps its input").has(elements("[value='" + mistyped + "']"));
     assertThat(term.grade(report.assignment())).isEqualTo(80);
     assertThat(change.confirm().status()).isEqualTo(303);
     assertThat(term.grade(report.assignment())).isZero();
@@ -70,7 +74,7 @@ class StaffChangeTest {
 
     assertThat(first.effects()).contains("Lab 1 · Grade: 100% → none Lea");
     assertThat(second.effects()).contains("Lab 1 · Grade: 100% → none Lea, Max");
-    assertThat(second.page()).contains("no longer those that you confirmed");
+    assertThat(second.page()).has(mainText("no longer those that you confirmed"));
     assertThat(second.confirm().status()).isEqualTo(303);
   }
 
@@ -189,7 +193,7 @@ class StaffChangeTest {
 
     String preview = new TestTeams(term, report.assignment()).previewMove(term, "Blue");
 
-    assertThat(preview).contains("get no number until the mark is released");
+    assertThat(preview).has(mainText("get no number until the mark is released"));
     assertThat(TestChange.effectsIn(preview))
         .contains("Lab 1 · Report · Mark: 9 / 10 (not released) → 3 / 10 (not released) Cleo")
         .anyMatch(
@@ -202,10 +206,7 @@ class StaffChangeTest {
 
   @Test
   void aClassListShowsTheDeadlinesThatMoveAndTheLearnersThatAnAssistantLoses() {
-    String lab = term.assign(COFFEE);
-    term.moveToSection("Monday");
-    term.setSectionTimes(lab, "Monday", "due", term.in(600));
-    TestTerm assistant = term.withNewLearner("Tom");
+    String due = term.in(60); String mondayDue = term.in(600); String lab = term.assign(COFFEE, "due", due); term.moveToSection("Monday"); term.setSectionTimes(lab, "Monday", "due", mondayDue); TestTerm assistant = term.withNewLearner("Tom");
     assistant.saveForLearner("/role", "role", "ASSISTANT");
     assistant.saveForLearner("/assisted-sections", "section", "Monday");
     MultipartBodyBuilder form = new MultipartBodyBuilder();
@@ -226,7 +227,7 @@ class StaffChangeTest {
     assertThat(TestChange.effectsIn(preview))
         .containsExactly(
             "Tom · Access to learners’ work: visible → not visible Lea",
-            "Lab 1 · Due: %s → %s Lea".formatted(term.in(600), term.in(60)));
+            "Lab 1 · Due: %s → %s Lea".formatted(mondayDue, due));
     assertThat(term.teacher().body(term.page() + "/audit")).doesNotContain("class list");
     assertThat(
             term.teacher().post(address, "apply", Html.field(preview, "apply")).getStatus().value())
@@ -330,8 +331,8 @@ class StaffChangeTest {
     report.answer(term, "Because.");
     report.mark(term, "adjustment", "7.7");
 
-    assertThat(term.teacher().body(term.page() + "/gradebook")).contains("<b>?</b>", "held=true");
-    assertThat(term.teacher().body(term.page() + "/gradebook?held=true")).contains("<b>77</b>");
+    assertThat(term.teacher().body(term.page() + "/gradebook")).has(elementWithText("b", "?")).has(links("held=true"));
+    assertThat(term.teacher().body(term.page() + "/gradebook?held=true")).has(elementWithText("b", "77"));
     assertThat(term.teacher().body(term.page() + "/gradebook.csv?unfinished=true&held=true"))
         .doesNotContain(",77", ",7.7");
   }

@@ -1,5 +1,10 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.textOnce;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,7 +38,7 @@ class TeamChangesTest {
     lea.submit(lea.learner(), COFFEE, RIGHT);
 
     String preview = lab.previewList("list", lea.course().member().email() + ",S");
-    assertThat(preview).contains("R → S");
+    assertThat(preview).has(mainText("R → S"));
     assertThat(TestChange.effectsIn(preview))
         .contains("Lab 1 · Grade: none → 100% Zoe")
         .noneMatch(it -> it.contains("Max"));
@@ -43,14 +48,14 @@ class TeamChangesTest {
     assertGrades(lab, 100, 100, 100);
 
     String slip = lab.changes().getFirst();
-    assertThat(lab.previewMove(lea, "R")).contains("undo=" + slip);
+    assertThat(lab.previewMove(lea, "R")).has(links("undo=" + slip));
     lab.form("R", lea);
     String undoing = lab.preview("undo=" + slip);
-    assertThat(undoing).contains("undone too");
+    assertThat(undoing).has(mainText("undone too"));
     assertThat(TestChange.effectsIn(undoing)).contains("Lab 1 · Grade: 100% → none Zoe");
     lab.undo(slip);
     assertGrades(lab, 100, 100, 0);
-    assertThat(lea.teacher().body(lea.page() + "/audit")).contains("back in the team “R”");
+    assertThat(lea.teacher().body(lea.page() + "/audit")).has(mainText("back in the team “R”"));
   }
 
   @Test
@@ -75,10 +80,10 @@ class TeamChangesTest {
     TestTeams second = TestTeams.assign(lea, TRANSFER);
     first.form("Blue", lea, max);
     String notice = "/en/assigned?kind=EXERCISE&id=";
-    assertThat(lea.learner().body(notice + COFFEE)).contains("A team shares");
-    assertThat(lea.learner().body(notice + TRANSFER)).contains("You have no team", second.path());
-    assertThat(lea.learner().body(lea.page())).containsOnlyOnce("You have no team");
-    assertThat(lea.teacher().body(lea.page())).containsOnlyOnce("No teams yet");
+    assertThat(lea.learner().body(notice + COFFEE)).has(mainText("A team shares"));
+    assertThat(lea.learner().body(notice + TRANSFER)).has(mainText("You have no team")).has(links(second.path()));
+    assertThat(lea.learner().body(lea.page())).has(textOnce("You have no team"));
+    assertThat(lea.teacher().body(lea.page())).has(textOnce("No teams yet"));
     lea.submit(lea.learner(), TRANSFER, RIGHT);
     lea.waitMinutes(70);
 
@@ -110,7 +115,7 @@ class TeamChangesTest {
     assertGrades(first, 100, 100, 100);
 
     lea.teacher().post(second.path() + "/separation");
-    assertThat(first.page()).doesNotContain("Teams are shared");
+    assertThat(first.page()).has(noText("Teams are shared"));
   }
 
   @Test
@@ -125,7 +130,7 @@ class TeamChangesTest {
                 .getLocation());
 
     String teams = lea.teacher().body(copy).replaceAll("(?s).*href=\"([^\"]+/teams)\".*", "$1");
-    assertThat(lea.teacher().body(teams)).containsPattern("shared with: Lab \\d\\.");
+    assertThat(lea.teacher().body(teams)).has(elements("main:matches(shared with: Lab \\d\\.)"));
   }
 
   @Test
@@ -144,11 +149,11 @@ class TeamChangesTest {
             second.path(), "code", Html.first(lea.learner().body(second.path()), "output").text());
 
     assertGrades(first, 100, 0, 0);
-    assertThat(third.page()).contains("Without a team (1): Zoe");
-    assertThat(second.page()).contains("had already submitted");
-    assertThat(lea.teacher().body(lea.page())).containsOnlyOnce("A team needs your review");
+    assertThat(third.page()).has(mainText("Without a team (1): Zoe"));
+    assertThat(second.page()).has(mainText("had already submitted"));
+    assertThat(lea.teacher().body(lea.page())).has(textOnce("A team needs your review"));
     lea.teacher().post(second.path() + "/acceptance?change=" + second.changes().getFirst());
-    assertThat(lea.teacher().body(lea.page())).doesNotContain("A team needs your review");
+    assertThat(lea.teacher().body(lea.page())).has(noText("A team needs your review"));
   }
 
   @Test
@@ -164,8 +169,8 @@ class TeamChangesTest {
 
     lea.teacher().post(max.learnerPage() + "/restoration");
     assertGrades(lab, 100, 100, 100);
-    assertThat(lab.page()).contains("3 members: move one out");
-    assertThat(lea.teacher().body(lea.page())).contains("A team needs your review");
+    assertThat(lab.page()).has(mainText("3 members: move one out"));
+    assertThat(lea.teacher().body(lea.page())).has(mainText("A team needs your review"));
   }
 
   @Test
@@ -180,8 +185,8 @@ class TeamChangesTest {
 
     assertThat(lea.teacher().body(second.path() + "/export")).isEqualTo(export).contains("'=红");
     assertThat(second.previewList("list", "x@example.org,Red"))
-        .contains("matches 0", "x@example.org,Red</textarea>");
-    assertThat(second.previewList("list", "")).contains("is empty");
+        .has(mainText("matches 0")).has(elements("textarea:contains(x@example.org,Red)"));
+    assertThat(second.previewList("list", "")).has(mainText("is empty"));
   }
 
   @Test

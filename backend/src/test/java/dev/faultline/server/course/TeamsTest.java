@@ -1,5 +1,9 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elementsInOrder;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.textOnce;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
@@ -39,10 +43,10 @@ class TeamsTest {
 
     String code = lea.teamsPage(id) + path;
     assertThat(List.of(lea, max, zoe)).map(it -> it.grade(id)).containsExactly(7.0, 100.0, 0.0);
-    assertThat(max.learner().body(max.page())).has(mainText("Well done")).contains(code);
+    assertThat(max.learner().body(max.page())).has(mainText("Well done")).has(links(code));
     assertThat(max.learner().body(max.teamsPage(id)))
         .has(mainText("· Lea"))
-        .contains(code)
+        .has(links(code))
         .doesNotContain("Zoe");
     assertThat(max.learner().body(code)).has(mainText(RIGHT));
     assertThat(zoe.learner().get(code).getStatus().value()).isEqualTo(404);
@@ -58,13 +62,9 @@ class TeamsTest {
     report.upload(max, "%PDF-1.4\nsecond\n%%EOF\n");
 
     assertThat(max.learner().body(lea.teamsPage(report.assignment())))
-        .containsSubsequence(
-            report.path() + "?version=" + report.work(lea),
-            " · Max",
-            "This version counts",
-            " · Lea")
-        .containsOnlyOnce("This version counts")
-        .doesNotContain("Nothing has been submitted", "of 100");
+        .has(elementsInOrder("[href='" + report.path() + "?version=" + report.work(lea) + "']", ":containsOwn(· Max)", ":containsOwn(This version counts)", ":containsOwn(· Lea)"))
+        .has(textOnce("This version counts"))
+        .has(noText("Nothing has been submitted", "of 100"));
   }
 
   @Test
@@ -119,7 +119,7 @@ class TeamsTest {
     assertThat(max.learner().post(page, "code", "x").getResponseBody())
         .has(mainText("the code “x”"));
     assertThat(max.learner().post(page, "name", "<B>红队</B>").getResponseBody())
-        .contains("already a team “&lt;B");
+        .has(mainText("already a team “<B"));
     max.learner().post(page, "code", code);
 
     assertThat(zoe.learner().post(page, "code", code).getResponseBody())
@@ -195,7 +195,7 @@ class TeamsTest {
     assertThat(max.grade(id)).isEqualTo(100);
     assertThat(max.learner().body(max.teamsPage(id) + path))
         .has(mainText(RIGHT))
-        .doesNotContain("Lea ·");
+        .has(noText("Lea ·"));
   }
 
   @Test

@@ -1,5 +1,8 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.QUIZ;
@@ -50,13 +53,13 @@ class WaitingMarksTest {
         .contains("\"total\":null", "\"percent\":null", "\"waitsForStaff\":true");
     assertThat(term.learner().body(term.page()))
         .has(mainText("total waits", "? / 5", "staff will decide"));
-    assertThat(teacher.body(term.page())).contains(list);
+    assertThat(teacher.body(term.page())).has(links(list));
     assertThat(teacher.body(list))
         .has(mainText("no full pass"))
-        .contains(term.checkPage(id) + "/key/" + term.course().member().id());
+        .has(links(term.checkPage(id) + "/key/" + term.course().member().id()));
 
     assertThat(teacher.post(list, field(term, id), "sixty", "reason", " ").getResponseBody())
-        .contains("data-for=\"" + field(term, id) + "\"", "data-for=\"reason\"");
+        .has(elements("[data-for='" + field(term, id) + "']", "[data-for=reason]"));
     teacher.post(list, field(term, id), "60", "reason", "Oral");
     assertThat(csv("moodle")).contains("Lea,60.00,100.00,,80.00");
     assertThat(teacher.body(term.page() + "/audit")).has(mainText("to 60%: Oral"));
@@ -72,7 +75,7 @@ class WaitingMarksTest {
                 .post(list, field(term, id), "60", field(max, id), "6o", "reason", "Oral")
                 .getResponseBody())
         .has(mainText("“6o” is not a grade"))
-        .contains("value=\"60\"");
+        .has(elements("[value=60]"));
     assertThat(summaries(id)).containsExactly("?", "?");
     for (int click = 0; click < 2; click++) {
       assertThat(
@@ -112,7 +115,7 @@ class WaitingMarksTest {
     String page = term.page() + "/assignments/" + id;
     term.learner().post(page + "/start", "roomCode", "Blue heron");
     term.learner().post("/en/quizzes/" + QUIZ, "answer", "2");
-    assertThat(teacher.body(term.page() + "/gradebook")).contains("<b>0…</b>");
+    assertThat(teacher.body(term.page() + "/gradebook")).has(elementWithText("b", "0…"));
     term.waitMinutes(10);
     max.learner().post(page + "/start", "roomCode", "Blue heron");
     term.waitMinutes(60);
@@ -191,7 +194,7 @@ class WaitingMarksTest {
     assertThat(summaries(id)).containsExactly("90*", "30*");
     assertThat(teacher.body(term.learnerPage()))
         .has(mainText("whole team"))
-        .contains("Max</a> 30*");
+        .has(elements("p:has(a:matches(^Max$)):contains(Max 30*)"));
   }
 
   @Test

@@ -1,5 +1,11 @@
 package dev.faultline.server.exercise;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,7 +31,7 @@ class AidTest {
 
   private static final String EXERCISE = "paxos/acceptor";
   private static final String AGAIN = "/en/exercises/" + EXERCISE + "/again";
-  private static final String UNAIDED = ">unaided<";
+  private static final String UNAIDED = ":matchesOwn(^unaided$)";
   private static final Duration WEEK = Duration.ofDays(7);
 
   private TestServer server;
@@ -42,7 +48,7 @@ class AidTest {
     grade("submit", "false");
     server.clock().advance(WEEK);
 
-    assertThat(learner.body("/en/mine")).contains(UNAIDED).doesNotContain(AGAIN);
+    assertThat(learner.body("/en/mine")).has(elements(UNAIDED)).has(noLink(AGAIN));
   }
 
   @Test
@@ -50,7 +56,7 @@ class AidTest {
     grade("run", "true");
 
     assertThat(shared(grade("submit", "false"))).has(mainText("with the help of"));
-    assertThat(learner.body("/en/mine")).doesNotContain(UNAIDED);
+    assertThat(learner.body("/en/mine")).has(noElement(UNAIDED));
   }
 
   @Test
@@ -74,8 +80,8 @@ class AidTest {
     String pass = grade("submit", "false");
     server.clock().advance(WEEK);
 
-    assertThat(shared(pass)).doesNotContain("unaided", "with the help of");
-    assertThat(learner.body("/en/mine")).doesNotContain(UNAIDED, AGAIN);
+    assertThat(shared(pass)).has(noText("unaided", "with the help of"));
+    assertThat(learner.body("/en/mine")).has(noElement(UNAIDED)).has(noLink(AGAIN));
   }
 
   @Test
@@ -83,10 +89,10 @@ class AidTest {
     grade("submit", "true");
 
     server.clock().advance(WEEK.minusHours(1));
-    assertThat(learner.body("/en/mine")).doesNotContain(AGAIN);
+    assertThat(learner.body("/en/mine")).has(noLink(AGAIN));
     assertThat(learner.post(AGAIN).getResponseHeaders().getLocation()).hasNoFragment();
     server.clock().advance(Duration.ofHours(1));
-    assertThat(learner.body("/en/mine")).contains(AGAIN);
+    assertThat(learner.body("/en/mine")).has(links(AGAIN));
   }
 
   @Test
@@ -104,9 +110,9 @@ class AidTest {
         .isEqualTo(204);
     assertThat(learner.body("/en/mine"))
         .has(mainText("Exercises completed: 1"))
-        .doesNotContain(AGAIN, UNAIDED);
+        .has(noLink(AGAIN)).has(noElement(UNAIDED));
     grade("submit", "false");
-    assertThat(learner.body("/en/mine")).contains(UNAIDED);
+    assertThat(learner.body("/en/mine")).has(elements(UNAIDED));
     assertThat(shared(aided)).has(mainText("with the help of"));
   }
 
@@ -126,7 +132,7 @@ class AidTest {
 
     assertThat(shared(grade("submit", "false")))
         .has(mainText("Written unaided"))
-        .contains("<title>" + result, "og:title\" content=\"" + result, "<h1>" + result + "</h1>");
+        .has(elements("title:contains(" + result + ")", "[property='og:title'][content^='" + result + "']")).has(elementWithText("h1", result));
     assertThat(shared(grade("run", "false")))
         .has(mainText(title + ": passed the visible scenarios"));
   }

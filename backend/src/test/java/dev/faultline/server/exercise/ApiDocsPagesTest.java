@@ -1,5 +1,10 @@
 package dev.faultline.server.exercise;
 
+import static dev.faultline.server.fixture.Html.elementsInOrder;
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.oneElement;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,8 +18,8 @@ class ApiDocsPagesTest extends WithServer {
 
   @ParameterizedTest
   @CsvSource({
-    "en,Allowed JDK classes,Whether this ballot is lower than <code>other</code>.",
-    "zh,允许使用的 JDK 类,此编号是否小于 <code>other</code>。"
+    "en,Allowed JDK classes,Whether this ballot is lower than other.",
+    "zh,允许使用的 JDK 类,此编号是否小于 other。"
   })
   void pageListsTypesMethodsAndAllowedJdkClasses(String language, String jdk, String comment) {
     var response = server.browser().get("/" + language + "/apidocs/consensus");
@@ -23,24 +28,23 @@ class ApiDocsPagesTest extends WithServer {
     assertThat(response.getResponseHeaders().getETag()).isNotNull();
     assertThat(response.getResponseBody())
         .has(mainText("boolean isBelow(Ballot other)", jdk))
-        .contains("id=\"api-Ballot\"")
-        .contains(comment)
+        .has(elements("#api-Ballot"))
+        .has(mainText(comment)).has(elementWithText(".apidocs-doc code", "other"))
         .has(mainText("Map.Entry", "comparingByKey"));
   }
 
   @Test
   void exercisePageBeginsWithItsOwnTypesAndListsEachTypeOnce() {
     assertThat(server.browser().body("/zh/exercises/tcc/participant/apidocs"))
-        .containsSubsequence(
-            "这道练习用到的类型", "id=\"api-TccParticipant\"", "id=\"api-TccDb\"", "其他类型", "id=\"api-Saga")
-        .containsOnlyOnce("id=\"api-TccDb\"");
+        .has(elementsInOrder(":containsOwn(这道练习用到的类型)", "#api-TccParticipant", "#api-TccDb", ":containsOwn(其他类型)", "[id^=api-Saga]"))
+        .has(oneElement("#api-TccDb"));
   }
 
   @Test
   void fragmentHasNoElementIds() {
     String fragment = server.browser().get("/en/apidocs/consensus/folded").getResponseBody();
 
-    assertThat(fragment).has(mainText("isBelow")).doesNotContain("id=", "<html", "open=");
+    assertThat(fragment).has(mainText("isBelow")).has(noElement("[id]", "[open]")).doesNotContain("<html");
   }
 
   @ParameterizedTest
@@ -59,6 +63,6 @@ class ApiDocsPagesTest extends WithServer {
   void authorApiIsPublic() {
     assertThat(server.browser().body("/en/apidocs/spec"))
         .has(mainText("Author API", "Spec.java"))
-        .contains("&lt;T extends Payload&gt; void invariant(");
+        .has(mainText("<T extends Payload> void invariant("));
   }
 }

@@ -1,5 +1,8 @@
 package dev.faultline.server.exercise;
 
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestServer.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -143,18 +146,18 @@ class CrowdedQueueTest {
     UUID id = learner.submitForId(EXERCISE, "class A {}");
 
     assertThat(learner.body("/en/submissions/" + id))
-        .contains("Your work is saved", "Grading is delayed")
-        .doesNotContain("Next in the queue");
+        .has(mainText("Your work is saved", "Grading is delayed"))
+        .has(noText("Next in the queue"));
     assertThat(learner.body("/api/submissions/" + id)).contains("\"delayed\":true");
     await(() -> metrics().contains("faultline_workers_live 0.0"));
 
     GRADER.setOutage(Optional.empty());
 
-    assertThat(learner.body("/en/submissions/" + id + "/events")).contains("data-kind=\"passed\"");
+    assertThat(learner.body("/en/submissions/" + id + "/events")).has(elements("[data-kind=passed]"));
     await(() -> metrics().contains("faultline_workers_live 1.0"));
     assertThat(administrator.body("/en/admin/queue"))
-        .contains("2 slots")
-        .doesNotContain("No worker is live", "??");
+        .has(mainText("2 slots"))
+        .has(noText("No worker is live", "??"));
   }
 
   @Test

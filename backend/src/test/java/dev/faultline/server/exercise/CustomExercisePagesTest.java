@@ -1,5 +1,10 @@
 package dev.faultline.server.exercise;
 
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Browser;
@@ -32,7 +37,7 @@ class CustomExercisePagesTest {
     String run = link(verdict, "runs");
     String replay = link(verdict, "explore");
 
-    assertThat(verdict).contains("Each addition counts once");
+    assertThat(verdict).has(mainText("Each addition counts once"));
     assertThat(status(learner, "/api/exercises/" + lesson.exercise() + "/project.zip"))
         .isEqualTo(404);
     for (String path : List.of(run, run + "/run.json", replay, lesson.panel())) {
@@ -42,18 +47,18 @@ class CustomExercisePagesTest {
 
     String hash = run.substring(run.lastIndexOf('/') + 1);
     assertThat(learner.post(submission + "/debug", "run", hash).getResponseBody())
-        .contains("data-timeline", "onRequest(")
+        .has(elements("[data-timeline]", "[data-timeline*=onRequest]"))
         .doesNotContain("ExerciseBuilder");
 
     lesson.change("counter/Spec.java", it -> it.replace("\"client\", 2", "\"client\", 1"));
     assertThat(learner.post(submission + "/debug", "run", hash).getStatus().value()).isEqualTo(409);
-    assertThat(learner.body(run)).contains("shown as stored");
-    assertThat(learner.get(replay).getResponseBody()).contains("has changed since this run");
+    assertThat(learner.body(run)).has(mainText("shown as stored"));
+    assertThat(learner.get(replay).getResponseBody()).has(mainText("has changed since this run"));
 
     lesson.remove();
     assertThat(status(learner, run)).isEqualTo(200);
     assertThat(status(learner, submission)).isEqualTo(200);
-    assertThat(learner.get(replay).getResponseBody()).contains("has been removed");
+    assertThat(learner.get(replay).getResponseBody()).has(mainText("has been removed"));
   }
 
   @Test
@@ -65,10 +70,10 @@ class CustomExercisePagesTest {
     TestServer.await(() -> !learner.body(lesson.page()).contains("shot-missing"));
 
     assertThat(learner.body(lesson.page()))
-        .contains("value=\"3 Read\"", "stateview.js", "stateview.css")
-        .doesNotContain("value=\"1 Read\"", "ExerciseBuilder", "containsKey");
-    assertThat(learner.body(send + "request=3+Read")).doesNotContain("not possible");
-    assertThat(learner.body(send + "request=1+Read")).contains("not possible");
+        .has(elements("[value='3 Read']", "script[src*=stateview.js]")).has(links("stateview.css"))
+        .has(noElement("[value='1 Read']")).doesNotContain("ExerciseBuilder", "containsKey");
+    assertThat(learner.body(send + "request=3+Read")).has(noText("not possible"));
+    assertThat(learner.body(send + "request=1+Read")).has(mainText("not possible"));
   }
 
   @Test
@@ -78,17 +83,17 @@ class CustomExercisePagesTest {
     TestTerm term = new TestTerm(server, lesson.author().course());
     term.assign("EXERCISE:" + lesson.exercise(), "assessed", "true", "opens", term.in(10));
 
-    assertThat(term.learner().get(lesson.panel()).getResponseBody()).contains("has not opened");
-    assertThat(term.learner().body(lesson.page())).contains("together with its exercise");
+    assertThat(term.learner().get(lesson.panel()).getResponseBody()).has(mainText("has not opened"));
+    assertThat(term.learner().body(lesson.page())).has(mainText("together with its exercise"));
 
     term.waitMinutes(15);
     assertThat(term.learner().body(lesson.page()))
         .as("although no runner starts")
-        .contains("Open the simulation panel");
+        .has(mainText("Open the simulation panel"));
 
     lesson.change("lesson.en.md", it -> it.replaceFirst("(?s):::sandbox.*:::\n", ""));
     assertThat(term.learner().get(lesson.panel()).getResponseBody())
-        .contains("does not show runs of its reference");
+        .has(mainText("does not show runs of its reference"));
   }
 
   @Test

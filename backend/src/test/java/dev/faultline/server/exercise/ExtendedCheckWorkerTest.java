@@ -1,5 +1,9 @@
 package dev.faultline.server.exercise;
 
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.elements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.Submission;
@@ -40,8 +44,8 @@ class ExtendedCheckWorkerTest {
     awaitChecks(grader, server);
 
     assertThat(page(learner, subtle))
-        .contains("data-kind=\"failed\"", "data-look=\"broke\"", "class=\"counterexample\"")
-        .doesNotContain("/comparison");
+        .has(elements("[data-kind=failed]", "[data-look=broke]", ".counterexample"))
+        .has(noLink("/comparison"));
     assertThat(learner.get("/api/submissions/" + subtle).getResponseBody())
         .contains("\"secondLook\":\"broke\"", "\"verdict\":\"failed\"");
     assertThat(learner.get("/api/progress").getResponseBody())
@@ -66,10 +70,10 @@ class ExtendedCheckWorkerTest {
     var revoked = learner.get("/en/submissions/" + subtle + "/second-look");
 
     assertThat(confirmed.getResponseBody())
-        .contains("data-look=\"held\"", "The extended check fuzzed")
-        .doesNotContain("hx-get");
+        .has(elements("[data-look=held]")).has(mainText("The extended check fuzzed"))
+        .has(noElement("[hx-get]"));
     assertThat(confirmed.getResponseHeaders().containsHeader("HX-Retarget")).isFalse();
-    assertThat(revoked.getResponseBody()).contains("data-kind=\"failed\"");
+    assertThat(revoked.getResponseBody()).has(elements("[data-kind=failed]"));
     assertThat(revoked.getResponseHeaders().getFirst("HX-Retarget"))
         .isEqualTo("#submission-" + subtle);
   }
@@ -85,7 +89,7 @@ class ExtendedCheckWorkerTest {
       learner = server.browser();
       id = submitAndWait(learner, SUBTLE);
       endless.awaitExtendedCheck();
-      assertThat(page(learner, id)).contains("data-look=\"due\"", "data-kind=\"passed\"");
+      assertThat(page(learner, id)).has(elements("[data-look=due]", "[data-kind=passed]"));
     }
 
     ScriptedGrader grader = ScriptedGrader.immediate();
@@ -95,7 +99,7 @@ class ExtendedCheckWorkerTest {
       submitAndWait(server.browser(), RIGHT);
       grader.awaitExtendedCheck();
       Browser again = server.browser().with("visitor", learner.cookie("visitor"));
-      assertThat(page(again, id)).contains("data-look=\"broke\"");
+      assertThat(page(again, id)).has(elements("[data-look=broke]"));
     }
   }
 
@@ -109,7 +113,7 @@ class ExtendedCheckWorkerTest {
     submitAndWait(server.browser(), RIGHT);
 
     assertThat(grader.awaitExtendedCheck().files().getFirst().text()).isEqualTo(RIGHT);
-    assertThat(page(learner, forged)).contains("data-kind=\"failed\"", "data-look=\"broke\"");
+    assertThat(page(learner, forged)).has(elements("[data-kind=failed]", "[data-look=broke]"));
     assertThat(learner.get("/api/progress").getResponseBody()).doesNotContain("\"state\":\"done\"");
   }
 
@@ -129,9 +133,9 @@ class ExtendedCheckWorkerTest {
       UUID pending = submitAndWait(learner, RIGHT + " ");
 
       assertThat(page(learner, forged))
-          .contains("data-kind=\"failed\"", "failed the extended check");
-      assertThat(page(learner, right)).contains("A second grading confirmed the pass");
-      assertThat(page(learner, pending)).contains("All runs are being repeated");
+          .has(elements("[data-kind=failed]")).has(mainText("failed the extended check"));
+      assertThat(page(learner, right)).has(mainText("A second grading confirmed the pass"));
+      assertThat(page(learner, pending)).has(mainText("All runs are being repeated"));
     }
   }
 
@@ -154,8 +158,8 @@ class ExtendedCheckWorkerTest {
     UUID thrown = submitAndWait(learner, RIGHT);
     awaitChecks(grader, server);
 
-    assertThat(page(learner, lost)).contains("data-look=\"broke\"");
-    assertThat(page(learner, thrown)).contains("data-look=\"held\"");
+    assertThat(page(learner, lost)).has(elements("[data-look=broke]"));
+    assertThat(page(learner, thrown)).has(elements("[data-look=held]"));
   }
 
   @Test

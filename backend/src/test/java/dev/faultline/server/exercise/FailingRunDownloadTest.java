@@ -1,5 +1,7 @@
 package dev.faultline.server.exercise;
 
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.links;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -52,9 +54,7 @@ class FailingRunDownloadTest {
         .hasMessageContaining("<--")
         .satisfies(it ->
             assertThat(runPage)
-                .contains(
-                    link.group(),
-                    String.valueOf(it.getMessage()).lines().findFirst().orElseThrow()));
+                .has(links(link.group())).has(mainText(String.valueOf(it.getMessage()).lines().findFirst().orElseThrow())));
 
     Files.writeString(
         sources.resolve("main/java/" + exercise.spec().className() + ".java"),

@@ -1,5 +1,8 @@
 package dev.faultline.server.exercise;
 
+import static dev.faultline.server.fixture.Html.oneElement;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.Html.noElement;
@@ -80,7 +83,7 @@ class FailingRunPagesTest {
     String hash = runs.store(FailingRun.run());
 
     assertThat(page("en", hash).getResponseBody())
-        .containsPattern("class=\"moment deliver broken now\"[^>]*data-event=\"2\"")
+        .has(elements(".moment.deliver.broken.now[data-event=2]"))
         .has(elements(".ring"));
   }
 
@@ -91,7 +94,7 @@ class FailingRunPagesTest {
     String page = String.valueOf(page("en", hash + "?at=1").getResponseBody());
 
     assertThat(page)
-        .containsPattern("class=\"moment send now\"[^>]*data-event=\"1\"")
+        .has(elements(".moment.send.now[data-event=1]"))
         .has(elements("[href='/zh/runs/" + hash + "?at=1']"))
         .has(elements(".step-back[href='/en/runs/" + hash + "?at=0#run-now']"))
         .has(elements(".step-on[href='/en/runs/" + hash + "?at=2#run-now']"));
@@ -114,7 +117,7 @@ class FailingRunPagesTest {
     EntityExchangeResult<String> page = page("en", hash + query);
 
     assertThat(page.getStatus().value()).isEqualTo(200);
-    assertThat(page.getResponseBody()).containsOnlyOnce("aria-current=\"step\"");
+    assertThat(page.getResponseBody()).has(oneElement("[aria-current=step]"));
   }
 
   @Test
@@ -123,10 +126,10 @@ class FailingRunPagesTest {
 
     assertThat(page("en", hash).getResponseBody())
         .has(elements(".fold"))
-        .contains("&amp;all=true#");
+        .has(links("&all=true#"));
     assertThat(page("en", hash + "?at=9&all=true").getResponseBody())
         .has(noElement(".fold"))
-        .doesNotContain("&amp;all=true#");
+        .has(noLink("&all=true#"));
   }
 
   @Test

@@ -1,5 +1,9 @@
 package dev.faultline.server.exercise;
 
+import static dev.faultline.server.fixture.Html.elementsInOrder;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -60,16 +64,10 @@ class FailureHelpTest {
 
     assertThat(page)
         .has(elements("[data-stage=2]", "details.later-stages"))
-        .containsSubsequence(
-            "Stage 1 passed",
-            "Stage 2 failed",
-            "class=\"headline\"",
-            "data-family=\"request-lost\"",
-            "Later stages: 3",
-            "data-family=\"reply-lost\"");
+        .has(elementsInOrder(":containsOwn(Stage 1 passed)", ":containsOwn(Stage 2 failed)", ".headline", "[data-family=request-lost]", ":containsOwn(Later stages: 3)", "[data-family=reply-lost]"));
     assertThat(learner.body("/en/mine/history"))
         .has(mainText("1 of 5 stages passed"))
-        .doesNotContain("Failed");
+        .has(noText("Failed"));
   }
 
   @Test
@@ -79,7 +77,7 @@ class FailureHelpTest {
 
     assertThat(first)
         .has(mainText("Violated rule", "must complete every call", "Add one line"))
-        .doesNotContain("within 500 ms");
+        .has(noText("within 500 ms"));
     assertThat(second)
         .has(mainText("must complete every call", "within 500 ms", "Set a timer"))
         .doesNotContain("Add one line", "at most once");
@@ -108,15 +106,15 @@ class FailureHelpTest {
   @Test
   void failedVisibleScenarioIsRerunWithoutHiddenSeeds() {
     String url = graded(COFFEE, "submit", "request-lost reply-lost");
-    assertThat(learner.body(url)).contains(url + "/scenarios/reply-lost");
+    assertThat(learner.body(url)).has(links(url + "/scenarios/reply-lost"));
 
     String opened = learner.body(url + "/scenarios/reply-lost");
 
     assertThat(opened)
         .has(mainText("Stage 3 of 5"))
         .has(elements(".counterexample"))
-        .contains(url + "/scenarios/request-lost")
-        .doesNotContain(url + "/solution");
+        .has(links(url + "/scenarios/request-lost"))
+        .has(noLink(url + "/solution"));
     assertThat(GRADED.getLast().mode()).isEqualTo(Submission.Mode.RUN);
     assertThat(GRADED.getLast().exercise().families())
         .extracting(ScenarioFamilySpec::id)
@@ -127,7 +125,7 @@ class FailureHelpTest {
   void hiddenPassedAndUnknownScenariosCannotBeOpened() {
     String url = graded(COFFEE, "submit", "request-lost hidden:late");
 
-    assertThat(learner.body(url)).doesNotContain("/scenarios/");
+    assertThat(learner.body(url)).has(noLink("/scenarios/"));
     for (String family : List.of("late", "calm", "nothing")) {
       assertThat(status(learner, url + "/scenarios/" + family)).as(family).isEqualTo(404);
     }
@@ -148,7 +146,7 @@ class FailureHelpTest {
   void solutionIsShownOnlyAfterItsRevealIsRecorded() {
     String solution = graded(COFFEE, "run", "request-lost") + "/solution";
     assertThat(status(learner, solution)).isEqualTo(404);
-    assertThat(learner.body("/en/mine/history")).doesNotContain("solutions viewed");
+    assertThat(learner.body("/en/mine/history")).has(noText("solutions viewed"));
 
     learner.sendJson("POST", solution, "{}");
 
@@ -172,7 +170,7 @@ class FailureHelpTest {
 
     assertThat(learner.body(url + "/solution"))
         .has(mainText("previous milestone", "Raft.java (new)", "Whole files", "Store.java"))
-        .contains("line added")
+        .has(elements(".line.added"))
         .doesNotContain("Leader.java");
     assertThat(learner.body("/drafts/" + milestone)).contains("class Mine");
   }
@@ -185,7 +183,7 @@ class FailureHelpTest {
         .has(mainText("Stages 1–2 passed", "Stage 4 failed"))
         .has(elements("[data-state=passed][data-number=1]"));
     assertThat(learner.body("/api/progress")).contains("\"passedStages\":2", "\"score\":20");
-    assertThat(learner.body(graded(COFFEE, "run", "calm"))).doesNotContain("Regression");
+    assertThat(learner.body(graded(COFFEE, "run", "calm"))).has(noText("Regression"));
     assertThat(learner.body(graded(COFFEE, "run", "request-lost"))).has(mainText("Regression"));
   }
 
@@ -214,7 +212,7 @@ class FailureHelpTest {
             .body(url + "/scenarios/lossy")
             .replaceAll("(?s).*href=\"(/en/runs/[0-9a-f]+)\".*", "$1");
     learner.sendJson("POST", url + "/solution", "{}");
-    assertThat(learner.body(run)).contains("/en/lessons/hello-fault");
+    assertThat(learner.body(run)).has(links("/en/lessons/hello-fault"));
     UUID visitor =
         jdbc.sql("select visitor from submission where id = ?")
             .param(UUID.fromString(url.replaceAll(".*/", "")))

@@ -1,5 +1,8 @@
 package dev.faultline.server.exercise;
 
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.elements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.infrastructure.visitor.AccountRole;
@@ -70,17 +73,17 @@ class GradingSchedulingTest {
       grader.release(9);
 
       assertThat(learner.body("/en/submissions/" + suspect + "/events"))
-          .contains("data-kind=\"passed\"");
+          .has(elements("[data-kind=passed]"));
       assertThat(learner.body("/en/submissions/" + poison + "/events"))
-          .contains("event:done", "does not count against you");
+          .has(mainText("event:done", "does not count against you"));
       Browser administrator =
           TestAccounts.signedIn(server, "Root", AccountRole.ADMINISTRATOR).browser();
       assertThat(administrator.body("/en/admin/queue"))
-          .contains(poison.toString(), EXERCISE)
-          .doesNotContain("??");
+          .has(mainText(poison.toString(), EXERCISE))
+          .has(noText("??"));
       administrator.post("/en/admin/queue/" + poison + "/retry");
       assertThat(learner.body("/en/submissions/" + poison + "/events"))
-          .contains("data-kind=\"passed\"");
+          .has(elements("[data-kind=passed]"));
     }
   }
 

@@ -1,5 +1,7 @@
 package dev.faultline.server.exercise;
 
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,8 +52,8 @@ class MilestonePagesTest extends WithServer {
     term.submit(learner, project.first(), TWO_FILES);
     assertThat(learner.body(second + "/files"))
         .has(mainText("submission of “Counter”"))
-        .contains("Log.java")
-        .doesNotContain("#file");
+        .has(elements("[name=names][value='Log.java']"))
+        .has(noLink("#file"));
 
     term.waitMinutes(1);
     save(project.first(), "class Newer {}");
@@ -98,7 +100,7 @@ class MilestonePagesTest extends WithServer {
     String passed = term.submit(learner, project.second(), TWO_FILES);
     assertThat(learner.body(passed + "/comparison"))
         .has(mainText("Log.java", "Adder.java", "second reference"))
-        .doesNotContain("#file");
+        .has(noLink("#file"));
 
     term.assign("EXERCISE:" + project.first(), "assessed", "true");
 
@@ -152,7 +154,7 @@ class MilestonePagesTest extends WithServer {
   }
 
   private void assertReferencesAreClosed(String passed, int loadStatus) {
-    assertThat(learner.body(passed)).doesNotContain("/comparison");
+    assertThat(learner.body(passed)).has(noLink("/comparison"));
     assertThat(learner.get(passed + "/comparison").getStatus().value()).isEqualTo(403);
     assertThat(learner.body(second + "/starting-code")).contains("\"allowsReference\":false");
     assertThat(learner.post(second + "/starting-code", "from", "reference").getStatus().value())

@@ -1,5 +1,8 @@
 package dev.faultline.server.exercise;
 
+import static dev.faultline.server.fixture.Html.elementsInOrder;
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.noElement;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,19 +47,16 @@ class SharedVerdictTest {
     UUID first = grade(learner, ONE_STAGE);
     String again = page(learner, grade(learner, ONE_STAGE));
 
-    assertThat(noStage).contains("<b>Failed</b>").doesNotContain("Regression");
+    assertThat(noStage).has(elementWithText("b", "Failed")).has(noText("Regression"));
     assertThat(List.of(page(learner, first), again))
         .allSatisfy(it ->
             assertThat(it)
-                .containsSubsequence(
-                    "class=\"stages-passed\">Stage 1 passed<",
-                    "<b>Stage 2 failed: A Prepare is lost</b>",
-                    "class=\"headline\"")
-                .doesNotContain("Regression"));
+                .has(elementsInOrder(".stages-passed:matches(^Stage 1 passed$)", "b:matches(^Stage 2 failed: A Prepare is lost$)", ".headline"))
+                .has(noText("Regression")));
     assertThat(learner.get("/api/submissions/" + first + "?lang=en").getResponseBody())
         .contains("\"says\":\"" + FIRST_SUCCESS + "\"", "\"verdict\":\"failed\"");
     assertThat(page(learner, grade(learner, NO_STAGE)))
-        .contains("<b>Failed</b>", "data-number=\"1\" data-regressed=");
+        .has(elementWithText("b", "Failed")).has(elements("[data-number=1][data-regressed]"));
   }
 
   @Test

@@ -1,5 +1,12 @@
 package dev.faultline.server.exercise;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.oneElement;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,16 +37,16 @@ class SubmissionHistoryPagesTest extends WithServer {
     Browser browser = server.browser();
     assertThat(text(browser, "/en/mine"))
         .has(mainText("Start here", "One coffee machine"))
-        .contains(">Easy<")
-        .doesNotContain("<details open", "mine.zip", "??");
+        .has(elementWithText(".difficulty", "Easy"))
+        .has(noElement("details[open]")).has(noLink("mine.zip")).has(noText("??"));
 
     grade(browser, "class A {}");
 
     assertThat(text(browser, "/en/mine"))
-        .containsOnlyOnce("<details open")
-        .containsOnlyOnce(">passed<")
+        .has(oneElement("details[open]"))
+        .has(oneElement(":matchesOwn(^passed$)"))
         .containsPattern(">1 of \\d+ done<")
-        .contains("/en/mine/history", "mine.zip");
+        .has(links("/en/mine/history", "mine.zip"));
   }
 
   @Test
@@ -53,7 +60,7 @@ class SubmissionHistoryPagesTest extends WithServer {
 
     assertThat(list)
         .has(mainText("100 of 100"))
-        .contains("value=\"" + first + "\"", "value=\"" + second + "\"");
+        .has(elements("[value='" + first + "']", "[value='" + second + "']"));
     assertThat(comparison.indexOf("before")).isBetween(0, comparison.indexOf("after"));
     assertThat(status(browser.get("/en/mine/comparison?of=" + first))).isEqualTo(400);
     assertThat(status(server.browser().get("/en/mine/comparison?of=" + first + "&of=" + second)))
@@ -103,7 +110,7 @@ class SubmissionHistoryPagesTest extends WithServer {
 
     String after = post(browser, "/zh/mine/deletion", "sure", "yes").getResponseBody();
 
-    assertThat(after).contains("data-forget");
+    assertThat(after).has(elements("[data-forget]"));
     assertThat(browser.cookie("visitor")).isEmpty();
     Browser sameVisitor = server.browser().with("visitor", visitor);
     assertThat(status(sameVisitor.get("/zh/submissions/" + submission))).isEqualTo(404);

@@ -1,5 +1,8 @@
 package dev.faultline.server.lesson;
 
+import dev.faultline.server.fixture.Html;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,7 +67,7 @@ class CasePagesTest {
     String other = term.learner().body(cases + "/other-outage");
 
     assertThat(element(one, "id=\"log\"")).isNotEqualTo(element(other, "id=\"log\""));
-    assertThat(one).doesNotContain("telltale", "hang reviews", "flow-troubled", "case-marked");
+    assertThat(one).doesNotContain("telltale", "hang reviews").has(noElement(".flow-troubled", ".case-marked"));
     assertThat(withoutEvidence(other).replace("other-outage", "first-outage"))
         .isEqualTo(withoutEvidence(one));
   }
@@ -77,11 +80,7 @@ class CasePagesTest {
     for (String path : paths) {
       assertThat(browser.body(path))
           .has(mainText("The day of the alert."))
-          .doesNotContain(
-              FAULT,
-              "flow-troubled",
-              incident.scenario(),
-              incident.explanationHtml().in(Language.EN));
+          .doesNotContain(FAULT, incident.scenario(), incident.explanationHtml().in(Language.EN)).has(noElement(".flow-troubled"));
     }
 
     study.submit(browser, study.right());
@@ -144,7 +143,7 @@ class CasePagesTest {
     assertThat(browser.body("/en" + parcels))
         .has(mainText("The alert has cleared", "3 paid orders are still dead letters"));
     assertThat(browser.body("/zh" + parcels)).has(mainText("还有 3 笔已付款的订单是死信"));
-    assertThat(diagnosis(answer("Idempotency key"))).doesNotContain("dead letter");
+    assertThat(diagnosis(answer("Idempotency key"))).has(noText("dead letter"));
   }
 
   @Test
@@ -219,8 +218,8 @@ class CasePagesTest {
 
     assertThat(browser.body(debrief))
         .has(mainText("Your cheapest passing design"))
-        .contains(explanation);
-    assertThat(impatient.body(debrief)).contains(explanation).doesNotContain("Your cheapest");
+        .has(mainText(Html.parse(explanation).text()));
+    assertThat(impatient.body(debrief)).has(mainText(Html.parse(explanation).text())).has(noText("Your cheapest"));
   }
 
   @ParameterizedTest

@@ -1,5 +1,10 @@
 package dev.faultline.server.lesson;
 
+import dev.faultline.server.fixture.Html;
+import static dev.faultline.server.fixture.Html.elementsInOrder;
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,9 +39,8 @@ class CaseProgressTest {
   @Test
   void frontPageLeadsToEveryCaseAndStartsWithTheShortest() {
     assertThat(browser.body("/en/"))
-        .containsSubsequence(
-            catalogue.caseStudies().stream().map(it -> "\"/en/cases/" + it.id() + "\"").toList())
-        .containsSubsequence("About 5 minutes, no code", "no lesson needed", study.page());
+        .has(elementsInOrder(catalogue.caseStudies().stream().map(it -> "[href='/en/cases/" + it.id() + "']").toArray(String[]::new)))
+        .has(elementsInOrder(":containsOwn(About 5 minutes, no code)", ":containsOwn(no lesson needed)", "[href='" + study.page() + "']"));
   }
 
   @Test
@@ -55,11 +59,11 @@ class CaseProgressTest {
     String anchor = "#exercise-" + TestCase.FIRST.replace('/', '-');
 
     assertThat(browser.body("/en/lessons/hello-fault"))
-        .contains(first.taskHtml().in(Language.EN), study.page(), anchor)
+        .has(mainText(Html.parse(first.taskHtml().in(Language.EN)).text())).has(links(study.page(), anchor))
         .doesNotContain(first.explanationHtml().in(Language.EN));
     assertThat(browser.body("/en/search?q=" + first.title().in(Language.EN).replace(" ", "+")))
-        .contains(anchor);
-    assertThat(browser.body("/en/search?q=Twilio")).doesNotContain(anchor);
+        .has(links(anchor));
+    assertThat(browser.body("/en/search?q=Twilio")).has(noLink(anchor));
     assertThat(browser.get("/en/exercises/" + TestCase.FIRST).getResponseHeaders().getLocation())
         .hasPath(study.page());
   }
@@ -130,7 +134,7 @@ class CaseProgressTest {
   private String lessonProgress() {
     JsonNode lesson = progress(browser).at("/lessons/0");
     String shown = lesson.path("done").asInt() + " / " + lesson.path("of").asInt();
-    assertThat(browser.body("/en/mine")).contains(">" + shown + "<");
+    assertThat(browser.body("/en/mine")).has(elementWithText(".so-far", shown));
     return shown;
   }
 

@@ -1,5 +1,9 @@
 package dev.faultline.server.lesson;
 
+import static dev.faultline.server.fixture.Html.elementsInOrder;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.LessonBacklinks;
@@ -52,8 +56,8 @@ class ExplainPagesTest {
   @Test
   void ratingIsStoredOnlyOnceItIsConfirmed() {
     assertThat(browser.body(URL + "?rating=missed"))
-        .contains(QUESTION, "I missed some", "_csrf")
-        .doesNotContain("??");
+        .has(mainText(QUESTION, "I missed some")).has(elements("[name=_csrf]"))
+        .has(noText("??"));
     assertThat(browser.cookie("visitor")).isEmpty();
 
     var saved = browser.post(URL, "rating", "missed");
@@ -61,19 +65,18 @@ class ExplainPagesTest {
     assertThat(saved.getResponseHeaders().getLocation())
         .hasToString("/en/lessons/hello-fault#page-explain-timeout-unknown");
     assertThat(browser.body("/en/review"))
-        .containsSubsequence(
-            "You missed some key points", QUESTION, "<details>", "/en/lessons/hello-fault#")
-        .doesNotContain("??");
+        .has(elementsInOrder(":containsOwn(You missed some key points)", ":containsOwn(" + QUESTION + ")", "details:not([open])", "[href^='/en/lessons/hello-fault#']"))
+        .has(noText("??"));
   }
 
   @Test
   void ratingInTheReviewSetsTheNextIntervalOnce() {
     browser.post(URL, "rating", "covered");
-    assertThat(browser.body("/en/review")).doesNotContain(QUESTION);
+    assertThat(browser.body("/en/review")).has(noText(QUESTION));
     server.clock().advanceMinutes(24 * 60);
     ReviewForm form = ReviewForm.of(browser, ID);
 
-    assertThat(form.rate("covered")).contains("Question 2 of");
+    assertThat(form.rate("covered")).has(mainText("Question 2 of"));
     form.rate("missed");
     browser.post(URL, "rating", "covered");
 
@@ -94,7 +97,7 @@ class ExplainPagesTest {
     var refused = browser.post(URL, "rating", "perfect");
 
     assertThat(refused.getStatus().value()).isEqualTo(400);
-    assertThat(refused.getResponseBody()).contains("perfect", "covered", "missed");
+    assertThat(refused.getResponseBody()).has(mainText("perfect", "covered", "missed"));
     assertThat(browser.post(URL).getStatus().value()).isEqualTo(400);
     assertThat(browser.cookie("visitor")).isEmpty();
   }

@@ -1,5 +1,9 @@
 package dev.faultline.server.lesson;
 
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.elements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Html;
@@ -39,8 +43,8 @@ class FigurePagesTest {
     String figure = figure(path, id);
 
     assertThat(figure)
-        .contains("<svg", "class=\"transcript\"", "<figcaption>", one, other)
-        .doesNotContain("shot-missing", "step-on", "??");
+        .has(elements("svg", ".transcript", "figcaption")).has(mainText(one, other))
+        .has(noElement(".shot-missing", ".step-on")).has(noText("??"));
   }
 
   @ParameterizedTest
@@ -54,20 +58,20 @@ class FigurePagesTest {
         "/en/lessons/multi-paxos-raft | figure-two-histories | apply x=3  | partitioned"
       })
   void figureWithStepsShowsTheValuesOfItsRun(String path, String id, String one, String other) {
-    assertThat(figure(path, id)).contains("story-steps", one, other).doesNotContain("??");
+    assertThat(figure(path, id)).has(elements(".story-steps")).has(mainText(one, other)).has(noText("??"));
   }
 
   @Test
   void messageThatViolatesARuleIsNotDrawnInFlight() {
     assertThat(figure("/en/lessons/oauth2-grants", "figure-leak"))
-        .contains("story-violates")
-        .doesNotContain("IN_FLIGHT", "(in flight)");
+        .has(elements(".story-violates"))
+        .has(noText("IN_FLIGHT", "(in flight)"));
   }
 
   @Test
   void longPathCanWrapAfterAnUnderscore() {
     assertThat(figure("/en/lessons/oauth2-grants", "figure-device"))
-        .contains("/device_<wbr>authorization");
+        .has(elements(".story-label:has(wbr):contains(/device_authorization)"));
   }
 
   @Test
@@ -76,7 +80,7 @@ class FigurePagesTest {
 
     String panel = server.browser().body(link(figure));
 
-    assertThat(panel).contains("data-at=\"39\"", "Proposer 0 decides apple");
+    assertThat(panel).has(elements("[data-at=39]")).has(mainText("Proposer 0 decides apple"));
   }
 
   @Test
@@ -86,7 +90,7 @@ class FigurePagesTest {
     String panel = server.browser().body(link(figure));
 
     assertThat(panel)
-        .contains("executed request 1 of Phone 1 twice", "moment deliver broken now")
+        .has(mainText("executed request 1 of Phone 1 twice")).has(elements(".moment.deliver.broken.now"))
         .doesNotContain("class Forgetful", "whatever comes");
   }
 

@@ -1,5 +1,6 @@
 package dev.faultline.server.lesson;
 
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -52,7 +53,7 @@ class HelpPagesTest {
                 "title:containsWholeOwnText(新手入门)",
                 "[src='" + image + "']",
                 "[href='/en/help/first-steps']"))
-        .doesNotContain(NOTICE);
+        .has(noText(NOTICE));
     assertThat(visitor.get(image).getResponseHeaders().getContentType())
         .isEqualTo(MediaType.IMAGE_PNG);
   }
@@ -74,6 +75,6 @@ class HelpPagesTest {
   void searchFindsASection() {
     assertThat(visitor.body("/zh/search?q=" + URLEncoder.encode("加入课程", StandardCharsets.UTF_8)))
         .has(elements("[href='/zh/help/first-steps#join-a-course']"))
-        .doesNotContain("??");
+        .has(noText("??"));
   }
 }

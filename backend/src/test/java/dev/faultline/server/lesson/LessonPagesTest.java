@@ -1,5 +1,8 @@
 package dev.faultline.server.lesson;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -70,7 +73,7 @@ class LessonPagesTest {
                 .expectBody(String.class)
                 .returnResult()
                 .getResponseBody())
-        .contains("Run 17 visible scenarios<");
+        .has(elementWithText("button", "Run 17 visible scenarios"));
   }
 
   @ParameterizedTest
@@ -85,7 +88,7 @@ class LessonPagesTest {
         .expectHeader()
         .contentType(new MediaType(MediaType.TEXT_HTML, StandardCharsets.UTF_8))
         .expectBody(String.class)
-        .value(page -> assertThat(page).has(mainText(word)).doesNotContain("??"));
+        .value(page -> assertThat(page).has(mainText(word)).has(noText("??")));
   }
 
   @ParameterizedTest
@@ -105,11 +108,11 @@ class LessonPagesTest {
     String page = text("/en/");
 
     assertThat(page)
-        .containsPattern("href=\"/en/lessons/hello-fault\">Read and quiz")
-        .containsPattern("href=\"/en/exercises/hello-fault/[a-z-]+\">Break things")
-        .containsPattern("href=\"/en/exercises/hello-fault/[a-z-]+\">Write the code")
-        .containsPattern("\\d+ min reading, [\\d.]+ h practice")
-        .contains("href=\"/en/protocols\"", "Builds on: <a href=\"/en/lessons/paxos\">");
+        .has(elements("a[href='/en/lessons/hello-fault']:contains(Read and quiz)"))
+        .has(elements("a[href^='/en/exercises/hello-fault/']:contains(Break things)"))
+        .has(elements("a[href^='/en/exercises/hello-fault/']:contains(Write the code)"))
+        .has(elements("main:matches(\\d+ min reading, [\\d.]+ h practice)"))
+        .has(elements("[href='/en/protocols']", ".lesson-needs:contains(Builds on) > a[href='/en/lessons/paxos']"));
   }
 
   @Test
@@ -195,7 +198,7 @@ class LessonPagesTest {
         .expectCookie()
         .exists("XSRF-TOKEN")
         .expectBody(String.class)
-        .value(page -> assertThat(page).containsPattern("name=\"_csrf\" value=\"[0-9a-f-]{36}\""));
+        .value(page -> assertThat(page).has(elements("[name=_csrf][value~=^[0-9a-f-]{36}$]")));
   }
 
   @Test

@@ -1,5 +1,10 @@
 package dev.faultline.server.lesson;
 
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.mainText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,8 +60,8 @@ class QuizPagesTest {
   @Test
   void lessonRevealsNeitherExplanationsNorPredictedRuns() {
     assertThat(browser.body("/en/lessons/hello-fault"))
-        .contains("Send the stored reply again.")
-        .doesNotContain("the customer pays once", "quiz-why", "id=\"figure-silence\"");
+        .has(mainText("Send the stored reply again."))
+        .doesNotContain("the customer pays once").has(noElement(".quiz-why", "#figure-silence"));
   }
 
   @ParameterizedTest
@@ -74,7 +79,7 @@ class QuizPagesTest {
   void onlyACorrectAnswerExplainsTheUnselectedOptions(String query, String result, int marked) {
     String page = browser.body("/en/quizzes/" + query);
 
-    assertThat(page).contains("data-result=\"" + result + "\"");
+    assertThat(page).has(elements("[data-result='" + result + "']"));
     assertThat(page.split("class=\"quiz-why\"", -1)).hasSize(marked + 1);
     assertThat(page.contains("Save to my progress")).isEqualTo(result.equals("correct"));
     assertThat(page.contains("Add to my review")).isEqualTo(result.matches("wrong|partial"));
@@ -91,7 +96,7 @@ class QuizPagesTest {
 
           String page = browser.body("/" + language.code() + "/quizzes/" + quiz.id() + "?" + query);
 
-          assertThat(page).as(quiz.id()).contains("data-result=\"correct\"").doesNotContain("??");
+          assertThat(page).as(quiz.id()).has(elements("[data-result=correct]")).has(noText("??"));
           assertThat(page.contains("<figure")).as(quiz.id()).isEqualTo(quiz.run().isPresent());
         }
       }
@@ -119,7 +124,7 @@ class QuizPagesTest {
     assertThat(again.getResponseHeaders().getLocation())
         .hasToString("/en/lessons/hello-fault#page-quiz-duplicate-request");
     assertThat(progress(browser)).contains(SINGLE, "\"id\":\"hello-fault\",\"done\":1,\"of\":6");
-    assertThat(browser.body("/en/mine")).contains("quizzes: 1 of 3", "mine.zip");
+    assertThat(browser.body("/en/mine")).has(mainText("quizzes: 1 of 3")).has(links("mine.zip"));
     assertThat(progress(server.browser())).doesNotContain(SINGLE);
   }
 
@@ -146,7 +151,7 @@ class QuizPagesTest {
 
     post(phone, "/en/mine/device", "code=" + code.group(1));
 
-    assertThat(question).contains("one exercise or quiz", "2 exercises and quizzes");
+    assertThat(question).has(mainText("one exercise or quiz", "2 exercises and quizzes"));
     assertThat(progress(browser)).contains(SINGLE, MULTIPLE).isEqualTo(progress(phone));
   }
 
@@ -184,7 +189,7 @@ class QuizPagesTest {
 
     assertThat(progress(browser)).contains("eviction/experiment.lru-victim", "\"quizzes\":[]");
     assertThat(browser.body("/en/mine"))
-        .containsPattern("eviction#page-experiments.*\\s*.*>correct predictions: 1 of \\d");
+        .has(elements("li:has(> [href*='eviction#page-experiments']):matches(correct predictions: 1 of \\d)"));
   }
 
   /// Empty for a visitor without any records.

@@ -1,5 +1,9 @@
 package dev.faultline.server.lesson;
 
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.mainTextInOrder;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,7 +51,7 @@ class ReviewPagesTest {
         .has(mainText("nothing to review yet", "Browse the lessons"));
     assertThat(browser.body("/zh/review?question=" + QUIZ))
         .has(mainText("不在你的复习范围"))
-        .doesNotContain("??");
+        .has(noText("??"));
     assertThat(browser.cookie("visitor")).isEmpty();
   }
 
@@ -58,13 +62,9 @@ class ReviewPagesTest {
     server.clock().advanceMinutes(7 * DAY_MINUTES);
 
     assertThat(browser.body("/zh/mine"))
-        .containsSubsequence(
-            "开始复习", "薄弱环节", "2 道错题待重做", "测验：0 / 3", "答错 1 题", "预测正确：0 / 1", "答错 1 题")
-        .contains(
-            "review?question=tcc/confirm-check",
-            "review?question=tcc/experiment.try-after-cancel",
-            "mine.zip")
-        .doesNotContain("data-state=\"done\"", "??");
+        .has(mainTextInOrder("开始复习", "薄弱环节", "2 道错题待重做", "测验：0 / 3", "答错 1 题", "预测正确：0 / 1", "答错 1 题"))
+        .has(links("review?question=tcc/confirm-check", "review?question=tcc/experiment.try-after-cancel", "mine.zip"))
+        .has(noElement("[data-state=done]")).has(noText("??"));
     assertThat(browser.body("/api/progress?lang=en"))
         .contains(
             "\"experiments\":[\"tcc/experiment.try-after-cancel\"]",
@@ -86,11 +86,7 @@ class ReviewPagesTest {
     TestServer.await(() -> browser.body("/api/progress").contains(RAFT));
 
     assertThat(browser.body("/en/mine"))
-        .containsSubsequence(
-            "In progress",
-            "4 of 9 stages pass the visible scenarios",
-            "once you press Submit",
-            "Start here");
+        .has(mainTextInOrder("In progress", "4 of 9 stages pass the visible scenarios", "once you press Submit", "Start here"));
   }
 
   @Test
@@ -108,7 +104,7 @@ class ReviewPagesTest {
     assertThat(second.answer("2")).has(mainText("due again today"));
     assertThat(browser.body("/en/mine"))
         .has(mainText("1 correct in the review"))
-        .doesNotContain("Weak topics");
+        .has(noText("Weak topics"));
   }
 
   @Test
@@ -132,8 +128,8 @@ class ReviewPagesTest {
 
     assertThat(form.answer("1", "1", "2", "3", "4", "5"))
         .has(mainText("a different number"))
-        .doesNotContain("quiz-why");
-    assertThat(form.answer("9")).has(mainText("answer", "9")).doesNotContain("review-verdict");
+        .has(noElement(".quiz-why"));
+    assertThat(form.answer("9")).has(mainText("answer", "9")).has(noElement(".review-verdict"));
     assertThat(
             browser
                 .post("/en/experiments/saga/orchestrator-restart?prediction=maybe")
@@ -142,7 +138,7 @@ class ReviewPagesTest {
         .isEqualTo(400);
     assertThat(browser.body("/api/progress")).contains("\"unsolved\":[]");
     assertThat(form.answer("1", "2", "3", "4", "5", "6"))
-        .containsSubsequence("Not correct", "Step 1", "Step 6");
+        .has(mainTextInOrder("Not correct", "Step 1", "Step 6"));
   }
 
   @Test

@@ -1,5 +1,8 @@
 package dev.faultline.server.lesson;
 
+import static dev.faultline.server.fixture.Html.elementsInOrder;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,22 +25,11 @@ class RoutePagesTest {
   @Test
   void newVisitorSeesTheTopicsInOrderAndTheBackground() {
     assertThat(browser.body(ROUTE))
-        .containsSubsequence(
-            "Start: ",
-            ">Cache consistency<",
-            "Background",
-            "/en/lessons/eviction\"",
-            ">Locks<",
-            ">Idempotency<",
-            ">Message queues<",
-            ">Distributed transactions<",
-            ">Sharding<",
-            ">Circuit breakers and rate limits<",
-            ">Raft<")
-        .doesNotContain("You are here", "??");
+        .has(elementsInOrder(":containsOwn(Start:)", ":matchesOwn(^Cache consistency$)", ":containsOwn(Background)", "[href='/en/lessons/eviction']", ":matchesOwn(^Locks$)", ":matchesOwn(^Idempotency$)", ":matchesOwn(^Message queues$)", ":matchesOwn(^Distributed transactions$)", ":matchesOwn(^Sharding$)", ":matchesOwn(^Circuit breakers and rate limits$)", ":matchesOwn(^Raft$)"))
+        .has(noText("You are here", "??"));
     assertThat(browser.body("/zh/routes/security"))
         .has(mainText("安全的登录"))
-        .doesNotContain("??", "可先补");
+        .has(noText("??", "可先补"));
     assertThat(browser.cookie("visitor")).isEmpty();
   }
 
@@ -50,12 +42,12 @@ class RoutePagesTest {
     var page = browser.get("/en/lessons/monolith");
     assertThat(page.getResponseBody())
         .has(mainText("lesson 2 of 11"))
-        .contains("/en/lessons/microservices?route=services")
-        .doesNotContain("Next lesson: SOA");
+        .has(links("/en/lessons/microservices?route=services"))
+        .has(noText("Next lesson: SOA"));
     assertThat(page.getResponseHeaders().getCacheControl()).contains("private");
     assertThat(browser.body("/zh/lessons/monolith")).has(mainText("第 2 课，共 11 课"));
     assertThat(browser.body("/en/lessons/observability")).has(mainText("End of the route"));
-    assertThat(browser.body("/en/lessons/soa")).doesNotContain("Leave the route");
+    assertThat(browser.body("/en/lessons/soa")).has(noText("Leave the route"));
     assertThat(server.browser().body("/en/lessons/monolith")).isEqualTo(plain);
 
     browser.get("/en/lessons/monolith?route=");
@@ -72,13 +64,7 @@ class RoutePagesTest {
     browser.get("/en/lessons/saga");
 
     assertThat(browser.body(ROUTE))
-        .containsSubsequence(
-            "Continue: Hello, fault",
-            "aria-current=\"step\"",
-            ">Hello, fault<",
-            "You are here",
-            "1 of ",
-            ">Message queues<");
+        .has(elementsInOrder(":containsOwn(Continue: Hello, fault)", "[aria-current=step]", ":matchesOwn(^Hello, fault$)", ":containsOwn(You are here)", ":containsOwn(1 of)", ":matchesOwn(^Message queues$)"));
   }
 
   @Test

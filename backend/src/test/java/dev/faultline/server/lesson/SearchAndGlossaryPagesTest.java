@@ -1,5 +1,10 @@
 package dev.faultline.server.lesson;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.TextOrder.inOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,12 +46,12 @@ class SearchAndGlossaryPagesTest {
   void standalonePageLinksBackToItsLesson(String page, String target) {
     for (String language : new String[] {"zh", "en"}) {
       String home = "/" + language + "/";
-      String backlink = "class=\"back\"><a href=\"" + home + "lessons/" + target + "\"";
+      String backlink = ".back > a[href='" + home + "lessons/" + target + "']";
 
-      assertThat(followRedirect(home + page)).contains(backlink);
+      assertThat(followRedirect(home + page)).has(elements(backlink));
       String id = target.substring(target.indexOf('#') + 1);
       assertThat(get(home + "lessons/" + target.replaceFirst("#.*", "")))
-          .contains("id=\"" + id + "\"");
+          .has(elements("[id='" + id + "']"));
     }
   }
 
@@ -57,7 +62,7 @@ class SearchAndGlossaryPagesTest {
         "/en/submissions/" + learner.submitForId("paxos/acceptor", "class A {}") + "/events");
 
     assertThat(get("/zh/runs/" + FailingRun.hash()))
-        .contains("<a href=\"/zh/lessons/paxos#exercise-paxos-acceptor\">所属课程：Paxos</a>");
+        .has(elements("a[href='/zh/lessons/paxos#exercise-paxos-acceptor']:matches(^所属课程：Paxos$)"));
   }
 
   @Test
@@ -66,7 +71,7 @@ class SearchAndGlossaryPagesTest {
         .has(
             inOrder("<div id=\"livelock\">", "活锁", "<a href=\"/en/lessons/paxos#duel\">Paxos</a>"));
     assertThat(get("/en/lessons/paxos"))
-        .contains("<a class=\"term\" href=\"/en/glossary#livelock\"");
+        .has(elements("a.term[href='/en/glossary#livelock']"));
   }
 
   @Test
@@ -83,10 +88,10 @@ class SearchAndGlossaryPagesTest {
   @Test
   void searchRendersAsPageAndFragment() {
     assertThat(get("/en/search?q=%3Cb%3Elivelock"))
-        .contains("value=\"&lt;b&gt;livelock\"", "<mark>livelock</mark>", "/en/lessons/paxos#duel")
-        .contains("href=\"/zh/search?q=%3Cb%3Elivelock\"")
-        .doesNotContain("<b>livelock");
-    assertThat(get("/zh/search/found?q=livelock")).contains("活锁").doesNotContain("<html");
+        .has(elements("[value='<b>livelock']")).has(elementWithText("mark", "livelock")).has(links("/en/lessons/paxos#duel"))
+        .has(elements("[href='/zh/search?q=%3Cb%3Elivelock']"))
+        .has(noElement("b:contains(livelock)"));
+    assertThat(get("/zh/search/found?q=livelock")).has(mainText("活锁")).doesNotContain("<html");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package dev.faultline.server.lti;
 
+import static dev.faultline.server.fixture.Html.textOnce;
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestLtiPlatform.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,13 +30,13 @@ class LtiBystandersTest extends WithLtiPlatform {
     bean(CourseTable.class).delete(course);
     Browser ada = server.browser();
     assertThat(launchInFrame(ada, as(List.of(role), platform.selection("ada", ""))))
-        .contains("Create an assignment");
+        .has(mainText("Create an assignment"));
     course =
         UUID.fromString(
             location(launch(ada, as(List.of(role), platform.launch("ada", ""))))
                 .replace("/en/courses/", ""));
     platform.roster.add(Map.of("user_id", "ann", "roles", List.of(ROLE + "Learner")));
-    assertThat(ada.post(platformTab()).getResponseBody()).contains("Added here: 1.");
+    assertThat(ada.post(platformTab()).getResponseBody()).has(mainText("Added here: 1."));
 
     launch(teacher, platform.launch("ida", "Instructor"));
     launch(server.browser(), platform.launch("joe", "Instructor"));
@@ -43,7 +45,7 @@ class LtiBystandersTest extends WithLtiPlatform {
         .containsExactly("OWNER", "INSTRUCTOR");
     assertThat(ada.get("/en/courses/" + course + "/gradebook").getStatus().value()).isEqualTo(404);
     assertThat(teacher.body("/en/courses/" + course + "/audit"))
-        .containsOnlyOnce("Became the owner");
+        .has(textOnce("Became the owner"));
   }
 
   @ParameterizedTest
@@ -71,7 +73,7 @@ class LtiBystandersTest extends WithLtiPlatform {
     teacher.post(platformTab());
     assertThat(
             launch(server.browser(), as(List.of(ADMINISTRATOR), graded("ann"))).getResponseBody())
-        .contains("only as an administrator");
+        .has(mainText("only as an administrator"));
 
     assertThat(member("ann").isStaff()).isFalse();
   }

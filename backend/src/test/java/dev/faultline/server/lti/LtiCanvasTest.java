@@ -1,5 +1,8 @@
 package dev.faultline.server.lti;
 
+import static dev.faultline.server.fixture.Html.textOnce;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestLtiPlatform.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,33 +43,33 @@ class LtiCanvasTest extends WithLtiPlatform {
     enrol("canvas", "ann", "bob");
     platform.gradebook.excuse("ann");
     sendAfterDeadline();
-    assertThat(teacher.body(coursePage())).contains(NOTICE);
-    assertThat(teacher.body(coursePage() + "/assignments/" + assignment)).contains(NOTICE);
-    assertThat(teacher.body(platformTab())).contains("until you choose", "replaces “Excused”");
+    assertThat(teacher.body(coursePage())).has(mainText(NOTICE));
+    assertThat(teacher.body(coursePage() + "/assignments/" + assignment)).has(mainText(NOTICE));
+    assertThat(teacher.body(platformTab())).has(mainText("until you choose", "replaces “Excused”"));
 
     chooseZeros("omit");
     sendAfterDeadline();
     assertThat(platform.gradebook.scores).isEmpty();
-    assertThat(teacher.body(coursePage())).doesNotContain(NOTICE);
+    assertThat(teacher.body(coursePage())).has(noText(NOTICE));
 
     chooseZeros("send");
     chooseZeros("send");
     sendAfterDeadline();
     assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 0.0, "bob", 0.0));
     assertThat(platform.gradebook.excused).isEmpty();
-    assertThat(teacher.body(coursePage() + "/audit")).containsOnlyOnce("Chose to send 0");
+    assertThat(teacher.body(coursePage() + "/audit")).has(textOnce("Chose to send 0"));
   }
 
   @Test
   void excusalIsListedForTheInstructorToRepeatInCanvas() {
     enrol("canvas", "ann", "bob");
-    assertThat(teacher.body(platformTab())).doesNotContain("to excuse in Canvas");
+    assertThat(teacher.body(platformTab())).has(noText("to excuse in Canvas"));
 
     bean(GradeRulesTable.class)
         .setExcusal(new MemberAssignment(member("ann").id(), assignment), Optional.of("Ill"));
 
     assertThat(teacher.body(platformTab()))
-        .contains("Learners to excuse in Canvas (1)", member("ann").name() + " · ");
+        .has(mainText("Learners to excuse in Canvas (1)", member("ann").name() + " · "));
   }
 
   @Test
@@ -91,7 +94,7 @@ class LtiCanvasTest extends WithLtiPlatform {
     sendAfterDeadline();
 
     assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 0.0));
-    assertThat(teacher.body(platformTab())).doesNotContain("Grades to check");
+    assertThat(teacher.body(platformTab())).has(noText("Grades to check"));
   }
 
   @Test
@@ -106,13 +109,13 @@ class LtiCanvasTest extends WithLtiPlatform {
     Stream.of("ann", "bob", "cai").forEach(this::extend);
     sendAfterDeadline();
     assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 90.0, "bob", 70.0, "cai", 0.0));
-    assertThat(teacher.body(coursePage())).contains(NOTICE);
+    assertThat(teacher.body(coursePage())).has(mainText(NOTICE));
 
     decide("clear", "score", key("cai"), "shown", key("ann"));
     decide("keep", "all", "on", "shown", key("ann"), "shown", key("bob"));
     sendAfterDeadline();
     assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 90.0, "bob", 70.0));
-    assertThat(teacher.body(coursePage())).doesNotContain(NOTICE);
+    assertThat(teacher.body(coursePage())).has(noText(NOTICE));
 
     assignment = newAssignment();
     enrol("canvas", "ann");
@@ -127,7 +130,7 @@ class LtiCanvasTest extends WithLtiPlatform {
     extend("ann");
     sendAfterDeadline();
     assertThat(platform.gradebook.grades).isEqualTo(Map.of("bob", 0.0));
-    assertThat(teacher.body(coursePage())).doesNotContain(NOTICE);
+    assertThat(teacher.body(coursePage())).has(noText(NOTICE));
 
     chooseZeros("omit");
     sendAfterDeadline();
@@ -151,12 +154,12 @@ class LtiCanvasTest extends WithLtiPlatform {
     assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 0.0, "bob", 70.0));
     assertThat(platform.requests).filteredOn("/lineitem/results"::equals).hasSize(6);
     assertThat(teacher.body(platformTab()))
-        .contains("Canvas (2)", "bob, Week 1: last sent as 62.5%");
+        .has(mainText("Canvas (2)", "bob, Week 1: last sent as 62.5%"));
 
     override("bob", 62.5);
     sendAfterDeadline();
     assertThat(platform.gradebook.grades).containsEntry("bob", 70.0);
-    assertThat(teacher.body(platformTab())).contains("Canvas (1)");
+    assertThat(teacher.body(platformTab())).has(mainText("Canvas (1)"));
   }
 
   @Test
@@ -177,8 +180,8 @@ class LtiCanvasTest extends WithLtiPlatform {
 
     assertThat(platform.gradebook.grades).containsEntry("ann", 70.0);
     assertThat(teacher.body(platformTab()))
-        .contains("Canvas (1)", "HTTP 503")
-        .doesNotContain("Next attempt");
+        .has(mainText("Canvas (1)", "HTTP 503"))
+        .has(noText("Next attempt"));
   }
 
   @ParameterizedTest
@@ -218,14 +221,14 @@ class LtiCanvasTest extends WithLtiPlatform {
     Stream.of("ann", "bob").forEach(it -> override(it, 90));
     send(Instant.now());
     assertThat(platform.gradebook.grades).isEqualTo(Map.of("ann", 55.0, "bob", 90.0));
-    assertThat(teacher.body(coursePage())).contains(NOTICE);
+    assertThat(teacher.body(coursePage())).has(mainText(NOTICE));
 
     decide(decision, "score", key("ann"));
     send(Instant.now());
     send(Instant.now());
 
     assertThat(platform.gradebook.grades).containsEntry("ann", shown);
-    assertThat(teacher.body(platformTab())).doesNotContain("Grades to check");
+    assertThat(teacher.body(platformTab())).has(noText("Grades to check"));
   }
 
   @Test
@@ -238,9 +241,9 @@ class LtiCanvasTest extends WithLtiPlatform {
     preview.post("/en/quizzes/" + TestTerm.QUIZ, "answer", "2");
     sendAfterDeadline();
 
-    assertThat(preview.body(coursePage())).contains("Week 1", "Solved");
+    assertThat(preview.body(coursePage())).has(mainText("Week 1", "Solved"));
     assertThat(platform.gradebook.scores).isEmpty();
-    assertThat(teacher.body(coursePage())).contains("Submitted: 0 of 0");
+    assertThat(teacher.body(coursePage())).has(mainText("Submitted: 0 of 0"));
     for (String page :
         List.of(
             "/members",
@@ -260,12 +263,12 @@ class LtiCanvasTest extends WithLtiPlatform {
 
     launch(server.browser(), as(TEST_STUDENT, graded("launches")));
     assertThat(teacher.post(platformTab()).getResponseBody())
-        .contains("platform: 0. Added here: 0.");
+        .has(mainText("platform: 0. Added here: 0."));
 
     assertThat(bean(CourseMemberTable.class).of(course))
         .map(CourseMember::name)
         .containsExactly("ann", "ida");
-    assertThat(teacher.body(coursePage() + "/audit")).contains("test user");
+    assertThat(teacher.body(coursePage() + "/audit")).has(mainText("test user"));
   }
 
   @Test
@@ -277,9 +280,9 @@ class LtiCanvasTest extends WithLtiPlatform {
     launch(server.browser(), as(TEST_STUDENT, graded("Test Student")));
 
     assertThat(Stream.of("ann", "bob").map(it -> launched(it).moveTo(id, "Red"))).containsOnly(303);
-    assertThat(teacher.body(preview.teamsPage(id))).doesNotContain("Test Student");
+    assertThat(teacher.body(preview.teamsPage(id))).has(noText("Test Student"));
     assertThat(preview.learner().post(preview.teamsPage(id), "name", "Blue").getResponseBody())
-        .contains("A test user cannot");
+        .has(mainText("A test user cannot"));
   }
 
   @Test
@@ -301,7 +304,7 @@ class LtiCanvasTest extends WithLtiPlatform {
 
   private void registerWithResults() {
     platform.registrar.product = "canvas";
-    assertThat(server.browser().body(registrationUrl(platform.issuer()))).contains("is registered");
+    assertThat(server.browser().body(registrationUrl(platform.issuer()))).has(mainText("is registered"));
   }
 
   private void enrol(String product, String... learners) {

@@ -1,5 +1,8 @@
 package dev.faultline.server.lti;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestLtiPlatform.CORE;
 import static dev.faultline.server.fixture.TestLtiPlatform.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -69,11 +72,11 @@ class LtiCourseTest extends WithLtiPlatform {
 
     assertThat(location(launch(teacher, programmatic))).isEqualTo(platformTab());
     assertThat(location(launch(teacher, programmatic))).endsWith("/assignments/" + assignment);
-    assertThat(teacher.body(platformTab())).contains("sent for “Week 1”", "declarative");
+    assertThat(teacher.body(platformTab())).has(mainText("sent for “Week 1”", "declarative"));
 
     launch(server.browser(), graded("ann"));
     launch(teacher, programmatic);
-    assertThat(teacher.body(platformTab())).doesNotContain("declarative");
+    assertThat(teacher.body(platformTab())).has(noText("declarative"));
   }
 
   @Test
@@ -85,13 +88,13 @@ class LtiCourseTest extends WithLtiPlatform {
     Instant now = Instant.now();
     List.of(0, 30, 60, 150).forEach(seconds -> send(now.plusSeconds(seconds)));
     assertThat(platform.requests).filteredOn("/lineitem/scores"::equals).hasSize(2);
-    assertThat(teacher.body("/en/courses/" + course + "/lti")).contains("HTTP 503", "Failed: 1");
+    assertThat(teacher.body("/en/courses/" + course + "/lti")).has(mainText("HTTP 503", "Failed: 1"));
 
     platform.faults.clear();
     send(now.plusSeconds(180));
 
     String page = teacher.body("/en/courses/" + course + "/lti");
-    assertThat(page).contains("Grades sent: 1. Failed: 0.");
+    assertThat(page).has(mainText("Grades sent: 1. Failed: 0."));
     teacher.post(Html.first(page, "form[action$=/removal]").attr("action"));
     override("ann", 50);
     send(now.plusSeconds(240));
@@ -141,7 +144,7 @@ class LtiCourseTest extends WithLtiPlatform {
     send(now.plusSeconds(3600));
     assertThat(platform.requests).containsOnlyOnce("/lineitem/scores");
     String page = teacher.body(platformTab());
-    assertThat(page).contains("&lt;No&gt; such student").doesNotContain("Next attempt");
+    assertThat(page).has(mainText("<No> such student")).has(noText("Next attempt"));
 
     teacher.post(Html.first(page, "[formaction$=/retry]").attr("formaction"));
     send(now.plusSeconds(7200));
@@ -183,8 +186,8 @@ class LtiCourseTest extends WithLtiPlatform {
                 "roles",
                 learner)));
     String page = "/en/courses/" + course + "/lti";
-    assertThat(teacher.post(page).getResponseBody()).contains("platform: 2. Added here: 2.");
-    assertThat(teacher.post(page).getResponseBody()).contains("Added here: 0.");
+    assertThat(teacher.post(page).getResponseBody()).has(mainText("platform: 2. Added here: 2."));
+    assertThat(teacher.post(page).getResponseBody()).has(mainText("Added here: 0."));
     Map<String, Object> eve = graded("eve");
     eve.put("email", "bob@example.edu");
 
@@ -223,7 +226,7 @@ class LtiCourseTest extends WithLtiPlatform {
 
     assertThat(member("Ann Lee").email()).isEqualTo("ann@example.edu");
     assertThat(member("Bob").email()).isEqualTo("bob@example.edu");
-    assertThat(ann.body("/en/account")).contains("Ann Lee");
+    assertThat(ann.body("/en/account")).has(elementWithText(".account-link", "Ann Lee"));
   }
 
   @Test
@@ -236,7 +239,7 @@ class LtiCourseTest extends WithLtiPlatform {
     assertThat(teacher.body(gradebook + ".csv?unfinished=true"))
         .hasLineCount(2)
         .matches(csv -> TestLtiGradebook.acceptsCsv(csv, 0, Set.of("ann@example.edu")));
-    assertThat(teacher.body(gradebook)).contains("whole file: bob", "Do not import");
+    assertThat(teacher.body(gradebook)).has(mainText("whole file: bob", "Do not import"));
 
     for (String learner : List.of("ann", "bob")) {
       Map<String, Object> claims = graded(learner);
@@ -247,7 +250,7 @@ class LtiCourseTest extends WithLtiPlatform {
     assertThat(teacher.body(gradebook + ".csv?unfinished=true"))
         .hasLineCount(3)
         .matches(csv -> TestLtiGradebook.acceptsCsv(csv, 1, Set.of("s-ann", "s-bob")));
-    assertThat(teacher.body(gradebook)).contains("“ID number”").doesNotContain("whole file");
+    assertThat(teacher.body(gradebook)).has(mainText("“ID number”")).has(noText("whole file"));
   }
 
   @Test
@@ -289,7 +292,7 @@ class LtiCourseTest extends WithLtiPlatform {
     claims.put(CORE + "roles", roles);
     Browser tam = server.browser();
 
-    assertThat(tam.body(location(launch(tam, claims)))).contains("Week 1");
+    assertThat(tam.body(location(launch(tam, claims)))).has(mainText("Week 1"));
     assertThat(member("tam").role()).hasToString("ASSISTANT");
   }
 
@@ -337,7 +340,7 @@ class LtiCourseTest extends WithLtiPlatform {
     launch(ann, graded("ann"));
     send(later);
 
-    assertThat(ann.body("/en/courses/" + course)).contains("Week 1");
+    assertThat(ann.body("/en/courses/" + course)).has(mainText("Week 1"));
     assertThat(bean(CourseMemberTable.class).of(course))
         .map(CourseMember::id)
         .containsExactly(row, member("ida").id());
@@ -349,7 +352,7 @@ class LtiCourseTest extends WithLtiPlatform {
     Browser ann = learnerWithHalfMarks();
     teacher.post("/en/courses/" + course + "/members/" + member("ann").id() + "/removal");
     assertThat(launch(server.browser(), graded("ann")).getResponseBody())
-        .contains("You were removed");
+        .has(mainText("You were removed"));
 
     ann.post("/en/mine/deletion", "sure", "yes");
     platform.roster.add(Map.of("user_id", "ann", "roles", List.of("Learner")));
@@ -357,7 +360,7 @@ class LtiCourseTest extends WithLtiPlatform {
     send(Instant.now().plus(PAST_DEADLINE));
 
     assertThat(member("ann").account()).isEmpty();
-    assertThat(launch(ann, graded("ann")).getResponseBody()).contains("You were removed");
+    assertThat(launch(ann, graded("ann")).getResponseBody()).has(mainText("You were removed"));
     assertThat(platform.gradebook.grades).containsEntry("ann", 50.0);
   }
 

@@ -1,5 +1,9 @@
 package dev.faultline.server.lti;
 
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.TestTerm;
@@ -40,7 +44,7 @@ class LtiRosterTest extends WithLtiPlatform {
     Stream.of("ann", "bob", "cai", "dee").forEach(name -> launch(server.browser(), graded(name)));
     platform.roster.add(learner("ann"));
 
-    assertThat(teacher.post(platformTab()).getResponseBody()).contains("roster (3)");
+    assertThat(teacher.post(platformTab()).getResponseBody()).has(mainText("roster (3)"));
     assertThat(member("bob").isActive()).isTrue();
 
     launch(server.browser(), graded("dee"));
@@ -56,24 +60,24 @@ class LtiRosterTest extends WithLtiPlatform {
         id("dee"));
     assertThat(Stream.of("ann", "bob", "cai", "dee").filter(it -> !member(it).isActive()))
         .containsExactly("bob");
-    assertThat(teacher.body(platformTab())).contains("roster (1)", id("cai"));
+    assertThat(teacher.body(platformTab())).has(mainText("roster (1)")).has(elements("[name=member][value='" + id("cai") + "']"));
 
     teacher.post(platformTab() + "/unlisted", "decision", "keep", "member", id("cai"));
     assertThat(member("cai").isActive()).isTrue();
-    assertThat(teacher.body(platformTab())).doesNotContain("No longer on");
+    assertThat(teacher.body(platformTab())).has(noText("No longer on"));
     assertThat(teacher.body("/en/courses/" + course + "/audit"))
-        .contains("Kept in the course", "Removed from the course");
+        .has(mainText("Kept in the course", "Removed from the course"));
   }
 
   @Test
   void learnerWhoIsListedAgainLosesTheMark() {
     launch(server.browser(), graded("ann"));
     platform.roster.add(learner("bob"));
-    assertThat(teacher.post(platformTab()).getResponseBody()).contains("roster (1)");
+    assertThat(teacher.post(platformTab()).getResponseBody()).has(mainText("roster (1)"));
 
     platform.roster.add(learner("ann"));
 
-    assertThat(teacher.post(platformTab()).getResponseBody()).doesNotContain("No longer on");
+    assertThat(teacher.post(platformTab()).getResponseBody()).has(noText("No longer on"));
   }
 
   @Test
@@ -83,13 +87,13 @@ class LtiRosterTest extends WithLtiPlatform {
 
     teacher.post(platformTab());
     assertThat(teacher.body(page + "/gradebook"))
-        .contains(">tom<", "Has not joined yet")
-        .doesNotContain(">0<");
-    assertThat(teacher.body(page)).contains("Submitted: 0 of 0");
+        .has(elementWithText("*", "tom")).has(mainText("Has not joined yet"))
+        .doesNotHave(elementWithText("*", "0"));
+    assertThat(teacher.body(page)).has(mainText("Submitted: 0 of 0"));
 
     launch(server.browser(), from("moodle", platform.launch("tom", "Instructor")));
     teacher.post(platformTab());
-    assertThat(teacher.body(page + "/gradebook")).doesNotContain(">tom<");
+    assertThat(teacher.body(page + "/gradebook")).doesNotHave(elementWithText("*", "tom"));
   }
 
   private static Map<String, Object> learner(String name) {

@@ -1,5 +1,8 @@
 package dev.faultline.server.lti;
 
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.textOnce;
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestLtiPlatform.CORE;
 import static dev.faultline.server.fixture.TestLtiPlatform.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -124,7 +127,7 @@ class LtiToolTest extends WithLtiPlatform {
     launch(eve, claims);
 
     assertThat(bean(AccountTable.class).withEmail("professor@example.edu")).isEmpty();
-    assertThat(eve.body("/en/account")).contains("@lti.invalid");
+    assertThat(eve.body("/en/account")).has(mainText("@lti.invalid"));
     assertThat(member("eve").isInstructor()).isFalse();
     assertThat(eve.body("/api/mine.zip")).contains("platform.csv");
   }
@@ -152,7 +155,7 @@ class LtiToolTest extends WithLtiPlatform {
       claims.putAll(change);
       assertThat(launch(server.browser(), claims).getResponseBody())
           .as("%s", change)
-          .contains("launch is not valid");
+          .has(mainText("launch is not valid"));
     }
     assertThat(launch(server.browser(), platform.launch("eve", "Mentor")).getStatus().value())
         .isEqualTo(403);
@@ -160,7 +163,7 @@ class LtiToolTest extends WithLtiPlatform {
         .isEqualTo(403);
     Map<String, Object> early = graded("eve");
     early.put(CORE + "deployment_id", "1");
-    assertThat(launch(server.browser(), early).getResponseBody()).contains("has not been set up");
+    assertThat(launch(server.browser(), early).getResponseBody()).has(mainText("has not been set up"));
     assertThat(bean(CourseMemberTable.class).of(course)).hasSize(1);
   }
 
@@ -179,12 +182,12 @@ class LtiToolTest extends WithLtiPlatform {
       assertThat(
               post(ann, "/lti/launch", Map.of("state", state, "id_token", forged), "document")
                   .getResponseBody())
-          .contains("launch is not valid");
+          .has(mainText("launch is not valid"));
     }
     assertThat(post(eve, "/lti/launch", form, "document").getResponseBody())
-        .contains("did not send the cookie");
+        .has(mainText("did not send the cookie"));
     authorized(eve, graded("eve"));
-    assertThat(post(eve, "/lti/launch", form, "document").getResponseBody()).contains("nonce");
+    assertThat(post(eve, "/lti/launch", form, "document").getResponseBody()).has(mainText("nonce"));
 
     String next = location(post(ann, "/lti/launch", form, "document"));
 
@@ -192,7 +195,7 @@ class LtiToolTest extends WithLtiPlatform {
     assertThat(ann.get(next).getStatus().value()).isEqualTo(303);
     assertThat(ann.get(next).getStatus().value()).isEqualTo(400);
     assertThat(post(ann, "/lti/launch", form, "document").getResponseBody())
-        .contains("has been used");
+        .has(mainText("has been used"));
     assertThat(eve.cookie("session")).isEmpty();
   }
 
@@ -204,7 +207,7 @@ class LtiToolTest extends WithLtiPlatform {
             server.browser(),
             post(server.browser(), "/lti/login", platform.login(graded("ann")), "iframe"));
 
-    assertThat(framed.getResponseBody()).contains("Open in a new window");
+    assertThat(framed.getResponseBody()).has(mainText("Open in a new window"));
     assertThat(framed.getResponseHeaders().getFirst("Content-Security-Policy"))
         .endsWith("frame-ancestors " + platform.issuer());
     assertThat(framed.getResponseHeaders().containsHeader("X-Frame-Options")).isFalse();
@@ -233,7 +236,7 @@ class LtiToolTest extends WithLtiPlatform {
     elsewhere.put(
         TestLtiPlatform.DEEP + "deep_linking_settings",
         Map.of("deep_link_return_url", TOOL, "accept_types", List.of("ltiResourceLink")));
-    assertThat(launch(frame, elsewhere).getResponseBody()).contains("deep_link_return_url");
+    assertThat(launch(frame, elsewhere).getResponseBody()).has(mainText("deep_link_return_url"));
   }
 
   @Test
@@ -245,7 +248,7 @@ class LtiToolTest extends WithLtiPlatform {
       launch(server.browser(), claims);
       override("ann", 40);
       send(Instant.now());
-      assertThat(teacher.body(page)).contains("not a registered origin");
+      assertThat(teacher.body(page)).has(mainText("not a registered origin"));
 
       Map.of(
               "HTTP 302",
@@ -308,11 +311,11 @@ class LtiToolTest extends WithLtiPlatform {
       String[] fields = platform.registration();
       fields[1] = url;
       assertThat(admin.post("/en/admin/lti", fields).getResponseBody())
-          .contains("is not an https URL", TestLtiPlatform.CLIENT);
+          .has(mainText("is not an https URL", TestLtiPlatform.CLIENT));
     }
     admin.post("/en/admin/lti", platform.registration());
     String page = admin.body("/en/admin/lti");
-    assertThat(page).contains(TOOL + "/lti/jwks").containsOnlyOnce(platform.issuer());
+    assertThat(page).has(mainText(TOOL + "/lti/jwks")).has(textOnce(platform.issuer()));
 
     admin.post(Html.first(page, "form[action$=/deletion]").attr("action"));
 
@@ -323,17 +326,17 @@ class LtiToolTest extends WithLtiPlatform {
                     platform.login(platform.launch("ida", "Instructor")),
                     "document")
                 .getResponseBody())
-        .contains("No single platform");
-    assertThat(teacher.body("/en/courses/" + course)).contains("Systems &lt;101&gt;");
+        .has(mainText("No single platform"));
+    assertThat(teacher.body("/en/courses/" + course)).has(mainText("Systems <101>"));
   }
 
   @Test
   void dynamicRegistrationWorksOnce() {
     String url = registrationUrl(platform.issuer());
 
-    assertThat(server.browser().body(url)).contains("is registered");
+    assertThat(server.browser().body(url)).has(mainText("is registered"));
     assertThat(location(launch(server.browser(), graded("ann")))).contains(course.toString());
-    assertThat(server.browser().get(url).getResponseBody()).contains("has been used");
+    assertThat(server.browser().get(url).getResponseBody()).has(mainText("has been used"));
     assertThat(platform.requests).containsOnlyOnce("/configuration", "/registrations");
   }
 
@@ -347,12 +350,12 @@ class LtiToolTest extends WithLtiPlatform {
 
     assertThat(platform.gradebook.grades).containsEntry("ann", 40.0);
     String edit = find(admin.body("/en/admin/lti"), "(/en/admin/lti\\?edit=[^#]+)");
-    assertThat(admin.body(edit)).contains("urn:example:tokens");
+    assertThat(admin.body(edit)).has(elements("[value='urn:example:tokens']"));
     admin.post(
         "/en/admin/lti",
         Stream.concat(Stream.of(platform.registration()), Stream.of("tokenAudience", " urn:typed "))
             .toArray(String[]::new));
-    assertThat(admin.body(edit)).contains("\"urn:typed\"");
+    assertThat(admin.body(edit)).has(elements("[value='urn:typed']"));
   }
 
   @Test
@@ -363,7 +366,7 @@ class LtiToolTest extends WithLtiPlatform {
     other[1] += "/other";
     admin.post("/en/admin/lti", other);
 
-    assertThat(server.browser().get(url).getResponseBody()).contains("another platform has");
+    assertThat(server.browser().get(url).getResponseBody()).has(mainText("another platform has"));
   }
 
   @Test
@@ -374,24 +377,24 @@ class LtiToolTest extends WithLtiPlatform {
 
     server.browser().body(registrationUrl(platform.issuer()));
 
-    assertThat(admin.body("/en/admin/lti")).contains("no deployment ID");
+    assertThat(admin.body("/en/admin/lti")).has(mainText("no deployment ID"));
     assertThat(launch(server.browser(), graded("ann")).getResponseBody())
-        .contains("deployment_id 7");
+        .has(mainText("deployment_id 7"));
   }
 
   @Test
   void dynamicRegistrationRejectsUninvitedOrigins() throws IOException {
     try (TestLtiPlatform other = new TestLtiPlatform(TOOL, server.address())) {
       assertThat(server.browser().get(registrationUrl(other.issuer())).getResponseBody())
-          .contains("not a registered origin");
+          .has(mainText("not a registered origin"));
       for (String key : List.of("registration_endpoint", "issuer")) {
         platform.registrar.changes.clear();
         platform.registrar.changes.put(key, other.issuer());
         assertThat(server.browser().get(registrationUrl(platform.issuer())).getResponseBody())
-            .contains("registration failed", other.issuer());
+            .has(mainText("registration failed", other.issuer()));
       }
       assertThat(other.requests).isEmpty();
-      assertThat(admin.body("/en/admin/lti")).contains("No platform is registered");
+      assertThat(admin.body("/en/admin/lti")).has(mainText("No platform is registered"));
     }
   }
 }

@@ -1,5 +1,7 @@
 package dev.faultline.server.operation;
 
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.infrastructure.storage.EmbeddedDatabase;
@@ -69,7 +71,7 @@ class CrashRecoveryTest {
       Browser returning = server.browser().with("visitor", browser.cookie("visitor"));
       String last = returning.get("/en/submissions/" + id + "/events").getResponseBody();
 
-      assertThat(last).contains("event:done", "data-kind=\"passed\"");
+      assertThat(last).has(mainText("event:done")).has(elements("[data-kind=passed]"));
     }
   }
 

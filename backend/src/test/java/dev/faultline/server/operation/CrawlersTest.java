@@ -28,7 +28,7 @@ import org.w3c.dom.NodeList;
 /// What search engines and link previews see.
 class CrawlersTest extends WithServer {
 
-  private static final String NO_INDEX = "<meta name=\"robots\" content=\"noindex, nofollow\">";
+  private static final String NO_INDEX = "meta[name=robots][content='noindex, nofollow']";
 
   @Test
   void crawlersMayReadTheSitemapsPagesAndNoStepsOrDownloads() throws Exception {
@@ -69,7 +69,7 @@ class CrawlersTest extends WithServer {
       String path = paths.stream().filter(it -> it.startsWith("/zh/" + kind)).findFirst().get();
       assertThat(server.browser().body(path))
           .has(elements("link[rel=canonical][href='" + path + "']"))
-          .doesNotContain(NO_INDEX);
+          .has(noElement(NO_INDEX));
     }
   }
 
@@ -98,7 +98,7 @@ class CrawlersTest extends WithServer {
 
     String page = browser.body(String.valueOf(run));
 
-    assertThat(page).contains(NO_INDEX).has(noElement("[rel=canonical]"));
+    assertThat(page).has(elements(NO_INDEX)).has(noElement("[rel=canonical]"));
     assertThat(property(page, "og:description")).contains("simulation");
     assertThat(page)
         .has(elements("title:containsWholeOwnText(" + property(page, "og:title") + " · )"));
@@ -114,7 +114,7 @@ class CrawlersTest extends WithServer {
     assertThat(member.body("/sitemap.xml") + member.body("/robots.txt")).doesNotContain(lesson);
     for (String path : List.of("/en/lessons/" + lesson, "/en/exercises/" + lesson + "/call")) {
       String page = member.body(path);
-      assertThat(page).contains(NO_INDEX).doesNotContain("og:url");
+      assertThat(page).has(elements(NO_INDEX)).has(noElement("[property='og:url']"));
       assertThat(property(page, "og:title")).isEqualTo("Faultline");
       assertThat(property(page, "og:description")).startsWith("See how real protocols fail");
     }
@@ -134,7 +134,7 @@ class CrawlersTest extends WithServer {
       assertThat(browser.get("/sitemap.xml").getStatus().value()).isEqualTo(404);
       assertThat(property(page, "og:image")).startsWith(site + "/assets/preview.png");
       assertThat(page)
-          .contains(NO_INDEX)
+          .has(elements(NO_INDEX))
           .has(elements("[rel=canonical][href='" + site + "/zh/lessons/paxos']"))
           .has(elements("[hreflang=zh-Hans][href='" + site + "/zh/lessons/paxos']"))
           .has(elements("[hreflang=en][href='" + site + "/en/lessons/paxos']"))

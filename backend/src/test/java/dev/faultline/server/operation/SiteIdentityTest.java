@@ -1,5 +1,11 @@
 package dev.faultline.server.operation;
 
+import dev.faultline.server.fixture.Html;
+import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.infrastructure.web.ProductVersion;
@@ -19,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class SiteIdentityTest {
 
-  private static final String SHOWN_NAME = "&lt;b&gt;Ada&#39;s ${lab} {0}";
+  private static final String NAME = "<b>Ada's ${lab} {0}";
 
   @Test
   void pagesShowTheOperatorsTextAsText(@TempDir Path data) throws IOException {
@@ -27,7 +33,7 @@ class SiteIdentityTest {
         Files.writeString(data.resolve("notice.md"), "We keep **your code**. <script>x</script>");
     Map<String, Object> settings =
         Map.of(
-            "faultline.site.name", "<b>Ada's ${lab} {0}",
+            "faultline.site.name", NAME,
             "faultline.site.name.zh", "系统实验室",
             "faultline.contact", "lab@example.edu",
             "faultline.privacy.notice", notice.toString(),
@@ -39,33 +45,33 @@ class SiteIdentityTest {
 
       for (String page : List.of("", "lessons/hello-fault", "offline", "sign-up")) {
         assertThat(footer(browser.body("/en/" + page)))
-            .contains(SHOWN_NAME, "href=\"mailto:lab@example.edu\"", "href=\"/en/privacy\"")
-            .containsPattern("href=\"https://beian.miit.gov.cn/\"[^>]*>京ICP备12345678号-1<");
+            .has(mainText(NAME)).has(elements("[href='mailto:lab@example.edu']", "[href='/en/privacy']"))
+            .has(elements("a[href='https://beian.miit.gov.cn/']:matches(^京ICP备12345678号-1$)"));
         assertThat(footer(browser.body("/zh/" + page)))
-            .contains("系统实验室", "lab@example.edu", "https://example.edu/yinsi", "京ICP备12345678号-1");
+            .has(mainText("系统实验室", "lab@example.edu", "京ICP备12345678号-1")).has(links("https://example.edu/yinsi"));
       }
       assertThat(browser.body("/en/sign-up"))
-          .contains(SHOWN_NAME + "</title>")
-          .containsPattern("(?s)href=\"/en/privacy\".*</form>");
+          .matches(it -> Html.parse(it).title().endsWith(NAME))
+          .has(elements("main a[href='/en/privacy']"));
       assertThat(browser.body("/en/privacy"))
-          .contains("<strong>your code</strong>", "&lt;script&gt;x");
+          .has(elementWithText("strong", "your code")).has(mainText("<script>x"));
     }
   }
 
   @Test
   void siteWithoutSettingsLinksToNoNotice() {
     assertThat(SharedServers.scripted().browser().body("/en/sign-up"))
-        .contains("Faultline</title>")
-        .doesNotContain("/privacy", "mailto:", "beian");
+        .has(elements("title:matches(Faultline$)"))
+        .has(noLink("/privacy", "mailto:", "beian"));
   }
 
   @Test
   void footerNamesTheVersion() {
     assertThat(footer(SharedServers.scripted().browser().body("/zh/")))
-        .contains("Faultline " + ProductVersion.number());
+        .has(mainText("Faultline " + ProductVersion.number()));
   }
 
   private static String footer(String page) {
-    return page.substring(page.lastIndexOf("<footer"));
+    return Html.all(page, "footer").getLast().outerHtml();
   }
 }

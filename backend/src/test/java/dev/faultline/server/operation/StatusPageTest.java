@@ -1,5 +1,8 @@
 package dev.faultline.server.operation;
 
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -33,10 +36,10 @@ class StatusPageTest {
         TestAccounts.signedIn(server, "Ada", AccountRole.ADMINISTRATOR).browser().body("/en/admin");
 
     assertThat(page)
-        .contains(ProductVersion.describe(), "Last backup", "First verdicts")
-        .contains("None waiting or running")
-        .containsPattern("Database size</b> <span>\\d+\\.\\d MB")
-        .containsPattern("Free disk space</b> <span>(\\d+\\.\\d [MG]B|Unknown: check the Postgre)");
+        .has(mainText(ProductVersion.describe(), "Last backup", "First verdicts"))
+        .has(mainText("None waiting or running"))
+        .has(elements("b:contains(Database size) + span:matches(^\\d+\\.\\d MB)"))
+        .has(elements("b:contains(Free disk space) + span:matches(^(\\d+\\.\\d [MG]B|Unknown: check the Postgre))"));
   }
 
   @Test
@@ -49,10 +52,10 @@ class StatusPageTest {
     try {
       Files.setLastModifiedTime(
           Files.createFile(backup), FileTime.from(Instant.parse("2020-03-01T08:00:00Z")));
-      assertThat(admin.body("/en/admin")).contains("2020-03-01 08:00 UTC", "over a day old");
+      assertThat(admin.body("/en/admin")).has(mainText("2020-03-01 08:00 UTC", "over a day old"));
 
       Files.setLastModifiedTime(backup, FileTime.from(server.clock().instant()));
-      assertThat(admin.body("/en/admin")).doesNotContain("over a day old", "no backup yet");
+      assertThat(admin.body("/en/admin")).has(noText("over a day old", "no backup yet"));
     } finally {
       Files.delete(backup);
     }
@@ -71,7 +74,7 @@ class StatusPageTest {
                 .browser()
                 .body("/en/admin"))
         .containsAnyOf("There is no backup yet", "The last backup is over a day old")
-        .doesNotContain("No action is needed");
+        .has(noText("No action is needed"));
   }
 
   @Test
@@ -87,18 +90,18 @@ class StatusPageTest {
     try (TestServer server = TestServer.watching(data, content, ScriptedGrader.immediate())) {
       Browser admin = TestAccounts.signedIn(server, "Ada", AccountRole.ADMINISTRATOR).browser();
       assertThat(admin.body("/en/admin"))
-          .contains("are left out")
-          .doesNotContain("No action is needed");
+          .has(mainText("are left out"))
+          .has(noText("No action is needed"));
       assertThat(admin.body("/en/problems"))
-          .contains("are left out")
-          .doesNotContain("last valid version");
+          .has(mainText("are left out"))
+          .has(noText("last valid version"));
 
       Files.writeString(lesson, "Text.\n");
       TestServer.await(() -> !admin.body("/en/admin").contains("content folder"));
 
       Files.writeString(lesson, ":::unknown again\n");
       TestServer.await(() -> admin.body("/en/admin").contains("latest changes are not served"));
-      assertThat(admin.body("/en/problems")).contains("last valid version");
+      assertThat(admin.body("/en/problems")).has(mainText("last valid version"));
     }
   }
 }

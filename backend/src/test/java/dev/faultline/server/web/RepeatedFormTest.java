@@ -1,5 +1,6 @@
 package dev.faultline.server.web;
 
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Browser;
@@ -81,7 +82,7 @@ class RepeatedFormTest {
 
     assertThat(teacher.post(term.page() + "/assignments", form).getStatus().value()).isEqualTo(400);
     assertThat(teacher.post(term.page() + "/assignments", form).getResponseBody())
-        .contains("could already get the answer");
+        .has(mainText("could already get the answer"));
   }
 
   @Test
