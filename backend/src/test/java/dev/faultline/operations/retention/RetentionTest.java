@@ -1,8 +1,8 @@
 package dev.faultline.operations.retention;
 
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,7 +32,7 @@ class RetentionTest {
   private static final Map<String, Object> PERIODS =
       Map.of("FAULTLINE_KEEP_GUESTS_DAYS", "100", "FAULTLINE_KEEP_COURSES_DAYS", "100");
 
-  private final TestServer server = SharedServers.scripted(TestTerm.grader().withoutDelay());
+  private final TestServer server = SharedServers.scripted(TestTerm.grader());
 
   private RetentionTask task = task(PERIODS);
 

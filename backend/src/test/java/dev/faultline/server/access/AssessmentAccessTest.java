@@ -106,7 +106,7 @@ class AssessmentAccessTest {
             "on");
     report = term.record(exam).items().getLast().item().id();
     String page = term.teacher().body(lesson.page());
-    assertThat(page).has(mainText(SECRETS));
+    assertThat(page).has(mainText(SECRETS.toArray(String[]::new)));
     image = find("/files/([^/]+)/", page);
     starter = lesson.text("counter/Starter.java");
   }

@@ -1,9 +1,9 @@
 package dev.faultline.server.access;
 
-import static dev.faultline.server.fixture.Html.noLink;
-import static dev.faultline.server.fixture.Html.noElement;
-import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.ContentNamespace;
@@ -212,6 +212,8 @@ class CourseContentAccessTest extends WithServer {
         author
             .browser()
             .body("/en/lessons/" + ContentNamespace.draft(author.id()).qualify("my-retries"));
-    assertThat(page).has(noElement("script:containsData(alert)", "[onerror]")).has(noLink("/files/"));
+    assertThat(page)
+        .has(noElement("script:containsData(alert)", "[onerror]"))
+        .has(noLink("/files/"));
   }
 }

@@ -1,7 +1,7 @@
 package dev.faultline.server.access;
 
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.infrastructure.web.SubmittedSourceLimits;
@@ -280,9 +280,7 @@ class HostileInputTest {
                 .header("Content-Type", type)
                 .bodyValue(new byte[(1 << 20) + 1]));
 
-    assertThat(response.getResponseBody())
-        .has(mainText(message))
-        .has(noText("source is too long"));
+    assertThat(response.getResponseBody()).has(mainText(message)).has(noText("source is too long"));
   }
 
   private static void assertLeaksNoInternals(EntityExchangeResult<String> result) {

@@ -1,8 +1,8 @@
 package dev.faultline.server.access;
 
-import static dev.faultline.server.fixture.Html.noLink;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.Submission;
@@ -14,15 +14,13 @@ import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestServer;
 import dev.faultline.tidy.Shipped;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.http.HttpHeaders;
@@ -36,11 +34,11 @@ class ReferenceSecrecyTest {
   private static final String PASSES = "class MyAcceptor { /* passes */ }";
   private static final String FAILS = "class MyAcceptor { /* fails */ }";
 
-  private static TestServer server;
-  private static List<String> referenceLines;
+  private TestServer server;
+  private List<String> referenceLines;
 
-  @BeforeAll
-  static void start() {
+  @BeforeEach
+  void resetServer() {
     server = SharedServers.scripted(ScriptedGrader.immediate(ReferenceSecrecyTest::verdictOn));
     referenceLines = distinctiveLines();
   }
@@ -96,18 +94,16 @@ class ReferenceSecrecyTest {
   }
 
   @Test
-  @Tag("integration")
-  void hiddenDuringGrading(@TempDir Path data) throws InterruptedException {
+  void hiddenDuringGrading() throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.blocking();
-    try (TestServer blocked = TestServer.start(data, grader)) {
-      Browser browser = blocked.browser();
-      UUID id = browser.submitForId(EXERCISE, PASSES);
-      grader.awaitStarted();
+    Browser browser = SharedServers.scripted(grader).browser();
+    UUID id = browser.submitForId(EXERCISE, PASSES);
+    grader.awaitStarted();
 
-      assertThat(browser.get(comparison(id)).getStatus().value()).isEqualTo(404);
-      assertThat(plain(browser.get("/en/submissions/" + id))).has(noElement("[href$=comparison], [hx-get$=comparison], .comparison"));
-      grader.release(1);
-    }
+    assertThat(browser.get(comparison(id)).getStatus().value()).isEqualTo(404);
+    assertThat(browser.get("/en/submissions/" + id).getResponseBody())
+        .has(noElement("[href$=comparison]", "[hx-get$=comparison]", ".comparison"));
+    grader.release(1);
   }
 
   @Test
@@ -194,14 +190,14 @@ class ReferenceSecrecyTest {
     UUID passed = grade(browser, PASSES, "submit");
     UUID run = grade(browser, PASSES, "run");
 
-    assertThat(plain(browser.get("/zh/submissions/" + passed)))
+    assertThat(browser.get("/zh/submissions/" + passed).getResponseBody())
         .has(elements("a[href='/zh/submissions/" + passed + "/comparison']"))
         .has(elements("a.next[href='/zh/exercises/paxos/node']"));
-    assertThat(plain(browser.get("/zh/submissions/" + run))).has(noElement(".next"));
+    assertThat(browser.get("/zh/submissions/" + run).getResponseBody()).has(noElement(".next"));
   }
 
   /// Tries each request variant.
-  private static void assertHidden(Browser browser, UUID id) {
+  private void assertHidden(Browser browser, UUID id) {
     for (String language : List.of("zh", "en")) {
       String path = "/" + language + "/submissions/" + id + "/comparison";
       for (EntityExchangeResult<String> response :
@@ -215,7 +211,7 @@ class ReferenceSecrecyTest {
         assertThat(plain(response)).doesNotContain(referenceLines);
       }
     }
-    assertThat(plain(browser.get("/en/submissions/" + id))).has(noLink("/comparison"));
+    assertThat(browser.get("/en/submissions/" + id).getResponseBody()).has(noLink("/comparison"));
     assertThat(browser.get("/api/submissions/" + id + "/comparison").getStatus().value())
         .isEqualTo(404);
   }

@@ -1,10 +1,10 @@
 package dev.faultline.server.account;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.QUIZ;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;

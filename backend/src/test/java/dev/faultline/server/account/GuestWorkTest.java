@@ -1,8 +1,8 @@
 package dev.faultline.server.account;
 
-import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Browser;

@@ -1,8 +1,8 @@
 package dev.faultline.server.account;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.account.AccountTable;
@@ -83,7 +83,9 @@ class OidcSignInTest {
         .isEqualTo(303);
     assertThat(signIn(second, "u1", Map.of("email", "renamed@example.edu"))).isEqualTo(303);
 
-    assertThat(second.body("/en/account")).has(mainText("uma@example.edu")).has(elementWithText(".account-link", "Uma"));
+    assertThat(second.body("/en/account"))
+        .has(mainText("uma@example.edu"))
+        .has(elementWithText(".account-link", "Uma"));
   }
 
   @Test

@@ -1,8 +1,8 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.textOnce;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// No assessed mark comes from a key that the server had handed out.
 @Tag("slow")
 class AnswerKeysTest {
-  private final TestServer server = SharedServers.scripted(TestTerm.grader().withoutDelay());
+  private final TestServer server = SharedServers.scripted(TestTerm.grader());
   private final OwnQuiz own = OwnQuiz.published(server);
   private final TestAuthor author = own.author();
   private final TestTerm term = own.term();
@@ -43,8 +43,7 @@ class AnswerKeysTest {
 
     assertThat(own.assess(item, "acceptsPublicItems", "on")).isPresent();
 
-    assertThat(term.teacher().body(term.page() + "/gradebook"))
-        .has(textOnce("Has public items"));
+    assertThat(term.teacher().body(term.page() + "/gradebook")).has(textOnce("Has public items"));
     assertThat(server.browser().body("/en/quizzes/" + TestTerm.QUIZ + "?answer=2"))
         .has(mainText("Your answer is correct"));
   }
@@ -249,7 +248,8 @@ class AnswerKeysTest {
     assertThat(second.learner().body(term.page())).has(mainText("not on the class list"));
     term.start(exam);
     assertThat(learner.body(own.url("first"))).has(mainText("A request times out"));
-    assertThat(term.teacher().body(term.page() + "/members")).has(mainText("Not on the class list (1)"));
+    assertThat(term.teacher().body(term.page() + "/members"))
+        .has(mainText("Not on the class list (1)"));
 
     term.save("/admissions", "member", second.course().member().id().toString());
     second.start(exam);

@@ -1,11 +1,11 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.noElement;
-import static dev.faultline.server.fixture.Html.links;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.TestTerm.BROKEN;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.QUIZ;
@@ -127,18 +127,22 @@ class AssessedExerciseTest {
     String broken = term.submit(learner, COFFEE, BROKEN);
 
     assertThat(learner.body(broken))
-        .has(elements("[data-kind=rejected]")).has(mainText("does not count", "Your submission from"));
+        .has(elements("[data-kind=rejected]"))
+        .has(mainText("does not count", "Your submission from"));
     assertThat(learner.body(right))
-        .has(elements("[data-kind=passed]")).has(mainText("will count"))
+        .has(elements("[data-kind=passed]"))
+        .has(mainText("will count"))
         .has(mainText("passed the visible scenarios"))
         .has(noText("100 of 100"));
     assertThat(learner.body(term.page())).has(links(right));
     assertThat(learner.body("/en/mine") + learner.body("/en/mine/history"))
-        .doesNotHave(elementWithText("*", "passed")).has(noText("of 100")).has(noElement("[data-state=done]"));
+        .doesNotHave(elementWithText("*", "passed"))
+        .has(noText("of 100"))
+        .has(noElement("[data-state=done]"));
     assertThat(teacher.body(term.learnerPage()))
-        .has(links(replaced.replace("/en", term.page()))).has(mainText("Replaced"));
-    assertThat(teacher.body(term.page() + "/progress?assignment=" + lab))
-        .has(elements(".waiting"));
+        .has(links(replaced.replace("/en", term.page())))
+        .has(mainText("Replaced"));
+    assertThat(teacher.body(term.page() + "/progress?assignment=" + lab)).has(elements(".waiting"));
     assertThat(term.grade(lab)).isZero();
     term.waitMinutes(90);
     assertThat(term.grade(lab)).isEqualTo(100);
@@ -163,7 +167,8 @@ class AssessedExerciseTest {
   void pagesShowWhetherWorkStillCounts() {
     term.assign("EXERCISE:" + COFFEE);
     assertThat(learner.body("/en/exercises/" + COFFEE))
-        .has(mainText("Lab 1", "New work counts")).has(elements("[title='Signed in as Lea']"));
+        .has(mainText("Lab 1", "New work counts"))
+        .has(elements("[title='Signed in as Lea']"));
 
     term.waitMinutes(90);
 

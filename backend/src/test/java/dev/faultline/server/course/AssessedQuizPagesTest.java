@@ -1,11 +1,11 @@
 package dev.faultline.server.course;
 
-import static dev.faultline.server.fixture.Html.oneElement;
-import static dev.faultline.server.fixture.Html.textOnce;
-import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.oneElement;
+import static dev.faultline.server.fixture.Html.textOnce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.infrastructure.visitor.AccountRole;
@@ -44,7 +44,8 @@ class AssessedQuizPagesTest {
     String exam = term.assign("QUIZ:" + quiz, "assessed", "true");
 
     assertThat(learner.body(url + "?answer=2"))
-        .has(noText("look the same", "Correct")).doesNotContain("\"right\"");
+        .has(noText("look the same", "Correct"))
+        .doesNotContain("\"right\"");
     learner.post(url, "answer", "2");
     String afterRight =
         learner.body("/api/courses/" + author.id() + "/grades") + learner.body("/api/progress");
@@ -72,14 +73,16 @@ class AssessedQuizPagesTest {
 
     learner.post(url, "answer", "2");
 
-    assertThat(learner.body("/en/mine")).has(oneElement("[href*='/en/lessons/" + author.published() + "']"));
+    assertThat(learner.body("/en/mine"))
+        .has(oneElement("[href*='/en/lessons/" + author.published() + "']"));
   }
 
   @Test
   void itemsAreHiddenFromPublicationUntilTheStart() {
     String exercise = author.published() + "/call";
     assertThat(teacher.body(term.page() + "/assignments/new"))
-        .has(elements("[value='QUIZ:" + quiz + "']")).has(mainText("are public"));
+        .has(elements("[value='QUIZ:" + quiz + "']"))
+        .has(mainText("are public"));
     String exam =
         term.assign(
             "QUIZ:" + quiz,
@@ -97,7 +100,8 @@ class AssessedQuizPagesTest {
     for (int wait : List.of(0, 15)) {
       term.waitMinutes(wait);
       assertThat(learner.body(lesson) + learner.body(term.page()))
-          .has(noText("A request times out")).has(noElement("[data-exercise]"));
+          .has(noText("A request times out"))
+          .has(noElement("[data-exercise]"));
       assertThat(
               List.of(
                   url + "?answer=2",
@@ -107,7 +111,8 @@ class AssessedQuizPagesTest {
     }
     learner.post(term.page() + "/assignments/" + exam + "/start");
     assertThat(learner.body(lesson))
-        .has(mainText("A request times out", "Submit answer")).has(elements("[data-exercise]"));
+        .has(mainText("A request times out", "Submit answer"))
+        .has(elements("[data-exercise]"));
   }
 
   @Test
@@ -186,7 +191,8 @@ class AssessedQuizPagesTest {
     assertThat(teacher.body(author.base() + "/publish"))
         .has(mainText("from single choice to multiple choice", "NAME any"));
     author.publish();
-    assertThat(teacher.body(term.page() + "/regrade")).has(mainText("as single choice", "NAME any"));
+    assertThat(teacher.body(term.page() + "/regrade"))
+        .has(mainText("as single choice", "NAME any"));
     author.edit(TestAuthor.TEXT, text -> text.replace("first fixed", "first fixed any"));
     author.publish();
     term.applyQuizKeys();

@@ -1,8 +1,8 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,13 +34,15 @@ class AssignmentTimerTest {
     term.start(exam);
     Instant startedAt = term.record(exam).schedule().startedAt().orElseThrow();
     assertThat(term.record(exam).closesAt()).isEqualTo(startedAt.plusSeconds(1200));
-    assertThat(status()).has(elements("[data-ends=" + startedAt.plusSeconds(1200).toEpochMilli() + "]"));
+    assertThat(status())
+        .has(elements("[data-ends=" + startedAt.plusSeconds(1200).toEpochMilli() + "]"));
 
     term.waitMinutes(20);
     assertThat(term.learner().submit(COFFEE, RIGHT, "submit").getStatus().value()).isEqualTo(409);
 
     term.extend(exam, "extraMinutes", "5");
-    assertThat(status()).has(elements("[data-ends=" + startedAt.plusSeconds(1500).toEpochMilli() + "]"));
+    assertThat(status())
+        .has(elements("[data-ends=" + startedAt.plusSeconds(1500).toEpochMilli() + "]"));
 
     term.waitMinutes(20);
     assertThat(status()).has(noElement("[data-ends]"));

@@ -1,8 +1,8 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.Html.noLink;
 import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.BROKEN;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;

@@ -1,10 +1,10 @@
 package dev.faultline.server.course;
 
-import static dev.faultline.server.fixture.Html.oneElement;
-import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
-import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.oneElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.CaseDesign;
@@ -64,7 +64,9 @@ class CaseAssignmentTest {
 
     assertThat(term.grade(practice)).isEqualTo(100);
     assertThat(term.grade(exam)).isZero();
-    assertThat(learner.body(term.page())).has(mainText("Solved ", "It did not pass.")).has(links(study.page()));
+    assertThat(learner.body(term.page()))
+        .has(mainText("Solved ", "It did not pass."))
+        .has(links(study.page()));
   }
 
   @Test
@@ -211,6 +213,7 @@ class CaseAssignmentTest {
     String id = author.published() + "/twice";
     String exam =
         term.assign("CASE:" + id, "assessed", "true", "opens", term.in(10), "due", term.in(60));
+    author.trustCases();
     author.publish();
     TestCase own = TestCase.of(server, id);
     String lesson = "/en/lessons/" + author.published();
@@ -223,7 +226,9 @@ class CaseAssignmentTest {
     term.waitMinutes(20);
     own.submit(learner, own.right());
 
-    assertThat(learner.body(lesson)).has(mainText("Charge every customer once.")).has(links(own.page()));
+    assertThat(learner.body(lesson))
+        .has(mainText("Charge every customer once."))
+        .has(links(own.page()));
     assertThat(learner.body("/en/search?q=Paid+twice")).has(links(lesson));
     assertThat(learner.body("/en/mine")).has(mainText("Paid twice"));
     assertThat(term.grade(exam)).isEqualTo(100);

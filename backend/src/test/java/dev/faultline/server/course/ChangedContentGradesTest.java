@@ -1,9 +1,9 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.CaseStudy;
@@ -46,7 +46,7 @@ class ChangedContentGradesTest {
       explanation: { en: A key makes the retry safe. }
       """;
 
-  private final TestServer server = SharedServers.scripted(TestTerm.grader().withoutDelay());
+  private final TestServer server = SharedServers.scripted(TestTerm.grader());
   private final OwnQuiz own = OwnQuiz.published(server);
   private final TestAuthor author = own.author();
   private final TestTerm term = own.term();
@@ -139,6 +139,7 @@ class ChangedContentGradesTest {
     String file = TestAuthor.FOLDER + "/twice/exercise.yaml";
     author.save(file, "", PRICED_CASE);
     author.edit(TestAuthor.TEXT, it -> it + "\n:::exercise twice\n");
+    author.trustCases();
     author.publishPrivately();
     TestCase study = TestCase.of(server, own.id("twice"));
     String exam = own.assess(study.item()).orElseThrow();
@@ -153,6 +154,7 @@ class ChangedContentGradesTest {
         it ->
             it.replace("2s: 0, 1900ms: 2", "2s: 2, 1900ms: 0")
                 .replace("timeout: 2s", "timeout: 1900ms"));
+    author.trustCases();
     author.check();
     assertThat(author.browser().body(author.base() + "/publish"))
         .has(mainText("0% → 100%", "100% → 0%"))
@@ -224,7 +226,8 @@ class ChangedContentGradesTest {
             term.teacher()
                 .post(settings, "title", "T", "timeZone", "Europe/London", "_revision", revision)
                 .getResponseBody())
-        .has(mainText("Deadline in the new time zone", "(Europe/London)")).has(elements("[name=keepsLocalTimes]"));
+        .has(mainText("Deadline in the new time zone", "(Europe/London)"))
+        .has(elements("[name=keepsLocalTimes]"));
     term.save("/settings", "title", "T", "timeZone", "Europe/London", "keepsLocalTimes", "on");
 
     assertThat(learner.body(term.page())).has(mainText("Due " + due));

@@ -1,7 +1,7 @@
 package dev.faultline.server.course;
 
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Browser;
@@ -22,7 +22,7 @@ class ClaimedAddressTest {
 
   private static final String PASSWORD = "correct horse battery";
 
-  private final TestServer server = SharedServers.scripted(TestTerm.grader().withoutDelay());
+  private final TestServer server = SharedServers.scripted(TestTerm.grader());
   private final TestTerm term = TestTerm.create(server);
   private final Browser teacher = term.teacher();
 

@@ -1,10 +1,10 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.links;
-import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -233,7 +233,8 @@ class ClassListPagesTest {
     override(course.member(), "Was ill");
 
     assertThat(match()).has(mainText("both have an override"));
-    assertThat(teacher.body(page + "/members/" + rosterEntry().id())).has(elements("[name=reason][value='Oral exam']"));
+    assertThat(teacher.body(page + "/members/" + rosterEntry().id()))
+        .has(elements("[name=reason][value='Oral exam']"));
     assertThat(learner.body(page)).has(mainText("Was ill")).doesNotContain("Oral exam");
   }
 

@@ -1,9 +1,9 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.Html.mainTextInOrder;
 import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.infrastructure.visitor.AccountRole;

@@ -54,7 +54,8 @@ class CourseRecordsTest {
     learner.post(failure + "/solution");
     term.submit(learner, "paxos/node", RIGHT);
     learner.post("/en/quizzes/" + QUIZ, "answer", "2");
-    assertThat(learner.body("/en/mine/deletion")).has(mainText("until its owner deletes the course"));
+    assertThat(learner.body("/en/mine/deletion"))
+        .has(mainText("until its owner deletes the course"));
 
     learner.post("/en/mine/deletion", "sure", "yes");
 

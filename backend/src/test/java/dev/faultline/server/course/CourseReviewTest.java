@@ -1,11 +1,11 @@
 package dev.faultline.server.course;
 
-import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.links;
-import static dev.faultline.server.fixture.Html.noLink;
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Browser;
@@ -58,7 +58,8 @@ class CourseReviewTest {
         .has(mainText("Retries"))
         .has(noElement("[data-worker]", "[data-public]"));
     assertThat(page.getResponseHeaders().getCacheControl()).doesNotContain("public");
-    assertThat(learner.body("/en/lessons/hello-fault")).has(elements("[data-worker]", "[data-public]"));
+    assertThat(learner.body("/en/lessons/hello-fault"))
+        .has(elements("[data-worker]", "[data-public]"));
   }
 
   @Test
@@ -73,7 +74,8 @@ class CourseReviewTest {
 
     assertThat(learner.body("/en/review"))
         .has(mainText("A courier"))
-        .doesNotContain("Retries", "Duplicates").has(noLink("/lessons/"));
+        .doesNotContain("Retries", "Duplicates")
+        .has(noLink("/lessons/"));
     ReviewForm transfer = ReviewForm.of(learner, author.published() + "/parcel");
     assertThat(transfer.answer("2"))
         .has(mainText("limits time", "identifies the order", "saves reads"))

@@ -79,7 +79,8 @@ class CourseSearchTest extends WithServer {
     String published = author.published();
 
     assertThat(author.browser().body("/en/lessons/" + draft)).has(mainText("quokka"));
-    assertThat(author.browser().body("/en/quizzes/" + draft + "/pick?answer=2")).has(mainText("wombat"));
+    assertThat(author.browser().body("/en/quizzes/" + draft + "/pick?answer=2"))
+        .has(mainText("wombat"));
     assertThat(term.learner().body("/en/lessons/" + published)).doesNotContain("quokka");
     assertThat(finds(term.learner(), "quokka")).isFalse();
     for (String lesson : List.of(draft, published)) {

@@ -1,9 +1,9 @@
 package dev.faultline.server.course;
 
-import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.noLink;
 import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
 import static dev.faultline.server.fixture.TestTerm.WRONG;
@@ -66,7 +66,8 @@ class CourseStaffTest {
       assertThat(learner.body(term.page() + route))
           .as(route)
           .has(links("/gradebook"))
-          .has(noLink("/regrade")).doesNotContain("/join/");
+          .has(noLink("/regrade"))
+          .doesNotContain("/join/");
     }
     for (String route :
         List.of(
@@ -95,9 +96,7 @@ class CourseStaffTest {
     assertThat(learner.body(term.page()))
         .has(mainText("5 / 10", "Right idea"))
         .has(mainText("Use <ids>"));
-    assertThat(teacher.body(code))
-        .has(mainText("Use <ids>"))
-        .has(noText("matches a published"));
+    assertThat(teacher.body(code)).has(mainText("Use <ids>")).has(noText("matches a published"));
     assertThat(teacher.body(term.page() + "/audit")).has(mainText(COFFEE, "from 0% to 50%"));
   }
 

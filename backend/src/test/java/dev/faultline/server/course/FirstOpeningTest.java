@@ -1,7 +1,7 @@
 package dev.faultline.server.course;
 
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.TestTerm;

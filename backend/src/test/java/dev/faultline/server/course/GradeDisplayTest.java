@@ -1,10 +1,10 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.TestTerm.BROKEN;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.QUIZ;
@@ -139,9 +139,7 @@ class GradeDisplayTest {
 
     term.submit(learner, COFFEE, RIGHT);
 
-    assertThat(teacher.body(term.page()))
-        .has(mainText("Submitted: 1 of 1"))
-        .has(noText("Mean of"));
+    assertThat(teacher.body(term.page())).has(mainText("Submitted: 1 of 1")).has(noText("Mean of"));
   }
 
   private String csv(String format) {

@@ -1,9 +1,9 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,9 +44,11 @@ class GradeRulesTest {
 
     assertThat(term.learner().body(term.learnerPage() + "/total"))
         .has(mainText("Dropped:", "Not due:", "no grade yet"))
-        .has(mainText("(<i>Labs 90 × 30 + Midterm 70 × 20) ÷ 50 = 82")).has(elementWithText("b", "82"));
+        .has(mainText("(<i>Labs 90 × 30 + Midterm 70 × 20) ÷ 50 = 82"))
+        .has(elementWithText("b", "82"));
     assertThat(term.teacher().body(term.page() + "/gradebook"))
-        .has(elementWithText("td", "(40*)")).has(elementWithText("td", "90"));
+        .has(elementWithText("td", "(40*)"))
+        .has(elementWithText("td", "90"));
     assertThat(
             term.withNewLearner("Max")
                 .learner()

@@ -1,10 +1,10 @@
 package dev.faultline.server.course;
 
-import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Browser;
@@ -27,7 +27,7 @@ class KeptWorkTest {
   private static final String REVIEW = "REVIEW:" + TestTerm.COFFEE;
   private static final String TAB = UUID.randomUUID().toString();
 
-  private final TestServer server = SharedServers.scripted(TestTerm.grader().withoutDelay());
+  private final TestServer server = SharedServers.scripted(TestTerm.grader());
   private final TestTerm lea = TestTerm.create(server);
   private final Browser ida = lea.teacher();
 

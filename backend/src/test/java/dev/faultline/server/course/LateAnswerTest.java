@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LateAnswerTest {
   private static final String URL = "/en/quizzes/" + QUIZ;
 
-  private final TestTerm ada =
-      TestTerm.create(SharedServers.scripted(TestTerm.grader().withoutDelay()));
+  private final TestTerm ada = TestTerm.create(SharedServers.scripted(TestTerm.grader()));
   private final TestTerm ben = ada.withNewLearner("Ben");
 
   @ParameterizedTest

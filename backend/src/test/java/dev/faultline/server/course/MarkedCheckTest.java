@@ -1,11 +1,11 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
 import static dev.faultline.server.fixture.TestTerm.WRONG;
@@ -55,10 +55,14 @@ class MarkedCheckTest {
     assertThat(status(term.learner().post(term.checkPage(id) + "/debug/0"))).isEqualTo(404);
     assertThat(status(term.learner().get(keyPage(id)))).isEqualTo(404);
     assertThat(term.teacher().body(keyPage(id))).has(mainText("A B C - -")).has(elements(KEY));
-    assertThat(term.teacher().body(term.learnerPage())).has(mainText("Score 60")).has(links(keyPage(id)));
+    assertThat(term.teacher().body(term.learnerPage()))
+        .has(mainText("Score 60"))
+        .has(links(keyPage(id)));
     term.waitMinutes(60);
     assertThat(term.grade(id)).isEqualTo(60);
-    assertThat(term.learner().body(term.checkPage(id))).has(mainText("score 60")).has(elements(KEY));
+    assertThat(term.learner().body(term.checkPage(id)))
+        .has(mainText("score 60"))
+        .has(elements(KEY));
   }
 
   @Test
@@ -70,7 +74,9 @@ class MarkedCheckTest {
 
     begin(term, id);
 
-    assertThat(term.learner().body(term.checkPage(id))).has(elements("[data-attempt='" + answers[1] + "']")).has(noElement(KEY));
+    assertThat(term.learner().body(term.checkPage(id)))
+        .has(elements("[data-attempt='" + answers[1] + "']"))
+        .has(noElement(KEY));
     assertThat(List.of(answers, answers, better))
         .map(it -> answer(id, it))
         .containsExactly(303, 303, 409);
@@ -147,7 +153,8 @@ class MarkedCheckTest {
     term.waitMinutes(70);
     assertThat(term.record(id).waitsForStaff()).isTrue();
     assertThat(term.teacher().body(term.page() + "/gradebook"))
-        .has(elementWithText("td", "?")).has(mainText("wait for staff: 1"));
+        .has(elementWithText("td", "?"))
+        .has(mainText("wait for staff: 1"));
     assertThat(term.teacher().body(term.learnerPage())).has(mainText("answered no questions"));
 
     term.teacher()
@@ -162,7 +169,8 @@ class MarkedCheckTest {
     assertThat(
             term.teacher().body(term.page() + "/gradebook")
                 + term.teacher().body(term.learnerPage()))
-        .doesNotHave(elementWithText("td", "?")).has(noText("answered no questions"));
+        .doesNotHave(elementWithText("td", "?"))
+        .has(noText("answered no questions"));
   }
 
   @Test
@@ -206,7 +214,8 @@ class MarkedCheckTest {
     assertThat(begin(term, id)).isEqualTo(303);
     assertThat(term.learner().body(term.checkPage(id)))
         .has(elements("[name=q0][value=3][checked]"))
-        .has(noElement(KEY, ".check-right", ".check-wrong")).has(noText("no attempts left"));
+        .has(noElement(KEY, ".check-right", ".check-wrong"))
+        .has(noText("no attempts left"));
     assertThat(term.record(id).percent()).isZero();
     term.waitMinutes(4);
     assertThat(choose(id, "attempt", attempt, "q4", "0")).isEqualTo(409);
@@ -250,7 +259,9 @@ class MarkedCheckTest {
     begin(term, id);
 
     assertThat(term.record(id).waitsForStaff()).isTrue();
-    assertThat(term.teacher().body(keyPage(id))).has(mainText("Follow one request")).has(elements(".check-listing"));
+    assertThat(term.teacher().body(keyPage(id)))
+        .has(mainText("Follow one request"))
+        .has(elements(".check-listing"));
     grader.setQuestions(new DebugResult.Questions(SampleQuestions.of(5)));
     begin(term, id);
     assertThat(term.record(id).waitsForStaff()).isFalse();
@@ -269,7 +280,8 @@ class MarkedCheckTest {
       return new DebugResult.Questions(SampleQuestions.of(5));
     });
 
-    assertThat(term.learner().get(practice).getResponseBody()).has(mainText("has closed the practice"));
+    assertThat(term.learner().get(practice).getResponseBody())
+        .has(mainText("has closed the practice"));
     term.waitMinutes(20);
     take(id, 5);
 

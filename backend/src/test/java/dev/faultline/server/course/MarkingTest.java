@@ -1,13 +1,13 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.oneElement;
-import static dev.faultline.server.fixture.Html.textOnce;
-import static dev.faultline.server.fixture.Html.noLink;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.links;
-import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.oneElement;
+import static dev.faultline.server.fixture.Html.textOnce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.infrastructure.visitor.AccountRole;
@@ -39,7 +39,7 @@ import org.springframework.test.web.reactive.server.EntityExchangeResult;
 @Tag("slow")
 class MarkingTest {
 
-  private final TestServer server = SharedServers.scripted(TestTerm.grader().withoutDelay());
+  private final TestServer server = SharedServers.scripted(TestTerm.grader());
   private final TestTerm lea = TestTerm.create(server);
   private final Browser ida = lea.teacher();
 
@@ -57,8 +57,11 @@ class MarkingTest {
 
     assertThat(lea.learner().body(report.path()))
         .has(mainText("Pending"))
-        .has(elementWithText("h3", "Design")).has(elementWithText("td", "v")).has(mainText("<script>x"))
-        .doesNotContain("7.25", "Lucid", "Unclear").has(noElement("img", "[href^=javascript]"));
+        .has(elementWithText("h3", "Design"))
+        .has(elementWithText("td", "v"))
+        .has(mainText("<script>x"))
+        .doesNotContain("7.25", "Lucid", "Unclear")
+        .has(noElement("img", "[href^=javascript]"));
     assertThat(export()).contains("# Design").doesNotContain("7.25 ", "Lucid", "Unclear");
     assertThat(lea.learner().body(lea.page())).has(mainText("? / 10"));
     assertThat(ida.body(lea.page())).has(mainText("1 to mark or release"));

@@ -1,9 +1,9 @@
 package dev.faultline.server.course;
 
-import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.learning.exercise.project.ProjectZip;
@@ -30,7 +30,7 @@ import org.springframework.http.client.MultipartBodyBuilder;
 @Tag("slow")
 class OfflineMarkingTest {
 
-  private final TestServer server = SharedServers.scripted(TestTerm.grader().withoutDelay());
+  private final TestServer server = SharedServers.scripted(TestTerm.grader());
   private final TestTerm lea = TestTerm.create(server);
   private final Browser ida = lea.teacher();
 

@@ -1,11 +1,11 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.links;
-import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.textOnce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.learning.exercise.project.ProjectZip;
@@ -45,7 +45,8 @@ class ProjectCodeTest {
     }
 
     assertThat(lea.teacher().body(flags))
-        .has(elementWithText("*", "Lea")).has(mainText("100% of a solution of “Milestone 6"))
+        .has(elementWithText("*", "Lea"))
+        .has(mainText("100% of a solution of “Milestone 6"))
         .doesNotHave(elementWithText("*", "Max"));
     assertThat(lea.teacher().body(lea.learnerPage())).has(mainText("matches a published solution"));
     assertThat(List.of("", "/gradebook"))
@@ -67,9 +68,10 @@ class ProjectCodeTest {
     lea.submit(lea.learner(), SECOND, reference(FIRST));
     max.extend(first, "due", max.in(60));
 
-    assertThat(lea.teacher().body(flags)).has(elementWithText("*", "Max")).doesNotHave(elementWithText("*", "Lea"));
-    assertThat(lea.teacher().body(lea.page() + "/progress?assignment=" + first))
-        .has(noText("✓⚑"));
+    assertThat(lea.teacher().body(flags))
+        .has(elementWithText("*", "Max"))
+        .doesNotHave(elementWithText("*", "Lea"));
+    assertThat(lea.teacher().body(lea.page() + "/progress?assignment=" + first)).has(noText("✓⚑"));
   }
 
   @Test
@@ -92,7 +94,8 @@ class ProjectCodeTest {
     assertThat(loadReference(lea)).isEqualTo(403);
     assertThat(lea.teacher().body(lea.page())).has(mainText("Open the starting code"));
     assertThat(lea.teacher().body(page))
-        .has(mainText("Open the starting code", "learners could have its answer")).has(elements("[for='CHECK:" + FIRST + "']"));
+        .has(mainText("Open the starting code", "learners could have its answer"))
+        .has(elements("[for='CHECK:" + FIRST + "']"));
 
     TestChange opening =
         TestChange.send(lea, "/assignments/" + id + "/starting-code", "open", "true");

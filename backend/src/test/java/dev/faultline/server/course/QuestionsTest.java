@@ -1,12 +1,12 @@
 package dev.faultline.server.course;
 
-import static dev.faultline.server.fixture.Html.elementsInOrder;
 import static dev.faultline.server.fixture.Html.elementWithText;
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.elementsInOrder;
 import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
 import static dev.faultline.server.fixture.TestTerm.WRONG;
@@ -80,7 +80,12 @@ class QuestionsTest {
     assertThat(lea.learner().body(notices)).has(links(thread)).has(noText("new message"));
     assertThat(lea.learner().body(thread))
         .has(mainText(WRONG, "deadline 9"))
-        .has(mainText("<b>this")).has(elements("[data-place='line 3'][data-file='Log.java']", "[data-place='step 7']", "[data-place='line 2']"));
+        .has(mainText("<b>this"))
+        .has(
+            elements(
+                "[data-place='line 3'][data-file='Log.java']",
+                "[data-place='step 7']",
+                "[data-place='line 2']"));
     assertThat(lea.learner().body(inbox)).has(noText("New message"));
     assertThat(lea.teacher().body(lea.page() + "/audit")).has(mainText("Gave help with " + COFFEE));
     assertClosedTo(max, thread);
@@ -101,7 +106,8 @@ class QuestionsTest {
     assertThat(clicks).map(CompletableFuture::join).containsOnly(303);
     assertThat(lea.learner().post(form, "text", "x".repeat(8001)).getResponseBody())
         .has(mainText("8001 characters", "x".repeat(8001)));
-    assertThat(lea.teacher().body(lea.page() + "/thread-count")).has(elementWithText("a", "Waiting for a reply: 1"));
+    assertThat(lea.teacher().body(lea.page() + "/thread-count"))
+        .has(elementWithText("a", "Waiting for a reply: 1"));
     assertThat(status(max.learner().get(form))).isEqualTo(404);
     assertThat(status(lea.teacher().get(form))).as("not assigned").isEqualTo(404);
     assertThat(
@@ -122,7 +128,13 @@ class QuestionsTest {
     lea.teacher().post(first + "/state", "change", "claim");
 
     assertThat(lea.teacher().body(inbox))
-        .has(elementsInOrder(":containsOwn((2))", "[href='" + first + "']", ":containsOwn(Zoe is answering)", ":containsOwn(10 min)", "[href='" + second + "']"));
+        .has(
+            elementsInOrder(
+                ":containsOwn((2))",
+                "[href='" + first + "']",
+                ":containsOwn(Zoe is answering)",
+                ":containsOwn(10 min)",
+                "[href='" + second + "']"));
     lea.teacher()
         .post(first + "/state", "change", "claim", "from", zoe.course().member().id().toString());
     assertThat(max.learner().body(first)).has(mainText("Ida is answering"));
@@ -130,7 +142,10 @@ class QuestionsTest {
     assertThat(status(max.learner().post(first + "/state", "change", "claim"))).isEqualTo(404);
     assertThat(lea.teacher().body(inbox)).has(noText("is answering"));
     lea.teacher().post(first + "/state", "change", "close");
-    assertThat(lea.teacher().body(inbox)).has(elementsInOrder("[href='" + second + "']", "[href='" + first + "']", ":containsOwn(Resolved)"));
+    assertThat(lea.teacher().body(inbox))
+        .has(
+            elementsInOrder(
+                "[href='" + second + "']", "[href='" + first + "']", ":containsOwn(Resolved)"));
   }
 
   @Test

@@ -1,8 +1,8 @@
 package dev.faultline.server.course;
 
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,8 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class SectionsTest {
 
-  private final TestTerm lea =
-      TestTerm.create(SharedServers.scripted(TestTerm.grader().withoutDelay()));
+  private final TestTerm lea = TestTerm.create(SharedServers.scripted(TestTerm.grader()));
   private final TestTerm max = lea.withNewLearner("Maxim");
 
   @BeforeEach
@@ -48,7 +47,8 @@ class SectionsTest {
         .containsExactly(400, 303);
     assertThat(max.learner().body(max.page()))
         .has(elements("#assignment-" + id))
-        .has(noText("your extension")).doesNotContain("thursday");
+        .has(noText("your extension"))
+        .doesNotContain("thursday");
     assertThat(lea.record(id).schedule().resultsAt()).isEqualTo(max.record(id).dueAt());
   }
 

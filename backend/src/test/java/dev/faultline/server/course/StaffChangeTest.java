@@ -1,9 +1,9 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
-import static dev.faultline.server.fixture.Html.elements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Html;
@@ -28,8 +28,7 @@ class StaffChangeTest {
 
   private static final String COFFEE = "EXERCISE:" + TestTerm.COFFEE;
 
-  private final TestTerm term =
-      TestTerm.create(SharedServers.scripted(TestTerm.grader().withoutDelay()));
+  private final TestTerm term = TestTerm.create(SharedServers.scripted(TestTerm.grader()));
 
   @Test
   void anEarlierDeadlineShowsTheGradeThatItCosts() {
@@ -47,7 +46,9 @@ class StaffChangeTest {
         .contains(
             "Lab 1 · Grade: 80% → 0% Lea",
             "Lab 1 · Due: " + term.in(60) + " → " + mistyped + " Lea");
-    assertThat(change.page()).as("the form keeps its input").has(elements("[value='" + mistyped + "']"));
+    assertThat(change.page())
+        .as("the form keeps its input")
+        .has(elements("[value='" + mistyped + "']"));
     assertThat(term.grade(report.assignment())).isEqualTo(80);
     assertThat(change.confirm().status()).isEqualTo(303);
     assertThat(term.grade(report.assignment())).isZero();
@@ -206,7 +207,12 @@ class StaffChangeTest {
 
   @Test
   void aClassListShowsTheDeadlinesThatMoveAndTheLearnersThatAnAssistantLoses() {
-    String due = term.in(60); String mondayDue = term.in(600); String lab = term.assign(COFFEE, "due", due); term.moveToSection("Monday"); term.setSectionTimes(lab, "Monday", "due", mondayDue); TestTerm assistant = term.withNewLearner("Tom");
+    String due = term.in(60);
+    String mondayDue = term.in(600);
+    String lab = term.assign(COFFEE, "due", due);
+    term.moveToSection("Monday");
+    term.setSectionTimes(lab, "Monday", "due", mondayDue);
+    TestTerm assistant = term.withNewLearner("Tom");
     assistant.saveForLearner("/role", "role", "ASSISTANT");
     assistant.saveForLearner("/assisted-sections", "section", "Monday");
     MultipartBodyBuilder form = new MultipartBodyBuilder();
@@ -331,8 +337,11 @@ class StaffChangeTest {
     report.answer(term, "Because.");
     report.mark(term, "adjustment", "7.7");
 
-    assertThat(term.teacher().body(term.page() + "/gradebook")).has(elementWithText("b", "?")).has(links("held=true"));
-    assertThat(term.teacher().body(term.page() + "/gradebook?held=true")).has(elementWithText("b", "77"));
+    assertThat(term.teacher().body(term.page() + "/gradebook"))
+        .has(elementWithText("b", "?"))
+        .has(links("held=true"));
+    assertThat(term.teacher().body(term.page() + "/gradebook?held=true"))
+        .has(elementWithText("b", "77"));
     assertThat(term.teacher().body(term.page() + "/gradebook.csv?unfinished=true&held=true"))
         .doesNotContain(",77", ",7.7");
   }

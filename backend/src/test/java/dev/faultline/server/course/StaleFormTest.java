@@ -18,8 +18,7 @@ class StaleFormTest {
 
   private static final String COFFEE = "EXERCISE:" + TestTerm.COFFEE;
 
-  private final TestTerm term =
-      TestTerm.create(SharedServers.scripted(TestTerm.grader().withoutDelay()));
+  private final TestTerm term = TestTerm.create(SharedServers.scripted(TestTerm.grader()));
 
   @Test
   void anOldAssignmentFormDoesNotDeleteAnItemThatWasAddedSince() {

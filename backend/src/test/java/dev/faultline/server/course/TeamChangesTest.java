@@ -1,10 +1,10 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,8 +24,7 @@ import org.junit.jupiter.api.Test;
 class TeamChangesTest {
   private static final String TRANSFER = "rpc/transfer";
 
-  private final TestTerm lea =
-      TestTerm.create(SharedServers.scripted(TestTerm.grader().withoutDelay()));
+  private final TestTerm lea = TestTerm.create(SharedServers.scripted(TestTerm.grader()));
   private final TestTerm max = lea.withNewLearner("Max");
   private final TestTerm zoe = lea.withNewLearner("Zoe");
 
@@ -81,7 +80,9 @@ class TeamChangesTest {
     first.form("Blue", lea, max);
     String notice = "/en/assigned?kind=EXERCISE&id=";
     assertThat(lea.learner().body(notice + COFFEE)).has(mainText("A team shares"));
-    assertThat(lea.learner().body(notice + TRANSFER)).has(mainText("You have no team")).has(links(second.path()));
+    assertThat(lea.learner().body(notice + TRANSFER))
+        .has(mainText("You have no team"))
+        .has(links(second.path()));
     assertThat(lea.learner().body(lea.page())).has(textOnce("You have no team"));
     assertThat(lea.teacher().body(lea.page())).has(textOnce("No teams yet"));
     lea.submit(lea.learner(), TRANSFER, RIGHT);
@@ -185,7 +186,8 @@ class TeamChangesTest {
 
     assertThat(lea.teacher().body(second.path() + "/export")).isEqualTo(export).contains("'=红");
     assertThat(second.previewList("list", "x@example.org,Red"))
-        .has(mainText("matches 0")).has(elements("textarea:contains(x@example.org,Red)"));
+        .has(mainText("matches 0"))
+        .has(elements("textarea:contains(x@example.org,Red)"));
     assertThat(second.previewList("list", "")).has(mainText("is empty"));
   }
 

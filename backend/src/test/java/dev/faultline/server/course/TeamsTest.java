@@ -1,10 +1,10 @@
 package dev.faultline.server.course;
 
 import static dev.faultline.server.fixture.Html.elementsInOrder;
-import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
 import static dev.faultline.server.fixture.TestTerm.WRONG;
@@ -62,7 +62,12 @@ class TeamsTest {
     report.upload(max, "%PDF-1.4\nsecond\n%%EOF\n");
 
     assertThat(max.learner().body(lea.teamsPage(report.assignment())))
-        .has(elementsInOrder("[href='" + report.path() + "?version=" + report.work(lea) + "']", ":containsOwn(· Max)", ":containsOwn(This version counts)", ":containsOwn(· Lea)"))
+        .has(
+            elementsInOrder(
+                "[href='" + report.path() + "?version=" + report.work(lea) + "']",
+                ":containsOwn(· Max)",
+                ":containsOwn(This version counts)",
+                ":containsOwn(· Lea)"))
         .has(textOnce("This version counts"))
         .has(noText("Nothing has been submitted", "of 100"));
   }

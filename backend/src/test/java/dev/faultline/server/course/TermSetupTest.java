@@ -1,10 +1,10 @@
 package dev.faultline.server.course;
 
+import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.elementsInOrder;
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.Html.mainTextInOrder;
 import static dev.faultline.server.fixture.Html.noLink;
-import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -104,7 +104,12 @@ class TermSetupTest extends WithServer {
     term.save("/dates", "from", second, "days", "14", "due-" + first, "2100-03-08T18:00");
 
     assertThat(term.teacher().body(term.page() + "/dates"))
-        .has(elementsInOrder("[value='2100-03-01T08:00']", "[value='2100-03-08T18:00']", "[value='2100-03-29T08:00']", "[value='2100-04-04T23:59']"))
+        .has(
+            elementsInOrder(
+                "[value='2100-03-01T08:00']",
+                "[value='2100-03-08T18:00']",
+                "[value='2100-03-29T08:00']",
+                "[value='2100-04-04T23:59']"))
         .has(mainText("after a break of 20 days"));
     assertThat(term.teacher().body(term.page())).has(mainText("Monday · Due 2100-04-05 12:00"));
     assertThat(term.teacher().body(term.page() + "/audit"))
@@ -144,7 +149,12 @@ class TermSetupTest extends WithServer {
     TestMarking copy =
         TestMarking.assign(term, "WRITTEN", "manualId", Html.field(form, "manualId"));
 
-    assertThat(form).has(elements("[value='2100-03-08T08:00']", "[value='2100-03-14T23:59']", "form[action$='/assignments']"));
+    assertThat(form)
+        .has(
+            elements(
+                "[value='2100-03-08T08:00']",
+                "[value='2100-03-14T23:59']",
+                "form[action$='/assignments']"));
     assertThat(copy.item()).isNotEqualTo(original.item());
     assertThat(term.teacher().body(copy.path() + "/rubric")).has(elements("[value=Invariant]"));
   }
@@ -157,7 +167,8 @@ class TermSetupTest extends WithServer {
 
     assertThat(term.teacher().body(page))
         .has(mainText("Lab 0", "One coffee machine", "Not submitted"))
-        .doesNotContain("Lab 1").has(noLink("/leave"));
+        .doesNotContain("Lab 1")
+        .has(noLink("/leave"));
     assertThat(term.teacher().body(page + "?day=2100-03-16"))
         .has(mainTextInOrder("Total so far: 0%", "Lab 1", "Lab 0", "Closed"));
   }

@@ -31,8 +31,7 @@ import org.junit.jupiter.api.Test;
 class WaitingMarksTest {
   private static final String CHECK = "CHECK:" + COFFEE;
 
-  private final TestTerm term =
-      TestTerm.create(SharedServers.scripted(TestTerm.grader().withoutDelay()));
+  private final TestTerm term = TestTerm.create(SharedServers.scripted(TestTerm.grader()));
   private final TestTerm max = term.withNewLearner("Max");
   private final Browser teacher = term.teacher();
   private final String list = term.page() + "/waiting";

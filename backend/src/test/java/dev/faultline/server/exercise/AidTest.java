@@ -1,12 +1,12 @@
 package dev.faultline.server.exercise;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.links;
-import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.noLink;
-import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.infrastructure.web.content.ContentSnapshotHolder;
@@ -110,7 +110,8 @@ class AidTest {
         .isEqualTo(204);
     assertThat(learner.body("/en/mine"))
         .has(mainText("Exercises completed: 1"))
-        .has(noLink(AGAIN)).has(noElement(UNAIDED));
+        .has(noLink(AGAIN))
+        .has(noElement(UNAIDED));
     grade("submit", "false");
     assertThat(learner.body("/en/mine")).has(elements(UNAIDED));
     assertThat(shared(aided)).has(mainText("with the help of"));
@@ -132,7 +133,11 @@ class AidTest {
 
     assertThat(shared(grade("submit", "false")))
         .has(mainText("Written unaided"))
-        .has(elements("title:contains(" + result + ")", "[property='og:title'][content^='" + result + "']")).has(elementWithText("h1", result));
+        .has(
+            elements(
+                "title:contains(" + result + ")",
+                "[property='og:title'][content^='" + result + "']"))
+        .has(elementWithText("h1", result));
     assertThat(shared(grade("run", "false")))
         .has(mainText(title + ": passed the visible scenarios"));
   }

@@ -1,11 +1,11 @@
 package dev.faultline.server.exercise;
 
-import static dev.faultline.server.fixture.Html.elementsInOrder;
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.oneElement;
-import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.elementsInOrder;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.oneElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.WithServer;
@@ -29,14 +29,21 @@ class ApiDocsPagesTest extends WithServer {
     assertThat(response.getResponseBody())
         .has(mainText("boolean isBelow(Ballot other)", jdk))
         .has(elements("#api-Ballot"))
-        .has(mainText(comment)).has(elementWithText(".apidocs-doc code", "other"))
+        .has(mainText(comment))
+        .has(elementWithText(".apidocs-doc code", "other"))
         .has(mainText("Map.Entry", "comparingByKey"));
   }
 
   @Test
   void exercisePageBeginsWithItsOwnTypesAndListsEachTypeOnce() {
     assertThat(server.browser().body("/zh/exercises/tcc/participant/apidocs"))
-        .has(elementsInOrder(":containsOwn(这道练习用到的类型)", "#api-TccParticipant", "#api-TccDb", ":containsOwn(其他类型)", "[id^=api-Saga]"))
+        .has(
+            elementsInOrder(
+                ":containsOwn(这道练习用到的类型)",
+                "#api-TccParticipant",
+                "#api-TccDb",
+                ":containsOwn(其他类型)",
+                "[id^=api-Saga]"))
         .has(oneElement("#api-TccDb"));
   }
 
@@ -44,7 +51,10 @@ class ApiDocsPagesTest extends WithServer {
   void fragmentHasNoElementIds() {
     String fragment = server.browser().get("/en/apidocs/consensus/folded").getResponseBody();
 
-    assertThat(fragment).has(mainText("isBelow")).has(noElement("[id]", "[open]")).doesNotContain("<html");
+    assertThat(fragment)
+        .has(mainText("isBelow"))
+        .has(noElement("[id]", "[open]"))
+        .doesNotContain("<html");
   }
 
   @ParameterizedTest

@@ -1,8 +1,8 @@
 package dev.faultline.server.exercise;
 
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.TestServer.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -153,7 +153,8 @@ class CrowdedQueueTest {
 
     GRADER.setOutage(Optional.empty());
 
-    assertThat(learner.body("/en/submissions/" + id + "/events")).has(elements("[data-kind=passed]"));
+    assertThat(learner.body("/en/submissions/" + id + "/events"))
+        .has(elements("[data-kind=passed]"));
     await(() -> metrics().contains("faultline_workers_live 1.0"));
     assertThat(administrator.body("/en/admin/queue"))
         .has(mainText("2 slots"))

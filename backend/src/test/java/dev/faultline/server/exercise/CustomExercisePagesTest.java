@@ -1,10 +1,10 @@
 package dev.faultline.server.exercise;
 
-import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.noElement;
-import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Browser;
@@ -70,8 +70,10 @@ class CustomExercisePagesTest {
     TestServer.await(() -> !learner.body(lesson.page()).contains("shot-missing"));
 
     assertThat(learner.body(lesson.page()))
-        .has(elements("[value='3 Read']", "script[src*=stateview.js]")).has(links("stateview.css"))
-        .has(noElement("[value='1 Read']")).doesNotContain("ExerciseBuilder", "containsKey");
+        .has(elements("[value='3 Read']", "script[src*=stateview.js]"))
+        .has(links("stateview.css"))
+        .has(noElement("[value='1 Read']"))
+        .doesNotContain("ExerciseBuilder", "containsKey");
     assertThat(learner.body(send + "request=3+Read")).has(noText("not possible"));
     assertThat(learner.body(send + "request=1+Read")).has(mainText("not possible"));
   }
@@ -83,7 +85,8 @@ class CustomExercisePagesTest {
     TestTerm term = new TestTerm(server, lesson.author().course());
     term.assign("EXERCISE:" + lesson.exercise(), "assessed", "true", "opens", term.in(10));
 
-    assertThat(term.learner().get(lesson.panel()).getResponseBody()).has(mainText("has not opened"));
+    assertThat(term.learner().get(lesson.panel()).getResponseBody())
+        .has(mainText("has not opened"));
     assertThat(term.learner().body(lesson.page())).has(mainText("together with its exercise"));
 
     term.waitMinutes(15);

@@ -1,9 +1,9 @@
 package dev.faultline.server.exercise;
 
-import static dev.faultline.server.fixture.Html.noElement;
-import static dev.faultline.server.fixture.Html.mainText;
-import static dev.faultline.server.fixture.Html.noLink;
 import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.Submission;
@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -70,7 +71,8 @@ class ExtendedCheckWorkerTest {
     var revoked = learner.get("/en/submissions/" + subtle + "/second-look");
 
     assertThat(confirmed.getResponseBody())
-        .has(elements("[data-look=held]")).has(mainText("The extended check fuzzed"))
+        .has(elements("[data-look=held]"))
+        .has(mainText("The extended check fuzzed"))
         .has(noElement("[hx-get]"));
     assertThat(confirmed.getResponseHeaders().containsHeader("HX-Retarget")).isFalse();
     assertThat(revoked.getResponseBody()).has(elements("[data-kind=failed]"));
@@ -118,24 +120,31 @@ class ExtendedCheckWorkerTest {
   }
 
   @Test
-  @Tag("integration")
   void passWithoutFuzzerGetsOnlyAConfirmation() throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.immediate(ScriptedGrader::passedWithoutFuzzer);
     grader.confirmWith(ExtendedCheckWorkerTest::failIfSubtle);
-    try (TestServer server = TestServer.start(data, grader)) {
+    TestServer server = SharedServers.scripted(grader);
+    Semaphore confirmations = new Semaphore(0);
+    try {
       Browser learner = server.browser();
       UUID forged = submitAndWait(learner, SUBTLE);
       UUID right = submitAndWait(learner, RIGHT);
       grader.awaitExtendedCheck();
       submitAndWait(server.browser(), RIGHT);
       grader.awaitExtendedCheck();
-      grader.confirmWith(ExtendedCheckWorkerTest::blockForever);
+      grader.confirmWith((_, first) -> {
+        confirmations.acquireUninterruptibly();
+        return first;
+      });
       UUID pending = submitAndWait(learner, RIGHT + " ");
 
       assertThat(page(learner, forged))
-          .has(elements("[data-kind=failed]")).has(mainText("failed the extended check"));
+          .has(elements("[data-kind=failed]"))
+          .has(mainText("failed the extended check"));
       assertThat(page(learner, right)).has(mainText("A second grading confirmed the pass"));
       assertThat(page(learner, pending)).has(mainText("All runs are being repeated"));
+    } finally {
+      confirmations.release();
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.faultline.server.exercise;
 
-import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.Html.links;
+import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -54,7 +54,8 @@ class FailingRunDownloadTest {
         .hasMessageContaining("<--")
         .satisfies(it ->
             assertThat(runPage)
-                .has(links(link.group())).has(mainText(String.valueOf(it.getMessage()).lines().findFirst().orElseThrow())));
+                .has(links(link.group()))
+                .has(mainText(String.valueOf(it.getMessage()).lines().findFirst().orElseThrow())));
 
     Files.writeString(
         sources.resolve("main/java/" + exercise.spec().className() + ".java"),

@@ -1,11 +1,11 @@
 package dev.faultline.server.exercise;
 
-import static dev.faultline.server.fixture.Html.oneElement;
-import static dev.faultline.server.fixture.Html.noLink;
-import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.oneElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.learning.failingrun.ExportedRun;
@@ -124,9 +124,7 @@ class FailingRunPagesTest {
   void longRunIsCollapsedByDefault() {
     String hash = runs.store(FailingRun.ofRetries(300));
 
-    assertThat(page("en", hash).getResponseBody())
-        .has(elements(".fold"))
-        .has(links("&all=true#"));
+    assertThat(page("en", hash).getResponseBody()).has(elements(".fold")).has(links("&all=true#"));
     assertThat(page("en", hash + "?at=9&all=true").getResponseBody())
         .has(noElement(".fold"))
         .has(noLink("&all=true#"));

@@ -1,11 +1,11 @@
 package dev.faultline.server.exercise;
 
-import static dev.faultline.server.fixture.Html.elementsInOrder;
-import static dev.faultline.server.fixture.Html.noLink;
-import static dev.faultline.server.fixture.Html.links;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.elementsInOrder;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.ScenarioFamilySpec;
@@ -64,7 +64,14 @@ class FailureHelpTest {
 
     assertThat(page)
         .has(elements("[data-stage=2]", "details.later-stages"))
-        .has(elementsInOrder(":containsOwn(Stage 1 passed)", ":containsOwn(Stage 2 failed)", ".headline", "[data-family=request-lost]", ":containsOwn(Later stages: 3)", "[data-family=reply-lost]"));
+        .has(
+            elementsInOrder(
+                ":containsOwn(Stage 1 passed)",
+                ":containsOwn(Stage 2 failed)",
+                ".headline",
+                "[data-family=request-lost]",
+                ":containsOwn(Later stages: 3)",
+                "[data-family=reply-lost]"));
     assertThat(learner.body("/en/mine/history"))
         .has(mainText("1 of 5 stages passed"))
         .has(noText("Failed"));

@@ -1,13 +1,14 @@
 package dev.faultline.server.exercise;
 
-import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.infrastructure.visitor.AccountRole;
 import dev.faultline.server.fixture.Browser;
 import dev.faultline.server.fixture.ScriptedGrader;
+import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestAccounts;
 import dev.faultline.server.fixture.TestServer;
 import java.nio.file.Path;
@@ -53,38 +54,36 @@ class GradingSchedulingTest {
   @Timeout(120)
   void suspectJobRunsAloneAndPoisonJobCanBeRetried() throws InterruptedException {
     ScriptedGrader grader = ScriptedGrader.blocking();
-    try (TestServer server =
-        TestServer.configured(data, grader, Map.of("FAULTLINE_GRADING_SLOTS", 2))) {
-      JdbcClient jdbc = server.context().getBean(JdbcClient.class);
-      Browser learner = server.browser();
-      learner.submitForId(EXERCISE, "class Innocent {}");
-      grader.awaitStarted();
-      UUID poison = lostJob(jdbc, 5);
-      UUID suspect = lostJob(jdbc, 2);
-      TestServer.await(() ->
-          jdbc.sql("select attempts from grading_job where submission = ?")
-                  .param(suspect)
-                  .query(Integer.class)
-                  .single()
-              == 3);
-      assertThat(learner.body("/api/submissions/" + suspect)).contains("\"state\":\"compiling\"");
-      assertThat(grader.startedCount()).as("it waits for the other job to end").isZero();
+    TestServer server = SharedServers.scripted(grader);
+    JdbcClient jdbc = server.context().getBean(JdbcClient.class);
+    Browser learner = server.browser();
+    learner.submitForId(EXERCISE, "class Innocent {}");
+    grader.awaitStarted();
+    UUID poison = lostJob(jdbc, 5);
+    UUID suspect = lostJob(jdbc, 2);
+    TestServer.await(() ->
+        jdbc.sql("select attempts from grading_job where submission = ?")
+                .param(suspect)
+                .query(Integer.class)
+                .single()
+            == 3);
+    assertThat(learner.body("/api/submissions/" + suspect)).contains("\"state\":\"compiling\"");
+    assertThat(grader.startedCount()).as("it waits for the other job to end").isZero();
 
-      grader.release(9);
+    grader.release(9);
 
-      assertThat(learner.body("/en/submissions/" + suspect + "/events"))
-          .has(elements("[data-kind=passed]"));
-      assertThat(learner.body("/en/submissions/" + poison + "/events"))
-          .has(mainText("event:done", "does not count against you"));
-      Browser administrator =
-          TestAccounts.signedIn(server, "Root", AccountRole.ADMINISTRATOR).browser();
-      assertThat(administrator.body("/en/admin/queue"))
-          .has(mainText(poison.toString(), EXERCISE))
-          .has(noText("??"));
-      administrator.post("/en/admin/queue/" + poison + "/retry");
-      assertThat(learner.body("/en/submissions/" + poison + "/events"))
-          .has(elements("[data-kind=passed]"));
-    }
+    assertThat(learner.body("/en/submissions/" + suspect + "/events"))
+        .has(elements("[data-kind=passed]"));
+    assertThat(learner.body("/en/submissions/" + poison + "/events"))
+        .has(mainText("event:done", "does not count against you"));
+    Browser administrator =
+        TestAccounts.signedIn(server, "Root", AccountRole.ADMINISTRATOR).browser();
+    assertThat(administrator.body("/en/admin/queue"))
+        .has(mainText(poison.toString(), EXERCISE))
+        .has(noText("??"));
+    administrator.post("/en/admin/queue/" + poison + "/retry");
+    assertThat(learner.body("/en/submissions/" + poison + "/events"))
+        .has(elements("[data-kind=passed]"));
   }
 
   /// Copies the first submission, as a job whose workers have vanished `attempts` times.

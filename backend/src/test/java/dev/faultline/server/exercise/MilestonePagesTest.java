@@ -1,8 +1,8 @@
 package dev.faultline.server.exercise;
 
-import static dev.faultline.server.fixture.Html.noLink;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.Language;

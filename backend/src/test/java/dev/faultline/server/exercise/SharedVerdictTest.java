@@ -1,10 +1,10 @@
 package dev.faultline.server.exercise;
 
-import static dev.faultline.server.fixture.Html.elementsInOrder;
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.elementsInOrder;
 import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.Submission;
@@ -51,12 +51,17 @@ class SharedVerdictTest {
     assertThat(List.of(page(learner, first), again))
         .allSatisfy(it ->
             assertThat(it)
-                .has(elementsInOrder(".stages-passed:matches(^Stage 1 passed$)", "b:matches(^Stage 2 failed: A Prepare is lost$)", ".headline"))
+                .has(
+                    elementsInOrder(
+                        ".stages-passed:matches(^Stage 1 passed$)",
+                        "b:matches(^Stage 2 failed: A Prepare is lost$)",
+                        ".headline"))
                 .has(noText("Regression")));
     assertThat(learner.get("/api/submissions/" + first + "?lang=en").getResponseBody())
         .contains("\"says\":\"" + FIRST_SUCCESS + "\"", "\"verdict\":\"failed\"");
     assertThat(page(learner, grade(learner, NO_STAGE)))
-        .has(elementWithText("b", "Failed")).has(elements("[data-number=1][data-regressed]"));
+        .has(elementWithText("b", "Failed"))
+        .has(elements("[data-number=1][data-regressed]"));
   }
 
   @Test

@@ -1,13 +1,13 @@
 package dev.faultline.server.exercise;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.oneElement;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.links;
-import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.noLink;
-import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.oneElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Browser;
@@ -38,7 +38,9 @@ class SubmissionHistoryPagesTest extends WithServer {
     assertThat(text(browser, "/en/mine"))
         .has(mainText("Start here", "One coffee machine"))
         .has(elementWithText(".difficulty", "Easy"))
-        .has(noElement("details[open]")).has(noLink("mine.zip")).has(noText("??"));
+        .has(noElement("details[open]"))
+        .has(noLink("mine.zip"))
+        .has(noText("??"));
 
     grade(browser, "class A {}");
 

@@ -1,10 +1,9 @@
 package dev.faultline.server.lesson;
 
-import dev.faultline.server.fixture.Html;
-import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.CaseIncident;
@@ -12,6 +11,7 @@ import dev.faultline.content.model.CaseStudy;
 import dev.faultline.content.model.Language;
 import dev.faultline.server.fixture.Browser;
 import dev.faultline.server.fixture.CustomLesson;
+import dev.faultline.server.fixture.Html;
 import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestAuthor;
 import dev.faultline.server.fixture.TestCase;
@@ -67,7 +67,9 @@ class CasePagesTest {
     String other = term.learner().body(cases + "/other-outage");
 
     assertThat(element(one, "id=\"log\"")).isNotEqualTo(element(other, "id=\"log\""));
-    assertThat(one).doesNotContain("telltale", "hang reviews").has(noElement(".flow-troubled", ".case-marked"));
+    assertThat(one)
+        .doesNotContain("telltale", "hang reviews")
+        .has(noElement(".flow-troubled", ".case-marked"));
     assertThat(withoutEvidence(other).replace("other-outage", "first-outage"))
         .isEqualTo(withoutEvidence(one));
   }
@@ -80,7 +82,8 @@ class CasePagesTest {
     for (String path : paths) {
       assertThat(browser.body(path))
           .has(mainText("The day of the alert."))
-          .doesNotContain(FAULT, incident.scenario(), incident.explanationHtml().in(Language.EN)).has(noElement(".flow-troubled"));
+          .doesNotContain(FAULT, incident.scenario(), incident.explanationHtml().in(Language.EN))
+          .has(noElement(".flow-troubled"));
     }
 
     study.submit(browser, study.right());
@@ -219,7 +222,9 @@ class CasePagesTest {
     assertThat(browser.body(debrief))
         .has(mainText("Your cheapest passing design"))
         .has(mainText(Html.parse(explanation).text()));
-    assertThat(impatient.body(debrief)).has(mainText(Html.parse(explanation).text())).has(noText("Your cheapest"));
+    assertThat(impatient.body(debrief))
+        .has(mainText(Html.parse(explanation).text()))
+        .has(noText("Your cheapest"));
   }
 
   @ParameterizedTest

@@ -1,11 +1,10 @@
 package dev.faultline.server.lesson;
 
-import dev.faultline.server.fixture.Html;
-import static dev.faultline.server.fixture.Html.elementsInOrder;
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.noLink;
+import static dev.faultline.server.fixture.Html.elementsInOrder;
 import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.CourseCatalogue;
@@ -14,6 +13,7 @@ import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Lesson;
 import dev.faultline.infrastructure.web.content.ContentSnapshotHolder;
 import dev.faultline.server.fixture.Browser;
+import dev.faultline.server.fixture.Html;
 import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestCase;
 import dev.faultline.server.fixture.TestServer;
@@ -39,8 +39,16 @@ class CaseProgressTest {
   @Test
   void frontPageLeadsToEveryCaseAndStartsWithTheShortest() {
     assertThat(browser.body("/en/"))
-        .has(elementsInOrder(catalogue.caseStudies().stream().map(it -> "[href='/en/cases/" + it.id() + "']").toArray(String[]::new)))
-        .has(elementsInOrder(":containsOwn(About 5 minutes, no code)", ":containsOwn(no lesson needed)", "[href='" + study.page() + "']"));
+        .has(
+            elementsInOrder(
+                catalogue.caseStudies().stream()
+                    .map(it -> "[href='/en/cases/" + it.id() + "']")
+                    .toArray(String[]::new)))
+        .has(
+            elementsInOrder(
+                ":containsOwn(About 5 minutes, no code)",
+                ":containsOwn(no lesson needed)",
+                "[href='" + study.page() + "']"));
   }
 
   @Test
@@ -59,7 +67,8 @@ class CaseProgressTest {
     String anchor = "#exercise-" + TestCase.FIRST.replace('/', '-');
 
     assertThat(browser.body("/en/lessons/hello-fault"))
-        .has(mainText(Html.parse(first.taskHtml().in(Language.EN)).text())).has(links(study.page(), anchor))
+        .has(mainText(Html.parse(first.taskHtml().in(Language.EN)).text()))
+        .has(links(study.page(), anchor))
         .doesNotContain(first.explanationHtml().in(Language.EN));
     assertThat(browser.body("/en/search?q=" + first.title().in(Language.EN).replace(" ", "+")))
         .has(links(anchor));

@@ -1,9 +1,9 @@
 package dev.faultline.server.lesson;
 
-import static dev.faultline.server.fixture.Html.elementsInOrder;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.elementsInOrder;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.LessonBacklinks;
@@ -56,7 +56,8 @@ class ExplainPagesTest {
   @Test
   void ratingIsStoredOnlyOnceItIsConfirmed() {
     assertThat(browser.body(URL + "?rating=missed"))
-        .has(mainText(QUESTION, "I missed some")).has(elements("[name=_csrf]"))
+        .has(mainText(QUESTION, "I missed some"))
+        .has(elements("[name=_csrf]"))
         .has(noText("??"));
     assertThat(browser.cookie("visitor")).isEmpty();
 
@@ -65,7 +66,12 @@ class ExplainPagesTest {
     assertThat(saved.getResponseHeaders().getLocation())
         .hasToString("/en/lessons/hello-fault#page-explain-timeout-unknown");
     assertThat(browser.body("/en/review"))
-        .has(elementsInOrder(":containsOwn(You missed some key points)", ":containsOwn(" + QUESTION + ")", "details:not([open])", "[href^='/en/lessons/hello-fault#']"))
+        .has(
+            elementsInOrder(
+                ":containsOwn(You missed some key points)",
+                ":containsOwn(" + QUESTION + ")",
+                "details:not([open])",
+                "[href^='/en/lessons/hello-fault#']"))
         .has(noText("??"));
   }
 

@@ -1,9 +1,9 @@
 package dev.faultline.server.lesson;
 
-import static dev.faultline.server.fixture.Html.noText;
-import static dev.faultline.server.fixture.Html.noElement;
-import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Html;
@@ -43,8 +43,10 @@ class FigurePagesTest {
     String figure = figure(path, id);
 
     assertThat(figure)
-        .has(elements("svg", ".transcript", "figcaption")).has(mainText(one, other))
-        .has(noElement(".shot-missing", ".step-on")).has(noText("??"));
+        .has(elements("svg", ".transcript", "figcaption"))
+        .has(mainText(one, other))
+        .has(noElement(".shot-missing", ".step-on"))
+        .has(noText("??"));
   }
 
   @ParameterizedTest
@@ -58,7 +60,10 @@ class FigurePagesTest {
         "/en/lessons/multi-paxos-raft | figure-two-histories | apply x=3  | partitioned"
       })
   void figureWithStepsShowsTheValuesOfItsRun(String path, String id, String one, String other) {
-    assertThat(figure(path, id)).has(elements(".story-steps")).has(mainText(one, other)).has(noText("??"));
+    assertThat(figure(path, id))
+        .has(elements(".story-steps"))
+        .has(mainText(one, other))
+        .has(noText("??"));
   }
 
   @Test
@@ -90,7 +95,8 @@ class FigurePagesTest {
     String panel = server.browser().body(link(figure));
 
     assertThat(panel)
-        .has(mainText("executed request 1 of Phone 1 twice")).has(elements(".moment.deliver.broken.now"))
+        .has(mainText("executed request 1 of Phone 1 twice"))
+        .has(elements(".moment.deliver.broken.now"))
         .doesNotContain("class Forgetful", "whatever comes");
   }
 

@@ -2,8 +2,8 @@ package dev.faultline.server.lesson;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.SharedServers;
@@ -112,7 +112,10 @@ class LessonPagesTest {
         .has(elements("a[href^='/en/exercises/hello-fault/']:contains(Break things)"))
         .has(elements("a[href^='/en/exercises/hello-fault/']:contains(Write the code)"))
         .has(elements("main:matches(\\d+ min reading, [\\d.]+ h practice)"))
-        .has(elements("[href='/en/protocols']", ".lesson-needs:contains(Builds on) > a[href='/en/lessons/paxos']"));
+        .has(
+            elements(
+                "[href='/en/protocols']",
+                ".lesson-needs:contains(Builds on) > a[href='/en/lessons/paxos']"));
   }
 
   @Test

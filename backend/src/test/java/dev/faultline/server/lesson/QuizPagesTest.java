@@ -1,10 +1,10 @@
 package dev.faultline.server.lesson;
 
-import static dev.faultline.server.fixture.Html.links;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noText;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -61,7 +61,8 @@ class QuizPagesTest {
   void lessonRevealsNeitherExplanationsNorPredictedRuns() {
     assertThat(browser.body("/en/lessons/hello-fault"))
         .has(mainText("Send the stored reply again."))
-        .doesNotContain("the customer pays once").has(noElement(".quiz-why", "#figure-silence"));
+        .doesNotContain("the customer pays once")
+        .has(noElement(".quiz-why", "#figure-silence"));
   }
 
   @ParameterizedTest
@@ -189,7 +190,9 @@ class QuizPagesTest {
 
     assertThat(progress(browser)).contains("eviction/experiment.lru-victim", "\"quizzes\":[]");
     assertThat(browser.body("/en/mine"))
-        .has(elements("li:has(> [href*='eviction#page-experiments']):matches(correct predictions: 1 of \\d)"));
+        .has(
+            elements(
+                "li:has(> [href*='eviction#page-experiments']):matches(correct predictions: 1 of \\d)"));
   }
 
   /// Empty for a visitor without any records.

@@ -1,10 +1,10 @@
 package dev.faultline.server.lesson;
 
-import static dev.faultline.server.fixture.Html.noElement;
 import static dev.faultline.server.fixture.Html.links;
-import static dev.faultline.server.fixture.Html.mainTextInOrder;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.mainTextInOrder;
+import static dev.faultline.server.fixture.Html.noElement;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.Exercise;
@@ -62,9 +62,16 @@ class ReviewPagesTest {
     server.clock().advanceMinutes(7 * DAY_MINUTES);
 
     assertThat(browser.body("/zh/mine"))
-        .has(mainTextInOrder("开始复习", "薄弱环节", "2 道错题待重做", "测验：0 / 3", "答错 1 题", "预测正确：0 / 1", "答错 1 题"))
-        .has(links("review?question=tcc/confirm-check", "review?question=tcc/experiment.try-after-cancel", "mine.zip"))
-        .has(noElement("[data-state=done]")).has(noText("??"));
+        .has(
+            mainTextInOrder(
+                "开始复习", "薄弱环节", "2 道错题待重做", "测验：0 / 3", "答错 1 题", "预测正确：0 / 1", "答错 1 题"))
+        .has(
+            links(
+                "review?question=tcc/confirm-check",
+                "review?question=tcc/experiment.try-after-cancel",
+                "mine.zip"))
+        .has(noElement("[data-state=done]"))
+        .has(noText("??"));
     assertThat(browser.body("/api/progress?lang=en"))
         .contains(
             "\"experiments\":[\"tcc/experiment.try-after-cancel\"]",
@@ -86,7 +93,12 @@ class ReviewPagesTest {
     TestServer.await(() -> browser.body("/api/progress").contains(RAFT));
 
     assertThat(browser.body("/en/mine"))
-        .has(mainTextInOrder("In progress", "4 of 9 stages pass the visible scenarios", "once you press Submit", "Start here"));
+        .has(
+            mainTextInOrder(
+                "In progress",
+                "4 of 9 stages pass the visible scenarios",
+                "once you press Submit",
+                "Start here"));
   }
 
   @Test

@@ -2,8 +2,8 @@ package dev.faultline.server.lesson;
 
 import static dev.faultline.server.fixture.Html.elementsInOrder;
 import static dev.faultline.server.fixture.Html.links;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Browser;
@@ -25,11 +25,21 @@ class RoutePagesTest {
   @Test
   void newVisitorSeesTheTopicsInOrderAndTheBackground() {
     assertThat(browser.body(ROUTE))
-        .has(elementsInOrder(":containsOwn(Start:)", ":matchesOwn(^Cache consistency$)", ":containsOwn(Background)", "[href='/en/lessons/eviction']", ":matchesOwn(^Locks$)", ":matchesOwn(^Idempotency$)", ":matchesOwn(^Message queues$)", ":matchesOwn(^Distributed transactions$)", ":matchesOwn(^Sharding$)", ":matchesOwn(^Circuit breakers and rate limits$)", ":matchesOwn(^Raft$)"))
+        .has(
+            elementsInOrder(
+                ":containsOwn(Start:)",
+                ":matchesOwn(^Cache consistency$)",
+                ":containsOwn(Background)",
+                "[href='/en/lessons/eviction']",
+                ":matchesOwn(^Locks$)",
+                ":matchesOwn(^Idempotency$)",
+                ":matchesOwn(^Message queues$)",
+                ":matchesOwn(^Distributed transactions$)",
+                ":matchesOwn(^Sharding$)",
+                ":matchesOwn(^Circuit breakers and rate limits$)",
+                ":matchesOwn(^Raft$)"))
         .has(noText("You are here", "??"));
-    assertThat(browser.body("/zh/routes/security"))
-        .has(mainText("安全的登录"))
-        .has(noText("??", "可先补"));
+    assertThat(browser.body("/zh/routes/security")).has(mainText("安全的登录")).has(noText("??", "可先补"));
     assertThat(browser.cookie("visitor")).isEmpty();
   }
 
@@ -64,7 +74,14 @@ class RoutePagesTest {
     browser.get("/en/lessons/saga");
 
     assertThat(browser.body(ROUTE))
-        .has(elementsInOrder(":containsOwn(Continue: Hello, fault)", "[aria-current=step]", ":matchesOwn(^Hello, fault$)", ":containsOwn(You are here)", ":containsOwn(1 of)", ":matchesOwn(^Message queues$)"));
+        .has(
+            elementsInOrder(
+                ":containsOwn(Continue: Hello, fault)",
+                "[aria-current=step]",
+                ":matchesOwn(^Hello, fault$)",
+                ":containsOwn(You are here)",
+                ":containsOwn(1 of)",
+                ":matchesOwn(^Message queues$)"));
   }
 
   @Test

@@ -1,10 +1,10 @@
 package dev.faultline.server.lesson;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
+import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.Html.noElement;
-import static dev.faultline.server.fixture.Html.links;
-import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.TextOrder.inOrder;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -70,8 +70,7 @@ class SearchAndGlossaryPagesTest {
     assertThat(get("/en/glossary"))
         .has(
             inOrder("<div id=\"livelock\">", "活锁", "<a href=\"/en/lessons/paxos#duel\">Paxos</a>"));
-    assertThat(get("/en/lessons/paxos"))
-        .has(elements("a.term[href='/en/glossary#livelock']"));
+    assertThat(get("/en/lessons/paxos")).has(elements("a.term[href='/en/glossary#livelock']"));
   }
 
   @Test
@@ -88,7 +87,9 @@ class SearchAndGlossaryPagesTest {
   @Test
   void searchRendersAsPageAndFragment() {
     assertThat(get("/en/search?q=%3Cb%3Elivelock"))
-        .has(elements("[value='<b>livelock']")).has(elementWithText("mark", "livelock")).has(links("/en/lessons/paxos#duel"))
+        .has(elements("[value='<b>livelock']"))
+        .has(elementWithText("mark", "livelock"))
+        .has(links("/en/lessons/paxos#duel"))
         .has(elements("[href='/zh/search?q=%3Cb%3Elivelock']"))
         .has(noElement("b:contains(livelock)"));
     assertThat(get("/zh/search/found?q=livelock")).has(mainText("活锁")).doesNotContain("<html");

@@ -1,7 +1,7 @@
 package dev.faultline.server.lti;
 
-import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.TestLtiPlatform.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,8 +44,7 @@ class LtiBystandersTest extends WithLtiPlatform {
     assertThat(Stream.of("ida", "joe").map(it -> member(it).role().name()))
         .containsExactly("OWNER", "INSTRUCTOR");
     assertThat(ada.get("/en/courses/" + course + "/gradebook").getStatus().value()).isEqualTo(404);
-    assertThat(teacher.body("/en/courses/" + course + "/audit"))
-        .has(textOnce("Became the owner"));
+    assertThat(teacher.body("/en/courses/" + course + "/audit")).has(textOnce("Became the owner"));
   }
 
   @ParameterizedTest

@@ -1,8 +1,8 @@
 package dev.faultline.server.lti;
 
-import static dev.faultline.server.fixture.Html.textOnce;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
+import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.TestLtiPlatform.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -304,7 +304,8 @@ class LtiCanvasTest extends WithLtiPlatform {
 
   private void registerWithResults() {
     platform.registrar.product = "canvas";
-    assertThat(server.browser().body(registrationUrl(platform.issuer()))).has(mainText("is registered"));
+    assertThat(server.browser().body(registrationUrl(platform.issuer())))
+        .has(mainText("is registered"));
   }
 
   private void enrol(String product, String... learners) {

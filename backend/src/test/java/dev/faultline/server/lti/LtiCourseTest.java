@@ -1,8 +1,8 @@
 package dev.faultline.server.lti;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.TestLtiPlatform.CORE;
 import static dev.faultline.server.fixture.TestLtiPlatform.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -88,7 +88,8 @@ class LtiCourseTest extends WithLtiPlatform {
     Instant now = Instant.now();
     List.of(0, 30, 60, 150).forEach(seconds -> send(now.plusSeconds(seconds)));
     assertThat(platform.requests).filteredOn("/lineitem/scores"::equals).hasSize(2);
-    assertThat(teacher.body("/en/courses/" + course + "/lti")).has(mainText("HTTP 503", "Failed: 1"));
+    assertThat(teacher.body("/en/courses/" + course + "/lti"))
+        .has(mainText("HTTP 503", "Failed: 1"));
 
     platform.faults.clear();
     send(now.plusSeconds(180));

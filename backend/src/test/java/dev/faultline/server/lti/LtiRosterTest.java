@@ -1,9 +1,9 @@
 package dev.faultline.server.lti;
 
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.TestTerm;
@@ -60,7 +60,9 @@ class LtiRosterTest extends WithLtiPlatform {
         id("dee"));
     assertThat(Stream.of("ann", "bob", "cai", "dee").filter(it -> !member(it).isActive()))
         .containsExactly("bob");
-    assertThat(teacher.body(platformTab())).has(mainText("roster (1)")).has(elements("[name=member][value='" + id("cai") + "']"));
+    assertThat(teacher.body(platformTab()))
+        .has(mainText("roster (1)"))
+        .has(elements("[name=member][value='" + id("cai") + "']"));
 
     teacher.post(platformTab() + "/unlisted", "decision", "keep", "member", id("cai"));
     assertThat(member("cai").isActive()).isTrue();
@@ -87,7 +89,8 @@ class LtiRosterTest extends WithLtiPlatform {
 
     teacher.post(platformTab());
     assertThat(teacher.body(page + "/gradebook"))
-        .has(elementWithText("*", "tom")).has(mainText("Has not joined yet"))
+        .has(elementWithText("*", "tom"))
+        .has(mainText("Has not joined yet"))
         .doesNotHave(elementWithText("*", "0"));
     assertThat(teacher.body(page)).has(mainText("Submitted: 0 of 0"));
 

@@ -1,8 +1,8 @@
 package dev.faultline.server.lti;
 
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.textOnce;
 import static dev.faultline.server.fixture.TestLtiPlatform.CORE;
 import static dev.faultline.server.fixture.TestLtiPlatform.ROLE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -163,7 +163,8 @@ class LtiToolTest extends WithLtiPlatform {
         .isEqualTo(403);
     Map<String, Object> early = graded("eve");
     early.put(CORE + "deployment_id", "1");
-    assertThat(launch(server.browser(), early).getResponseBody()).has(mainText("has not been set up"));
+    assertThat(launch(server.browser(), early).getResponseBody())
+        .has(mainText("has not been set up"));
     assertThat(bean(CourseMemberTable.class).of(course)).hasSize(1);
   }
 

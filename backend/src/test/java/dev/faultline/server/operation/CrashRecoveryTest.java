@@ -1,7 +1,6 @@
 package dev.faultline.server.operation;
 
 import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.mainText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.infrastructure.storage.EmbeddedDatabase;
@@ -57,41 +56,32 @@ class CrashRecoveryTest {
 
   @Test
   @Tag("integration")
-  void interruptedGradingResumesAfterRestart() throws InterruptedException {
+  void restartResumesInterruptedGradingAndRegradesNothingElse() throws InterruptedException {
     ScriptedGrader blocking = ScriptedGrader.blocking();
     Browser browser;
-    UUID id;
+    UUID graded;
+    UUID interrupted;
     try (TestServer server = TestServer.start(data, blocking)) {
       browser = server.browser();
-      id = browser.submitForId(EXERCISE, "class A {}");
+      blocking.release(1);
+      graded = browser.submitForId(EXERCISE, "class Graded {}");
+      browser.get("/en/submissions/" + graded + "/events");
       blocking.awaitStarted();
-    }
-
-    try (TestServer server = TestServer.start(data, ScriptedGrader.immediate())) {
-      Browser returning = server.browser().with("visitor", browser.cookie("visitor"));
-      String last = returning.get("/en/submissions/" + id + "/events").getResponseBody();
-
-      assertThat(last).has(mainText("event:done")).has(elements("[data-kind=passed]"));
-    }
-  }
-
-  @Test
-  @Tag("integration")
-  void restartDoesNotRegrade() throws InterruptedException {
-    UUID id;
-    try (TestServer server = TestServer.start(data, ScriptedGrader.immediate())) {
-      Browser browser = server.browser();
-      id = browser.submitForId(EXERCISE, "class A {}");
-      browser.get("/en/submissions/" + id + "/events");
+      interrupted = browser.submitForId(EXERCISE, "class Interrupted {}");
+      blocking.awaitStarted();
     }
 
     ScriptedGrader grader = ScriptedGrader.immediate();
     try (TestServer server = TestServer.start(data, grader)) {
-      server.browser().submitForId(EXERCISE, "class B {}");
+      Browser returning = server.browser().with("visitor", browser.cookie("visitor"));
 
-      assertThat(grader.awaitStarted().files().getFirst().text()).isEqualTo("class B {}");
+      assertThat(returning.body("/en/submissions/" + interrupted + "/events"))
+          .contains("event:done")
+          .has(elements("[data-kind=passed]"));
+      assertThat(grader.awaitStarted().files().getFirst().text()).isEqualTo("class Interrupted {}");
+      assertThat(grader.startedCount()).isZero();
     }
-    assertThat(verdictsAfterClosing(List.of(id))).containsExactly(1);
+    assertThat(verdictsAfterClosing(List.of(graded, interrupted))).containsExactly(1, 1);
   }
 
   /// Stops the database without flushing. It uses H2's own connection, since ours would sync.

@@ -1,15 +1,15 @@
 package dev.faultline.server.operation;
 
-import dev.faultline.server.fixture.Html;
 import static dev.faultline.server.fixture.Html.elementWithText;
-import static dev.faultline.server.fixture.Html.noLink;
-import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.elements;
+import static dev.faultline.server.fixture.Html.links;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.infrastructure.web.ProductVersion;
 import dev.faultline.server.fixture.Browser;
+import dev.faultline.server.fixture.Html;
 import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestServer;
 import java.io.IOException;
@@ -45,16 +45,19 @@ class SiteIdentityTest {
 
       for (String page : List.of("", "lessons/hello-fault", "offline", "sign-up")) {
         assertThat(footer(browser.body("/en/" + page)))
-            .has(mainText(NAME)).has(elements("[href='mailto:lab@example.edu']", "[href='/en/privacy']"))
+            .has(mainText(NAME))
+            .has(elements("[href='mailto:lab@example.edu']", "[href='/en/privacy']"))
             .has(elements("a[href='https://beian.miit.gov.cn/']:matches(^京ICP备12345678号-1$)"));
         assertThat(footer(browser.body("/zh/" + page)))
-            .has(mainText("系统实验室", "lab@example.edu", "京ICP备12345678号-1")).has(links("https://example.edu/yinsi"));
+            .has(mainText("系统实验室", "lab@example.edu", "京ICP备12345678号-1"))
+            .has(links("https://example.edu/yinsi"));
       }
       assertThat(browser.body("/en/sign-up"))
           .matches(it -> Html.parse(it).title().endsWith(NAME))
           .has(elements("main a[href='/en/privacy']"));
       assertThat(browser.body("/en/privacy"))
-          .has(elementWithText("strong", "your code")).has(mainText("<script>x"));
+          .has(elementWithText("strong", "your code"))
+          .has(mainText("<script>x"));
     }
   }
 

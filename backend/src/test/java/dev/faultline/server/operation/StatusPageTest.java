@@ -1,8 +1,8 @@
 package dev.faultline.server.operation;
 
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
+import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
@@ -39,7 +39,9 @@ class StatusPageTest {
         .has(mainText(ProductVersion.describe(), "Last backup", "First verdicts"))
         .has(mainText("None waiting or running"))
         .has(elements("b:contains(Database size) + span:matches(^\\d+\\.\\d MB)"))
-        .has(elements("b:contains(Free disk space) + span:matches(^(\\d+\\.\\d [MG]B|Unknown: check the Postgre))"));
+        .has(
+            elements(
+                "b:contains(Free disk space) + span:matches(^(\\d+\\.\\d [MG]B|Unknown: check the Postgre))"));
   }
 
   @Test

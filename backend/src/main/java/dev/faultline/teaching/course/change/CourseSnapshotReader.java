@@ -91,17 +91,17 @@ final class CourseSnapshotReader {
   }
 
   private Set<UUID> withTeammates(UUID member) {
-    Set<UUID> all =
-        new HashSet<>(
-            jdbc.sql(
-                    """
-                    select mate.member from team_member own
-                      join team_member mate on mate.assignment = own.assignment and mate.name = own.name
-                    where own.member = ?
-                    """)
-                .param(member)
-                .query(UUID.class)
-                .list());
+    List<UUID> teammates =
+        jdbc.sql(
+                """
+                select mate.member from team_member own
+                  join team_member mate on mate.assignment = own.assignment and mate.name = own.name
+                where own.member = ?
+                """)
+            .param(member)
+            .query(UUID.class)
+            .list();
+    Set<UUID> all = new HashSet<>(teammates);
     all.add(member);
     return all;
   }

@@ -173,7 +173,8 @@ public final class ThreadTable {
         ? List.of()
         : jdbc.sql(
                 """
-                select e.id, e.thread, coalesce(a.name, '') as author, e.learner is null as is_staff, e.body as text, e.created_at as at
+                select e.id, e.thread, coalesce(a.name, '') as author, e.learner is null as is_staff,
+                  e.body as text, e.created_at as at
                 from thread_message e left join course_member a on a.id = coalesce(e.learner, e.staff)
                 where e.thread in (:threads) order by e.position, e.created_at
                 """)
