@@ -4,7 +4,6 @@ import static dev.faultline.server.fixture.Html.elementWithText;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.Html.noElement;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.TestTerm.COFFEE;
 import static dev.faultline.server.fixture.TestTerm.QUIZ;
 import static dev.faultline.server.fixture.TestTerm.RIGHT;
@@ -146,7 +145,7 @@ class EndedSessionTest {
 
     term.endSessions();
 
-    assertThat(learner.body(status)).has(mainText("You are signed out")).has(noText("Lea"));
+    assertThat(learner.body(status)).has(mainText("You are signed out")).doesNotContain("Lea");
   }
 
   private EntityExchangeResult<String> submit(String shownAccount) {

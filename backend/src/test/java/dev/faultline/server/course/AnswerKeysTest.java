@@ -68,7 +68,7 @@ class AnswerKeysTest {
   void newItemIsPrivateUntilItIsOpened() {
     assertThat(learner.get(own.url("first")).getStatus().value()).isEqualTo(403);
     assertThat(learner.body("/en/lessons/" + author.published()))
-        .has(noText("A request times out"));
+        .doesNotContain("A request times out");
     assertThat(learner.body("/en/search?q=server+execute")).doesNotContain(own.id("first"));
     assertThat(author.browser().body(author.base())).has(elements("[value='" + first + "']"));
 
@@ -117,7 +117,7 @@ class AnswerKeysTest {
 
     assertThat(own.showsKey(present.learner(), "first")).isTrue();
     assertThat(own.showsKey(learner, "first")).isFalse();
-    assertThat(learner.body(term.page())).has(noText("A request times out"));
+    assertThat(learner.body(term.page())).doesNotContain("A request times out");
     term.extend(exam, "due", term.in(30));
     learner.post(own.url("first"), "answer", "2");
     term.waitMinutes(32);

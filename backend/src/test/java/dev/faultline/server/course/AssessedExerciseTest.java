@@ -133,11 +133,11 @@ class AssessedExerciseTest {
         .has(elements("[data-kind=passed]"))
         .has(mainText("will count"))
         .has(mainText("passed the visible scenarios"))
-        .has(noText("100 of 100"));
+        .doesNotContain("100 of 100");
     assertThat(learner.body(term.page())).has(links(right));
     assertThat(learner.body("/en/mine") + learner.body("/en/mine/history"))
         .doesNotHave(elementWithText("*", "passed"))
-        .has(noText("of 100"))
+        .doesNotContain("of 100")
         .has(noElement("[data-state=done]"));
     assertThat(teacher.body(term.learnerPage()))
         .has(links(replaced.replace("/en", term.page())))

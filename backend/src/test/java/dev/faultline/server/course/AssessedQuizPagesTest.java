@@ -3,7 +3,6 @@ package dev.faultline.server.course;
 import static dev.faultline.server.fixture.Html.elements;
 import static dev.faultline.server.fixture.Html.mainText;
 import static dev.faultline.server.fixture.Html.noElement;
-import static dev.faultline.server.fixture.Html.noText;
 import static dev.faultline.server.fixture.Html.oneElement;
 import static dev.faultline.server.fixture.Html.textOnce;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,14 +43,13 @@ class AssessedQuizPagesTest {
     String exam = term.assign("QUIZ:" + quiz, "assessed", "true");
 
     assertThat(learner.body(url + "?answer=2"))
-        .has(noText("look the same", "Correct"))
-        .doesNotContain("\"right\"");
+        .doesNotContain("look the same", "Correct", "\"right\"");
     learner.post(url, "answer", "2");
     String afterRight =
         learner.body("/api/courses/" + author.id() + "/grades") + learner.body("/api/progress");
     assertThat(learner.body(url))
         .has(mainText("Your answer is recorded"))
-        .has(noText("look the same"));
+        .doesNotContain("look the same");
     learner.post(url, "answer", "1");
 
     assertThat(
@@ -100,7 +98,7 @@ class AssessedQuizPagesTest {
     for (int wait : List.of(0, 15)) {
       term.waitMinutes(wait);
       assertThat(learner.body(lesson) + learner.body(term.page()))
-          .has(noText("A request times out"))
+          .doesNotContain("A request times out")
           .has(noElement("[data-exercise]"));
       assertThat(
               List.of(
@@ -252,7 +250,7 @@ class AssessedQuizPagesTest {
         .isEqualTo(400);
     term.waitMinutes(90);
     teacher.post(term.page() + "/copy", "title", "Next term", "firstDay", "2100-01-01");
-    assertThat(learner.body(url + "?answer=2")).has(noText("look the same"));
+    assertThat(learner.body(url + "?answer=2")).doesNotContain("look the same");
     assertThat(learner.post(url, "answer", "2").getStatus().value()).isEqualTo(409);
   }
 
@@ -275,7 +273,7 @@ class AssessedQuizPagesTest {
     classmate.post(url, "answer", "2");
 
     assertThat(classmate.body(term.page())).has(textOnce("1 / 1"));
-    assertThat(learner.body(url + "?answer=2")).has(noText("look the same"));
+    assertThat(learner.body(url + "?answer=2")).doesNotContain("look the same");
     assertThat(classmate.submit(exercise, TestTerm.RIGHT, "submit").getStatus().value())
         .isEqualTo(409);
     term.waitMinutes(60);

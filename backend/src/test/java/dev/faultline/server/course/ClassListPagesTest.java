@@ -11,11 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.infrastructure.visitor.AccountRole;
 import dev.faultline.server.fixture.Browser;
 import dev.faultline.server.fixture.Html;
-import dev.faultline.server.fixture.ScriptedGrader;
-import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestAccounts;
 import dev.faultline.server.fixture.TestCourse;
-import dev.faultline.server.fixture.TestServer;
+import dev.faultline.server.fixture.WithServer;
 import dev.faultline.teaching.course.AssignmentTable;
 import dev.faultline.teaching.course.CourseMember;
 import dev.faultline.teaching.course.CourseMemberTable;
@@ -28,20 +26,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.http.client.MultipartBodyBuilder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-@Tag("slow")
-class ClassListPagesTest {
+class ClassListPagesTest extends WithServer {
 
   private static final String REGISTRAR = "学号,姓名\n00123,林小禾\n";
   private static final String AMBIGUOUS = "Name,Email 1,Email 2\n<i>Mira,prof@x.org,mira@x.org\n";
-
-  private static TestServer server;
 
   private TestCourse course;
   private Browser teacher;
@@ -49,11 +42,6 @@ class ClassListPagesTest {
   private CourseMemberTable members;
   private String page;
   private String join;
-
-  @BeforeAll
-  static void start() {
-    server = SharedServers.scripted(ScriptedGrader.immediate(ScriptedGrader::passed));
-  }
 
   @BeforeEach
   void createCourse() {

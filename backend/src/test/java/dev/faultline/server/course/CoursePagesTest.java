@@ -193,7 +193,7 @@ class CoursePagesTest extends WithServer {
         .contains("Exam", "\"weight\":3", "\"opensAt\":\"2198-12-31T16:00:00Z\"", "/join/");
     assertThat(other.body(api)).contains("Week 1").doesNotContain("Exam", "/join/");
     assertThat(other.body(api + "/grades")).contains("Other").doesNotContain("Lea\"");
-    assertThat(other.body(page(course))).has(noText("Exam"));
+    assertThat(other.body(page(course))).doesNotContain("Exam");
   }
 
   @Test

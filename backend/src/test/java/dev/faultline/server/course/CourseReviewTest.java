@@ -109,7 +109,7 @@ class CourseReviewTest {
                 + learner.body(result)
                 + learner.body("/en/mine"))
         .has(mainText(UNAVAILABLE))
-        .has(noText(EXPLANATION, "A request times out"));
+        .doesNotContain(EXPLANATION, "A request times out");
     term.waitMinutes(90);
     assertThat(learner.body(result)).has(mainText(EXPLANATION));
   }

@@ -25,7 +25,7 @@ public final class PassedCaseSteps {
         beans.getBean(ValidationPlanner.class).plan(draft, Language.EN).stream()
             .map(ValidationPlanner.Validation::step)
             .filter(it -> titles.contains(it.title()))
-            .map(it -> it.with(CheckState.PASSED, List.of(), List.of(), /* progress= */ null))
+            .map(it -> it.with(CheckState.PASSED, List.of(), List.of(), /* reached= */ null))
             .toList();
     ContentCheck check =
         new ContentCheck(
