@@ -1,6 +1,5 @@
 package dev.faultline.server.course;
 
-import static dev.faultline.server.fixture.Html.elements;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.SharedServers;
@@ -28,7 +27,7 @@ class GradebookExportTest {
     assertThat(export(format)).doesNotContain("Lab 1", email);
     assertThat(export(format + "&unfinished=true")).contains("Lab 1", email);
     assertThat(term.teacher().body(term.page() + "/gradebook"))
-        .has(elements("p:matches(left out of these files: .*Lab 1)"));
+        .containsPattern("left out of these files: .*Lab 1");
 
     term.waitMinutes(120);
 

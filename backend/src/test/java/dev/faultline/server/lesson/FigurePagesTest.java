@@ -1,9 +1,5 @@
 package dev.faultline.server.lesson;
 
-import static dev.faultline.server.fixture.Html.elements;
-import static dev.faultline.server.fixture.Html.mainText;
-import static dev.faultline.server.fixture.Html.noElement;
-import static dev.faultline.server.fixture.Html.noText;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.server.fixture.Html;
@@ -43,10 +39,8 @@ class FigurePagesTest {
     String figure = figure(path, id);
 
     assertThat(figure)
-        .has(elements("svg", ".transcript", "figcaption"))
-        .has(mainText(one, other))
-        .has(noElement(".shot-missing", ".step-on"))
-        .has(noText("??"));
+        .contains("<svg", "class=\"transcript\"", "<figcaption>", one, other)
+        .doesNotContain("shot-missing", "step-on", "??");
   }
 
   @ParameterizedTest
@@ -60,23 +54,20 @@ class FigurePagesTest {
         "/en/lessons/multi-paxos-raft | figure-two-histories | apply x=3  | partitioned"
       })
   void figureWithStepsShowsTheValuesOfItsRun(String path, String id, String one, String other) {
-    assertThat(figure(path, id))
-        .has(elements(".story-steps"))
-        .has(mainText(one, other))
-        .has(noText("??"));
+    assertThat(figure(path, id)).contains("story-steps", one, other).doesNotContain("??");
   }
 
   @Test
   void messageThatViolatesARuleIsNotDrawnInFlight() {
     assertThat(figure("/en/lessons/oauth2-grants", "figure-leak"))
-        .has(elements(".story-violates"))
-        .has(noText("IN_FLIGHT", "(in flight)"));
+        .contains("story-violates")
+        .doesNotContain("IN_FLIGHT", "(in flight)");
   }
 
   @Test
   void longPathCanWrapAfterAnUnderscore() {
     assertThat(figure("/en/lessons/oauth2-grants", "figure-device"))
-        .has(elements(".story-label:has(wbr):contains(/device_authorization)"));
+        .contains("/device_<wbr>authorization");
   }
 
   @Test
@@ -85,7 +76,7 @@ class FigurePagesTest {
 
     String panel = server.browser().body(link(figure));
 
-    assertThat(panel).has(elements("[data-at=39]")).has(mainText("Proposer 0 decides apple"));
+    assertThat(panel).contains("data-at=\"39\"", "Proposer 0 decides apple");
   }
 
   @Test
@@ -95,8 +86,7 @@ class FigurePagesTest {
     String panel = server.browser().body(link(figure));
 
     assertThat(panel)
-        .has(mainText("executed request 1 of Phone 1 twice"))
-        .has(elements(".moment.deliver.broken.now"))
+        .contains("executed request 1 of Phone 1 twice", "moment deliver broken now")
         .doesNotContain("class Forgetful", "whatever comes");
   }
 
