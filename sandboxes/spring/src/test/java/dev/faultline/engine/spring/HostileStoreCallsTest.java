@@ -46,7 +46,7 @@ class HostileStoreCallsTest {
           """
           CREATE ALIAS x FOR 'java.lang.System.exit'            | CREATE
           SELECT FILE_READ('pom.xml')                           | FILE_READ
-          SELECT "FILE_READ"('pom.xml')                         | FILE_READ
+          SELECT `FILE_READ`('pom.xml')                         | FILE_READ
           CALL CSVWRITE('x', 'SELECT 1')                        | CALL
           SELECT 1; SHUTDOWN                                    | ;
           WITH a AS (SELECT 1) CREATE TABLE b AS SELECT * FROM a | CREATE
@@ -66,7 +66,7 @@ class HostileStoreCallsTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "SELECT SUM(\"X\") FROM SYSTEM_RANGE(1, 1000000000000)",
+        "SELECT SUM(x) FROM SYSTEM_RANGE(1, 1000000000000)",
         "WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n FROM t WHERE n > 0 AND n < 2) SELECT 1 FROM t",
         "SELECT SUM(a.x + b.x) FROM SYSTEM_RANGE(1, 99999) a, SYSTEM_RANGE(1, 99999) b"
       })
@@ -82,7 +82,9 @@ class HostileStoreCallsTest {
         "CREATE VIEW v AS SELECT 1",
         "CREATE TRIGGER t BEFORE INSERT ON orders CALL 'x'",
         "CREATE TABLE t (a INT) ENGINE \"java.lang.String\"",
-        "CREATE TABLE t (a DOUBLE DEFAULT RAND())"
+        "CREATE TABLE t (a DOUBLE DEFAULT RAND())",
+        // Only the translation, which drops USING BTREE, makes this a call.
+        "CREATE TABLE t (a DOUBLE DEFAULT RAND USING BTREE ())"
       })
   void schemaOnlyAdds(String schema) {
     assertThat(new ScriptedSale().schema(schema).buy(1, 1).run(SendsSql.class).message())

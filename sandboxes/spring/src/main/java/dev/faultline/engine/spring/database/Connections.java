@@ -98,6 +98,10 @@ public final class Connections {
     }
   }
 
+  Database database() {
+    return database;
+  }
+
   Listener listener() {
     return listener;
   }

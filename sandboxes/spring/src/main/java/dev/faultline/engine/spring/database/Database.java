@@ -29,15 +29,15 @@ public final class Database implements AutoCloseable {
   /// Runs a statement of a schema. One that changes rows is kept instead, and runs before each run.
   public void define(String sql) throws SQLException {
     if (SqlRules.changesRows(sql)) {
-      initialRows.add(sql);
+      initialRows.add(nativeSql(sql));
     } else {
-      execute(checker.connection(), sql);
+      execute(checker.connection(), nativeSql(sql));
     }
   }
 
   /// Runs a statement of a schema at once.
   public void execute(String sql) throws SQLException {
-    execute(checker.connection(), sql);
+    execute(checker.connection(), nativeSql(sql));
   }
 
   /// See [SqlServer#openOutside].
@@ -68,6 +68,10 @@ public final class Database implements AutoCloseable {
   /// The text of each row, committed or not, under the name of its table and its first column.
   public Map<String, String> state() {
     return server.state();
+  }
+
+  String nativeSql(String sql) {
+    return server.nativeSql(sql);
   }
 
   Session borrow() throws SQLException {

@@ -26,15 +26,20 @@ public final class InMemoryH2 implements SqlServer {
   private static final String SETTINGS =
       ";MODE=MySQL;DATABASE_TO_LOWER=TRUE;CASE_INSENSITIVE_IDENTIFIERS=TRUE;TRACE_LEVEL_FILE=0"
           + ";TRACE_LEVEL_SYSTEM_OUT=0;ANALYZE_AUTO=0;DB_CLOSE_ON_EXIT=FALSE;QUERY_CACHE_SIZE=64"
-          + ";OPTIMIZE_REUSE_RESULTS=0;NON_KEYWORDS=USER,VALUE,YEAR,MONTH,DAY";
+          + ";OPTIMIZE_REUSE_RESULTS=0;IGNORECASE=TRUE;NON_KEYWORDS=USER,VALUE,YEAR,MONTH,DAY";
 
   private static final int MAX_SHOWN_ROWS = 50;
+  private static final int MAX_TRANSLATED = 100;
   private static final AtomicLong OPENED = new AtomicLong();
 
   private final String url = "jdbc:h2:mem:shop" + OPENED.incrementAndGet();
   private final Connection owner;
   private final Session observer;
   private final List<String> tables = new ArrayList<>();
+  private final Map<String, String> translated = new LinkedHashMap<>();
+
+  /// One for each connection, whose last generated key must not reach the next run.
+  private final List<PreparedStatement> keyResets = new ArrayList<>();
 
   /// The statements that empty the tables.
   private final List<String> reset = new ArrayList<>();
@@ -54,6 +59,7 @@ public final class InMemoryH2 implements SqlServer {
     execute(connection, "SET SCHEMA shop");
     execute(connection, "SET TIME ZONE 'UTC'");
     String id = rows(connection, "SELECT SESSION_ID()").getFirst().getFirst();
+    keyResets.add(connection.prepareStatement("SELECT LAST_INSERT_ID(0)"));
     return new Session(connection, Integer.parseInt(id));
   }
 
@@ -70,7 +76,18 @@ public final class InMemoryH2 implements SqlServer {
   }
 
   @Override
+  public String nativeSql(String sql) {
+    if (translated.size() > MAX_TRANSLATED) {
+      translated.clear();
+    }
+    return translated.computeIfAbsent(sql, MySqlTranslator::toH2);
+  }
+
+  @Override
   public void empty() throws SQLException {
+    for (PreparedStatement statement : keyResets) {
+      statement.execute();
+    }
     if (reset.isEmpty()) {
       planReset();
     }

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 public final class SqlErrors {
 
   private static final String DUPLICATE_KEY = "23505";
+  private static final String LOCKS_AGGREGATE = "90145";
   private static final int MYSQL_DUPLICATE_KEY = 1062;
 
   /// The classes of SQLSTATE for statements that cannot work whatever the data is.
@@ -32,6 +33,9 @@ public final class SqlErrors {
       throw exhausted;
     }
     String state = Objects.toString(e.getSQLState(), "");
+    if (state.equals(LOCKS_AGGREGATE)) {
+      throw task.run().stop(RunOutcome.StopReason.THREW, "stopped.sql.aggregate");
+    }
     if (NOT_UNDERSTOOD.matcher(state).matches()) {
       throw task.run().stop(RunOutcome.StopReason.THREW, "stopped.sql.invalid", sql, message(e));
     }

@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /// Decides which of a learner's statements reach the database. H2 itself confines their user to one
-/// schema, and [StatementAllowList] adds the functions that are unbounded or not deterministic.
+/// schema, and [StatementAllowList] adds the functions that are unbounded or not deterministic. The
+/// rules apply to the translated text, which is what H2 runs.
 public final class SqlRules {
 
   /// The longest statement, in characters.
@@ -30,14 +31,11 @@ public final class SqlRules {
   private static final Pattern ADDITION =
       Pattern.compile("CREATE (TABLE|INDEX|UNIQUE INDEX) .*|ALTER TABLE \\S+ ADD .*");
 
-  private static final Pattern TABLE_OPTIONS =
-      Pattern.compile("(?is)(?<=\\))\\s*ENGINE\\s*=\\s*InnoDB\\b[^()]*$");
-
   private SqlRules() {}
 
   /// The words for which a statement of a request is refused; empty if it may run.
   public static Optional<String> refusal(String sql) {
-    TokenizedSql tokens = TokenizedSql.read(sql);
+    TokenizedSql tokens = TokenizedSql.read(MySqlTranslator.toH2(sql));
     if (tokens.statements().size() > 1) {
       return Optional.of(";");
     }
@@ -47,11 +45,9 @@ public final class SqlRules {
         : Optional.of(first);
   }
 
-  /// The statements of a schema, without the table options that only MySQL needs.
+  /// The statements of a schema.
   public static List<String> statementsOf(String schema) {
-    return TokenizedSql.read(schema).statements().stream()
-        .map(it -> TABLE_OPTIONS.matcher(it).replaceFirst(""))
-        .toList();
+    return TokenizedSql.read(schema).statements();
   }
 
   /// The words for which a statement of a schema is refused; empty if it may run.
@@ -59,7 +55,7 @@ public final class SqlRules {
     if (changesRows(sql)) {
       return refusal(sql);
     }
-    TokenizedSql tokens = TokenizedSql.read(sql);
+    TokenizedSql tokens = TokenizedSql.read(MySqlTranslator.toH2(sql));
     List<String> words = tokens.tokens().stream().map(TokenizedSql.Token::text).toList();
     return ADDITION.matcher(String.join(" ", words)).matches()
         ? refusedWord(tokens, Set.of())

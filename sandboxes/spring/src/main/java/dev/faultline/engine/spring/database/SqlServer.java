@@ -2,7 +2,6 @@ package dev.faultline.engine.spring.database;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
 import java.util.Map;
 
 /// Holds the tables of a [Database]. It is an [InMemoryH2], except in comparisons with a real
@@ -18,9 +17,10 @@ public interface SqlServer extends AutoCloseable {
   Session open() throws SQLException;
 
   /// The one connection of a user with a schema of its own, which may also read the service's.
-  default Connection openOutside() throws SQLException {
-    throw new SQLFeatureNotSupportedException("this server has no schema for ledgers");
-  }
+  Connection openOutside() throws SQLException;
+
+  /// `sql`, which is in MySQL's spelling, in this server's.
+  String nativeSql(String sql);
 
   /// Deletes all rows, and restarts the counters. The tables no longer change afterwards.
   void empty() throws SQLException;

@@ -15,10 +15,8 @@ import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -29,11 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class TrackedStatement implements InvocationHandler {
 
   private static final int MAX_PARAMETER = 10_000;
-  private static final int MAX_ADMITTED = 1_000;
   private static final Pattern PLACEHOLDER = Pattern.compile("'[^']*'|\\?");
-
-  /// Whether each statement that [SqlRules] has admitted changes rows.
-  private static final Map<String, Boolean> ADMITTED = new LinkedHashMap<>();
 
   private final TrackedConnection connection;
   private final Task task;
@@ -58,34 +52,18 @@ final class TrackedStatement implements InvocationHandler {
       Statement plain = real.createStatement(type, ResultSet.CONCUR_READ_ONLY);
       return TrackedConnection.proxy(Statement.class, new TrackedStatement(connection, plain, ""));
     }
-    admit(connection.task(), sql);
+    AdmittedSql _ = AdmittedSql.of(connection.task(), sql);
+    String text = connection.connections().database().nativeSql(sql);
     try {
       Statement prepared =
           arguments.length == 2
-              ? real.prepareStatement(sql, Statement.RETURN_GENERATED_KEYS)
-              : real.prepareStatement(sql, type, ResultSet.CONCUR_READ_ONLY);
+              ? real.prepareStatement(text, Statement.RETURN_GENERATED_KEYS)
+              : real.prepareStatement(text, type, ResultSet.CONCUR_READ_ONLY);
       return TrackedConnection.proxy(
           PreparedStatement.class, new TrackedStatement(connection, prepared, sql));
     } catch (SQLException e) {
       throw SqlErrors.translate(connection.task(), sql, e);
     }
-  }
-
-  /// Stops the run unless `sql` may run, and returns whether it changes rows.
-  private static boolean admit(Task task, String sql) {
-    if (sql.length() > SqlRules.MAX_LENGTH) {
-      throw task.run().stop(RunOutcome.StopReason.THREW, "stopped.long", SqlRules.MAX_LENGTH);
-    }
-    if (ADMITTED.size() > MAX_ADMITTED) {
-      ADMITTED.clear();
-    }
-    if (!ADMITTED.containsKey(sql)) {
-      Optional<String> words = SqlRules.refusal(sql);
-      if (words.isPresent()) {
-        throw task.run().stop(RunOutcome.StopReason.THREW, "stopped.sql.refused", words.get());
-      }
-    }
-    return ADMITTED.computeIfAbsent(sql, SqlRules::changesRows);
   }
 
   @Override
@@ -109,8 +87,9 @@ final class TrackedStatement implements InvocationHandler {
       return null;
     }
     if (arguments.length > 0 && arguments[0] instanceof String text) {
-      admit(task, text);
+      AdmittedSql _ = AdmittedSql.of(task, text);
       sql = text;
+      arguments[0] = connection.connections().database().nativeSql(text);
     } else if (name.startsWith("set") && arguments.length > 1) {
       parameters.put((Integer) arguments[0], name.equals("setNull") ? "NULL" : text(arguments[1]));
     }
@@ -138,7 +117,8 @@ final class TrackedStatement implements InvocationHandler {
 
   private @Nullable Object execute(Method method, Object[] arguments) throws SQLException {
     connection.requireUnbroken();
-    boolean isWrite = admit(task, sql);
+    AdmittedSql admitted = AdmittedSql.of(task, sql);
+    boolean isWrite = admitted.changesRows();
     Call call = begin();
     if (call.suffers(Disturbance.Kind.FAIL)) {
       throw connection.breakAt(call.fault("fault.sql.fail"));
@@ -154,6 +134,10 @@ final class TrackedStatement implements InvocationHandler {
       SQLException error = SqlErrors.translate(task, sql, e);
       call.result("result.error", Objects.toString(error.getMessage())).record();
       throw error;
+    }
+    if (admitted.isUpsert() && Objects.equals(result, 0)) {
+      // MySQL's driver counts the rows that are found, even if they do not change.
+      result = 1;
     }
     describe(call, result);
     connection.finish(call, isWrite && !connection.isInTransaction());
