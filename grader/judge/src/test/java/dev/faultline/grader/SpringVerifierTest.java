@@ -28,6 +28,8 @@ class SpringVerifierTest {
           @Value("#{T(java.lang.Runtime).getRuntime()}") Object run;         | annotation.Value
           @TransactionalEventListener(condition = "true") void on(Long e) {} | (condition)
           @Scheduled(cron = "${user.home}") void job() {}                    | Scheduled(cron)
+          @Autowired @Qualifier("#{1}") JdbcTemplate other;                  | Qualifier(value)
+          @jakarta.annotation.Resource(name = "${a}") JdbcTemplate other;    | Resource(name)
           @Scheduled(fixedDelayString = "#{1}") void job() {}                | (fixedDelayString)
           @Autowired org.springframework.context.ApplicationContext all;     | ApplicationContext
           @Autowired javax.sql.DataSource source;                            | DataSource

@@ -19,12 +19,14 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /// Writes the engine's own copies of H2 and Lua into its class folder. Every loop in them counts
 /// its iterations, and H2 takes its clock and its waiting for locks from the simulation.
@@ -94,6 +96,7 @@ public final class LibraryCopier {
     new ClassReader(bytes).accept(node, 0);
     for (MethodNode method : node.methods) {
       redirect(node.name + "." + method.name, method);
+      countString(node.name + "." + method.name + method.desc, method);
       // An error in a static initializer would leave its class unusable.
       if (!method.name.equals("<clinit>")) {
         countLoops(method);
@@ -147,6 +150,22 @@ public final class LibraryCopier {
     method.visitFieldInsn(Opcodes.GETFIELD, "org/h2/mvstore/tx/Transaction", "ownerId", "I");
     method.visitMethodInsn(Opcodes.INVOKESTATIC, LOCK_WAITS, "awaitRow", "(I)Z", false);
     method.visitInsn(Opcodes.IRETURN);
+  }
+
+  /// Counts each new string by its length. The JDK copies it in loops that are not counted.
+  private static void countString(String signature, MethodNode method) {
+    InsnList count = new InsnList();
+    if (signature.equals("org/luaj/vm2/LuaString.<init>([BII)V")) {
+      count.add(new VarInsnNode(Opcodes.ILOAD, 3));
+    } else if (signature.equals("org/h2/value/ValueStringBase.<init>(Ljava/lang/String;)V")) {
+      count.add(new VarInsnNode(Opcodes.ALOAD, 1));
+      count.add(new MethodInsnNode(Opcodes.INVOKEVIRTUAL, "java/lang/String", "length", "()I"));
+    } else {
+      return;
+    }
+    count.add(
+        new MethodInsnNode(Opcodes.INVOKESTATIC, ENGINE + "run/LibraryWork", "spend", "(I)V"));
+    method.instructions.insert(count);
   }
 
   /// Adds a count before each instruction that may jump backwards.
