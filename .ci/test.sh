@@ -61,6 +61,11 @@ prepare_redis_py() {
   python3 -c 'from redis import Redis' 2>/dev/null || /usr/bin/python3 -c 'from redis import Redis' 2>/dev/null || install_packages python3-redis || :
 }
 
+# This package has only the server's program, and starts no service. With Docker, the test uses a container.
+prepare_mariadb() {
+  command -v mariadbd >/dev/null || [ -x /usr/sbin/mariadbd ] || docker info >/dev/null 2>&1 || install_packages mariadb-server-core || :
+}
+
 # Installs the frontend's locked npm packages if they are missing or stale. Without them the frontend's
 # tests skip themselves, or fail in CI.
 prepare_frontend() {
@@ -279,6 +284,7 @@ run_tests() {
   case $mode,$classes in --full,* | *FirefoxJourneyTest*) prepare_firefox ;; esac
   case $mode,$classes in --integration,* | --full,* | *AlertRulesTest*) prepare_promtool ;; esac
   case $mode,$classes in --integration,* | --full,* | *RedisPyTest*) prepare_redis_py ;; esac
+  case $mode,$classes in --integration,* | --full,* | *RealStoresTest*) prepare_mariadb ;; esac
   case ,${modules:-frontend} in *frontend* | *backend* | *bench*) prepare_frontend ;; esac
   make_scratch
   chmod 755 "$scratch" # Some tests look at what they leave there as other users.

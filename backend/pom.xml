@@ -408,6 +408,18 @@
           <version>${embedded-redis.version}</version>
           <scope>test</scope>
         </dependency>
+        <!-- To replay the runs of Spring services on a real MariaDB. -->
+        <dependency>
+          <groupId>com.mysql</groupId>
+          <artifactId>mysql-connector-j</artifactId>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
         <!-- For the OAuth2 lesson's Spring example. -->
         <dependency>
           <groupId>org.springframework.security</groupId>

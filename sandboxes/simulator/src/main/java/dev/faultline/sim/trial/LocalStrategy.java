@@ -82,7 +82,7 @@ public final class LocalStrategy {
 
   /// Returns a loader that cannot find the `hidden` classes, so that a child loader defines their
   /// rewritten versions instead of delegating to `loader`.
-  private static ClassLoader hiding(Set<String> hidden, ClassLoader loader) {
+  public static ClassLoader hiding(Set<String> hidden, ClassLoader loader) {
     return new ClassLoader(loader) {
       @Override
       protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
