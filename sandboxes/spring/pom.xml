@@ -82,6 +82,19 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <!-- The sources of the roles' interfaces: projects that learners download carry them. -->
+      <resource>
+        <directory>src/main/java</directory>
+        <targetPath>api-sources</targetPath>
+        <includes>
+          <include>dev/faultline/engine/spring/api/**</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>

@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-
+@pom-parent@
   <groupId>dev.faultline.exercise</groupId>
   <artifactId>@project@</artifactId>
   <version>1</version>
@@ -22,7 +22,7 @@
   </repositories>
 
   <dependencies>
-    <!-- What a strategy may use. -->
+@pom-libraries@    <!-- What a strategy may use. -->
     <dependency>
       <groupId>dev.faultline</groupId>
       <artifactId>@api@</artifactId>

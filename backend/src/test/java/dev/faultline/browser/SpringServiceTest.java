@@ -49,12 +49,12 @@ class SpringServiceTest {
   }
 
   @Test
-  void projectIsRefusedWithTheReason(Visitor visitor) {
+  void projectIsOffered(Visitor visitor) {
     var response =
         visitor.page().request().get("/api/exercises/" + EXERCISE + "/project.zip?lang=en");
 
-    assertThat(response.status()).isEqualTo(404);
-    assertThat(response.text()).contains("Spring");
+    assertThat(response.status()).isEqualTo(200);
+    assertThat(response.headers()).containsEntry("content-type", "application/zip");
   }
 
   @Test

@@ -24,7 +24,6 @@ public record DownloadableRun(
       Exercise exercise, String hash, Trace trace, Optional<ReplayableRun> replay) {
     ExerciseSpec spec = exercise.spec();
     if (!exercise.isDownloadable()
-        || !spec.supportsReplay()
         || spec.reveal() != ExerciseSpec.Reveal.TRACE
         || !spec.engine().equals(trace.engine())
         || !spec.role().equals(trace.role())

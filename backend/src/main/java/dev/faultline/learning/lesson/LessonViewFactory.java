@@ -127,7 +127,7 @@ final class LessonViewFactory {
             exercise.spec().acceptsSchema()),
         runs(exercise.spec(), language),
         links(exercise, language),
-        exercise.isDownloadable() && exercise.spec().supportsReplay(),
+        exercise.isDownloadable(),
         closed(exercise));
   }
 

@@ -62,17 +62,17 @@ class ProjectDownloadTest {
     assertThat(fromOtherServer.headers().getETag()).isEqualTo(first.headers().getETag());
   }
 
-  /// One project of each kind: plain, with a spec of its own, and with earlier or later milestones.
+  /// One project of each kind: plain, with a spec of its own, for Spring, and with earlier or later
+  /// milestones.
   static List<Exercise> exercises() {
     MilestoneChain chain = new MilestoneChain(Shipped.catalogue());
     return Sweep.ofEachKind(
-        Shipped.catalogue().exercises().stream()
-            .filter(it -> it.isDownloadable() && it.spec().supportsReplay())
-            .toList(),
+        Shipped.catalogue().exercises().stream().filter(Exercise::isDownloadable).toList(),
         it ->
             List.of(
                 List.of(
                     it.custom().isPresent(),
+                    it.spec().acceptsSchema(),
                     chain.earlier(it).isEmpty(),
                     chain.next(it).isEmpty())));
   }

@@ -1,10 +1,12 @@
 package dev.faultline.learning.exercise.project;
 
-import dev.faultline.engine.BuiltInEngines;
+import dev.faultline.engine.spring.SpringSubmission;
 import dev.faultline.runtime.api.CommandMapping;
 import dev.faultline.sim.Engine;
 import dev.faultline.sim.Engines;
+import dev.faultline.sql.TokenizedSql;
 import java.lang.classfile.ClassFile;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,10 @@ record EngineJars(byte[] api, byte[] apiSources, byte[] simulator) {
 
   private static final String SOURCES = "api-sources/";
   private static final String ENGINES = "dev/faultline/engine/";
+
+  /// What the engine for Spring services needs, and Maven cannot fetch.
+  private static final List<String> SPRING_LIBRARIES =
+      List.of("dev/faultline/copied/", "org/luaj/", "dev/faultline/sql/", "dev/faultline/custom/");
 
   /// A strategy without which a role's scenarios cannot run, so that it stays in the jar.
   ///
@@ -62,9 +68,17 @@ record EngineJars(byte[] api, byte[] apiSources, byte[] simulator) {
   static EngineJars of(String engine, String role) {
     String enginePath = ENGINES + engine + "/";
     Map<String, byte[]> files = ClasspathEntryReader.of(Engine.class, _ -> true);
-    files.putAll(ClasspathEntryReader.of(BuiltInEngines.class, path -> path.contains(enginePath)));
+    Class<?> home = Engines.named(engine).getClass();
+    files.putAll(
+        ClasspathEntryReader.of(
+            home, path -> path.contains(enginePath) || isBelow(SPRING_LIBRARIES, path)));
     List<String> api = List.of("dev/faultline/api/", enginePath + "api/");
-    List<String> simulator = List.of("dev/faultline/sim/", "dev/faultline/check/", enginePath);
+    List<String> simulator =
+        new ArrayList<>(List.of("dev/faultline/sim/", "dev/faultline/check/", enginePath));
+    if (engine.equals(SpringSubmission.ENGINE)) {
+      files.putAll(ClasspathEntryReader.of(TokenizedSql.class, _ -> true));
+      simulator.addAll(SPRING_LIBRARIES);
+    }
     Set<String> solutions = new HashSet<>(solutions(engine, files));
     solutions.add(ENGINES + NEW_RENO.path());
     counterpart(engine, role).ifPresent(it -> solutions.remove(ENGINES + it.path()));

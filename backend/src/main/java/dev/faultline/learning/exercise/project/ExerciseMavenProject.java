@@ -1,5 +1,8 @@
 package dev.faultline.learning.exercise.project;
 
+import static dev.faultline.learning.exercise.project.ProjectTemplates.literal;
+import static dev.faultline.learning.exercise.project.ProjectTemplates.withUnixLines;
+
 import dev.faultline.content.model.CustomExercise;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
@@ -15,22 +18,16 @@ import dev.faultline.learning.failingrun.DownloadableRun;
 import dev.faultline.sim.Engines;
 import dev.faultline.sim.Sentence;
 import dev.faultline.sim.SentenceRenderer;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.context.MessageSource;
-import org.springframework.core.io.ClassPathResource;
 
 /// An exercise as the files of a Maven project. It holds the runs whose seeds are public, and
 /// nothing that reveals a solution.
@@ -39,8 +36,6 @@ import org.springframework.core.io.ClassPathResource;
 /// a *milestone*, one step of a larger project, the zip has a test for each available milestone.
 final class ExerciseMavenProject {
 
-  private static final Pattern PLACEHOLDER = Pattern.compile("@([\\w-]+)@");
-
   /// Cuts an encoded replay into pieces, since a Java string constant has at most 65,535 bytes.
   private static final Pattern REPLAY_PART = Pattern.compile(".{1,60000}");
 
@@ -48,6 +43,7 @@ final class ExerciseMavenProject {
   private final Exercise exercise;
   private final Language language;
   private final MessageSource messages;
+  private final ProjectTemplates templates;
 
   /// The project's name, and that of its folder.
   private final String name;
@@ -57,6 +53,7 @@ final class ExerciseMavenProject {
     this.exercise = contents.exercise();
     this.language = language;
     this.messages = messages;
+    this.templates = new ProjectTemplates(language, messages);
     this.name = exercise.id().replace('/', '-');
   }
 
@@ -71,10 +68,17 @@ final class ExerciseMavenProject {
     // Joining replaces file names that are unsafe or repeated.
     String draft = DraftFiles.join(exercise.spec(), DraftFiles.split(exercise.spec(), source));
     Stream.concat(DraftFiles.split(exercise.spec(), draft).stream(), contents.api().stream())
-        .forEach(it -> zip.with(name + "/src/main/java/" + it.name(), withUnixLines(it.text())));
+        .forEach(it ->
+            zip.with(name + "/" + SpringBootFiles.pathOf(it.name()), withUnixLines(it.text())));
     Stream.of("milestone-ids", "milestone-property", "milestone-tests", "milestone-readme")
         .forEach(key -> placeholders.put(key, ""));
-    if (contents.milestones().isEmpty()) {
+    Stream.of("pom-parent", "pom-libraries").forEach(key -> placeholders.put(key, ""));
+    placeholders.put(
+        "tests-readme", templates.render("tests." + language.code() + ".md", placeholders));
+    if (SpringBootFiles.appliesTo(exercise.spec())) {
+      SpringBootFiles.of(exercise.spec(), templates, placeholders)
+          .forEach((path, text) -> zip.with(name + "/" + path, text));
+    } else if (contents.milestones().isEmpty()) {
       addTest(zip, name);
     } else {
       addMilestones(zip, placeholders);
@@ -83,14 +87,14 @@ final class ExerciseMavenProject {
     exercise.custom().ifPresent(it -> addScenarios(zip, it, placeholders));
     zip.with(
         name + "/src/test/resources/junit-platform.properties",
-        renderTemplate("junit-platform.properties", placeholders));
-    zip.with(name + "/Submit.java", renderTemplate("Submit.txt", placeholders));
-    zip.with(name + "/pom.xml", renderTemplate("pom.xml", placeholders));
+        templates.render("junit-platform.properties", placeholders));
+    zip.with(name + "/Submit.java", templates.render("Submit.txt", placeholders));
+    zip.with(name + "/pom.xml", templates.render("pom.xml", placeholders));
     zip.with(
-        name + "/README.md", renderTemplate("README." + language.code() + ".md", placeholders));
-    zip.with(name + "/.gitignore", renderTemplate("gitignore.txt", placeholders));
-    zip.with(name + "/.gitattributes", renderTemplate("gitattributes.txt", placeholders));
-    zip.with(name + "/.mvn/maven.config", renderTemplate("maven.config.txt", placeholders));
+        name + "/README.md", templates.render("README." + language.code() + ".md", placeholders));
+    zip.with(name + "/.gitignore", templates.render("gitignore.txt", placeholders));
+    zip.with(name + "/.gitattributes", templates.render("gitattributes.txt", placeholders));
+    zip.with(name + "/.mvn/maven.config", templates.render("maven.config.txt", placeholders));
 
     return zip.bytes();
   }
@@ -102,6 +106,12 @@ final class ExerciseMavenProject {
     placeholders.put("test", run.className());
     // A project registers a custom engine as version 1.
     int version = spec.custom().isPresent() ? 1 : Engines.named(spec.engine()).version();
+    placeholders.put(
+        "strategy",
+        (SpringBootFiles.appliesTo(spec)
+                ? "dev.faultline.engine.spring.LocalService.of(%1$s.class)"
+                : "LocalStrategy.of(%1$s.class, %1$s::new)")
+            .formatted(spec.className()));
     placeholders.put("version", String.valueOf(version));
     placeholders.put(
         "call",
@@ -113,7 +123,7 @@ final class ExerciseMavenProject {
                         literal(spec.role()),
                         literal(run.family().id()),
                         run.family().maxStates())));
-    return renderTemplate("FailingRunTest.txt", placeholders);
+    return templates.render("FailingRunTest.txt", placeholders);
   }
 
   /// The task of `part`, for a file in `folder`. If that leaves out the steps, it links to
@@ -166,15 +176,15 @@ final class ExerciseMavenProject {
         "milestone-property", "\n    <milestone>" + contents.number() + "</milestone>");
     placeholders.put(
         "milestone-tests",
-        "\n" + renderTemplate("milestone-tests.txt", placeholders).stripTrailing());
-    String readme = renderTemplate("milestones." + language.code() + ".md", placeholders);
+        "\n" + templates.render("milestone-tests.txt", placeholders).stripTrailing());
+    String readme = templates.render("milestones." + language.code() + ".md", placeholders);
     List<Integer> runnable = contents.numbers(it -> ProjectContents.commands(it).isPresent());
     if (!runnable.isEmpty()) {
       placeholders.put(
           "runnable",
           runnable.stream().map(it -> literal(it.toString())).collect(Collectors.joining(", ")));
-      zip.with(name + "/RunCluster.java", renderTemplate("RunCluster.txt", placeholders));
-      readme += "\n" + renderTemplate("cluster." + language.code() + ".md", placeholders);
+      zip.with(name + "/RunCluster.java", templates.render("RunCluster.txt", placeholders));
+      readme += "\n" + templates.render("cluster." + language.code() + ".md", placeholders);
     }
     placeholders.put("milestone-readme", "\n" + readme);
   }
@@ -197,8 +207,8 @@ final class ExerciseMavenProject {
             .collect(Collectors.joining(", ")));
     placeholders.put(
         "scenarios-readme",
-        "\n" + renderTemplate("scenarios." + language.code() + ".md", placeholders));
-    zip.with(folder + "OwnScenario.java", renderTemplate("OwnScenario.txt", placeholders));
+        "\n" + templates.render("scenarios." + language.code() + ".md", placeholders));
+    zip.with(folder + "OwnScenario.java", templates.render("OwnScenario.txt", placeholders));
     custom.exampleTest().ifPresent(it -> zip.with(folder + it.name(), withUnixLines(it.text())));
   }
 
@@ -213,7 +223,8 @@ final class ExerciseMavenProject {
   private void addTest(ReproducibleZip zip, String root) {
     String folder = root + "/src/test/java/";
     zip.with(
-        folder + testName() + ".java", renderTemplate("VisibleScenariosTest.txt", placeholders()));
+        folder + testName() + ".java",
+        templates.render("VisibleScenariosTest.txt", placeholders()));
     List<SourceFile> files = new ArrayList<>();
     exercise
         .spec()
@@ -239,6 +250,9 @@ final class ExerciseMavenProject {
   }
 
   private String testName() {
+    if (SpringBootFiles.appliesTo(exercise.spec())) {
+      return SpringBootFiles.TEST;
+    }
     return contents.milestones().isEmpty()
         ? "VisibleScenariosTest"
         : "Milestone" + contents.number() + "Test";
@@ -279,7 +293,7 @@ final class ExerciseMavenProject {
         "register-spec", exercise.custom().map(it -> registration(it.engine())).orElse(""));
     placeholders.put(
         "scenario",
-        exercise.custom().isPresent() ? renderTemplate("scenario.txt", placeholders) : "");
+        exercise.custom().isPresent() ? templates.render("scenario.txt", placeholders) : "");
     return placeholders;
   }
 
@@ -301,7 +315,7 @@ final class ExerciseMavenProject {
             .map(it ->
                 "    texts.put(%s, %s);".formatted(literal(it.getKey()), literal(it.getValue())))
             .collect(Collectors.joining("\n"));
-    return renderTemplate(
+    return templates.render(
         "register-spec.txt",
         Map.of(
             "engine",
@@ -328,34 +342,5 @@ final class ExerciseMavenProject {
       }
     }
     return runs;
-  }
-
-  private static String literal(String text) {
-    return "\""
-        + withUnixLines(text).replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n")
-        + "\"";
-  }
-
-  private static String withUnixLines(String text) {
-    return text.replace("\r\n", "\n").replace('\r', '\n');
-  }
-
-  /// A project file with its `@placeholders@` filled in. One that is not in `placeholders` is a
-  /// message under `project.`.
-  private String renderTemplate(String file, Map<String, String> placeholders) {
-    String text;
-    try {
-      text = new ClassPathResource("project/" + file).getContentAsString(StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException("project/" + file + " is not in this installation", e);
-    }
-    // One pass, because an author's text may look like a placeholder.
-    return PLACEHOLDER
-        .matcher(text)
-        .replaceAll(it ->
-            Matcher.quoteReplacement(
-                Objects.requireNonNullElseGet(
-                    placeholders.get(it.group(1)),
-                    () -> messages.getMessage("project." + it.group(1), null, language.locale()))));
   }
 }

@@ -9,7 +9,6 @@ import dev.faultline.infrastructure.web.RequestLanguageResolver;
 import dev.faultline.infrastructure.web.RequestRefusedException;
 import dev.faultline.learning.access.ContentAccess;
 import dev.faultline.learning.access.ContentAction;
-import dev.faultline.learning.access.ReplaySupport;
 import dev.faultline.learning.coursework.ItemKey;
 import dev.faultline.learning.coursework.TeamCode;
 import dev.faultline.learning.exercise.draft.DraftFiles;
@@ -143,7 +142,6 @@ final class ProjectDownloadApi {
 
   private Exercise downloadable(Requester requester, String lesson, String exercise) {
     Exercise found = access.exercise(requester, lesson + "/" + exercise, ContentAction.VIEW);
-    ReplaySupport.require(found.spec().engine());
     return Optional.of(found)
         .filter(Exercise::isDownloadable)
         .orElseThrow(RequestRefusedException::notFound);

@@ -31,8 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExerciseMavenProjectTest {
 
   static Stream<Exercise> exercises() {
-    return Shipped.catalogue().exercises().stream()
-        .filter(it -> it.isDownloadable() && it.spec().supportsReplay());
+    return Shipped.catalogue().exercises().stream().filter(Exercise::isDownloadable);
   }
 
   @Test

@@ -89,8 +89,15 @@ public class ProjectZip {
 
   /// Compiles the project in `folder`, and loads it with only its own jars and JUnit's.
   public static URLClassLoader compile(Path folder) throws Exception {
+    return compile(folder, folder, List.of());
+  }
+
+  /// The same with further `libraries`, and into the folder `classes`.
+  static URLClassLoader compile(Path folder, Path classes, List<String> libraries)
+      throws Exception {
     List<String> classPath = files(folder, "(?!.*-sources).*\\.jar");
-    classPath.add(folder.toString());
+    classPath.add(classes.toString());
+    classPath.addAll(libraries);
     for (Class<?> type :
         List.of(
             Test.class,
@@ -103,7 +110,12 @@ public class ProjectZip {
     }
     List<String> arguments = files(folder, ".*\\.java");
     arguments.addAll(
-        List.of("-d", folder.toString(), "-cp", String.join(File.pathSeparator, classPath)));
+        List.of(
+            "-parameters",
+            "-d",
+            classes.toString(),
+            "-cp",
+            String.join(File.pathSeparator, classPath)));
     assertThat(
             ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, arguments.toArray(String[]::new)))

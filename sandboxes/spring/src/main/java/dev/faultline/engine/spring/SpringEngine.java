@@ -79,7 +79,10 @@ public final class SpringEngine implements Engine, SpecHost {
     return problems.stream().map(Problem::role).toList();
   }
 
-  private Problem problem(String role) {
+  /// The problem of `role`.
+  ///
+  /// @throws IllegalArgumentException if there is no such role
+  public Problem problem(String role) {
     return problems.stream()
         .filter(it -> it.role().id().equals(role))
         .findFirst()

@@ -1,0 +1,103 @@
+package dev.faultline.learning.exercise.project;
+
+import dev.faultline.engine.spring.SpringEngine;
+import dev.faultline.engine.spring.SpringSubmission;
+import dev.faultline.engine.spring.problem.Problem;
+import dev.faultline.grader.ExerciseSpec;
+import dev.faultline.grader.GradingSecret;
+import dev.faultline.grader.ScenarioFamilySpec;
+import dev.faultline.sim.Sentence;
+import dev.faultline.sim.SentenceRenderer;
+import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// What makes the project of a Spring exercise a Spring Boot application, whose tests run the
+/// grader's search.
+final class SpringBootFiles {
+
+  static final String TEST = "SearchTest";
+
+  /// The template of each file, by its path in the project.
+  private static final Map<String, String> FILES =
+      Map.of(
+          "src/main/java/faultline/app/Application.java",
+          "Application.txt",
+          "src/main/java/faultline/app/ServiceEndpoint.java",
+          "ServiceEndpoint.txt",
+          "src/main/resources/application.properties",
+          "application.txt",
+          "src/test/java/" + TEST + ".java",
+          "SearchTest.txt",
+          "src/test/resources/logback-test.xml",
+          "logback-test.xml");
+
+  private SpringBootFiles() {}
+
+  static boolean appliesTo(ExerciseSpec spec) {
+    return spec.acceptsSchema();
+  }
+
+  /// Where a learner's file belongs in a project.
+  static String pathOf(String file) {
+    boolean isSchema = file.equals(SpringSubmission.SCHEMA_FILE);
+    return (isSchema ? "src/main/resources/" : "src/main/java/") + file;
+  }
+
+  /// The additional files by their paths. It also sets the `placeholders` that differ from those of
+  /// other projects.
+  static Map<String, String> of(
+      ExerciseSpec spec, ProjectTemplates templates, Map<String, String> placeholders) {
+    Problem problem = new SpringEngine().problem(spec.role());
+    Class<?> api = spec.resolveRole().strategyType();
+    SentenceRenderer engine = SentenceRenderer.of(spec.engine(), templates.language().locale());
+    placeholders.put("interface", api.getName());
+    placeholders.put("database", spec.id().replaceAll("\\W", "_"));
+    placeholders.put("pool", String.valueOf(problem.poolSize()));
+    placeholders.put(
+        "requests",
+        Stream.of(api.getMethods())
+            .sorted(Comparator.comparing(Method::getName))
+            .map(SpringBootFiles::request)
+            .collect(Collectors.joining("\n")));
+    placeholders.put(
+        "families",
+        spec.families().stream()
+            .map(it -> arguments(spec, it, engine))
+            .collect(Collectors.joining(",\n")));
+    String readme = "." + templates.language().code() + ".md";
+    placeholders.put("tests-readme", templates.render("spring/tests" + readme, placeholders));
+    placeholders.put("pom-parent", templates.render("spring/pom-parent.txt", placeholders));
+    placeholders.put("pom-libraries", templates.render("spring/pom-libraries.txt", placeholders));
+
+    Map<String, String> files = new TreeMap<>();
+    FILES.forEach(
+        (path, file) -> files.put(path, templates.render("spring/" + file, placeholders)));
+    files.put("src/main/resources/given-tables.sql", String.join(";\n", problem.schema()) + ";\n");
+    return files;
+  }
+
+  private static String request(Method method) {
+    String arguments = String.join(",", Collections.nCopies(method.getParameterCount(), "1"));
+    return "    curl -d args=%s localhost:8080/%s".formatted(arguments, method.getName());
+  }
+
+  /// A family as arguments of the test. Its hidden runs are replaced by as many others.
+  private static String arguments(
+      ExerciseSpec spec, ScenarioFamilySpec family, SentenceRenderer engine) {
+    return "        Arguments.of(%s, %s, %d, new long[] {%s})"
+        .formatted(
+            ProjectTemplates.literal(engine.render(Sentence.of("family." + family.id()))),
+            ProjectTemplates.literal(family.id()),
+            family.hiddenRuns(),
+            GradingSecret.PUBLIC
+                .seeds(spec.id(), spec.version(), family.id(), family.visibleRuns())
+                .stream()
+                .map("0x%016xL"::formatted)
+                .collect(Collectors.joining(", ")));
+  }
+}

@@ -1,0 +1,4 @@
+<configuration>
+  <!-- @spring-logs@ -->
+  <root level="OFF"/>
+</configuration>
