@@ -117,7 +117,9 @@ public final class BenchCommand {
   private static int learners(CommandArguments arguments, List<String> names)
       throws UsageException {
     Optional<String> text = arguments.value("--learners");
-    if (text.isPresent() && !(names.contains("lab") && text.get().matches("[1-9][0-9]{0,2}"))) {
+    if (text.isPresent()
+        && !(names.stream().anyMatch(it -> it.endsWith("lab"))
+            && text.get().matches("[1-9][0-9]{0,2}"))) {
       throw new UsageException(
           "--learners is '%s'; give 'bench lab' a number from 1 to 999".formatted(text.get()));
     }

@@ -58,12 +58,15 @@ final class BenchmarkRunner {
           "paired",
           "alternating",
           "lab",
+          "spring",
+          "spring-lab",
           "flood",
           "panel",
           "flow",
           "preview");
 
   static final String RAFT = "multi-paxos-raft/replica";
+  private static final String SALE = "isolation-locks/flash-sale";
   private static final String CHROMIUM = "FAULTLINE_CHROMIUM";
   private static final String PORCUPINE = "FAULTLINE_PORCUPINE";
   private static final String BEGIN = "<!-- bench:begin -->";
@@ -110,7 +113,8 @@ final class BenchmarkRunner {
               + ClusterBenchmark.REDIS
               + " to their URLs");
     }
-    if (List.of("paired", "alternating", "lab", "flood", "start").contains(name)
+    if (List.of("paired", "alternating", "lab", "spring", "spring-lab", "flood", "start")
+            .contains(name)
         && !Files.exists(PairedGradingBenchmark.PROCESS_STATUS)) {
       return Optional.of("Linux, which reports the processor time of child processes");
     }
@@ -146,7 +150,8 @@ final class BenchmarkRunner {
       case "simulator" -> results.add(SimulatorBenchmark.paxos(workload));
       case "raft" -> results.add(SimulatorBenchmark.raft(new BenchWorkload(exercise(RAFT))));
       case "questions" -> results.addAll(new UnderstandingCheckBenchmark(home, chosen).run());
-      case "project", "completion", "cases" -> results.addAll(inColdPairs(name));
+      case "project", "completion", "cases", "lab", "spring", "spring-lab" ->
+          results.addAll(inColdPairs(name));
       case "debugger" -> results.addAll(new DebuggerBenchmark(home, chosen).run());
       case "traffic" -> results.addAll(new TrafficBenchmark().run());
       case "verdict" -> results.addAll(new VerdictLatencyBenchmark(workload).run());
@@ -159,7 +164,6 @@ final class BenchmarkRunner {
       case "alternating" ->
           results.addAll(
               new AlternatingVerdictBenchmark().run(home, baseline.orElseThrow(), chosen));
-      case "lab" -> results.addAll(new LabBenchmark(home, exercise(RAFT), learners).run());
       case "flood" -> results.addAll(new FloodBenchmark(home, exercise(RAFT)).run());
       case "gradebook" -> results.addAll(new GradebookBenchmark(home, catalogue).run());
       case "cluster" ->
@@ -206,6 +210,10 @@ final class BenchmarkRunner {
     return switch (name) {
       case "project" -> new ProjectBenchmark(home, milestones(), raft).run();
       case "completion" -> new CompletionBenchmark(home, milestones().getLast(), raft).run();
+      case "lab" -> new LabBenchmark(name, home, raft, learners, /* targetPairs= */ 1).run(raft);
+      case "spring-lab" ->
+          new LabBenchmark(name, home, exercise(SALE), learners, /* targetPairs= */ 2).run(raft);
+      case "spring" -> new SpringServiceBenchmark(home, exercise(SALE), raft).run();
       default -> new CaseBenchmark(home, catalogue.caseStudies(), raft).run();
     };
   }

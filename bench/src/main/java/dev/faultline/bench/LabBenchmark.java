@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The benchmark `lab`: how long the learners of a simulated class ([LabWorkload]) wait for
-/// verdicts and for the editor's requests, on a new server. The unit is a *cold pair*: the time
-/// that a fresh `javac` and then `java` take for the exercise. It is measured before and after the
-/// class.
+/// The benchmarks `lab` and `spring-lab`: how long the learners of a simulated class
+/// ([LabWorkload]) wait for verdicts and for the editor's requests, on a new server. The unit is a
+/// *cold pair*: the time that a fresh `javac` and then `java` take for an exercise. It is measured
+/// before and after the class.
 final class LabBenchmark {
 
   /// The class size for which the targets are set. Other sizes are only reported.
@@ -20,22 +20,27 @@ final class LabBenchmark {
   private static final int PAIRS_PER_SIDE = 3;
   private static final BenchmarkMeasurement.Goal NONE = BenchmarkMeasurement.Goal.NONE;
 
+  private final String benchmark;
   private final Path home;
   private final Exercise exercise;
   private final int learners;
+  private final double targetPairs;
 
-  LabBenchmark(Path home, Exercise exercise, int learners) {
+  /// @param targetPairs the longest that 95 % of the verdicts should take
+  LabBenchmark(String benchmark, Path home, Exercise exercise, int learners, double targetPairs) {
+    this.benchmark = benchmark;
+    this.targetPairs = targetPairs;
     this.home = home;
     this.exercise = exercise;
     this.learners = learners;
   }
 
-  List<BenchmarkMeasurement> run() throws IOException, InterruptedException {
+  /// @param unit the exercise of the cold pair
+  List<BenchmarkMeasurement> run(Exercise unit) throws IOException, InterruptedException {
     double[] pairs = new double[2 * PAIRS_PER_SIDE];
     LabWorkload.Result result;
     try (ColdJavacBaseline baseline =
-        new ColdJavacBaseline(
-            exercise.reference(), exercise.spec(), ScenarioFamilySpec::visibleRuns)) {
+        new ColdJavacBaseline(unit.reference(), unit.spec(), ScenarioFamilySpec::visibleRuns)) {
       for (int i = 0; i < PAIRS_PER_SIDE; i++) {
         pairs[i] = baseline.millis();
       }
@@ -53,11 +58,11 @@ final class LabBenchmark {
     List<BenchmarkMeasurement> verdictRows =
         List.of(
             pair,
-            row("wait", "cold pairs", atMost(1), waits),
+            row("wait", "cold pairs", atMost(targetPairs), waits),
             row(
                 "95th percentile",
                 "cold pairs",
-                atMost(1),
+                atMost(targetPairs),
                 BenchmarkMeasurement.percentile(waits, 0.95)),
             row("throughput", "verdicts/s", NONE, result.verdictsPerSecond()),
             row("processor time", "s per verdict", NONE, result.secondsPerVerdict()),
@@ -92,6 +97,6 @@ final class LabBenchmark {
 
   private BenchmarkMeasurement row(
       String name, String unit, BenchmarkMeasurement.Goal goal, double... samples) {
-    return BenchmarkMeasurement.of("lab " + learners + ", " + name, unit, samples, goal);
+    return BenchmarkMeasurement.of(benchmark + " " + learners + ", " + name, unit, samples, goal);
   }
 }

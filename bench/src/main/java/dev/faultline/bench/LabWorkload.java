@@ -104,12 +104,12 @@ final class LabWorkload {
       }
       Thread.sleep(pause);
       boolean isSecondHalf = elapsedMillis() > SPAN_MILLIS / 2;
+      boolean isSubmit = (index + clicks) % CLICKS_PER_SUBMIT == 0;
       SimulatedLearner.TimedVerdict result =
-          learner.submit(
-              exercise.id(),
-              editedSource(),
-              (index + clicks) % CLICKS_PER_SUBMIT == 0 ? "submit" : "run");
-      if (!result.verdict().path("verdict").asString().equals("failed")) {
+          learner.submit(exercise.id(), editedSource(), isSubmit ? "submit" : "run");
+      String verdict = result.verdict().path("verdict").asString();
+      // The few visible runs may miss the fault.
+      if (!verdict.equals("failed") && (isSubmit || !verdict.equals("passed"))) {
         throw new IOException("expected a failure, not " + result.verdict());
       }
       verdicts.incrementAndGet();
@@ -130,11 +130,14 @@ final class LabWorkload {
   }
 
   private String editedSource() {
-    String source = exercise.stages().get(SOLVED_STAGES - 1).solution().orElseThrow().text();
-    return source.substring(0, source.lastIndexOf('}'))
+    int solved = Math.min(SOLVED_STAGES, exercise.stages().size() - 1);
+    String source = exercise.stages().get(solved - 1).solution().orElseThrow().text();
+    int end = source.lastIndexOf('}');
+    return source.substring(0, end)
         + "  private int edit = "
         + edits.incrementAndGet()
-        + ";\n}\n";
+        + ";\n"
+        + source.substring(end);
   }
 
   private Sample sample() {
