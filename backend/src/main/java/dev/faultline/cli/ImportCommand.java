@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 /// `import`: converts existing Markdown notes into lessons and lists what needs attention.
 final class ImportCommand {
   private static final CommandArguments.Options OPTIONS =
-      new CommandArguments.Options(Set.of("--content", "--split", "--lang", "--prefix"), Set.of());
+      new CommandArguments.Options(
+          Set.of("--content", "--split", "--lang", "--prefix"), Set.of("--include-private"));
 
   private final CommandOutput console;
 
@@ -40,7 +41,8 @@ final class ImportCommand {
             arguments.value("--lang").isEmpty()
                 ? Optional.empty()
                 : Optional.of(arguments.language()),
-            arguments.value("--prefix").orElse(ImportOptions.DEFAULT_PREFIX));
+            arguments.value("--prefix").orElse(ImportOptions.DEFAULT_PREFIX),
+            arguments.has("--include-private"));
     Path content = Path.of(arguments.value("--content").get());
     try {
       ImportReport report =

@@ -28,7 +28,6 @@ final class LinkRewriter {
       Pattern.compile(
           "(?i)<(img|a)\\s(?:[^<>]*?\\s)?(?:src|href)\\s*=\\s*(\"[^\"]*\"|'[^']*'|[^\\s<>]+)[^<>]*>");
   private static final Pattern SIZE = Pattern.compile("([0-9]{1,4})(?:x[0-9]{1,4})?");
-  private static final Pattern IMAGE_NAME = Pattern.compile("(?i).*\\.(png|jpe?g|gif|webp|svg)");
 
   private final Note note;
   private final NoteSyntax syntax;
@@ -159,10 +158,14 @@ final class LinkRewriter {
   private LinkTarget find(int offset, String url, boolean isWikiLink, boolean isImage)
       throws IOException {
     int line = syntax.lineOf(offset);
-    LinkTarget target = finder.find(new LinkTargetFinder.Destination(note, line, url, isWikiLink));
+    LinkTarget target =
+        finder.find(new LinkTargetFinder.Destination(note, line, url, isWikiLink, isImage));
     if (target instanceof LinkTarget.Dead dead) {
       boolean isMissingImage = isImage && dead.reason().equals("missing");
-      note.report(line, isMissingImage ? "image.missing" : "link." + dead.reason(), url);
+      note.report(
+          line,
+          isMissingImage ? "image.missing" : "link." + dead.reason(),
+          url.startsWith("data:") ? url.replaceFirst(",.*", ",…") : url);
     } else if (target instanceof LinkTarget.Asset asset) {
       assetsByLine.computeIfAbsent(line, _ -> new ArrayList<>()).add(asset);
     } else if (target instanceof LinkTarget.InLesson && isImage) {
@@ -186,7 +189,8 @@ final class LinkRewriter {
   }
 
   private static boolean isImage(LinkTarget target) {
-    return target instanceof LinkTarget.Asset asset && IMAGE_NAME.matcher(asset.name()).matches();
+    return target instanceof LinkTarget.Asset asset
+        && LinkTarget.IMAGE_NAME.matcher(asset.name()).matches();
   }
 
   /// The title of a link with its quotation marks and a leading space, or empty.

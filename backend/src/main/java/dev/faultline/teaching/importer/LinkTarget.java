@@ -2,9 +2,12 @@ package dev.faultline.teaching.importer;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.regex.Pattern;
 
 /// The resolved destination of a link or an image in a note.
 sealed interface LinkTarget {
+  Pattern IMAGE_NAME = Pattern.compile("(?i).*\\.(png|jpe?g|gif|webp|svg)");
+
   /// An address that stays as it is, such as `https://…`.
   record External() implements LinkTarget {}
 

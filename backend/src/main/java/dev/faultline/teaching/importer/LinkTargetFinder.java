@@ -1,27 +1,20 @@
 package dev.faultline.teaching.importer;
 
 import dev.faultline.teaching.importer.markup.MystInlines;
+import dev.faultline.teaching.importer.source.Exclusion;
 import dev.faultline.teaching.importer.source.NoteFile;
 import dev.faultline.teaching.importer.source.SiteLayout;
 import dev.faultline.teaching.importer.source.SourceFolder;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
-import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,16 +22,18 @@ import org.springframework.util.StringUtils;
 
 /// Finds what links point to, among the imported lessons and the files of the source folder.
 final class LinkTargetFinder {
-  /// Keeps the path of a copy within the limit of a course.
-  private static final int MAX_NAME_BYTES = 110;
-
   private static final Pattern EXTERNAL =
       Pattern.compile("(?i)(?:https?://|//[^/]|mailto:|lesson:|exercise:|term:).*");
+
+  /// An address such as `ftp://…` or `tel:…`. A drive letter is not a scheme.
+  private static final Pattern OTHER_SCHEME =
+      Pattern.compile("(?i)(?!file:|pathname:)[a-z][a-z0-9+-]++:.*");
+
   private static final Pattern DATA =
       Pattern.compile("data:image/(png|jpeg|gif|webp|svg)(?:\\+xml)?;base64,(.*)");
 
   private final SourceFolder folder;
-  private final ToLongFunction<String> maxBytes;
+  private final AssetCollector assets;
 
   /// The notes by the address that their front matter gives them, from the root of their site.
   private final Map<String, Path> notesByAddress = new HashMap<>();
@@ -46,17 +41,12 @@ final class LinkTargetFinder {
   /// The lessons of each note, by the line at which they start.
   private final Map<Path, NavigableMap<Integer, DraftLesson>> lessonsByFile = new HashMap<>();
 
-  private final Map<Path, LinkTarget.Asset> assets = new HashMap<>();
-  private final Set<String> assetNames = new HashSet<>();
-
   /// The notes by their book and a label, since a label of MyST is valid in the whole book.
   private final Map<Map.Entry<Path, String>, Path> notesByLabel = new HashMap<>();
 
-  /// @param maxBytes the size limit of a file, by its name
-  LinkTargetFinder(
-      SourceFolder folder, ToLongFunction<String> maxBytes, List<DraftLesson> lessons) {
+  LinkTargetFinder(SourceFolder folder, AssetCollector assets, List<DraftLesson> lessons) {
     this.folder = folder;
-    this.maxBytes = maxBytes;
+    this.assets = assets;
     for (DraftLesson lesson : lessons) {
       lessonsByFile
           .computeIfAbsent(lesson.note().file().path(), _ -> new TreeMap<>())
@@ -78,7 +68,7 @@ final class LinkTargetFinder {
   ///
   /// @param line its index in the note, from 0
   /// @param isWikiLink whether it may name a file anywhere in the folder, as in Obsidian
-  record Destination(Note note, int line, String text, boolean isWikiLink) {}
+  record Destination(Note note, int line, String text, boolean isWikiLink, boolean isImage) {}
 
   DraftLesson lessonAt(Note note, int line) {
     return Objects.requireNonNull(lessonsByFile.get(note.file().path()))
@@ -91,11 +81,11 @@ final class LinkTargetFinder {
   /// linked.
   LinkTarget find(Destination link) throws IOException {
     if (!link.isWikiLink && EXTERNAL.matcher(link.text).matches()) {
-      return new LinkTarget.External();
+      return link.isImage ? hostedImage(link) : new LinkTarget.External();
     }
     Matcher data = DATA.matcher(link.text);
     if (data.matches()) {
-      return embedded(data.group(1), data.group(2));
+      return AssetCollector.embedded(data.group(1), data.group(2));
     }
     // A wiki link may list several headings, of which the last one is the target.
     String fragment =
@@ -118,22 +108,66 @@ final class LinkTargetFinder {
       }
     }
     if (file.isEmpty()) {
-      return new LinkTarget.Dead("missing");
+      return new LinkTarget.Dead(whyNotFound(link, path));
     }
-    if (folder.exclusionOf(file.get()).isPresent()) {
-      return new LinkTarget.Dead("unpublished");
+    Optional<Exclusion> exclusion = folder.exclusionOf(file.get());
+    if (exclusion.isPresent()) {
+      return new LinkTarget.Dead(
+          switch (exclusion.get().cause()) {
+            case UNPUBLISHED -> "unpublished";
+            case DESELECTED -> "skipped";
+            case PRIVATE, BESIDE -> "private";
+          });
     }
     NavigableMap<Integer, DraftLesson> lessons = lessonsByFile.get(file.get());
     // The file did not become a lesson. A link to a page is then dead; any other file is copied.
     if (lessons == null) {
       if (link.note.isMyst() ? NoteFile.isPage(file.get()) : NoteFile.isMarkdown(file.get())) {
         return new LinkTarget.Dead(folder.isWhole() ? "skipped" : "note");
-      } else if (file.get().toString().matches("(?i).*\\.(ipynb|[qr]md|rst)")) {
+      }
+      LinkTarget asset = assets.of(file.get());
+      if (asset instanceof LinkTarget.Asset
+          && file.get().toString().matches("(?i).*\\.(ipynb|[qr]md|rst)")) {
         link.note.report(link.line, "unknown.attachment", link.text);
       }
-      return asset(file.get());
+      return asset;
     }
     return placeInNote(link, lessons.firstEntry().getValue(), fragment);
+  }
+
+  /// A lesson shows no image of another site. Authors who use an image host often keep the same
+  /// files beside their notes, so a file of that name takes the image's place.
+  private LinkTarget hostedImage(Destination link) throws IOException {
+    String path = SourceFolder.decode(link.text.replaceFirst("[#?].*", ""));
+    Optional<Path> copy =
+        LinkTarget.IMAGE_NAME.matcher(path).matches()
+            ? folder.standIn(link.note.file().path().resolveSibling(""), path)
+            : Optional.empty();
+    if (copy.isEmpty()) {
+      return new LinkTarget.External();
+    }
+    LinkTarget target = assets.of(copy.get());
+    if (target instanceof LinkTarget.Asset) {
+      link.note.report(link.line, "image.hosted", link.text, folder.nameOf(copy.get()));
+      return target;
+    }
+    return new LinkTarget.External();
+  }
+
+  /// The reason why `path` names no file that can be imported.
+  private String whyNotFound(Destination link, String path) throws IOException {
+    Path base = link.note.file().path().resolveSibling("").normalize();
+    String decoded = SourceFolder.spellings(SourceFolder.decode(path)).getFirst();
+    if (!link.isWikiLink && OTHER_SCHEME.matcher(path).matches()) {
+      return path.startsWith("data:") ? "bad-data" : "scheme";
+    } else if (folder.resolve(base, decoded).filter(Files::isDirectory).isPresent()) {
+      return "folder";
+    } else if (folder.isHidden(base, decoded)) {
+      return "hidden";
+    }
+    return !decoded.matches("(?i).*\\.md") && folder.named(base, decoded).size() > 1
+        ? "ambiguous"
+        : "missing";
   }
 
   /// Returns the place that `fragment` names in the note whose first lesson is `first`. The
@@ -180,10 +214,12 @@ final class LinkTargetFinder {
       List<Path> named = folder.named(base, path);
       if (!named.isEmpty() && folder.endsWith(named.getFirst(), path)) {
         return Optional.of(named.getFirst());
-      } else if (named.size() == 1 && !NoteFile.isMarkdown(named.getFirst())) {
-        // Typically a path on the computer where the notes were written.
-        link.note.report(link.line, "link.relocated", written, folder.nameOf(named.getFirst()));
-        return Optional.of(named.getFirst());
+      }
+      // Typically a path on the computer where the notes were written.
+      Optional<Path> moved = folder.standIn(base, path).filter(it -> !NoteFile.isMarkdown(it));
+      if (moved.isPresent()) {
+        link.note.report(link.line, "link.relocated", written, folder.nameOf(moved.get()));
+        return moved;
       }
     }
     return Optional.empty();
@@ -211,46 +247,5 @@ final class LinkTargetFinder {
     String absolute =
         path.startsWith("/") ? path : "/" + NoteFile.documentId(pages, from.path(), path);
     return pages + StringUtils.cleanPath(absolute).replaceFirst("(/|\\.html)$", "");
-  }
-
-  /// Returns `file` as an asset with a short, portable and unique name, or a dead link if it is too
-  /// large. A long name loses its beginning, so that it keeps its extension.
-  private LinkTarget asset(Path file) throws IOException {
-    LinkTarget.Asset known = assets.get(file);
-    if (known != null) {
-      return known;
-    }
-    String name = String.valueOf(file.getFileName()).replaceAll("[^\\p{L}\\p{N}._-]+", "-");
-    while (name.getBytes(StandardCharsets.UTF_8).length > MAX_NAME_BYTES) {
-      name = name.substring(name.offsetByCodePoints(0, 1));
-    }
-    name = name.replaceAll("^\\.|\\.$", "-");
-    if (Files.size(file) > maxBytes.applyAsLong(name)) {
-      folder.markUsed(file, SourceFolder.Use.TOO_LARGE);
-      return new LinkTarget.Dead("too-large");
-    }
-    while (!assetNames.add(name.toLowerCase(Locale.ROOT))) {
-      name = IdAllocator.hash(folder.nameOf(file)) + "-" + name;
-    }
-    LinkTarget.Asset asset =
-        new LinkTarget.Asset(
-            name,
-            () -> {
-              folder.markUsed(file, SourceFolder.Use.ATTACHED);
-              return Files.newInputStream(file);
-            });
-    assets.put(file, asset);
-    return asset;
-  }
-
-  private static LinkTarget embedded(String type, String base64) {
-    try {
-      byte[] bytes = Base64.getDecoder().decode(base64);
-      return new LinkTarget.Asset(
-          "image-" + UUID.nameUUIDFromBytes(bytes) + "." + type,
-          () -> new ByteArrayInputStream(bytes));
-    } catch (IllegalArgumentException _) {
-      return new LinkTarget.Dead("missing");
-    }
   }
 }

@@ -90,10 +90,7 @@ final class NoteReader {
       if (isPartial(file)) {
         report(file, "file.partial");
       } else if (exclusion.isPresent()) {
-        report(
-            file,
-            exclusion.get().equals(Exclusion.DESELECTED) ? "file.deselected" : "file.unpublished",
-            exclusion.get().rule());
+        report(file, "file." + exclusion.get().reason(), exclusion.get().rule());
       } else if (file.placement() == NoteFile.Placement.UNLISTED
           && imported.contains(file.path())) {
         report(file, "nav.unlisted");
@@ -125,16 +122,23 @@ final class NoteReader {
         report(file, "file.empty");
         return Optional.empty();
       } else if (text.draftSetting().isPresent()) {
-        report(file, "file.draft");
+        report(file, "file.draft", text.draftSetting().get().strip());
+      } else {
+        text.privateKeys().forEach(key -> report(file, "unknown.page", key));
       }
       NoteBuffer buffer = new NoteBuffer(name, text.body(), notices);
       if (notebook.isEmpty() && !file.site().isHugoOrJekyll()) {
         CommonMarkDifferences.report(buffer, decoded);
       }
+      int firstNotice = notices.size();
       TemplateContext templates = new TemplateContext(folder, file.site(), text.fields());
       boolean isMyst =
           MarkupConverter.convertMyst(buffer, templates, file.path(), includes, notebook);
       MarkupConverter.convert(buffer, templates, file, includes);
+      // A mark in an included file counts for the page that shows its text.
+      List.copyOf(notices.subList(firstNotice, notices.size())).stream()
+          .filter(it -> it.marksPrivate() && !it.file().equals(ImportMessage.printable(name)))
+          .forEach(it -> notices.add(new ImportNotice(name, 1, it.message())));
       if (notebook.isEmpty()
           && !text.fields().entries().isEmpty()
           && COMMENT.matcher(buffer.syntax().text()).replaceAll("").isBlank()) {

@@ -3,6 +3,7 @@ package dev.faultline.teaching.importer;
 import dev.faultline.teaching.importer.markup.NoteLanguage;
 import dev.faultline.teaching.importer.navigation.NoteOrder;
 import dev.faultline.teaching.importer.report.ImportException;
+import dev.faultline.teaching.importer.report.ImportMessage;
 import dev.faultline.teaching.importer.report.ImportNotice;
 import dev.faultline.teaching.importer.report.ImportReport;
 import dev.faultline.teaching.importer.source.Exclusion;
@@ -18,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Imports a Markdown file, or a folder of them, into a content folder. It prints nothing, and it
 /// either adds all the lessons or leaves the content folder unchanged.
@@ -42,15 +45,57 @@ public final class NotesImporter {
     this.options = options;
   }
 
-  /// Adds the notes in `source` to the folder `content`, which is created if necessary.
+  /// Adds the notes in `source` to the folder `content`, which is created if necessary. Pages that
+  /// look private are left out, unless the options include them.
   public ImportReport importInto(Path source, Path content) throws ImportException {
-    return importInto(source, content, Set.of());
+    return importInto(
+        source,
+        content,
+        (pages, notices) -> options.includesPrivate() ? Map.of() : privatePages(pages, notices));
   }
 
-  /// Imports `source` without the `omitted` pages, and without the files that only they use.
+  /// Imports the pages that the author has chosen from a list: all but the `omitted` ones. The
+  /// files that only those use are left out too.
   ///
-  /// @param omitted indexes in [ImportReport#pages] of an import of the same source
-  public ImportReport importInto(Path source, Path content, Set<Integer> omitted)
+  /// @param omitted indexes in [ImportReport#pages] of an import of the same source that omits none
+  public ImportReport importChosen(Path source, Path content, Set<Integer> omitted)
+      throws ImportException {
+    return importInto(
+        source,
+        content,
+        (pages, _) ->
+            omitted.stream()
+                .filter(it -> it < pages.size())
+                .collect(
+                    Collectors.toMap(
+                        it -> pages.get(it).file().path(), _ -> Exclusion.DESELECTED)));
+  }
+
+  /// Those of `pages` that one of `notices` marks as private, by their path.
+  private static Map<Path, Exclusion> privatePages(List<Note> pages, List<ImportNotice> notices) {
+    Map<String, Exclusion> marks = new HashMap<>();
+    for (ImportNotice notice : notices) {
+      if (notice.marksPrivate()) {
+        Exclusion.Cause cause =
+            notice.kind().equals("unknown.page-outside")
+                ? Exclusion.Cause.BESIDE
+                : Exclusion.Cause.PRIVATE;
+        String mark = String.valueOf(notice.message().arguments().getFirst());
+        marks.putIfAbsent(notice.file(), new Exclusion(mark, /* isIncludable= */ false, cause));
+      }
+    }
+    Map<Path, Exclusion> found = new HashMap<>();
+    pages.forEach(it ->
+        found.computeIfAbsent(
+            it.file().path(), _ -> marks.get(ImportMessage.printable(it.name()))));
+    return found;
+  }
+
+  /// @param omissions chooses the pages to leave out, given all pages and the notices about them
+  private ImportReport importInto(
+      Path source,
+      Path content,
+      BiFunction<List<Note>, List<ImportNotice>, Map<Path, Exclusion>> omissions)
       throws ImportException {
     if (!PREFIX.matcher(options.prefix()).matches()) {
       throw new ImportException("prefix.invalid", options.prefix());
@@ -67,23 +112,23 @@ public final class NotesImporter {
       List<ImportNotice> notices = new ArrayList<>();
       Path real = source.toRealPath();
       SourceFolder folder = SourceFolder.of(real);
-      // `omitted` holds indexes, so a first pass without notices finds the pages that they mean.
-      List<Path> pages =
-          omitted.isEmpty()
-              ? List.of()
-              : read(SourceFolder.of(real), real, new ArrayList<>()).stream()
-                  .map(it -> it.file().path())
-                  .toList();
-      omitted.stream()
-          .filter(it -> it < pages.size())
-          .forEach(it -> folder.exclude(pages.get(it), Exclusion.DESELECTED));
-      // A file that only an omitted page includes must not become a page in its place.
-      List<Note> notes =
-          read(folder, real, notices).stream()
-              .filter(it -> omitted.isEmpty() || pages.contains(it.file().path()))
-              .toList();
-      List<ImportedLesson> lessons =
-          convert(folder, notes, Math.max(notes.size(), pages.size()) > 1, writer.lessonIds());
+      List<Note> notes = read(folder, real, notices);
+      Set<Path> pages = notes.stream().map(it -> it.file().path()).collect(Collectors.toSet());
+      Map<Path, Exclusion> omitted = omissions.apply(notes, notices);
+      if (!omitted.isEmpty()) {
+        requireAPage(notes, omitted);
+        // The source is read again, so that no other page includes an omitted one or links to it.
+        folder = SourceFolder.of(real);
+        omitted.forEach(folder::exclude);
+        notices.clear();
+        // A file that only an omitted page includes must not become a page in its place.
+        notes = new ArrayList<>(read(folder, real, notices));
+        for (Note included : notes.stream().filter(it -> !pages.contains(it.file().path())).toList()) {
+          notes.remove(included);
+          notices.removeIf(it -> it.file().equals(included.name()));
+        }
+      }
+      List<ImportedLesson> lessons = convert(folder, notes, pages.size() > 1, writer.lessonIds());
       if (lessons.isEmpty()) {
         throw new ImportException("source.empty", source);
       }
@@ -93,6 +138,17 @@ public final class NotesImporter {
       throw new ImportException("failed", e);
     } catch (ScaffoldException e) {
       throw new ImportException("failed", String.valueOf(e.getMessage()));
+    }
+  }
+
+  /// Refuses an import whose pages all look private, and says how to get them.
+  private static void requireAPage(List<Note> pages, Map<Path, Exclusion> omitted)
+      throws ImportException {
+    Exclusion first = omitted.get(pages.getFirst().file().path());
+    if (omitted.size() == pages.size()
+        && first != null
+        && first.cause() != Exclusion.Cause.DESELECTED) {
+      throw new ImportException("source.private", pages.getFirst().name(), first.rule());
     }
   }
 
@@ -130,7 +186,11 @@ public final class NotesImporter {
       }
     }
     // All links come first, because a link gives an id to the heading that it points to.
-    LinkTargetFinder finder = new LinkTargetFinder(folder, destination.maxBytes(), drafts);
+    LinkTargetFinder finder =
+        new LinkTargetFinder(
+            folder,
+            new AssetCollector(folder, destination.maxBytes(), options.includesPrivate()),
+            drafts);
     Map<Note, RewrittenNote> rewritten = new HashMap<>();
     for (DraftLesson draft : drafts) {
       if (!rewritten.containsKey(draft.note())) {

@@ -31,9 +31,7 @@ final class SourceInventory {
           "nav.outside",
           "outside",
           "file.not-markdown",
-          "format",
-          "file.deselected",
-          "deselected");
+          "format");
 
   /// A document in a format that is not imported, such as `intro.rst` or `notes.docx`.
   private static final String OTHER_FORMAT = "(?i).*\\.(ipynb|[qr]md|rst|adoc|org|tex|docx?|html?)";
@@ -63,7 +61,7 @@ final class SourceInventory {
             folder
                 .exclusionOf(file)
                 .filter(_ -> !reasonsByFile.containsKey(name))
-                .map(it -> ImportMessage.of("files.unpublished", it.rule()))
+                .map(it -> ImportMessage.of("files." + it.reason(), it.rule()))
                 .orElse(ImportMessage.of("files." + reasonsByFile.getOrDefault(name, reason))));
       }
       for (Path path : folder.skipped()) {

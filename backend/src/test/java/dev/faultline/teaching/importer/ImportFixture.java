@@ -41,7 +41,11 @@ final class ImportFixture {
   }
 
   static ImportOptions splitAt(int level) {
-    return new ImportOptions(OptionalInt.of(level), Optional.empty(), "my");
+    return new ImportOptions(OptionalInt.of(level), Optional.empty(), "my", false);
+  }
+
+  static ImportOptions includingPrivate() {
+    return new ImportOptions(OptionalInt.empty(), Optional.empty(), "my", true);
   }
 
   static byte[] png(int width) throws IOException {

@@ -68,13 +68,31 @@ class ImportReportTest {
   void unknownRuleComesFirst(String files, String caution) throws Exception {
     fixture.writeAll("docs/a.md ![](gone.png) ¦ package.json {\"private\": true} ¦ " + files);
 
-    ImportReport report = fixture.run();
+    ImportReport report = fixture.run(fixture.notes, ImportFixture.includingPrivate());
 
     assertThat(ImportFixture.notices(report))
         .filteredOn(it -> it.contains("unknown."))
         .containsExactly(caution);
     assertThat(report.noticeLines(Language.EN).getFirst())
         .startsWith(caution.replaceFirst(" .*", ""));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '→',
+      textBlock =
+          """
+          ![](gone.png) → image.missing
+          ![](old/x.png) ¦ b/x.png 1 ¦ c/x.png 2 → link.ambiguous
+          ![](.assets/x.png) ¦ .assets/x.png 1 → link.hidden
+          [code](src/) ¦ src/A.java 1 → link.folder
+          [get](ftp://example.org/a.zip) → link.scheme
+          ![](data:image/bmp;base64,AAAA) → link.bad-data
+          """)
+  void droppedLinkHasItsTrueReason(String files, String reason) throws Exception {
+    fixture.writeAll("a.md " + files);
+
+    assertThat(ImportFixture.notices(fixture.run())).containsExactly("a.md:1 " + reason);
   }
 
   @Test

@@ -136,7 +136,7 @@ class NotesImporterTest {
 
   @Test
   void idsAvoidBuiltInOnesAndSurviveReordering() throws Exception {
-    ImportOptions options = new ImportOptions(OptionalInt.of(1), Optional.empty(), "hello");
+    ImportOptions options = new ImportOptions(OptionalInt.of(1), Optional.empty(), "hello", false);
     Path file = fixture.write("a.md", "# Fault\n\nx\n\n# 事务\n\nx\n\n# 缓存\n\nx\n");
     ImportFixture other = new ImportFixture(directory.resolve("other"));
     Path reordered = other.write("a.md", "# 缓存\n\ny\n\n# Fault\n\ny\n\n# 事务\n\ny\n");

@@ -1,11 +1,14 @@
 package dev.faultline.teaching.importer;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.Language;
 import dev.faultline.teaching.importer.report.ImportReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +44,55 @@ class OrdinaryMarkdownTest {
 
     assertThat(fixture.run().notices()).isEmpty();
     assertThat(fixture.html("my-a")).containsSubsequence(html.split("…"));
+  }
+
+  @Test
+  void hostedImageIsReplacedByTheFileOfItsName() throws Exception {
+    for (String name : List.of("pics/复制.png", "docs/pics/复制.png", "one/x.png", "_drafts/key.png")) {
+      fixture.write(name, ImportFixture.png(1));
+    }
+    fixture.write("two/x.png", ImportFixture.png(2));
+    fixture.write(
+        "a.md",
+        """
+        <div align="center"> <img src="https://pictures.example.org/复制.png" width="400px"> </div>
+
+        ![A](https://pictures.example.org/%E5%A4%8D%E5%88%B6.png?raw=true)
+
+        ![B](https://pictures.example.org/x.png)
+
+        ![C](https://pictures.example.org/key.png)
+
+        ![D](https://pictures.example.org/two/x.png)
+        """);
+
+    ImportReport report = fixture.run();
+
+    assertThat(ImportFixture.notices(report))
+        .containsExactly(
+            "a.md:1 image.hosted",
+            "a.md:3 image.hosted",
+            "a.md:5 check.warning",
+            "a.md:7 check.warning",
+            "a.md:9 image.hosted");
+    assertThat(fixture.html("my-a").split("<img ", -1)).hasSize(4);
+    assertThat(report.assetCount()).isEqualTo(2);
+  }
+
+  @Test
+  void spaceInsideBoldMarksIsMovedOut() throws Exception {
+    String untouched = "2 ** 3 ** 4, f(**args and **kwargs), `**a **`, **甲**，或 **乙** 与 **丙**";
+    fixture.write("a.md", "**注意： **超时不等于失败。\n\n**Note: **late\n\n** 重点 **在此\n\n" + untouched);
+
+    ImportReport report = fixture.run();
+
+    assertThat(fixture.html("my-a"))
+        .contains(
+            "<strong>注意：</strong> 超时", "<strong>Note:</strong> late", "<strong>重点</strong> 在此");
+    assertThat(fixture.files().values())
+        .anyMatch(it -> new String(it.getBytes(ISO_8859_1), UTF_8).contains(untouched));
+    assertThat(ImportFixture.notices(report))
+        .containsExactly("a.md:1 text.bold", "a.md:3 text.bold", "a.md:5 text.bold");
   }
 
   @Test

@@ -58,8 +58,9 @@ public final class ContentUploadService {
   ///
   /// @param name of a Markdown file, a notebook or a zip file
   /// @param shown the hash of the draft that the author's page showed
-  /// @param pages for a zip of notes: `list` to get only the report; then a `1` or `0` for each of
-  ///   its pages, to import or omit it. If empty, all are imported
+  /// @param pages for notes: `list` to get only the report; then a `1` or `0` for each of its
+  ///   pages, to import or omit it. If empty, those that do not look private are imported. A single
+  ///   note is listed only if it looks private, and is otherwise imported immediately
   public record Upload(String name, String shown, String pages) {}
 
   ContentUploadService(CourseContentStore store, BuiltInContent builtIn) {
@@ -108,7 +109,7 @@ public final class ContentUploadService {
                       name.substring(0, name.lastIndexOf('.')).replaceFirst("^\\.+$", "notes"))
               : Files.write(NotesArchive.resolve(notes.root(), name), content);
       return store.edit(
-          author, draft -> importInto(draft, source, isZip ? upload.pages() : "", language));
+          author, draft -> importInto(draft, source, upload.pages(), isZip, language));
     } catch (FileSystemException | InvalidPathException _) {
       throw RequestRefusedException.field("file", "content-zip", name);
     } catch (IOException e) {
@@ -116,8 +117,8 @@ public final class ContentUploadService {
     }
   }
 
-  private UploadResult importInto(DraftFolder draft, Path source, String pages, Language language) {
-    boolean isStored = !pages.equals("list");
+  private UploadResult importInto(
+      DraftFolder draft, Path source, String pages, boolean isZip, Language language) {
     Set<Integer> omitted =
         IntStream.range(0, pages.length())
             .filter(it -> pages.charAt(it) == '0')
@@ -129,15 +130,20 @@ public final class ContentUploadService {
             target.root().resolve(CourseOutlineEditor.FILE), draft.text(CourseOutlineEditor.FILE));
       }
       try {
-        ImportReport report =
+        NotesImporter importer =
             new NotesImporter(
-                    builtIn.root(),
-                    ImportOptions.defaults(),
-                    new ImportDestination(
-                        ContentLimits::maxBytes,
-                        /* showsOutlineTitles= */ false,
-                        Optional.of(builtIn.site())))
-                .importInto(source, target.root(), omitted);
+                builtIn.root(),
+                ImportOptions.defaults(),
+                new ImportDestination(
+                    ContentLimits::maxBytes,
+                    /* showsOutlineTitles= */ false,
+                    Optional.of(builtIn.site())));
+        ImportReport report =
+            pages.isEmpty()
+                ? importer.importInto(source, target.root())
+                : importer.importChosen(source, target.root(), omitted);
+        boolean isStored =
+            !pages.equals("list") || !(isZip || report.pages().getFirst().mayBePrivate());
         BuiltInContent.filesOf(target.root())
             .forEach((path, content) -> {
               if (draft.has(path) && !path.equals(CourseOutlineEditor.FILE)) {

@@ -21,11 +21,16 @@ public final class MarkupConverter {
       Pattern.compile(
           "(?i)<\\w++(?=\\s)[^<>]{0,200}?(?:\\shidden(?=[>=]| [\\w-]+=)|display: *none|class=\"hidden\")|:::[ {.]*+[\\w-]{0,20}(?:hidden|content-visible|instructor|teacher|private)");
 
+  /// The markers with which nbgrader and Otter begin text that is only for staff.
+  public static final Pattern SOLUTION =
+      Pattern.compile("BEGIN (?:SOLUTION|HIDDEN TESTS|MARK SCHEME)");
+
   /// Markers that hide text in code or comments, as nbgrader, Otter and Quarto write them. It also
   /// finds a cell that an unclosed fence has turned into code.
   private static final Pattern HIDING_IN_CODE =
       Pattern.compile(
-          "BEGIN (?:SOLUTION|HIDDEN TESTS|MARK SCHEME)|#\\| *+(?:echo|include): *+false|(?:echo|include) ?= ?FALSE"
+          SOLUTION.pattern()
+              + "|#\\| *+(?:echo|include): *+false|(?:echo|include) ?= ?FALSE"
               + "|tags\\W.{0,80}?remove[-_](?:cell|input)");
 
   private MarkupConverter() {}

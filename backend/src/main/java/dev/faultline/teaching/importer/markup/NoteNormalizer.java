@@ -3,6 +3,7 @@ package dev.faultline.teaching.importer.markup;
 import com.vladsch.flexmark.ast.FencedCodeBlock;
 import com.vladsch.flexmark.ast.Heading;
 import com.vladsch.flexmark.ast.Paragraph;
+import com.vladsch.flexmark.util.ast.DelimitedNode;
 import com.vladsch.flexmark.util.ast.Document;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -46,6 +47,11 @@ final class NoteNormalizer {
   private static final Pattern DEFINITION_ABOVE_HEADING =
       Pattern.compile("(?m)^\\[[^\\[\\]^]++]: ++\\S++(?=\\n(?:\\w.*+\\n)?(?:=++|-{2,}+)$)");
 
+  /// Text between two pairs of asterisks. Groups 1 and 3 are the spaces inside them.
+  private static final Pattern BOLD =
+      Pattern.compile(
+          "(?<![*\\\\\\w])\\*\\*(\\h*+)([^*\\n]{0,500}[^*\\s\\h\\\\])(\\h*+)\\*\\*(?!\\*)");
+
   private NoteNormalizer() {}
 
   /// GitBook and kramdown show `$$x$$` inline unless it is alone on its line.
@@ -87,6 +93,35 @@ final class NoteNormalizer {
       }
     }
     note.setLines(lines);
+    tightenBold(note);
+  }
+
+  /// Moves a space out of `**Note: **text`, whose asterisks would be shown as they are.
+  private static void tightenBold(NoteBuffer note) {
+    if (note.findInProse(BOLD).isEmpty()) {
+      return;
+    }
+    // The asterisks that already work are blanked out, so that no pair is made of them.
+    StringBuilder prose = new StringBuilder(note.syntax().prose());
+    for (DelimitedNode it : note.syntax().all(DelimitedNode.class)) {
+      prose.setCharAt(it.getOpeningMarker().getStartOffset(), '_');
+      prose.setCharAt(it.getClosingMarker().getStartOffset(), '_');
+    }
+    for (MatchResult it : BOLD.matcher(prose).results().toList()) {
+      String text = note.source(it, 2);
+      boolean isChinese = text.codePoints().anyMatch(Character::isIdeographic);
+      boolean isOneSided = it.group(1).isEmpty() != it.group(3).isEmpty();
+      // In `**args and **kwargs`, the second pair begins a word. In `2 ** 3 ** 4`, both are
+      // operators.
+      boolean beginsWord =
+          Character.isLetterOrDigit(prose.charAt(it.end())) && !text.matches(".*[:.!?]");
+      if (!(it.group(1) + it.group(3)).isEmpty() && (isChinese || (isOneSided && !beginsWord))) {
+        String before = note.before(it.start()).isBlank() ? "" : it.group(1);
+        note.replace(it.start(), it.end(), before + "**" + text + "**" + it.group(3));
+        note.report(note.lineOf(it.start()), "text.bold");
+      }
+    }
+    note.apply();
   }
 
   /// Rewrites the link, footnote and definition syntax that CommonMark would misread. Each

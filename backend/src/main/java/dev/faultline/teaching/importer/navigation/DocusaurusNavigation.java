@@ -58,7 +58,7 @@ final class DocusaurusNavigation {
 
   /// The keys at the top are the ids of sidebars, which readers never see.
   private List<NavigationEntry> allSidebars() {
-    return entries(new ScriptLiteralParser(files.text(sidebars)).exported()).stream()
+    return entries(files.parser(sidebars).exported()).stream()
         .flatMap(sidebar -> sidebar.children().stream())
         .toList();
   }
@@ -70,7 +70,7 @@ final class DocusaurusNavigation {
           array.items().stream().flatMap(it -> entries(it).stream()).toList();
       case ScriptValue.ObjectLiteral item -> item(item);
       case ScriptValue.Computed computed -> {
-        files.report(sidebars, computed.line(), "nav.computed");
+        files.report(computed.file(), computed.line(), "nav.computed");
         yield List.of();
       }
     };
@@ -105,6 +105,6 @@ final class DocusaurusNavigation {
 
   private Optional<Path> page(ScriptValue.StringLiteral id) {
     return Optional.ofNullable(pagesById.get(id.text()))
-        .or(() -> files.page(sidebars, id.line(), pages, id.text()));
+        .or(() -> files.page(id.file(), id.line(), pages, id.text()));
   }
 }

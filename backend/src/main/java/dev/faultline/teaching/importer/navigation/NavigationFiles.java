@@ -13,6 +13,7 @@ import dev.faultline.teaching.importer.source.YamlNodes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,6 +38,7 @@ final class NavigationFiles {
   private final List<Path> all;
   private final Map<Path, NoteText> frontMatter = new HashMap<>();
   private final Map<Path, Set<Path>> children = new HashMap<>();
+  private final Map<Path, ScriptLiteralParser> parsers = new HashMap<>();
   private final Set<Path> claimed = new HashSet<>();
   private final Map<Path, String> formats = new HashMap<>();
 
@@ -149,6 +151,33 @@ final class NavigationFiles {
         Stream.of(".js", ".ts", ".mjs", ".mts", ".cjs", ".json")
             .map(stem::concat)
             .toArray(String[]::new));
+  }
+
+  /// The script that `name`, such as `./sidebar.js` or `./sidebar`, stands for in an import from
+  /// `directory`.
+  Optional<Path> module(Path directory, String name) {
+    try {
+      // TypeScript imports a module under the name that it has once it is compiled.
+      return script(directory, name.replaceFirst("\\.([mc]?[jt]s|json)$", ""))
+          .or(() -> script(directory, name + "/index"))
+          .map(Path::normalize);
+    } catch (InvalidPathException _) {
+      return Optional.empty();
+    }
+  }
+
+  /// The parser of the script `file`. It reads the modules of the source folder that it needs.
+  ScriptLiteralParser parser(Path file) {
+    return parsers.computeIfAbsent(
+        file,
+        _ ->
+            new ScriptLiteralParser(
+                file,
+                text(file),
+                name ->
+                    name.startsWith(".")
+                        ? module(parent(file), name).map(this::parser)
+                        : Optional.empty()));
   }
 
   /// Empty, with a notice, if the file cannot be read.

@@ -1,5 +1,6 @@
 package dev.faultline.teaching.importer.navigation;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -8,7 +9,8 @@ import java.util.stream.Stream;
 /// A value in a JavaScript configuration file. Lines count from 1.
 sealed interface ScriptValue {
 
-  record StringLiteral(String text, int line) implements ScriptValue {}
+  /// A string, and the place where it is written.
+  record StringLiteral(String text, Path file, int line) implements ScriptValue {}
 
   record ArrayLiteral(List<ScriptValue> items) implements ScriptValue {}
 
@@ -26,5 +28,5 @@ sealed interface ScriptValue {
   }
 
   /// Any other expression. Its value is unknown, because the file is not executed.
-  record Computed(int line) implements ScriptValue {}
+  record Computed(Path file, int line) implements ScriptValue {}
 }

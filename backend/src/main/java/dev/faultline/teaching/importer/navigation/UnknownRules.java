@@ -63,12 +63,6 @@ final class UnknownRules {
           ".*\\.ya?ml",
           "exclude_docs|draft_docs");
 
-  /// A front matter entry that marks a page as private, such as `hidden: true` or `status: draft`.
-  private static final Pattern PRIVATE_PAGE =
-      Pattern.compile(
-          "(?i)(?!search|nav_|sitemap|toc)([\\w-]*(hidden|hide|unlisted|exclude\\w*|ignore|skip|secret|draft|private|(instructor|teacher|staff)s?.?only)): (true|yes)"
-              + "|([\\w-]*publish|public|visible|share|render|permalink|listed): (false|no)|(status|visibility|access|audience): (draft|hidden|private|internal|unlisted|staff|instructor|teacher).*|(password|sites): .*");
-
   /// The name of a file of ignore patterns, such as `.gitignore`.
   private static final String IGNORE_FILE = "\\..*(ignore|exclude)";
 
@@ -96,17 +90,6 @@ final class UnknownRules {
           && governsPages(file)) {
         inspect(file, name);
       }
-    }
-    for (Path page : pages) {
-      files
-          .head(page)
-          .fields()
-          .entries()
-          .forEach((key, value) -> {
-            if (PRIVATE_PAGE.matcher(key + ": " + value.text()).matches()) {
-              files.report(page, 1, "unknown.page", key);
-            }
-          });
     }
   }
 

@@ -63,9 +63,7 @@ final class UnreadSettings {
   private static Optional<Path> settingsFile(NavigationFiles files, Path base, String name) {
     return Stream.of(
             files.config(base, name).filter(_ -> name.matches(".*\\.([mc]?[jt]s|json|ya?ml|toml)")),
-            // TypeScript imports a module under the name that it has once it is compiled.
-            files.script(base, name.replaceFirst("\\.m?js$", "")),
-            files.script(base, name + "/index"))
+            files.module(base, name))
         .flatMap(Optional::stream)
         .filter(_ -> !UnknownRules.TOOL.matcher(name).matches())
         .map(Path::normalize)

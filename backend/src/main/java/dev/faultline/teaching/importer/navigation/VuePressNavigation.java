@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 final class VuePressNavigation {
 
   private final NavigationFiles files;
-  private final Path config;
 
   /// The site's folder of pages.
   private final Path root;
@@ -22,10 +21,9 @@ final class VuePressNavigation {
   /// The folder at which links start. It differs from `root` in a group that has a `base`.
   private final Path pages;
 
-  private VuePressNavigation(NavigationFiles files, Path config, Path root, Path pages) {
+  private VuePressNavigation(NavigationFiles files, Path root, Path pages) {
     this.root = root;
     this.files = files;
-    this.config = config;
     this.pages = pages;
   }
 
@@ -38,11 +36,11 @@ final class VuePressNavigation {
   }
 
   /// Reads the site whose settings folder is `settings`: its `srcDir`, its `srcExclude`, and its
-  /// sidebar from the configuration or from a module called `sidebar`.
+  /// sidebar from the configuration, or else from a module called `theme` or `sidebar`.
   private static SiteNavigation read(NavigationFiles files, Path project, Path settings) {
-    Path config = files.script(settings, "config").orElse(settings);
+    Path config = files.module(settings, "config").orElse(settings);
     ScriptLiteralParser script =
-        new ScriptLiteralParser(config.equals(settings) ? "" : files.text(config));
+        config.equals(settings) ? new ScriptLiteralParser("") : files.parser(config);
     Path pages = project;
     for (ScriptValue srcDir : script.properties("srcDir")) {
       Optional<Path> named =
@@ -71,19 +69,25 @@ final class VuePressNavigation {
                 }
               });
         } else if (item instanceof ScriptValue.Computed computed) {
-          files.report(config, computed.line(), "unknown.rule", "srcExclude");
+          files.report(computed.file(), computed.line(), "unknown.rule", "srcExclude");
         }
       }
     }
     List<ScriptValue> sidebars = script.properties("sidebar");
-    Optional<Path> module = files.script(settings, "sidebar");
+    if (sidebars.isEmpty()) {
+      sidebars =
+          files
+              .script(settings, "theme")
+              .map(it -> files.parser(it).properties("sidebar"))
+              .orElse(List.of());
+    }
+    Optional<Path> module = files.module(settings, "sidebar");
     if (module.isPresent() && sidebars.stream().allMatch(ScriptValue.Computed.class::isInstance)) {
-      config = module.get();
-      sidebars = List.of(new ScriptLiteralParser(files.text(config)).exported());
+      sidebars = List.of(files.parser(module.get()).exported());
     } else if (sidebars.isEmpty()) {
       files.report(config, 1, "nav.no-sidebar");
     }
-    VuePressNavigation reader = new VuePressNavigation(files, config, pages, pages);
+    VuePressNavigation reader = new VuePressNavigation(files, pages, pages);
     List<NavigationEntry> entries = new ArrayList<>();
     // A string, such as 'auto', is a mode and not a page.
     sidebars.stream()
@@ -110,7 +114,7 @@ final class VuePressNavigation {
               .flatMap(it -> sidebarOf(it.getKey(), it.getValue()).stream())
               .toList();
       case ScriptValue.Computed computed -> {
-        files.report(config, computed.line(), "nav.computed");
+        files.report(computed.file(), computed.line(), "nav.computed");
         yield List.of();
       }
     };
@@ -139,7 +143,7 @@ final class VuePressNavigation {
       // In VitePress, even a link that begins with a slash starts at the base.
       Path base = files.folder().resolve(root, "./" + group.text("base")).orElse(root);
       if (!base.equals(pages)) {
-        return new VuePressNavigation(files, config, root, base).group(group, "/");
+        return new VuePressNavigation(files, root, base).group(group, "/");
       }
     }
     String inner = join(prefix, group.text("prefix"));
@@ -153,7 +157,7 @@ final class VuePressNavigation {
   }
 
   private Optional<Path> page(ScriptValue.StringLiteral link, String prefix) {
-    return files.page(config, link.line(), pages, join(prefix, link.text()));
+    return files.page(link.file(), link.line(), pages, join(prefix, link.text()));
   }
 
   private static String join(String prefix, String path) {

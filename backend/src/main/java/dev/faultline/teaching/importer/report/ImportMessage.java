@@ -21,7 +21,7 @@ public record ImportMessage(String key, List<String> arguments) {
   }
 
   /// Replaces the characters with which a note or a file name could control a terminal.
-  static String printable(String text) {
+  public static String printable(String text) {
     return text.replaceAll("[\\p{Cc}\\p{Cf}]", "?");
   }
 }

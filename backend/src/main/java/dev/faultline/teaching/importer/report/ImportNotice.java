@@ -14,6 +14,11 @@ public record ImportNotice(String file, int line, ImportMessage message, String 
     this(file, line, message, message.key());
   }
 
+  /// Whether it names a mark that makes its page look private. The mark is its first argument.
+  public boolean marksPrivate() {
+    return kind.matches("unknown\\.(page.*|text)|file\\.draft");
+  }
+
   /// Whether the lessons may show something that the source keeps private.
   public boolean isCaution() {
     return kind.matches("unknown\\..*|nav\\.(config-outside|unreadable)|file\\.(draft|future)");

@@ -41,7 +41,8 @@ public record ImportReport(
 
   /// A source file that became one or more lessons.
   ///
-  /// @param mayBePrivate whether a rule that was not applied seems to exclude it
+  /// @param mayBePrivate whether it has a mark of private text, or a rule that was not applied
+  ///   seems to exclude it
   public record Page(String source, List<String> titles, boolean mayBePrivate) {}
 
   /// A line of the report that stands for several notices or files.
@@ -58,7 +59,7 @@ public record ImportReport(
   public List<Page> pages() {
     Set<String> doubtful =
         notices.stream()
-            .filter(it -> it.kind().startsWith("unknown.page"))
+            .filter(ImportNotice::marksPrivate)
             .map(ImportNotice::file)
             .collect(Collectors.toSet());
     return grouped(lessons, WrittenLesson::source)

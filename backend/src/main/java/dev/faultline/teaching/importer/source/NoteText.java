@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
@@ -45,6 +46,12 @@ public record NoteText(
   private static final Pattern DRAFT =
       Pattern.compile(
           "(?i)(?:(?:draft|private) *[:=] *[\"']?(?:true|yes)|publish(?:ed)? *[:=] *[\"']?(?:false|no))\\b");
+
+  /// A front matter entry that marks a page as private, such as `hidden: true` or `status: draft`.
+  private static final Pattern PRIVATE_PAGE =
+      Pattern.compile(
+          "(?i)(?!search|nav_|sitemap|toc)([\\w-]*(hidden|hide|unlisted|exclude\\w*|ignore|skip|secret|draft|private|(instructor|teacher|staff)s?.?only)): (true|yes)"
+              + "|([\\w-]*publish|public|visible|share|render|permalink|listed): (false|no)|(status|visibility|access|audience): (draft|hidden|private|internal|unlisted|staff|instructor|teacher).*|(password|sites): .*");
 
   /// Reads a file in any encoding that editors use, with `\n` at the end of each line.
   ///
@@ -133,6 +140,14 @@ public record NoteText(
             otherFields.stream())
         .filter(line -> DRAFT.matcher(line).lookingAt())
         .findFirst();
+  }
+
+  /// The keys of the front matter that sound as if they kept the note from readers.
+  public List<String> privateKeys() {
+    return fields.entries().entrySet().stream()
+        .filter(it -> PRIVATE_PAGE.matcher(it.getKey() + ": " + it.getValue().text()).matches())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   /// Whether the YAML scalar `value` is written on `line` of the front matter, from 0.

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -144,6 +145,31 @@ public final class SourceFolder {
                 .thenComparingInt(file -> base.relativize(file).getNameCount())
                 .thenComparing(Comparator.naturalOrder()))
         .toList();
+  }
+
+  /// The published file that can stand for `path`, which is elsewhere, because it has the same
+  /// name. Of several different ones, only one whose folders also match better than the others' is
+  /// taken.
+  public Optional<Path> standIn(Path base, String path) throws IOException {
+    List<Path> named = named(base, path).stream().filter(it -> exclusionOf(it).isEmpty()).toList();
+    ToIntFunction<Path> likeness = it -> commonEnd("/" + fold(nameOf(it)), "/" + fold(path));
+    for (Path other : named) {
+      if (likeness.applyAsInt(other) == likeness.applyAsInt(named.getFirst())
+          && Files.mismatch(named.getFirst(), other) >= 0) {
+        return Optional.empty();
+      }
+    }
+    return named.stream().findFirst();
+  }
+
+  /// Whether `path` from the folder `base` is in this folder, but is hidden or leads out of it.
+  public boolean isHidden(Path base, String path) {
+    try {
+      Path file = base.resolve(path).normalize();
+      return file.startsWith(root) && Files.exists(file) && resolve(base, path).isEmpty();
+    } catch (InvalidPathException _) {
+      return false;
+    }
   }
 
   /// Whether the path of `file` ends with `path`, ignoring case.
