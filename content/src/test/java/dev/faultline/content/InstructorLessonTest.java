@@ -12,6 +12,7 @@ import dev.faultline.content.parsing.GlossaryReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,15 +105,28 @@ class InstructorLessonTest {
 
   @Test
   void warningDoesNotStopLoadingAndSurvivesTheCache() {
-    instructor.write(InstructorFolder.EN, "---\ndraft: true\n---\n[a](#nowhere)\n");
+    instructor.write(InstructorFolder.EN, "---\ntitle: A\n---\n[a](#nowhere)\n");
 
     for (int load = 0; load < 2; load++) {
       assertThat(instructor.load(builtIn).warnings())
           .extracting(ContentProblem::line)
-          .containsExactly(2, 4);
+          .containsExactly(4);
     }
-    assertThat(instructor.load(builtIn).warnings().getFirst().toString())
-        .contains("lesson.en.md:2: warning: 'draft: true' has no effect");
+  }
+
+  @Test
+  void draftIsOnlyPlannedUntilItsMarkIsRemoved() {
+    for (String mark : List.of("draft: true", "Draft: 'yes' # later", "published: false")) {
+      instructor.write(InstructorFolder.EN, "---\n" + mark + "\n---\nThe answer is 42.\n");
+
+      CourseCatalogue catalogue = instructor.load(builtIn);
+
+      assertThat(catalogue.lesson("my-lesson")).isEmpty();
+      assertThat(catalogue.warnings().getFirst().toString())
+          .contains("lesson.en.md:2: warning: '" + mark + "' keeps this lesson from being shown");
+    }
+    instructor.write(InstructorFolder.EN, "---\ndraft: false\n---\ndraft: true\n");
+    assertThat(instructor.load(builtIn).lesson("my-lesson")).isPresent();
   }
 
   @Test

@@ -23,7 +23,8 @@ final class LenientFrontMatter {
   private static final Pattern KEY = Pattern.compile("([^\\s#>|*-][^:：]*?)\\s*[:：].*");
   private static final Pattern FENCE = Pattern.compile("[-－—–―─−]{2,}\\s*");
   private static final Pattern DRAFT =
-      Pattern.compile("draft:\\s*true\\s*|publish(ed)?:\\s*false\\s*");
+      Pattern.compile(
+          "(?i)(?:(?:draft|private) *[:：]\\s*[\"']?(?:true|yes)|publish(?:ed)? *[:：]\\s*[\"']?(?:false|no))[\"']?\\s*(?:#.*)?");
 
   /// A level 1 heading, in either notation, with nothing but a table of contents before it.
   private static final Pattern TITLE =
@@ -36,7 +37,7 @@ final class LenientFrontMatter {
   private final LinkResolver links;
 
   private LenientFrontMatter(ContentFileText source, LinkResolver links) {
-    this.lines = List.of(WhitespaceNormalizer.normalize(source.text()).split("\n", -1));
+    this.lines = linesOf(source);
     this.links = links;
   }
 
@@ -45,9 +46,28 @@ final class LenientFrontMatter {
     return new LenientFrontMatter(source, links).read();
   }
 
+  /// Whether the front matter of `source` marks it as a draft. If so, a warning names the line.
+  static boolean reportsDraft(ContentFileText source) {
+    List<String> lines = linesOf(source);
+    int begin = firstContent(lines);
+    if (opensFrontMatter(lines, begin)) {
+      for (int i = begin + 1; i < lines.size() && !closesFrontMatter(lines.get(i)); i++) {
+        if (DRAFT.matcher(lines.get(i)).matches()) {
+          source.problems().warn(i + 1, "front.draft", lines.get(i).strip());
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private static List<String> linesOf(ContentFileText source) {
+    return List.of(WhitespaceNormalizer.normalize(source.text()).split("\n", -1));
+  }
+
   private Optional<FrontMatter> read() {
-    int begin = nextContent(0);
-    if (!opensFrontMatter(begin)) {
+    int begin = firstContent(lines);
+    if (!opensFrontMatter(lines, begin)) {
       return Optional.of(of(Optional.empty(), 0));
     }
     int end = begin + 1;
@@ -58,7 +78,6 @@ final class LenientFrontMatter {
       links.problem(begin + 1, "front.open");
       return Optional.empty();
     }
-    warnOfDraft(begin + 1, end);
     String whole = String.join("\n", lines.subList(begin + 1, end));
     String yaml = isValid(whole) ? whole : knownKeys(begin + 1, end);
     int textStart = end + 1;
@@ -69,8 +88,8 @@ final class LenientFrontMatter {
         .map(keys -> of(Optional.of(keys), textStart));
   }
 
-  private int nextContent(int from) {
-    int at = from;
+  private static int firstContent(List<String> lines) {
+    int at = 0;
     while (at < lines.size() && lines.get(at).isBlank()) {
       at++;
     }
@@ -78,7 +97,7 @@ final class LenientFrontMatter {
   }
 
   /// Three hyphens that are followed by text rather than by keys are a horizontal rule.
-  private boolean opensFrontMatter(int index) {
+  private static boolean opensFrontMatter(List<String> lines, int index) {
     if (index == lines.size() || !FENCE.matcher(lines.get(index)).matches()) {
       return false;
     }
@@ -92,14 +111,6 @@ final class LenientFrontMatter {
 
   private static boolean closesFrontMatter(String line) {
     return FENCE.matcher(line).matches() || line.stripTrailing().equals("...");
-  }
-
-  private void warnOfDraft(int from, int to) {
-    for (int i = from; i < to; i++) {
-      if (DRAFT.matcher(lines.get(i)).matches()) {
-        links.warning(i + 1, "front.draft", lines.get(i).strip());
-      }
-    }
   }
 
   private boolean isValid(String yaml) {

@@ -5,11 +5,13 @@ import dev.faultline.content.model.ContentProblem;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.parsing.CourseOutline.LessonOutline;
 import dev.faultline.content.parsing.CourseOutline.PartOutline;
+import dev.faultline.content.parsing.source.ContentFileText;
 import dev.faultline.content.parsing.source.FileProblemCollector;
 import dev.faultline.content.parsing.source.FolderListing;
 import dev.faultline.content.wording.AuthoringError;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,8 +61,11 @@ public final class LinkTargetsReader {
     Map<String, String> found = partFolder.map(f -> byId(f, "lesson")).orElseGet(Map::of);
     for (LessonOutline lesson : part.lessons()) {
       String planned = LESSONS + "/" + part.id() + "/" + lesson.id();
-      String folder = found.getOrDefault(lesson.id(), planned);
-      boolean written = found.containsKey(lesson.id()) && Files.isDirectory(root.resolve(folder));
+      String existing = found.get(lesson.id());
+      // A draft counts as a planned lesson, so none of its files is read or served.
+      boolean isPresent = existing != null && (outline.strict() || !isDraft(existing));
+      String folder = isPresent ? found.getOrDefault(lesson.id(), planned) : planned;
+      boolean written = isPresent && Files.isDirectory(root.resolve(folder));
       Set<String> exercises = written ? exercises(folder, outline.strict()) : Set.of();
       lessons.put(
           lesson.id(),
@@ -80,6 +85,22 @@ public final class LinkTargetsReader {
         problems.add(new ContentProblem(folder, 1, unlisted(outline, part, id)));
       }
     });
+  }
+
+  /// Whether one of the texts in the lesson's `folder` is marked as a draft.
+  private boolean isDraft(String folder) {
+    for (Language language : Language.values()) {
+      String path = folder + "/" + LessonReader.fileName(language);
+      // A missing or unreadable text is reported when the lesson is read.
+      if (ContentFileText.read(
+              root.resolve(path), new FileProblemCollector(path, new ArrayList<>()))
+          .map(it -> new ContentFileText(it.text(), new FileProblemCollector(path, problems)))
+          .filter(LenientFrontMatter::reportsDraft)
+          .isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /// An instructor may keep images beside parts and lessons; only Markdown marks an unlisted
