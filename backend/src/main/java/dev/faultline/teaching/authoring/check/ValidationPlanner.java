@@ -22,6 +22,7 @@ import dev.faultline.learning.panel.experiment.FormExperimentValidator;
 import dev.faultline.learning.panel.simulation.AuthorStrategyRunner;
 import dev.faultline.learning.patch.PatchValidator;
 import dev.faultline.learning.submission.grading.GraderGateway;
+import dev.faultline.teaching.authoring.edit.BuiltInContent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,8 @@ import org.springframework.stereotype.Component;
 /// Lists the validations that a course's content needs. Code runs in the grader's jailed processes.
 ///
 /// Each step gets a *key*, which is a hash of everything that its result depends on. A step is
-/// skipped if one with the same key passed the previous check.
+/// skipped if one with the same key passed the previous check. An unchanged built-in exercise or
+/// puzzle passes without any work.
 @Component
 final class ValidationPlanner {
 
@@ -44,6 +46,7 @@ final class ValidationPlanner {
       Map.of("puzzle.solved", "preset", "puzzle.refused", "flawed");
 
   private final GraderGateway grader;
+  private final BuiltInContent builtIn;
 
   /// A step, and the work that returns its problems.
   ///
@@ -58,51 +61,36 @@ final class ValidationPlanner {
     }
   }
 
-  ValidationPlanner(GraderGateway grader) {
+  ValidationPlanner(GraderGateway grader, BuiltInContent builtIn) {
     this.grader = grader;
+    this.builtIn = builtIn;
   }
 
   List<Validation> plan(DraftSnapshotReader.DraftSnapshot draft, Language language) {
     CourseCatalogue catalogue = draft.content().catalogue();
     Path root = draft.root();
     List<Validation> plan = new ArrayList<>();
+    BuiltInValidations known = new BuiltInValidations(builtIn.lessons());
     for (Exercise it : catalogue.exercises()) {
-      List<SourceFile> sources =
-          Stream.concat(it.strategies().stream(), it.solutions().keySet().stream()).toList();
-      String key =
-          it.spec().version()
-              + it.wrong()
-              + it.familiesByStage()
-              + it.solutions()
-              + it.custom()
-                  .map(_ -> language.code() + new TreeMap<>(it.equivalentMutants()))
-                  .orElse("");
       Path file = root.relativize(catalogue.folderOf(it).resolve("exercise.yaml"));
-      DraftExerciseCheck check =
-          new DraftExerciseCheck(
-              grader,
-              DraftSnapshotReader.asPublished(it),
-              draft.taskIn(catalogue.folderOf(it)),
-              language,
-              new LiveCheckStep());
       plan.add(
-          new Validation(
-              step(it.title().in(language), file, key, sources),
-              check::runFast,
-              check::run,
-              check.live()));
+          known.cover(it)
+              ? passed(it.title().in(language), file)
+              : exercise(it, file, draft, language));
     }
     for (Puzzle it : catalogue.puzzles()) {
       Path file = root.relativize(catalogue.folderOf(it).resolve("exercise.yaml"));
       DraftTask task = draft.taskIn(catalogue.folderOf(it));
       plan.add(
-          new Validation(
-              step(
-                  it.title().in(language),
-                  file,
-                  it.version() + it.shortestSolution() + patchesKey(it.patches()),
-                  List.of(it.strategy().source())),
-              () -> puzzle(it, task, language)));
+          known.cover(it)
+              ? passed(it.title().in(language), file)
+              : new Validation(
+                  step(
+                      it.title().in(language),
+                      file,
+                      it.version() + it.shortestSolution() + patchesKey(it.patches()),
+                      List.of(it.strategy().source())),
+                  () -> puzzle(it, task, language)));
     }
     for (CaseStudy it : catalogue.caseStudies()) {
       plan.add(
@@ -111,6 +99,38 @@ final class ValidationPlanner {
     }
     plan.addAll(figures(catalogue, root, language));
     return plan;
+  }
+
+  private static Validation passed(String title, Path file) {
+    return new Validation(step(title, file, "built-in", List.of()), List::of);
+  }
+
+  private Validation exercise(
+      Exercise exercise, Path file, DraftSnapshotReader.DraftSnapshot draft, Language language) {
+    List<SourceFile> sources =
+        Stream.concat(exercise.strategies().stream(), exercise.solutions().keySet().stream())
+            .toList();
+    String key =
+        exercise.spec().version()
+            + exercise.wrong()
+            + exercise.familiesByStage()
+            + exercise.solutions()
+            + exercise
+                .custom()
+                .map(_ -> language.code() + new TreeMap<>(exercise.equivalentMutants()))
+                .orElse("");
+    DraftExerciseCheck check =
+        new DraftExerciseCheck(
+            grader,
+            DraftSnapshotReader.asPublished(exercise),
+            draft.taskIn(draft.content().catalogue().folderOf(exercise)),
+            language,
+            new LiveCheckStep());
+    return new Validation(
+        step(exercise.title().in(language), file, key, sources),
+        check::runFast,
+        check::run,
+        check.live());
   }
 
   /// Everything that decides whether `patches` are valid. A puzzle can choose among the families of
