@@ -175,22 +175,25 @@ public record LessonBacklinks(CourseCatalogue catalogue, Language language) {
         .toList();
   }
 
-  /// From a term: to the lesson that explains it, then to its first use in every other lesson.
-  public List<Backlink> fromTerm(GlossaryTerm term) {
-    Stream<Backlink> others =
-        catalogue.lessons().stream()
-            .filter(lesson -> !term.explainedIn().equals(Optional.of(lesson.id())))
-            .flatMap(lesson -> fromTerm(term, lesson).stream());
-    return Stream.concat(toExplanation(term).stream(), others).toList();
+  /// From a term: to the lesson that explains it, then to its first use in every other lesson. Only
+  /// the lessons of `listing` count, so a course's version takes the place of its original.
+  public List<Backlink> fromTerm(GlossaryTerm term, LessonListing listing) {
+    Predicate<Lesson> explains =
+        it -> term.explainedIn().equals(Optional.of(listing.originalOf(it.id())));
+    List<Lesson> lessons = listing.lessons();
+    return Stream.concat(
+            lessons.stream().filter(explains).map(it -> toExplanation(term, it)),
+            lessons.stream().filter(explains.negate()).flatMap(it -> fromTerm(term, it).stream()))
+        .toList();
   }
 
   /// The section in which the term's own lesson first uses it, or else the top of that lesson.
   public Optional<Backlink> toExplanation(GlossaryTerm term) {
-    return term.explainedIn()
-        .flatMap(catalogue::lesson)
-        .map(lesson ->
-            fromTerm(term, lesson)
-                .orElse(new Backlink(url(lesson), lesson.text(language).title())));
+    return term.explainedIn().flatMap(catalogue::lesson).map(it -> toExplanation(term, it));
+  }
+
+  private Backlink toExplanation(GlossaryTerm term, Lesson lesson) {
+    return fromTerm(term, lesson).orElse(new Backlink(url(lesson), lesson.text(language).title()));
   }
 
   /// A link to the heading above the first use of `term` in `lesson`; empty if it is not used

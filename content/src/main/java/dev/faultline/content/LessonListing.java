@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 /// replace one of the site's lessons (the *original*) with its own *version*.
 ///
 /// A member of two courses gets every lesson that either of them offers, in the first one's order.
+/// A course that has published nothing does not count, so joining it changes no list.
 public final class LessonListing {
 
   /// The start of a link such as `<a href="/en/exercises/rpc/retries`. The groups are the prefix,
@@ -74,9 +75,7 @@ public final class LessonListing {
       content.ifPresent(it -> it.lessons().forEach(one -> courseLessons.put(one.id(), one)));
       content.ifPresent(it -> all.add(new Source(course.title(), it.selection())));
     }
-    // The site's selection applies to a reader without a course, and to each course that has no
-    // selection of its own.
-    if (all.isEmpty() || all.size() < courses.size()) {
+    if (all.isEmpty()) {
       all.add(plain);
     }
     this.sources = List.copyOf(all);

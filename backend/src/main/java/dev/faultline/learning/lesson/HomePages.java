@@ -3,7 +3,6 @@ package dev.faultline.learning.lesson;
 import dev.faultline.content.LessonListing;
 import dev.faultline.content.model.Language;
 import dev.faultline.infrastructure.visitor.Requester;
-import dev.faultline.infrastructure.web.CachedResponseBody;
 import dev.faultline.infrastructure.web.Page;
 import dev.faultline.infrastructure.web.content.ContentSnapshot;
 import dev.faultline.infrastructure.web.content.ContentSnapshotHolder;
@@ -63,13 +62,10 @@ final class HomePages {
     LostReplyDemo scenario = LostReplyDemo.named(demo);
     ContentSnapshot snapshot = contentHolder.current();
     LessonListing listing = listings.of(requester);
-    return pages.page(
+    return pages.completePage(
         snapshot,
         listing,
         FrontPage.path(language, scenario),
-        () ->
-            new RenderedPageCache.Rendered(
-                new CachedResponseBody(front.render(snapshot, listing, language, scenario)),
-                /* isComplete= */ true));
+        () -> front.render(snapshot, listing, language, scenario));
   }
 }

@@ -1,6 +1,5 @@
 package dev.faultline.learning.lesson;
 
-import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.LessonListing;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
@@ -9,6 +8,8 @@ import dev.faultline.infrastructure.web.CsrfTokens;
 import dev.faultline.infrastructure.web.content.ContentSnapshotHolder;
 import dev.faultline.learning.access.ContentAccess;
 import dev.faultline.learning.access.ContentAction;
+import dev.faultline.learning.access.LessonListings;
+import dev.faultline.learning.coursework.ItemKey;
 import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -22,10 +23,12 @@ final class LessonApi {
 
   private final ContentSnapshotHolder contentHolder;
   private final ContentAccess access;
+  private final LessonListings listings;
 
-  LessonApi(ContentSnapshotHolder contentHolder, ContentAccess access) {
+  LessonApi(ContentSnapshotHolder contentHolder, ContentAccess access, LessonListings listings) {
     this.contentHolder = contentHolder;
     this.access = access;
+    this.listings = listings;
   }
 
   /// The list of all lessons.
@@ -48,28 +51,27 @@ final class LessonApi {
       List<ExerciseView.StageView> stages,
       List<String> hints) {}
 
-  /// Lists the public lessons. Like [#exercise], it also sets the CSRF cookie that a client needs
-  /// before it submits.
+  /// Lists the public lessons, or those that the requester's courses offer. Like [#exercise], it
+  /// also sets the CSRF cookie that a client needs before it submits.
   @GetMapping("/api/lessons")
-  LessonList lessons(Language language, ServerWebExchange exchange) {
-    CourseCatalogue catalogue = contentHolder.current().catalogue();
+  LessonList lessons(Language language, Requester requester, ServerWebExchange exchange) {
+    LessonListing listing = listings.of(requester);
     CsrfTokens.token(exchange);
     return new LessonList(
         language.code(),
-        new LessonListing(catalogue)
-            .parts().stream()
-                .map(part ->
-                    new PartSummary(
-                        part.title().in(language),
-                        part.entries().stream()
-                            .map(entry ->
-                                new LessonSummary(
-                                    entry.id(),
-                                    entry.title().in(language),
-                                    entry.planned(),
-                                    exercisesOf(catalogue, entry.id())))
-                            .toList()))
-                .toList());
+        listing.parts().stream()
+            .map(part ->
+                new PartSummary(
+                    part.title().in(language),
+                    part.entries().stream()
+                        .map(entry ->
+                            new LessonSummary(
+                                entry.id(),
+                                entry.title().in(language),
+                                entry.planned(),
+                                exercisesOf(listing, entry.id(), requester)))
+                        .toList()))
+            .toList());
   }
 
   @GetMapping("/api/exercises/{lesson}/{exercise}")
@@ -97,10 +99,13 @@ final class LessonApi {
             .toList());
   }
 
-  private static List<String> exercisesOf(CourseCatalogue catalogue, String lesson) {
-    return catalogue.exercises().stream()
-        .filter(it -> it.lessonId().equals(lesson))
-        .map(Exercise::id)
+  /// Like the lesson's page, it leaves out a course's exercises that are locked.
+  private List<String> exercisesOf(LessonListing listing, String lesson, Requester requester) {
+    return listing.lesson(lesson).stream()
+        .flatMap(it -> it.exercises().stream())
+        .map(it -> ItemKey.exercise(it.id()))
+        .filter(it -> !(it.isOfCourse() && access.rulesOf(requester, it).isLocked()))
+        .map(ItemKey::id)
         .toList();
   }
 }

@@ -66,6 +66,16 @@ public final class RenderedPageCache {
     return shared(pagesOf(snapshot.number()), path, render);
   }
 
+  /// Like `page`, for a page that is always complete.
+  public Page completePage(
+      ContentSnapshot snapshot, LessonListing listing, String path, Supplier<byte[]> render) {
+    return page(
+        snapshot,
+        listing,
+        path,
+        () -> new Rendered(new CachedResponseBody(render.get()), /* isComplete= */ true));
+  }
+
   /// Returns the page at `path` for a reader with this `listing`. It is cached for everybody if the
   /// listing is the public one, and otherwise for the readers of the same courses.
   Page page(

@@ -163,19 +163,40 @@ class CourseVersionTest extends WithServer {
   }
 
   @Test
+  void glossaryAndApiFollowTheCourseEvenAfterJoiningOneWithoutLessons() {
+    CopiedLesson copy = CopiedLesson.in(server, "paxos/acceptor");
+    arrange(copy, "parts", "security");
+    copy.publish();
+
+    join(copy, TestCourse.create(server, "hello-fault/coffee").course().id());
+
+    for (String page : List.of("/zh/glossary", "/zh/")) {
+      assertThat(copy.learner().body(page))
+          .contains("/lessons/" + copy.id())
+          .doesNotContain("/lessons/hello-fault", "/lessons/jwt");
+      assertThat(server.browser().body(page))
+          .contains("/lessons/hello-fault", "/lessons/jwt")
+          .doesNotContain(copy.id());
+    }
+    assertThat(copy.learner().body("/api/lessons"))
+        .contains(copy.id())
+        .doesNotContain("\"hello-fault\"", "\"jwt\"");
+    assertThat(copy.learner().get("/api/lessons").getResponseHeaders().getCacheControl())
+        .containsAnyOf("private", "no-store");
+    assertThat(copy.learner().body(NOTICES + copy.id() + "/coffee"))
+        .has(mainText("does not count for the assignment “Week 1”"));
+  }
+
+  @Test
   void memberOfTwoCoursesGetsWhatEitherOffers() {
     CopiedLesson copy = CopiedLesson.in(server, "paxos/acceptor");
     arrange(copy, "parts", "security");
     copy.publish();
-    UUID other = TestCourse.create(server).course().id();
-    server
-        .context()
-        .getBean(CourseMemberTable.class)
-        .insert(
-            CourseMember.of(
-                other,
-                copy.author().course().learner().account(),
-                CourseMember.CourseRole.LEARNER));
+    TestAuthor other = new TestAuthor(server, TestCourse.create(server));
+    other.post("/outline", "parts", "architecture");
+    other.publish();
+
+    join(copy, other.id());
 
     assertThat(copy.learner().body("/zh/")).contains(ORIGINAL, copy.id(), "/lessons/jwt");
     assertThat(copy.page()).doesNotContain("/lessons/jwt");
@@ -244,6 +265,17 @@ class CourseVersionTest extends WithServer {
     author.publish();
 
     assertThat(learner.body("/en/")).contains("/lessons/jwt");
+  }
+
+  private static void join(CopiedLesson copy, UUID course) {
+    server
+        .context()
+        .getBean(CourseMemberTable.class)
+        .insert(
+            CourseMember.of(
+                course,
+                copy.author().course().learner().account(),
+                CourseMember.CourseRole.LEARNER));
   }
 
   /// Saves a practice assignment that opened a week ago and accepts no late work.

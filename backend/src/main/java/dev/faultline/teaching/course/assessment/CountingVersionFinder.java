@@ -2,6 +2,7 @@ package dev.faultline.teaching.course.assessment;
 
 import dev.faultline.content.LessonListing;
 import dev.faultline.content.model.Language;
+import dev.faultline.learning.access.LessonListings;
 import dev.faultline.learning.coursework.AssignmentRules;
 import dev.faultline.learning.coursework.ItemKey;
 import dev.faultline.learning.coursework.ItemRules;
@@ -29,6 +30,7 @@ final class CountingVersionFinder {
   private final AssignmentTable assignments;
   private final ItemCatalogue catalogue;
   private final AssignmentRules rules;
+  private final LessonListings listings;
 
   /// The version of an item that counts for a course.
   ///
@@ -39,25 +41,29 @@ final class CountingVersionFinder {
       CourseTable courses,
       AssignmentTable assignments,
       ItemCatalogue catalogue,
-      AssignmentRules rules) {
+      AssignmentRules rules,
+      LessonListings listings) {
     this.courses = courses;
     this.assignments = assignments;
     this.catalogue = catalogue;
     this.rules = rules;
+    this.listings = listings;
   }
 
   /// Returns the versions that the learner should open instead of `item`, at most one for each of
   /// their courses. It is empty if `item` is the right version in all of them.
   List<CountingVersion> of(UUID account, ItemKey item, Language language) {
     List<CountingVersion> found = new ArrayList<>();
+    LessonListing all = listings.of(account);
     for (Course course : courses.of(account)) {
       LessonListing listing = catalogue.listing(course.id());
       // For an original, the other version is the adapted one. For an adapted item, it is the
-      // original, but only if the course assigns that.
+      // original, but only if the course assigns that. Another of the learner's courses may have
+      // adapted it.
       Optional<ItemKey> adapted = catalogue.inVersion(item, listing);
       ItemKey other =
           adapted
-              .or(() -> catalogue.inOriginal(item, listing).filter(it -> isAssigned(course, it)))
+              .or(() -> catalogue.inOriginal(item, all).filter(it -> isAssigned(course, it)))
               .orElse(null);
       if (other == null || stillCounts(account, course, item)) {
         continue;
