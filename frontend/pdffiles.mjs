@@ -4,9 +4,9 @@ import path from "node:path";
 
 /**
  * The character maps of the encodings that Chinese PDFs use: a PDF without embedded fonts shows no text without them.
- * Those of other scripts, and the rare UTF-8 and UTF-32 ones, would add about a megabyte.
+ * Embedded Japanese and Korean fonts need one map each. The other maps would add about a megabyte.
  */
-const CHINESE_CMAPS = /^(Adobe-(GB1|CNS1)-UCS2|Uni(GB|CNS)-(UCS2|UTF16)-.|GB(K|Kp|pc)?-EUC-.|GBK2K-.|(B5pc|(ETen|ETenms|HKscs)-B5)-.)\.bcmap$/;
+const CMAPS = /^(Adobe-(GB1|CNS1|Japan1|Korea1)-UCS2|Uni(GB|CNS)-(UCS2|UTF16)-.|GB(K|Kp|pc)?-EUC-.|GBK2K-.|(B5pc|(ETen|ETenms|HKscs)-B5)-.)\.bcmap$/;
 
 /** By their name in `pdf/`. The system has fonts for all standard ones but these two. */
 const FILES = {
@@ -25,7 +25,7 @@ const FILES = {
 
 export async function copyPdfFiles(root, out) {
   const source = path.join(root, "node_modules/pdfjs-dist");
-  const cmaps = (await readdir(path.join(source, "cmaps"))).filter((name) => CHINESE_CMAPS.test(name));
+  const cmaps = (await readdir(path.join(source, "cmaps"))).filter((name) => CMAPS.test(name));
   await mkdir(path.join(out, "pdf"), { recursive: true });
   for (const [name, file] of [...Object.entries(FILES), ...cmaps.map((name) => [name, `cmaps/${name}`])]) {
     await copyFile(path.join(source, file), path.join(out, "pdf", name));

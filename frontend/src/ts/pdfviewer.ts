@@ -14,6 +14,7 @@ async function show(viewer: HTMLElement, status: HTMLElement): Promise<void> {
   // The content security policy forbids WebAssembly, so scans use the decoders that are plain scripts.
   const pdf = await getDocument({
     url,
+    BinaryDataFactory: loaderOf(files, () => showProblem(status)),
     cMapUrl: files,
     standardFontDataUrl: files,
     wasmUrl: files,
@@ -28,6 +29,26 @@ async function show(viewer: HTMLElement, status: HTMLElement): Promise<void> {
     showProblem(status);
   }
   status.hidden = !status.matches(".form-problem");
+}
+
+/** Loads the files that PDF.js asks for. Without a character map it would leave text out, and report no error. */
+function loaderOf(files: string, onMissingMap: () => void) {
+  return class {
+    async fetch({ kind, filename }: { kind: string; filename: string }): Promise<Uint8Array> {
+      try {
+        const response = await fetch(files + filename);
+        if (!response.ok) {
+          throw new Error(`${filename}: ${response.status}`);
+        }
+        return new Uint8Array(await response.arrayBuffer());
+      } catch (error) {
+        if (kind === "cMapUrl") {
+          onMissingMap();
+        }
+        throw error;
+      }
+    }
+  };
 }
 
 /** A page is like a line of an answer: its number opens a comment. A saved comment moves below its page. */

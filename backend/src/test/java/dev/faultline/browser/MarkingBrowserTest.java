@@ -36,6 +36,9 @@ class MarkingBrowserTest {
       trailer <</Root 1 0 R>>\
       """;
 
+  private static final String RECORD_TEXT =
+      "CanvasRenderingContext2D.prototype.fillText = (text) => { window.drawn = (window.drawn ?? '') + text; }";
+
   private final TestTerm lea = TestTerm.create(SharedServers.real());
 
   @Test
@@ -45,7 +48,7 @@ class MarkingBrowserTest {
     marker
         .page()
         .addInitScript(
-            "CanvasRenderingContext2D.prototype.fillText = (text) => { window.drawn = (window.drawn ?? '') + text; }");
+RECORD_TEXT);
     Page page = open(marker, lea.teacher(), report.markPage(lea));
 
     assertThat(page.locator("#pdf canvas[data-drawn]")).isVisible();
@@ -57,6 +60,29 @@ class MarkingBrowserTest {
     assertThat(page.locator(".marking-panel")).containsText("Saved as unfinished");
     assertThat(page.locator("#pdf textarea")).hasValue("Unclear");
     Assertions.assertThat(AccessibilityScanner.violations(marker)).isEmpty();
+  }
+
+  @Test
+  void japaneseFontIsDecodedByItsCollection(Visitor marker) {
+    TestMarking report = TestMarking.assign(lea, "PDF");
+    report.upload(
+        lea, CHINESE_PDF.replace("UniGB-UCS2-H", "Identity-H").replace("GB1", "Japan1").replace("4E2D6587", "034B034D"));
+    marker.page().addInitScript(RECORD_TEXT);
+    Page page = open(marker, lea.teacher(), report.markPage(lea));
+
+    assertThat(page.locator("#pdf canvas[data-drawn]")).isVisible();
+    Assertions.assertThat(page.evaluate("() => window.drawn")).isEqualTo("あい");
+    assertThat(page.locator("#pdf-status")).isHidden();
+  }
+
+  @Test
+  void textThatCannotBeDecodedIsReported(Visitor marker) {
+    TestMarking report = TestMarking.assign(lea, "PDF");
+    report.upload(lea, CHINESE_PDF.replace("UniGB-UCS2-H", "90ms-RKSJ-H"));
+    Page page = open(marker, lea.teacher(), report.markPage(lea));
+
+    assertThat(page.locator("#pdf-status")).containsText("cannot be shown in full");
+    Assertions.assertThat(marker.takeErrors()).anyMatch(it -> it.contains("404"));
   }
 
   @Test
