@@ -7,7 +7,9 @@ updates:
       patches: { update-types: [patch] }
     ignore:
       # The backend also copies H2 2.4.240, to recover old files, and an update would replace that.
+      # With these types listed, security updates are still proposed.
       - dependency-name: "com.h2database:h2"
+        update-types: ["version-update:semver-major", "version-update:semver-minor", "version-update:semver-patch"]
   # The bundle is committed: run `npm run build` in frontend on such a branch.
   - package-ecosystem: npm
     directory: /frontend

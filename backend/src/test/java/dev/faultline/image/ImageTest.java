@@ -181,9 +181,16 @@ class ImageTest {
         .isGreaterThanOrEqualTo(2 * connections);
   }
 
+  /// Dependabot updates the image, but cannot update the launcher's checksums.
   @Test
-  void imageHasTheJdkThatTheLauncherDownloads() throws IOException {
-    assertThat(dockerfile().last("FROM")).contains(find("faultline", "jdk_release=(.+)"));
+  void imageHasTheLaunchersJdkOrALaterUpdateOfIt() throws IOException {
+    Runtime.Version launcher =
+        Runtime.Version.parse(find("faultline", "jdk_release=(.+)").replace('_', '+'));
+    String tag = dockerfile().last("FROM").replaceFirst("^eclipse-temurin:([^-]+)-.*", "$1");
+    Runtime.Version image = Runtime.Version.parse(tag.replace('_', '+'));
+
+    assertThat(image.feature()).isEqualTo(launcher.feature());
+    assertThat(image).isGreaterThanOrEqualTo(launcher);
   }
 
   @Test

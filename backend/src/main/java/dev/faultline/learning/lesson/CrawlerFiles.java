@@ -44,6 +44,8 @@ final class CrawlerFiles {
     documents().forEach(path -> rules.append("Allow: ").append(path).append("$\n"));
     // This rule comes last, for crawlers that apply the first match rather than the longest.
     rules.append("Disallow: /\n");
+    // These fetch only the page that somebody has shared, which is often a simulation.
+    rules.append("\nUser-agent: LinkedInBot\nUser-agent: Twitterbot\nAllow: /\n");
     return rules + "\nSitemap: " + publicUrl.link(exchange, "/sitemap.xml") + "\n";
   }
 

@@ -38,6 +38,7 @@ class CrawlersTest extends WithServer {
         .contains("/en/", "/zh/lessons/paxos", "/en/exercises/paxos/acceptor", "/zh/glossary")
         .allMatch(path -> allows(robots, path));
     assertThat(robots).contains("Sitemap: " + server.address().resolve("/sitemap.xml"));
+    assertThat(robots).contains("\n\nUser-agent: LinkedInBot\nUser-agent: Twitterbot\nAllow: /\n");
     assertThat(allows(robots, "/assets/site.css?v=1")).isTrue();
     assertThat(
             List.of(
@@ -159,6 +160,8 @@ class CrawlersTest extends WithServer {
     assertThat(robots).contains("\nDisallow: /\n");
     return robots
         .lines()
+        // The first group is the one for all crawlers.
+        .takeWhile(line -> !line.isEmpty())
         .filter(line -> line.startsWith("Allow: "))
         .map(line -> line.substring("Allow: ".length()))
         .anyMatch((path + "$")::startsWith);
