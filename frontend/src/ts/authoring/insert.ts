@@ -72,7 +72,11 @@ export class InsertMenu {
   private images(): void {
     const input = element<HTMLInputElement>("#image");
     element("#choose-image").addEventListener("click", () => input.click());
-    input.addEventListener("change", () => void this.upload([...(input.files ?? [])]));
+    input.addEventListener("change", () => {
+      void this.upload([...(input.files ?? [])]);
+      // Otherwise choosing the same file again would not be a change.
+      input.value = "";
+    });
     const take = (event: Event, data: DataTransfer | null) => {
       // Word processors put a picture of the text beside the text.
       if (data?.files.length && !data.getData("text/plain").includes("\n") && !data.types.includes("text/rtf")) {

@@ -1,5 +1,9 @@
 package dev.faultline.browser;
 
+import org.junit.jupiter.api.io.TempDir;
+import java.util.Base64;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.FrameLocator;
@@ -202,6 +206,21 @@ class LessonEditorTest {
     second.locator("#keep-mine").click();
     assertThat(second.frameLocator("#preview iframe:not(.loading)").locator("article"))
         .containsText("Second.");
+  }
+
+  @Test
+  void sameImageCanBeChosenTwice(Visitor teacher, @TempDir Path folder) throws IOException {
+    createCourse(teacher);
+    createLesson(teacher);
+    Path image = Files.write(folder.resolve("a.png"), Base64.getDecoder().decode(PIXEL));
+    append(teacher, "\n");
+
+    for (int count = 1; count <= 2; count++) {
+      teacher.page().setInputFiles("#image", image);
+
+      assertThat(teacher.page().locator("#image")).hasValue("");
+      assertThat(preview(teacher).locator("article img")).hasCount(count);
+    }
   }
 
   @Test

@@ -47,7 +47,8 @@ public final class ItemCatalogue {
 
   /// An item as people see it.
   ///
-  /// @param title for a quiz, the start of its question
+  /// @param title for a quiz, the start of its question, and its name if another quiz of the lesson
+  ///   starts alike
   /// @param url empty if the item is no longer on the site
   public record ItemLabel(ItemKind kind, String id, String lessonTitle, String title, String url) {
     public ItemKey key() {
@@ -291,9 +292,15 @@ public final class ItemCatalogue {
       String url = NextStepView.caseUrl(it.id(), language);
       labels.add(new ItemLabel(ItemKind.CASE, it.id(), title, it.title().in(language), url));
     }
-    for (Quiz it : lesson.text(language).quizzes()) {
+    List<Quiz> quizzes = lesson.text(language).quizzes();
+    Map<String, Long> uses =
+        quizzes.stream()
+            .collect(Collectors.groupingBy(ItemCatalogue::question, Collectors.counting()));
+    for (Quiz it : quizzes) {
+      boolean isShared = uses.getOrDefault(question(it), 0L) > 1;
+      String name = question(it) + (isShared ? " (" + it.name() + ")" : "");
       String url = "/" + language.code() + "/lessons/" + lesson.id() + "#" + it.anchor();
-      labels.add(new ItemLabel(ItemKind.QUIZ, it.id(), title, question(it), url));
+      labels.add(new ItemLabel(ItemKind.QUIZ, it.id(), title, name, url));
     }
     return labels;
   }

@@ -122,9 +122,8 @@ final class SiteSearchEntryCollector {
     String title = lesson.text(language).title();
     Map<String, String> texts =
         new LessonSectionExtractor(lesson.text(language).blocks(), locked).texts();
-    String summary = lesson.text(language).summary();
-    String about =
-        summary.isEmpty() ? texts.getOrDefault(LessonSectionExtractor.INTRODUCTION, "") : summary;
+    String introduction = texts.getOrDefault(LessonSectionExtractor.INTRODUCTION, "");
+    String about = (lesson.text(language).summary() + " " + introduction).strip();
     add(SiteSearchEntry.Kind.LESSON, url, title, "", lesson.text(other).title(), about);
     Map<String, String> translated = new HashMap<>();
     lesson.text(other).headings().forEach(heading -> translated.put(heading.id(), heading.text()));

@@ -3,6 +3,7 @@ package dev.faultline.teaching.authoring.pages;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.CourseContent;
 import dev.faultline.content.model.ContentNamespace;
+import dev.faultline.content.model.Language;
 import dev.faultline.content.validation.ReferenceDisclosure;
 import dev.faultline.teaching.authoring.CourseContentCache;
 import dev.faultline.teaching.authoring.check.CheckFinding;
@@ -15,6 +16,7 @@ import dev.faultline.teaching.course.AssignmentItem;
 import dev.faultline.teaching.course.AssignmentTable;
 import dev.faultline.teaching.course.Course;
 import dev.faultline.teaching.course.ItemCatalogue;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -52,7 +54,7 @@ final class PublishViewFactory {
     CourseContent draft = contents.draft(course.id());
     ContentTree published = store.published(course.id());
     model.put("changes", store.draft(course.id()).changesFrom(published).size());
-    model.put("hasPublished", !published.files().isEmpty());
+    model.put("hasPublished", store.hasPublished(course.id()));
     model.put(
         "problems",
         Stream.concat(
@@ -73,8 +75,9 @@ final class PublishViewFactory {
                 "added",
                 LessonListViewFactory.rows(course, store.draft(course.id()), published, draft, urls)
                     .stream()
-                    .filter(it -> it.state().equals("new"))
+                    .filter(it -> it.state().equals("new") && it.previewUrl() != null)
                     .toList());
+            model.put("lost", lostTitles(course.id(), draft.catalogue(), urls.language()));
             model.put("undecided", publishing.undecidedItems(course.id(), urls.language()));
             model.put("removed", publishing.missingItems(course.id()));
             model.put(
@@ -86,6 +89,17 @@ final class PublishViewFactory {
           }
         });
     return model;
+  }
+
+  /// The titles of the published lessons that `draft` deletes, or marks as drafts.
+  private List<String> lostTitles(UUID course, CourseCatalogue draft, Language language) {
+    return contents.of(ContentNamespace.published(course)).catalogue().lessons().stream()
+        .filter(it ->
+            draft
+                .lesson(ContentNamespace.draft(course).qualify(ContentNamespace.local(it.id())))
+                .isEmpty())
+        .map(it -> it.text(language).title())
+        .toList();
   }
 
   /// Warnings where the draft shows a reference solution that is private or assessed.

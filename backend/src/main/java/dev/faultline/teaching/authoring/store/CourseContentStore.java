@@ -56,6 +56,12 @@ public final class CourseContentStore {
     return tree(ContentNamespace.published(course));
   }
 
+  /// Whether the course has ever published, even if its latest publication has no files.
+  public boolean hasPublished(UUID course) {
+    return !published(course).files().isEmpty()
+        || versions.of(course).stream().anyMatch(CourseVersionTable.ContentVersion::isPublished);
+  }
+
   /// The files of a version, which is named by its number, or is `draft` or `published`.
   public ContentTree version(UUID course, String version) {
     if (version.matches("[0-9]{1,9}")) {
