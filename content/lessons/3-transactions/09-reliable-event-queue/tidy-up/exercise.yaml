@@ -82,7 +82,7 @@ patches:
       en: |
         An acknowledgement shows that one copy arrived, not that no other is in flight. A late copy is still applied again.
   - title:
-      zh: 确认之后只删除发件箱的行，保留 ID
+      zh: 确认之后只删除本地消息表的行，保留 ID
       en: Delete only the outbox row, and keep the id
     right: true
     edit: |2

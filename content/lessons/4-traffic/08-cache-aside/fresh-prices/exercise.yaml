@@ -195,7 +195,7 @@ stages:
         Once a change has committed, customers see it, whichever step fails next.
     guide:
       zh: |
-        **你要做的（约 10 行）：** 把“还要删除缓存”这件事和价格一起提交。这就是**事务性发件箱**（transactional outbox）。
+        **你要做的（约 10 行）：** 把“还要删除缓存”这件事和价格一起提交。这就是**本地消息表**（transactional outbox）。
 
         1. 在 `schema.sql` 里建一张 `evictions` 表，包含自增的 `id` 和 `item_id`。
         2. 给 `change` 加上 `@Transactional`，把删除缓存改成向这张表插入一行。

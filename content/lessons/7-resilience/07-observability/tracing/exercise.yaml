@@ -5,7 +5,7 @@ download: true
 title: { zh: 追踪一笔订单, en: Trace an order }
 task:
   zh: |
-    顾客问订单为什么这么慢，可四个服务的记录对不到一起。**链路**（trace）用同一个 ID 把一笔订单的所有工作串起来。你来给结算服务加上链路追踪：`MyCheckout implements Checkout`。它已经会扣款、重试和发货。网关、支付服务和仓库是现成的。
+    顾客问订单为什么这么慢，可四个服务的记录对不到一起。**链路**（trace）用同一个 ID 把一笔订单的所有工作串起来。你来给结账服务加上链路追踪：`MyCheckout implements Checkout`。它已经会扣款、重试和发货。网关、支付服务和仓库是现成的。
   en: |
     A customer asks why an order was slow, but the records of four services cannot be matched up. A *trace* joins all work on one order under one id. You add tracing to the checkout service: `MyCheckout implements Checkout`. It already charges, retries and ships. The gateway, the payment service and the warehouse are provided.
 steps: 4000000
@@ -253,7 +253,7 @@ topology:
   kinds: { gateway: proxy }
 texts:
   node.gateway: { zh: 网关, en: Gateway }
-  node.checkout: { zh: 结算服务, en: Checkout }
+  node.checkout: { zh: 结账服务, en: Checkout }
   node.payment: { zh: 支付服务, en: Payment }
   node.warehouse: { zh: 仓库, en: Warehouse }
   role.gateway: { zh: 入口, en: entry point }

@@ -247,7 +247,7 @@ texts:
   family.late-copies.about: { zh: "所有服务器重启之后，旧请求的副本才到达。", en: "Copies of old requests arrive after all servers have restarted." }
   family.power-cut: { zh: "全部断电", en: "Power cut" }
   family.power-cut.about: { zh: "写入期间所有服务器同时崩溃。", en: "All servers crash together during writes." }
-  family.long-torn: { zh: "长时间运行中的写入撕裂", en: "Torn writes in a long run" }
+  family.long-torn: { zh: "长时间运行中的写入断裂", en: "Torn writes in a long run" }
   family.long-torn.about: { zh: "在 120 次写入期间多次崩溃，其中一些发生在写检查点时。", en: "Many crashes during 120 writes, so that some interrupt a checkpoint." }
   property.linearizable: { zh: "线性一致性", en: "Linearizability" }
   property.linearizable.about: { zh: "每个请求在发出与响应之间的某一时刻生效，且只生效一次。", en: "Each request takes effect once, at one moment between its start and its reply." }

@@ -19,9 +19,9 @@ rules:
   - on: request Buy
     say: { en: "A customer places an order", zh: "顾客下了一笔订单" }
   - on: timer Retry
-    say: { en: "Checkout checks whether order {order} needs a retry", zh: "结算服务检查订单 {order} 是否需要重试" }
+    say: { en: "Checkout checks whether order {order} needs a retry", zh: "结账服务检查订单 {order} 是否需要重试" }
   - on: timer Flush
-    say: { en: "Checkout sends the queued orders", zh: "结算服务发出队列里的订单" }
+    say: { en: "Checkout sends the queued orders", zh: "结账服务发出队列里的订单" }
   - { on: deliver Paid, do: { add: queue, key: "{order}", text: { en: "order {order}", zh: "订单 {order}" } } }
   - { on: send Ship, do: { remove: queue, key: "{order}" } }
   - on: emit Span
