@@ -1,9 +1,5 @@
 package dev.faultline.browser;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Base64;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 
 import com.microsoft.playwright.FrameLocator;
@@ -16,6 +12,9 @@ import dev.faultline.infrastructure.visitor.AccountRole;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -25,6 +24,7 @@ import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /// An instructor writes, checks, publishes and assigns a lesson, and a learner passes it.
 @Tag("integration")

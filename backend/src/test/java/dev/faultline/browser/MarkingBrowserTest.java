@@ -45,10 +45,7 @@ class MarkingBrowserTest {
   void chinesePdfIsDrawnBesideTheRubricAndItsPageTakesAComment(Visitor marker) {
     TestMarking report = TestMarking.assign(lea, "PDF");
     report.upload(lea, CHINESE_PDF);
-    marker
-        .page()
-        .addInitScript(
-RECORD_TEXT);
+    marker.page().addInitScript(RECORD_TEXT);
     Page page = open(marker, lea.teacher(), report.markPage(lea));
 
     assertThat(page.locator("#pdf canvas[data-drawn]")).isVisible();
@@ -66,7 +63,11 @@ RECORD_TEXT);
   void japaneseFontIsDecodedByItsCollection(Visitor marker) {
     TestMarking report = TestMarking.assign(lea, "PDF");
     report.upload(
-        lea, CHINESE_PDF.replace("UniGB-UCS2-H", "Identity-H").replace("GB1", "Japan1").replace("4E2D6587", "034B034D"));
+        lea,
+        CHINESE_PDF
+            .replace("UniGB-UCS2-H", "Identity-H")
+            .replace("GB1", "Japan1")
+            .replace("4E2D6587", "034B034D"));
     marker.page().addInitScript(RECORD_TEXT);
     Page page = open(marker, lea.teacher(), report.markPage(lea));
 

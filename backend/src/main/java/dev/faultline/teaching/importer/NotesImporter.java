@@ -123,7 +123,8 @@ public final class NotesImporter {
         notices.clear();
         // A file that only an omitted page includes must not become a page in its place.
         notes = new ArrayList<>(read(folder, real, notices));
-        for (Note included : notes.stream().filter(it -> !pages.contains(it.file().path())).toList()) {
+        for (Note included :
+            notes.stream().filter(it -> !pages.contains(it.file().path())).toList()) {
           notes.remove(included);
           notices.removeIf(it -> it.file().equals(included.name()));
         }

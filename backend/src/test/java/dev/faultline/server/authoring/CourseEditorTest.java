@@ -59,8 +59,7 @@ class CourseEditorTest extends WithServer {
     author.publish();
 
     assertThat(learner.get("/en/lessons/" + author.published()).getStatus().value()).isEqualTo(404);
-    assertThat(author.browser().body(author.base()))
-        .contains("keeps this lesson from being shown");
+    assertThat(author.browser().body(author.base())).contains("keeps this lesson from being shown");
   }
 
   @Test

@@ -149,7 +149,9 @@ class LinkRewriterTest {
 
     ImportReport report = fixture.run();
 
-    assertThat(notices(report)).hasSize(5).containsOnly("a.md:1 image.missing", "a.md:1 link.hidden");
+    assertThat(notices(report))
+        .hasSize(5)
+        .containsOnly("a.md:1 image.missing", "a.md:1 link.hidden");
     assertThat(fixture.files().keySet()).noneMatch(name -> name.endsWith(".png"));
   }
 }

@@ -156,12 +156,15 @@ public final class ThreeWayMerge {
   /// Whether `change` belongs to the section that ends at `end`. Changes that only touch do so if
   /// one of them adds lines, because the other may contain the same ones. If both add lines, blank
   /// lines between them do not separate them.
-  private static boolean overlaps(LineChange change, List<String> base, int end, boolean sectionAddsLines) {
+  private static boolean overlaps(
+      LineChange change, List<String> base, int end, boolean sectionAddsLines) {
     int start = change.beforeStart();
     if (start <= end) {
       return start < end || sectionAddsLines || addsLines(change);
     }
-    return sectionAddsLines && addsLines(change) && base.subList(end, start).stream().allMatch(String::isBlank);
+    return sectionAddsLines
+        && addsLines(change)
+        && base.subList(end, start).stream().allMatch(String::isBlank);
   }
 
   private static boolean addsLines(LineChange change) {
