@@ -1,5 +1,8 @@
 package dev.faultline.teaching.authoring.check;
 
+import dev.faultline.server.fixture.Sweep;
+import java.util.stream.Stream;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.CourseCatalogue;
@@ -34,7 +37,7 @@ class BuiltInValidationsTest {
 
   @Test
   void noUnchangedCopyOfALessonIsValidatedAgain() throws IOException {
-    for (Lesson original : site.lessons()) {
+    for (Lesson original : Sweep.ofEachKind(site.lessons(), BuiltInValidationsTest::kinds)) {
       CourseCatalogue copy = copy(original, it -> it);
 
       assertThat(copy.exercises()).hasSameSizeAs(original.exercises());
@@ -59,6 +62,15 @@ class BuiltInValidationsTest {
         copy(site.lesson("rpc").orElseThrow(), it -> it.replaceAll(setting, edited));
 
     assertThat(copy.exercises()).anyMatch(it -> !known.cover(it));
+  }
+
+  /// The features that a copy must bring along, or that get another name in it.
+  private static List<?> kinds(Lesson lesson) {
+    return Stream.concat(
+            lesson.exercises().stream()
+                .map(it -> List.of(it.custom().map(own -> own.follows().isPresent()), it.spec().acceptsSchema())),
+            lesson.puzzles().stream().map(it -> List.of(it.strategy().spec().custom().isPresent(), it.patches().isEmpty())))
+        .toList();
   }
 
   private CourseCatalogue copy(Lesson original, UnaryOperator<String> edit) throws IOException {
