@@ -31,7 +31,21 @@ public final class ThreeWayMerge {
     }
   }
 
-  private record SideChange(LineChange change, boolean isMine) {}
+  /// @param lines what takes the place of the lines of `base`
+  private record SideChange(LineChange change, boolean isMine, List<String> lines) {
+
+    static SideChange of(LineChange change, boolean isMine, List<String> text) {
+      return new SideChange(change, isMine, text.subList(change.afterStart(), change.afterEnd()));
+    }
+
+    boolean addsLines() {
+      return lines.size() > change.beforeEnd() - change.beforeStart();
+    }
+
+    boolean sharesALineWith(SideChange other) {
+      return isMine != other.isMine && lines.stream().anyMatch(it -> !it.isBlank() && other.lines.contains(it));
+    }
+  }
 
   private ThreeWayMerge() {}
 
@@ -43,8 +57,8 @@ public final class ThreeWayMerge {
     }
     Deque<SideChange> changes =
         Stream.concat(
-                changes(base, mine).stream().map(it -> new SideChange(it, /* isMine= */ true)),
-                changes(base, theirs).stream().map(it -> new SideChange(it, /* isMine= */ false)))
+                changes(base, mine).stream().map(it -> SideChange.of(it, /* isMine= */ true, mine)),
+                changes(base, theirs).stream().map(it -> SideChange.of(it, /* isMine= */ false, theirs)))
             .sorted(
                 Comparator.comparingInt((SideChange it) -> it.change().beforeStart())
                     .thenComparingInt(it -> it.change().beforeEnd()))
@@ -61,11 +75,11 @@ public final class ThreeWayMerge {
       int myStart = start + myShift;
       int theirStart = start + theirShift;
       end = start;
-      boolean addsLines = false;
+      List<SideChange> joined = new ArrayList<>();
       // Overlapping changes form one section.
       do {
         SideChange next = changes.removeFirst();
-        addsLines |= addsLines(next.change());
+        joined.add(next);
         end = Math.max(end, next.change().beforeEnd());
         // `before` positions are in `base`, and `after` positions in the changed text. Their
         // difference therefore includes the earlier changes of the same side.
@@ -75,7 +89,7 @@ public final class ThreeWayMerge {
         } else {
           theirShift = shift;
         }
-      } while (!changes.isEmpty() && overlaps(changes.getFirst().change(), base, end, addsLines));
+      } while (!changes.isEmpty() && belongsTo(changes.getFirst(), joined, base, end));
       sections.add(
           new Section(
               base.subList(start, end),
@@ -153,22 +167,16 @@ public final class ThreeWayMerge {
         && base.get(change.beforeStart() + by).equals(base.get(change.beforeEnd() + by));
   }
 
-  /// Whether `change` belongs to the section that ends at `end`. Changes that only touch do so if
-  /// one of them adds lines, because the other may contain the same ones. If both add lines, blank
-  /// lines between them do not separate them.
-  private static boolean overlaps(
-      LineChange change, List<String> base, int end, boolean sectionAddsLines) {
-    int start = change.beforeStart();
+  /// Whether `next` belongs to the section of the changes `joined`, which ends at `end`. Changes that
+  /// only touch do so if one of them adds lines, because the other may contain the same ones. Blank
+  /// lines do not separate changes that bring the same line.
+  private static boolean belongsTo(SideChange next, List<SideChange> joined, List<String> base, int end) {
+    int start = next.change().beforeStart();
     if (start <= end) {
-      return start < end || sectionAddsLines || addsLines(change);
+      return start < end || next.addsLines() || joined.stream().anyMatch(SideChange::addsLines);
     }
-    return sectionAddsLines
-        && addsLines(change)
-        && base.subList(end, start).stream().allMatch(String::isBlank);
-  }
-
-  private static boolean addsLines(LineChange change) {
-    return change.afterEnd() - change.afterStart() > change.beforeEnd() - change.beforeStart();
+    return base.subList(end, start).stream().allMatch(String::isBlank)
+        && joined.stream().anyMatch(next::sharesALineWith);
   }
 
   private static Section unchanged(List<String> lines) {

@@ -36,7 +36,7 @@ final class VuePressNavigation {
   }
 
   /// Reads the site whose settings folder is `settings`: its `srcDir`, its `srcExclude`, and its
-  /// sidebar from the configuration, or else from a module called `theme` or `sidebar`.
+  /// sidebar.
   private static SiteNavigation read(NavigationFiles files, Path project, Path settings) {
     Path config = files.module(settings, "config").orElse(settings);
     ScriptLiteralParser script =
@@ -73,18 +73,8 @@ final class VuePressNavigation {
         }
       }
     }
-    List<ScriptValue> sidebars = script.properties("sidebar");
+    List<ScriptValue> sidebars = sidebars(files, settings, script);
     if (sidebars.isEmpty()) {
-      sidebars =
-          files
-              .script(settings, "theme")
-              .map(it -> files.parser(it).properties("sidebar"))
-              .orElse(List.of());
-    }
-    Optional<Path> module = files.module(settings, "sidebar");
-    if (module.isPresent() && sidebars.stream().allMatch(ScriptValue.Computed.class::isInstance)) {
-      sidebars = List.of(files.parser(module.get()).exported());
-    } else if (sidebars.isEmpty()) {
       files.report(config, 1, "nav.no-sidebar");
     }
     VuePressNavigation reader = new VuePressNavigation(files, pages, pages);
@@ -98,6 +88,22 @@ final class VuePressNavigation {
             script.text("title"),
             entries.isEmpty() ? SummaryNavigation.entries(files, pages) : entries)
         .withHome(files.config(pages, "README.md", "index.md"));
+  }
+
+  /// The sidebars of the configuration `script`, or else of a module called `theme` or `sidebar`.
+  private static List<ScriptValue> sidebars(NavigationFiles files, Path settings, ScriptLiteralParser script) {
+    List<ScriptValue> sidebars = script.properties("sidebar");
+    if (sidebars.isEmpty()) {
+      sidebars =
+          files
+              .script(settings, "theme")
+              .map(it -> files.parser(it).properties("sidebar"))
+              .orElse(List.of());
+    }
+    Optional<Path> module = files.module(settings, "sidebar");
+    return module.isPresent() && sidebars.stream().allMatch(ScriptValue.Computed.class::isInstance)
+        ? List.of(files.parser(module.get()).exported())
+        : sidebars;
   }
 
   /// @param prefix the path at which relative links start

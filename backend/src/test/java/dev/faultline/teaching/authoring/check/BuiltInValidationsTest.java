@@ -1,7 +1,5 @@
 package dev.faultline.teaching.authoring.check;
 
-import dev.faultline.server.fixture.Sweep;
-import java.util.stream.Stream;
 import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,6 +25,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("integration")
 class BuiltInValidationsTest {
+  /// A built-in role, a puzzle with patches, a Spring service, and a milestone that inherits files.
+  private static final List<String> SAMPLE =
+      List.of("rpc", "paxos", "isolation-locks", "replicated-store");
+
   private final CourseCatalogue site = Shipped.catalogue();
   private final BuiltInValidations known = new BuiltInValidations(site.lessons());
   private final Path directory;
@@ -37,7 +39,11 @@ class BuiltInValidationsTest {
 
   @Test
   void noUnchangedCopyOfALessonIsValidatedAgain() throws IOException {
-    for (Lesson original : Sweep.ofEachKind(site.lessons(), BuiltInValidationsTest::kinds)) {
+    List<Lesson> lessons =
+        Boolean.getBoolean("faultline.full")
+            ? site.lessons()
+            : SAMPLE.stream().map(it -> site.lesson(it).orElseThrow()).toList();
+    for (Lesson original : lessons) {
       CourseCatalogue copy = copy(original, it -> it);
 
       assertThat(copy.exercises()).hasSameSizeAs(original.exercises());
@@ -62,15 +68,6 @@ class BuiltInValidationsTest {
         copy(site.lesson("rpc").orElseThrow(), it -> it.replaceAll(setting, edited));
 
     assertThat(copy.exercises()).anyMatch(it -> !known.cover(it));
-  }
-
-  /// The features that a copy must bring along, or that get another name in it.
-  private static List<?> kinds(Lesson lesson) {
-    return Stream.concat(
-            lesson.exercises().stream()
-                .map(it -> List.of(it.custom().map(own -> own.follows().isPresent()), it.spec().acceptsSchema())),
-            lesson.puzzles().stream().map(it -> List.of(it.strategy().spec().custom().isPresent(), it.patches().isEmpty())))
-        .toList();
   }
 
   private CourseCatalogue copy(Lesson original, UnaryOperator<String> edit) throws IOException {
