@@ -43,7 +43,8 @@ public final class ThreeWayMerge {
     }
 
     boolean sharesALineWith(SideChange other) {
-      return isMine != other.isMine && lines.stream().anyMatch(it -> !it.isBlank() && other.lines.contains(it));
+      return isMine != other.isMine
+          && lines.stream().anyMatch(it -> !it.isBlank() && other.lines.contains(it));
     }
   }
 
@@ -58,7 +59,8 @@ public final class ThreeWayMerge {
     Deque<SideChange> changes =
         Stream.concat(
                 changes(base, mine).stream().map(it -> SideChange.of(it, /* isMine= */ true, mine)),
-                changes(base, theirs).stream().map(it -> SideChange.of(it, /* isMine= */ false, theirs)))
+                changes(base, theirs).stream()
+                    .map(it -> SideChange.of(it, /* isMine= */ false, theirs)))
             .sorted(
                 Comparator.comparingInt((SideChange it) -> it.change().beforeStart())
                     .thenComparingInt(it -> it.change().beforeEnd()))
@@ -167,10 +169,11 @@ public final class ThreeWayMerge {
         && base.get(change.beforeStart() + by).equals(base.get(change.beforeEnd() + by));
   }
 
-  /// Whether `next` belongs to the section of the changes `joined`, which ends at `end`. Changes that
-  /// only touch do so if one of them adds lines, because the other may contain the same ones. Blank
-  /// lines do not separate changes that bring the same line.
-  private static boolean belongsTo(SideChange next, List<SideChange> joined, List<String> base, int end) {
+  /// Whether `next` belongs to the section of the changes `joined`, which ends at `end`. Changes
+  /// that only touch do so if one of them adds lines, because the other may contain the same ones.
+  /// Blank lines do not separate changes that bring the same line.
+  private static boolean belongsTo(
+      SideChange next, List<SideChange> joined, List<String> base, int end) {
     int start = next.change().beforeStart();
     if (start <= end) {
       return start < end || next.addsLines() || joined.stream().anyMatch(SideChange::addsLines);

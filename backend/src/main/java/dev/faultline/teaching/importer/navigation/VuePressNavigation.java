@@ -91,7 +91,8 @@ final class VuePressNavigation {
   }
 
   /// The sidebars of the configuration `script`, or else of a module called `theme` or `sidebar`.
-  private static List<ScriptValue> sidebars(NavigationFiles files, Path settings, ScriptLiteralParser script) {
+  private static List<ScriptValue> sidebars(
+      NavigationFiles files, Path settings, ScriptLiteralParser script) {
     List<ScriptValue> sidebars = script.properties("sidebar");
     if (sidebars.isEmpty()) {
       sidebars =

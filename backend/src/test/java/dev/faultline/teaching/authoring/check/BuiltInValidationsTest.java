@@ -1,6 +1,5 @@
 package dev.faultline.teaching.authoring.check;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.CourseCatalogue;
@@ -13,6 +12,7 @@ import dev.faultline.tidy.Shipped;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
