@@ -1,0 +1,2 @@
+CREATE TABLE payments (
+  order_id BIGINT PRIMARY KEY, charge_key VARCHAR(36) NOT NULL, is_open BOOLEAN DEFAULT TRUE);
