@@ -1,0 +1,1 @@
+CREATE UNIQUE INDEX once_each ON transfers (transfer_id);

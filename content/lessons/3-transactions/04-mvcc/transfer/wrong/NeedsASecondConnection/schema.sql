@@ -1,0 +1,1 @@
+CREATE TABLE audit (transfer_id BIGINT NOT NULL);

@@ -1,0 +1,53 @@
+import api.*;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Service;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/// Ids are given out at the insert, so a smaller one can commit after the relay has passed it.
+@Service
+public class MyShop implements Shop {
+  private final JdbcTemplate jdbc;
+  private final TransactionTemplate transaction;
+  private final OrderEvents events;
+
+  MyShop(JdbcTemplate jdbc, TransactionTemplate transaction, OrderEvents events) {
+    this.jdbc = jdbc;
+    this.transaction = transaction;
+    this.events = events;
+  }
+
+  @Override
+  public boolean place(long orderId, long itemId) {
+    return transaction.execute(status -> store(orderId, itemId));
+  }
+
+  private boolean store(long orderId, long itemId) {
+    if (jdbc.update("INSERT IGNORE INTO orders SET id = ?, item_id = ?", orderId, itemId) == 0) {
+      return true;
+    }
+    String take = "UPDATE items SET stock = stock - 1 WHERE id = ? AND stock > 0";
+    if (jdbc.update(take, itemId) == 0) {
+      jdbc.update("DELETE FROM orders WHERE id = ?", orderId);
+      return false;
+    }
+    jdbc.update("INSERT INTO outbox (order_id) VALUES (?)", orderId);
+    return true;
+  }
+
+  @Scheduled(fixedDelay = 1_000)
+  public void relay() {
+    long last = jdbc.queryForObject("SELECT last_id FROM relay", Long.class);
+    for (long id :
+        jdbc.queryForList("SELECT id FROM outbox WHERE id > ? ORDER BY id", Long.class, last)) {
+      events.placed(
+          jdbc.queryForObject("SELECT order_id FROM outbox WHERE id = ?", Long.class, id));
+      jdbc.update("UPDATE relay SET last_id = ?", id);
+    }
+  }
+
+  @Override
+  public void onPlaced(long orderId) {
+    jdbc.update("INSERT IGNORE INTO parcels (order_id) VALUES (?)", orderId);
+  }
+}

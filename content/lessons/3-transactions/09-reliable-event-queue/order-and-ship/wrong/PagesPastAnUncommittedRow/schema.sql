@@ -1,0 +1,4 @@
+CREATE UNIQUE INDEX one_parcel_each ON parcels (order_id);
+CREATE TABLE outbox (id BIGINT AUTO_INCREMENT PRIMARY KEY, order_id BIGINT NOT NULL);
+CREATE TABLE relay (last_id BIGINT NOT NULL);
+INSERT INTO relay VALUES (0);

@@ -1,0 +1,1 @@
+CREATE UNIQUE INDEX one_parcel_each ON parcels (order_id);

@@ -1,0 +1,1 @@
+-- Your own tables and indexes, if you need any.

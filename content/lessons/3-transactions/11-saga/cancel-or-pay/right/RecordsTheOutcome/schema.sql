@@ -1,0 +1,2 @@
+CREATE TABLE outcomes (order_id BIGINT PRIMARY KEY, status VARCHAR(20) NOT NULL);
+CREATE TABLE owed (order_id BIGINT PRIMARY KEY);
