@@ -120,7 +120,8 @@ class DocumentsTest {
         "exercise-reference",
         "grading-files",
         "lti",
-        "quick-start"
+        "quick-start",
+        "spring-exercises"
       })
   void guideMatchesInBothLanguages(String guide) throws IOException {
     String english = Files.readString(ROOT.resolve("docs/" + guide + ".md"));

@@ -76,7 +76,7 @@ record BuildModule(
                   "com.github.fppt",
                   "org.luaj",
                   "org.objectweb.asm")),
-          TESTING,
+          concat(TESTING, List.of("api"), List.of()),
           Jdk.ALL);
 
   static final BuildModule RUNTIME =

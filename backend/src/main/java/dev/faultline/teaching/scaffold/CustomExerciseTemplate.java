@@ -37,16 +37,18 @@ public enum CustomExerciseTemplate {
   /// Bracha's reliable broadcast, with a hidden Byzantine node.
   BYZANTINE("Bracha"),
   /// A state-based observed-remove set.
-  OR_SET("OrSet");
+  OR_SET("OrSet"),
+  /// A Spring service on SQL, which calls a remote service.
+  SPRING("Coupons", "api/Wallet.java");
 
   private final String interfaceName;
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
-  private final List<String> solutionPaths;
+  private final List<String> otherPaths;
 
-  CustomExerciseTemplate(String interfaceName, String... solutionPaths) {
+  CustomExerciseTemplate(String interfaceName, String... otherPaths) {
     this.interfaceName = interfaceName;
-    this.solutionPaths = List.of(solutionPaths);
+    this.otherPaths = List.of(otherPaths);
   }
 
   public static Optional<CustomExerciseTemplate> of(String id) {
@@ -70,7 +72,7 @@ public enum CustomExerciseTemplate {
                 "Spec.java",
                 "Starter.java",
                 "Reference.java"));
-    paths.addAll(solutionPaths);
+    paths.addAll(otherPaths);
     for (String path : paths) {
       files.put(path, ScaffoldTemplate.named("custom/" + id() + "/" + path).render(values));
     }
@@ -95,14 +97,24 @@ public enum CustomExerciseTemplate {
     return new ScaffoldFiles(
         files,
         location.texts(),
-        List.of(
-            "adapt api/, Spec.java, Reference.java, Starter.java and exercise.yaml (docs/custom-exercises.md)",
-            "for a live panel, add ':::sandbox engine=./"
-                + location.name()
-                + " preset=calm' to the lesson",
-            "./faultline check "
-                + exerciseId
-                + location.contentOption()
-                + " validates it; add --fast while you edit"));
+        nextSteps(exerciseId, location));
+  }
+
+  private List<String> nextSteps(String exerciseId, ExerciseLocation location) {
+    String adapt = "adapt api/, Spec.java, Reference.java, Starter.java and exercise.yaml";
+    String check =
+        "./faultline check "
+            + exerciseId
+            + location.contentOption()
+            + " validates it; add --fast while you edit";
+    if (this == SPRING) {
+      return List.of(adapt + " (docs/spring-exercises.md)", check);
+    }
+    return List.of(
+        adapt + " (docs/custom-exercises.md)",
+        "for a live panel, add ':::sandbox engine=./"
+            + location.name()
+            + " preset=calm' to the lesson",
+        check);
   }
 }
