@@ -41,7 +41,16 @@ public enum LessonRoute {
       "reliable-event-queue",
       "tcc",
       "saga"),
-  /// The topics of backend interviews. Unlike the other routes, it leaves out prerequisites.
+  /// The lessons with a Spring exercise, for engineers. It leaves out prerequisites.
+  WORK(
+      "isolation-locks",
+      "mvcc",
+      "rpc",
+      "reliable-event-queue",
+      "saga",
+      "oauth2-grants",
+      "cache-aside"),
+  /// The topics of backend interviews. It leaves out prerequisites too.
   INTERVIEW(
       "cache-risks",
       "cache-aside",

@@ -24,7 +24,7 @@ class LessonRouteTest {
           .toList();
 
   @ParameterizedTest
-  @EnumSource(names = "INTERVIEW", mode = EnumSource.Mode.EXCLUDE)
+  @EnumSource(names = {"INTERVIEW", "WORK"}, mode = EnumSource.Mode.EXCLUDE)
   void everyLessonOfARouteFollowsItsPrerequisites(LessonRoute route) {
     List<String> earlier = new ArrayList<>();
     for (Lesson lesson : route.lessonsIn(new LessonListing(catalogue))) {
@@ -32,6 +32,20 @@ class LessonRouteTest {
       earlier.add(lesson.id());
     }
     assertThat(earlier).isNotEmpty();
+  }
+
+  @Test
+  void workRouteHasEverySpringExerciseAndNoLessonBeforeItsPrerequisite() {
+    List<Lesson> lessons = LessonRoute.WORK.lessonsIn(new LessonListing(catalogue));
+
+    List<String> later = new ArrayList<>(lessons.stream().map(Lesson::id).toList());
+    assertThat(catalogue.exercises())
+        .filteredOn(it -> it.spec().acceptsSchema())
+        .allSatisfy(it -> assertThat(later).contains(it.lessonId()));
+    for (Lesson lesson : lessons) {
+      assertThat(lesson.prerequisiteIds()).noneMatch(later::contains);
+      later.remove(lesson.id());
+    }
   }
 
   /// The route's page lists the prerequisites that it leaves out.
