@@ -94,10 +94,7 @@ public enum CustomExerciseTemplate {
                 new ScaffoldFiles.NewFile(
                     location.folder().resolve(path),
                     path.equals(ContentFileNames.EXERCISE) ? modeline + text : text)));
-    return new ScaffoldFiles(
-        files,
-        location.texts(),
-        nextSteps(exerciseId, location));
+    return new ScaffoldFiles(files, location.texts(), nextSteps(exerciseId, location));
   }
 
   private List<String> nextSteps(String exerciseId, ExerciseLocation location) {

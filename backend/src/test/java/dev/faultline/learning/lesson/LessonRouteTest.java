@@ -24,7 +24,9 @@ class LessonRouteTest {
           .toList();
 
   @ParameterizedTest
-  @EnumSource(names = {"INTERVIEW", "WORK"}, mode = EnumSource.Mode.EXCLUDE)
+  @EnumSource(
+      names = {"INTERVIEW", "WORK"},
+      mode = EnumSource.Mode.EXCLUDE)
   void everyLessonOfARouteFollowsItsPrerequisites(LessonRoute route) {
     List<String> earlier = new ArrayList<>();
     for (Lesson lesson : route.lessonsIn(new LessonListing(catalogue))) {

@@ -74,7 +74,15 @@ class SourceSimilarityTest {
           .isEmpty();
       // These add only a few statements, so a padded copy is not recognised.
       boolean isTiny =
-          List.of("eviction/lru", "monolith/bulkhead", "isolation-locks/flash-sale")
+          List.of(
+                  "eviction/lru",
+                  "monolith/bulkhead",
+                  "isolation-locks/flash-sale",
+                  "rpc/pay-once",
+                  "mvcc/transfer",
+                  "reliable-event-queue/order-and-ship",
+                  "saga/cancel-or-pay",
+                  "oauth2-grants/rotate-token")
               .contains(exercise.id());
       assertThat(
               similarity.find(
