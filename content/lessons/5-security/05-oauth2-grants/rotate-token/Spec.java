@@ -3,6 +3,13 @@ import dev.faultline.engine.spring.spec.ServiceBuilder;
 import dev.faultline.engine.spring.spec.ServiceSpecification;
 
 public class Spec implements ServiceSpecification {
+  private static final String REFUSED = "'InvalidGrantException'";
+  private static final String GRANTED = "(SELECT * FROM requests WHERE result <> " + REFUSED + ")";
+  private static final String ISSUED =
+      "(SELECT session_id, token FROM first_tokens UNION ALL SELECT session_id, result FROM "
+          + GRANTED
+          + " g)";
+
   @Override
   public void define(ServiceBuilder exercise) {
     exercise.service(Tokens.class);
@@ -56,28 +63,22 @@ public class Spec implements ServiceSpecification {
   }
 
   private static void rules(ServiceBuilder exercise) {
-    String refused = "'InvalidGrantException'";
-    String granted = "(SELECT * FROM requests WHERE result <> " + refused + ")";
-    String issued =
-        "(SELECT session_id, token FROM first_tokens UNION ALL SELECT session_id, result FROM "
-            + granted
-            + " g)";
     exercise.always(
         "single",
-        "SELECT token FROM " + granted + " g GROUP BY token HAVING COUNT(*) > 1",
+        "SELECT token FROM " + GRANTED + " g GROUP BY token HAVING COUNT(*) > 1",
         "Two successors: the token {token} was accepted twice.",
         "两个后继：令牌 {token} 被接受了两次。");
     exercise.always(
         "single",
         "SELECT g.token, g.session_id FROM "
-            + granted
+            + GRANTED
             + " g WHERE (g.session_id, g.token) NOT IN "
-            + issued,
+            + ISSUED,
         "A false token: {token} was accepted, but was never issued to session {session_id}.",
         "假令牌：{token} 被接受了，可它从来没有发给过会话 {session_id}。");
     exercise.always(
         "single",
-        "SELECT token FROM " + issued + " i GROUP BY token HAVING COUNT(*) > 1",
+        "SELECT token FROM " + ISSUED + " i GROUP BY token HAVING COUNT(*) > 1",
         "Not a new token: {token} was issued twice.",
         "不是新令牌：{token} 发放了两次。");
     exercise.always(
@@ -93,7 +94,7 @@ public class Spec implements ServiceSpecification {
           AND reuse.result = %s
           AND later.session_id = reuse.session_id AND later.sent_ms > reuse.answered_ms
         """
-            .formatted(granted, granted, refused),
+            .formatted(GRANTED, GRANTED, REFUSED),
         "The session lives on: a second use of {token} was refused, and yet req{id} got a new token afterwards.",
         "会话还活着：{token} 的第二次使用已经被拒绝，之后 req{id} 却仍然拿到了新令牌。");
     exercise.always(
@@ -103,7 +104,7 @@ public class Spec implements ServiceSpecification {
           AND NOT EXISTS (SELECT 1 FROM requests o WHERE o.session_id = r.session_id
             GROUP BY o.token HAVING SUM(o.attempts) > 1)
         """
-            .formatted(refused, issued),
+            .formatted(REFUSED, ISSUED),
         "Signed out for nothing: {token} was refused, although no token of its session came twice.",
         "无故被登出：这个会话没有任何令牌出现过两次，{token} 却被拒绝了。");
     exercise.atEndIfCalm(
@@ -113,7 +114,7 @@ public class Spec implements ServiceSpecification {
           ON r.token = f.token AND r.session_id = f.session_id
         GROUP BY f.token HAVING COUNT(CASE WHEN r.result <> %s THEN 1 END) = 0
         """
-            .formatted(refused),
+            .formatted(REFUSED),
         "Signed out for nothing: every request with {token} was refused, even the first.",
         "无故被登出：带着 {token} 的请求全都被拒绝了，连第一个也不例外。");
   }
