@@ -172,7 +172,8 @@ final class EditorViewFactory {
           group(
               "wrong/" + it.name(),
               engine,
-              engine.presets(spec.role()),
+              // An engine without presets of its own cannot be embedded in a lesson.
+              engine.presets().isEmpty() ? List.of() : engine.presets(spec.role()),
               "&strategy="
                   + it.strategy().id()
                   + "&named="
