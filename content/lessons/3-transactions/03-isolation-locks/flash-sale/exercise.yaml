@@ -215,12 +215,14 @@ stages:
         - 超时的 Redis 命令可能在最多 70 秒之后才生效。Redis 可能丢失所有的键。
         - 请求或定时任务可能在任何一次调用之前停顿，最长 70 秒。
         - 实例可能在任何一次调用之前或发出响应之前崩溃。它的字段丢失，未提交的事务回滚，2 秒后重启。
+        - 第一个请求的前 7 次调用可能各慢几毫秒。
       en: |
         - Each run also has one or two faults. All earlier rules still apply.
         - A statement, commit or Redis command may fail without effect, or take effect while its caller gets an error. A broken connection rolls back its open transaction.
         - A Redis command that timed out may take effect up to 70 s later. Redis may lose all keys.
         - A request or a job may pause before any call, for up to 70 s.
         - An instance may crash before any call, or before its response leaves. It loses its fields, its open transactions roll back, and it restarts after 2 s.
+        - Each of the first request's first 7 calls may be a few milliseconds slow.
     hints:
       - zh: 捕获到异常时，你真的知道商品已经售罄了吗？不知道结果，就把异常抛出去。
         en: When you catch an exception, do you know that the item is sold out? If you do not know the result, throw.

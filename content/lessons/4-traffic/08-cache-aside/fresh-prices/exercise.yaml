@@ -212,12 +212,14 @@ stages:
         en: Return the current price from 10 seconds after a fault, even if `change` threw.
     limits:
       zh: |
-        - 每次运行另有 1 至 3 个故障，请求和定时任务都可能遇到。最长 70 秒的停顿也仍会出现。前面的规则依然适用。
+        - 多数运行另有 1 至 3 个故障，请求和定时任务都可能遇到。最长 70 秒的停顿也仍会出现。前面的规则依然适用。
+        - 其余的运行在几秒之后再来两个请求，请求和定时任务最多有 5 次调用会一直等到那时。
         - SQL 语句、提交或 Redis 命令可能失败且不生效，也可能已经生效，调用方却收到错误。连接断开时，未提交的事务回滚。
         - 超时的 Redis 命令可能在最多 70 秒之后才生效。Redis 里的键不会在过期之前丢失。
         - 实例可能在任何一次调用之前或发出响应之前崩溃。它的字段和 `@Async` 任务丢失，未提交的事务回滚，2 秒后重启。重启之后，这次故障才算结束。
       en: |
-        - Each run also has one to three faults, in requests or in jobs. Pauses of up to 70 s still occur. All earlier rules still apply.
+        - Most runs also have one to three faults, in requests or in jobs. Pauses of up to 70 s still occur. All earlier rules still apply.
+        - In the others, two more requests arrive a few seconds later, and up to 5 calls of requests or jobs wait until then.
         - A statement, commit or Redis command may fail without effect, or take effect while its caller gets an error. A broken connection rolls back its open transaction.
         - A Redis command that timed out may take effect up to 70 s later. Redis loses no key before it expires.
         - An instance may crash before any call, or before its response leaves. It loses its fields and its `@Async` work, and its open transactions roll back. The fault ends when it restarts, after 2 s.
@@ -227,7 +229,7 @@ stages:
       - zh: 在同一个事务里记下哪件商品改过价，交给定时任务处理。Redis 确认之后，才能删掉这条记录。
         en: In the same transaction, record which item has changed, and let a scheduled job act on it. Remove the record only after Redis has confirmed.
     families:
-      - { id: lost-calls, visible: 3, hidden: 1197, points: 40 }
+      - { id: lost-calls, visible: 3, hidden: 1797, points: 40 }
 wrong:
   DeletesOnceAfterTheCommit: { breaks: fresh, stage: 1 }
   ExpiresInFiveSeconds:

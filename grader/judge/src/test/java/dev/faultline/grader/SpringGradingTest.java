@@ -111,6 +111,25 @@ class SpringGradingTest {
     assertThat(verdict.says().arguments()).anyMatch(it -> it.contains("false 2030-01-01T09:"));
   }
 
+  @Test
+  void sortedSetsCanBeReadFromEitherEnd() {
+    Verdict verdict =
+        grade(
+            "@Autowired StringRedisTemplate redis;",
+            """
+            var set = redis.opsForZSet();
+            set.add("z", "a", 1); set.add("z", "b", 2); set.add("z", "c", 3);
+            set.incrementScore("z", "a", 0.5);
+            set.removeRange("z", 0, 0);
+            redis.opsForList().trim("l", 0, 0);
+            throw new IllegalStateException(set.reverseRange("z", 0, 0) + " "
+                + set.reverseRangeByScore("z", 0, 9) + " " + set.rank("z", "c")
+                + set.reverseRank("z", "c") + set.zCard("z") + set.count("z", 0, 2));
+            """);
+
+    assertThat(verdict.says().arguments()).anyMatch(it -> it.contains("[c] [c, b] 1021"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -81,6 +81,9 @@ public final class FlashSaleProblem implements Problem {
     for (int left = family.equals("outage") ? 1 + random.index(2) : 0; left > 0; left--) {
       script.fault(FAULTS);
     }
+    if (family.equals("outage") && random.oneIn(3)) {
+      script.slowDownFirst();
+    }
   }
 
   @Override

@@ -83,12 +83,10 @@ public final class PricesProblem implements Problem {
       boolean isChange = i == firstChange || (i > 0 && random.oneIn(3));
       script.request(CODEC.format(isChange ? new Change(item, cents) : new Read(item)));
     }
-    script.overtake(family.equals("overlap") ? 3 + random.index(3) : random.index(3));
-    if (family.equals("slow-reader") || (family.equals("lost-calls") && random.oneIn(3))) {
-      script.fault(List.of(Disturbance.Kind.DELAY));
-    }
-    for (int left = family.equals("lost-calls") ? 1 + random.index(3) : 0; left > 0; left--) {
-      script.fault(FAULTS);
+    if (family.equals("lost-calls") && random.oneIn(3)) {
+      drawSecondWave(item, script);
+    } else {
+      drawDisturbances(family, script);
     }
     // The margin covers a restart and a retry.
     script.idle(script.disturbedMillis() + GRACE_MICROS / 1000 + 5_000);
@@ -96,6 +94,27 @@ public final class PricesProblem implements Problem {
       script.request(CODEC.format(new Read(item)));
       script.idle(GRACE_MICROS / 1000);
     }
+  }
+
+  private static void drawDisturbances(String family, ScriptBuilder script) {
+    SeededRandom random = script.random();
+    script.overtake(family.equals("overlap") ? 3 + random.index(3) : random.index(3));
+    if (family.equals("slow-reader") || (family.equals("lost-calls") && random.oneIn(3))) {
+      script.fault(List.of(Disturbance.Kind.DELAY));
+    }
+    for (int left = family.equals("lost-calls") ? 1 + random.index(3) : 0; left > 0; left--) {
+      script.fault(FAULTS);
+    }
+  }
+
+  /// Two more requests, which meet the jobs that the first ones have given work.
+  private static void drawSecondWave(long item, ScriptBuilder script) {
+    SeededRandom random = script.random();
+    script.idle(random.between(1_500, 6_000));
+    for (long cents : List.of(2000L, 300L)) {
+      script.request(CODEC.format(random.oneIn(3) ? new Change(item, cents) : new Read(item)));
+    }
+    script.stallUntilLast(2 + random.index(4));
   }
 
   @Override

@@ -21,7 +21,7 @@ final class RedisCommands {
                   + " hget hset hsetnx hmget hmset hgetall hdel hexists hincrby hlen hkeys hvals"
                   + " sadd srem sismember smembers scard lpush rpush lpop rpop llen lrange lrem"
                   + " lindex rpoplpush zadd zrem zscore zcard zcount zincrby zrange zrangebyscore"
-                  + " zremrangebyscore")
+                  + " zremrangebyscore zrevrange zrevrangebyscore zrank zrevrank zremrangebyrank ltrim")
               .split(" ", -1));
 
   /// The most bytes in the arguments of one command.

@@ -36,6 +36,7 @@ public final class ManualControl {
   private final List<Waiter> waiters = new ArrayList<>();
   private final List<Integer> skipped = new ArrayList<>();
   private long horizonMicros = FaultPlan.NEVER;
+  private long heldMicros;
   private boolean isFinishing;
   private boolean isPaused;
 
@@ -73,6 +74,11 @@ public final class ManualControl {
 
   boolean isFinishing() {
     return isFinishing;
+  }
+
+  /// The longest time for which a call has waited.
+  int heldMillis() {
+    return (int) (heldMicros / 1000);
   }
 
   /// No task may move the clock beyond this, since the reader has not let so much time pass.
@@ -114,6 +120,7 @@ public final class ManualControl {
                 .sorted()
                 .toList());
     waiters.add(waiter);
+    long sinceMicros = task.run().scheduler().nowMicros();
     try {
       boolean _ = task.await(() -> !waiters.contains(waiter), FaultPlan.NEVER);
       if (isPaused) {
@@ -122,6 +129,7 @@ public final class ManualControl {
       }
       return Optional.ofNullable(waiter.fault);
     } finally {
+      heldMicros = Math.max(heldMicros, task.run().scheduler().nowMicros() - sinceMicros);
       if (!isPaused) {
         waiters.remove(waiter);
       }

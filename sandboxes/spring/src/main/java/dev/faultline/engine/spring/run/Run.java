@@ -123,9 +123,9 @@ public final class Run {
     calmMicros = Math.max(calmMicros, micros);
   }
 
-  /// The longest delay so far.
+  /// The longest delay so far, including the time for which a reader has held a call.
   public int longestDelayMillis() {
-    return longestDelayMillis;
+    return manual == null ? longestDelayMillis : Math.max(longestDelayMillis, manual.heldMillis());
   }
 
   /// Whether there has been any fault other than a delay.
@@ -163,7 +163,8 @@ public final class Run {
     return new Call(this, caller, instance);
   }
 
-  /// Begins an outside call of `task`. Other tasks may run first, and the instance may crash.
+  /// Begins an outside call of `task`. Other tasks may run first, and the instance may crash. The
+  /// caller must then describe the call before doing anything else, since a panel may only show it.
   ///
   /// @param faults those that this call can suffer, and that its caller must then carry out
   public Call beginCall(Task task, Set<Disturbance.Kind> faults) {
@@ -209,6 +210,12 @@ public final class Run {
         disturbUntil(scheduler.nowMicros() + micros);
         step(task).fault("fault.delay", it.millis()).record();
         task.sleep(micros);
+      }
+      case DELAY_UNTIL -> {
+        int millis = (int) ((micros - scheduler.nowMicros()) / 1000);
+        if (millis > 0) {
+          disturb(task, new Disturbance(it.caller(), it.call(), Disturbance.Kind.DELAY, millis), null);
+        }
       }
       case CRASH -> {
         hasFailedCall = true;

@@ -31,6 +31,8 @@ public record Disturbance(int caller, int call, Kind kind, int millis) {
     /// The instance crashes before the call, and starts again.
     CRASH,
     /// Redis loses all keys before the call.
-    LOSE_KEYS
+    LOSE_KEYS,
+    /// A delay that ends at the time `millis`, however early or late its call is made.
+    DELAY_UNTIL
   }
 }

@@ -24,6 +24,9 @@ public final class ScriptBuilder {
 
   private static final int MANY_CALLS = 24;
 
+  /// Between a first read and its last write, most code makes at most this many calls.
+  private static final int EARLY_CALLS = 4;
+
   private final SeededRandom random;
   private final List<Request> requests = new ArrayList<>();
   private final List<Disturbance> disturbances = new ArrayList<>();
@@ -70,6 +73,26 @@ public final class ScriptBuilder {
     for (int i = 0; i < count; i++) {
       long millis = random.between(1, (long) ARRIVAL_GAP_MILLIS * (requests.size() + 1));
       disturb(anyRequest(), Disturbance.Kind.DELAY, millis);
+    }
+  }
+
+  /// Delays each early call of the first request a little, so that it is overtaken again and again.
+  public void slowDownFirst() {
+    for (int call = 0; call < USUAL_CALLS; call++) {
+      int millis = (int) random.between(1, ARRIVAL_GAP_MILLIS - 2);
+      add(new Disturbance(requests.getFirst().id(), call, Disturbance.Kind.DELAY, millis));
+    }
+  }
+
+  /// Delays `count` calls of requests or jobs until just after one of the last two requests has
+  /// arrived. What began seconds earlier then races with these requests.
+  public void stallUntilLast(int count) {
+    for (int i = 0; i < count; i++) {
+      // The first instance's jobs run first, and so find most of the work.
+      int caller = random.oneIn(3) ? Disturbance.jobsOf(0) : anyRequest();
+      long untilMillis = nextArrivalMillis - random.between(0, 2L * ARRIVAL_GAP_MILLIS - 1);
+      int call = 1 + random.index(EARLY_CALLS);
+      add(new Disturbance(caller, call, Disturbance.Kind.DELAY_UNTIL, (int) untilMillis));
     }
   }
 
