@@ -31,7 +31,22 @@ public final class ThreeWayMerge {
     }
   }
 
-  private record SideChange(LineChange change, boolean isMine) {}
+  /// @param lines what takes the place of the lines of `base`
+  private record SideChange(LineChange change, boolean isMine, List<String> lines) {
+
+    static SideChange of(LineChange change, boolean isMine, List<String> text) {
+      return new SideChange(change, isMine, text.subList(change.afterStart(), change.afterEnd()));
+    }
+
+    boolean addsLines() {
+      return lines.size() > change.beforeEnd() - change.beforeStart();
+    }
+
+    boolean sharesALineWith(SideChange other) {
+      return isMine != other.isMine
+          && lines.stream().anyMatch(it -> !it.isBlank() && other.lines.contains(it));
+    }
+  }
 
   private ThreeWayMerge() {}
 
@@ -43,10 +58,9 @@ public final class ThreeWayMerge {
     }
     Deque<SideChange> changes =
         Stream.concat(
-                LineChange.between(base, mine).stream()
-                    .map(it -> new SideChange(it, /* isMine= */ true)),
-                LineChange.between(base, theirs).stream()
-                    .map(it -> new SideChange(it, /* isMine= */ false)))
+                changes(base, mine).stream().map(it -> SideChange.of(it, /* isMine= */ true, mine)),
+                changes(base, theirs).stream()
+                    .map(it -> SideChange.of(it, /* isMine= */ false, theirs)))
             .sorted(
                 Comparator.comparingInt((SideChange it) -> it.change().beforeStart())
                     .thenComparingInt(it -> it.change().beforeEnd()))
@@ -63,9 +77,11 @@ public final class ThreeWayMerge {
       int myStart = start + myShift;
       int theirStart = start + theirShift;
       end = start;
+      List<SideChange> joined = new ArrayList<>();
       // Overlapping changes form one section.
       do {
         SideChange next = changes.removeFirst();
+        joined.add(next);
         end = Math.max(end, next.change().beforeEnd());
         // `before` positions are in `base`, and `after` positions in the changed text. Their
         // difference therefore includes the earlier changes of the same side.
@@ -75,7 +91,7 @@ public final class ThreeWayMerge {
         } else {
           theirShift = shift;
         }
-      } while (!changes.isEmpty() && overlaps(changes.getFirst().change(), start, end));
+      } while (!changes.isEmpty() && belongsTo(changes.getFirst(), joined, base, end));
       sections.add(
           new Section(
               base.subList(start, end),
@@ -123,9 +139,47 @@ public final class ThreeWayMerge {
         .allMatch(it -> !it.isEmpty() && it.size() <= LineChange.MAX_LINES);
   }
 
-  /// Two insertions at the same place overlap too, because their order is unknown.
-  private static boolean overlaps(LineChange change, int start, int end) {
-    return change.beforeStart() < end || change.beforeEnd() == start;
+  /// The changes from `base` to `text`. An insertion or deletion beside equal lines, such as blank
+  /// ones, fits in several places. As in Git, it is moved to the last of them, so that it has the
+  /// same place on both sides.
+  private static List<LineChange> changes(List<String> base, List<String> text) {
+    Deque<LineChange> moved = new ArrayDeque<>();
+    for (LineChange it : LineChange.between(base, text).reversed()) {
+      int room = (moved.isEmpty() ? base.size() : moved.getFirst().beforeStart()) - it.beforeEnd();
+      int by = 0;
+      while (by < room && canMove(it, by, base, text)) {
+        by++;
+      }
+      moved.addFirst(
+          new LineChange(
+              it.beforeStart() + by,
+              it.beforeEnd() + by,
+              it.afterStart() + by,
+              it.afterEnd() + by));
+    }
+    return List.copyOf(moved);
+  }
+
+  /// Whether `change`, which has moved down `by` lines, begins with the line that follows it.
+  private static boolean canMove(LineChange change, int by, List<String> base, List<String> text) {
+    if (change.beforeStart() == change.beforeEnd()) {
+      return text.get(change.afterStart() + by).equals(text.get(change.afterEnd() + by));
+    }
+    return change.afterStart() == change.afterEnd()
+        && base.get(change.beforeStart() + by).equals(base.get(change.beforeEnd() + by));
+  }
+
+  /// Whether `next` belongs to the section of the changes `joined`, which ends at `end`. Changes
+  /// that only touch do so if one of them adds lines, because the other may contain the same ones.
+  /// Blank lines do not separate changes that bring the same line.
+  private static boolean belongsTo(
+      SideChange next, List<SideChange> joined, List<String> base, int end) {
+    int start = next.change().beforeStart();
+    if (start <= end) {
+      return start < end || next.addsLines() || joined.stream().anyMatch(SideChange::addsLines);
+    }
+    return base.subList(end, start).stream().allMatch(String::isBlank)
+        && joined.stream().anyMatch(next::sharesALineWith);
   }
 
   private static Section unchanged(List<String> lines) {

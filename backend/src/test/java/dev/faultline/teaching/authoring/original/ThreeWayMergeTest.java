@@ -2,6 +2,7 @@ package dev.faultline.teaching.authoring.original;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -9,6 +10,45 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ThreeWayMergeTest {
+
+  @Test
+  void paragraphThatBothSidesAddedIsThereOnce() {
+    assertThat(merge("A _ B _ C", "A _ NEW _ B _ C2", "A _ NEW _ B _ C"))
+        .isEqualTo("A _ NEW _ B _ C2");
+    assertThat(merge("A _ B _ C _ D", "A _ C _ D2", "A _ C _ D")).isEqualTo("A _ C _ D2");
+  }
+
+  @Test
+  void sharedParagraphIsNeverDoubledWhateverElseIsEdited() {
+    List<String> base = List.of("A", "B", "C", "D");
+    for (String separator : List.of(" _ ", " ")) {
+      for (int place = 0; place <= base.size(); place++) {
+        for (int edits = 0; edits < 81; edits++) {
+          List<String> mine = new ArrayList<>(base);
+          List<String> theirs = new ArrayList<>(base);
+          // Each ternary digit says whether a paragraph is unchanged, or which side has edited it.
+          for (int i = 0, digits = edits; i < base.size(); i++, digits /= 3) {
+            if (digits % 3 > 0) {
+              (digits % 3 == 1 ? mine : theirs).set(i, base.get(i) + "2");
+            }
+          }
+          mine.add(place, "NEW");
+          theirs.add(place, "NEW");
+
+          String merged =
+              merge(
+                  String.join(separator, base),
+                  String.join(separator, mine),
+                  String.join(separator, theirs));
+
+          boolean hasConflict = merged.contains("]/[");
+          assertThat(hasConflict || merged.split("NEW", -1).length == 2)
+              .as("%s + %s = %s", mine, theirs, merged)
+              .isTrue();
+        }
+      }
+    }
+  }
 
   @Test
   void combinesChangesOfDifferentLines() {
@@ -69,10 +109,12 @@ class ThreeWayMergeTest {
             it.isConflict()
                 ? Stream.of(it.mine() + "/" + it.theirs())
                 : (it.isPending() ? it.theirs() : it.mine()).stream())
+        .map(it -> it.isEmpty() ? "_" : it)
         .collect(Collectors.joining(" "));
   }
 
+  /// Each word is a line, and `_` is a blank one.
   private static List<String> words(String text) {
-    return text.isEmpty() ? List.of() : List.of(text.split(" ", -1));
+    return text.isEmpty() ? List.of() : List.of(text.replace("_", "").split(" ", -1));
   }
 }
