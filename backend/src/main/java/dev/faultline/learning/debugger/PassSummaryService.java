@@ -49,9 +49,7 @@ final class PassSummaryService {
       throw RequestRefusedException.notFound();
     }
     Map<Count, Long> own =
-        exercise.spec().supportsReplay()
-            ? tally(exercise, stored.files(), stored.visitor())
-            : Map.of();
+        exercise.spec().isService() ? Map.of() : tally(exercise, stored.files(), stored.visitor());
     boolean compares =
         !own.isEmpty()
             && exercise.showsReference()

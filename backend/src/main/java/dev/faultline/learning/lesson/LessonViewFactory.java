@@ -163,7 +163,7 @@ final class LessonViewFactory {
   private static String limits(ExerciseSpec spec, Language language) {
     Engine engine = Engines.named(spec.engine());
     SentenceRenderer messages = SentenceRenderer.of(spec.engine(), language.locale());
-    boolean hasNoNodes = FlowEngine.isFlow(engine, spec.role()) || !spec.supportsReplay();
+    boolean hasNoNodes = FlowEngine.isFlow(engine, spec.role()) || spec.isService();
     String limits = messages.render(RunLimits.describe(spec.stepBudget(), hasNoNodes));
     List<String> sizes =
         Fuzzable.fuzzSpecs(engine, spec.role()).stream()

@@ -13,7 +13,6 @@ import dev.faultline.infrastructure.web.Page;
 import dev.faultline.infrastructure.web.RequestRefusedException;
 import dev.faultline.learning.access.ContentAccess;
 import dev.faultline.learning.access.ContentAction;
-import dev.faultline.learning.access.ReplaySupport;
 import dev.faultline.learning.debugger.DebuggerForm;
 import dev.faultline.learning.submission.StoredSubmission;
 import dev.faultline.learning.submission.SubmissionLookup;
@@ -156,7 +155,6 @@ final class PracticeCheckPages {
             .filter(_ -> 1 <= round && round <= MAX_ROUND)
             .orElseThrow(RequestRefusedException::notFound);
     Exercise exercise = access.exercise(requester, submission.exercise(), ContentAction.INSPECT);
-    ReplaySupport.require(exercise.spec().engine());
     access.requirePracticeChecks(requester, exercise);
     if (submission.mode() != Submission.Mode.SUBMIT
         || submissions.verdict(id).filter(it -> it.verdict() == Verdict.Kind.PASSED).isEmpty()) {

@@ -11,7 +11,6 @@ import dev.faultline.grader.Submission;
 import dev.faultline.infrastructure.web.Page;
 import dev.faultline.infrastructure.web.RequestRefusedException;
 import dev.faultline.learning.access.ContentAccess;
-import dev.faultline.learning.access.ReplaySupport;
 import dev.faultline.learning.debugger.DebuggerForm;
 import dev.faultline.learning.debugger.DebuggerService;
 import dev.faultline.learning.debugger.DebuggerView;
@@ -62,7 +61,6 @@ public final class UnderstandingCheckService {
   /// @throws RequestRefusedException if the grader or a custom spec failed
   public UnderstandingCheck generate(
       Exercise exercise, StoredSubmission code, long seed, List<Long> avoided, UUID learner) {
-    ReplaySupport.require(exercise.spec().engine());
     QuestionFocus focus = new QuestionFocus(avoided, earlierCode(exercise, code), List.of());
     Submission submission = new Submission(exercise.spec(), code.files(), Submission.Mode.RUN);
     DebugResult.Questions none = new DebugResult.Questions(List.of());

@@ -46,7 +46,6 @@ class FailingRunReplaySuite {
     return IntStream.range(0, all.size())
         .filter(it -> it % shards == Integer.getInteger("faultline.shardIndex", 0))
         .mapToObj(all::get)
-        .filter(it -> it.spec().supportsReplay())
         .filter(it -> it.id().startsWith(System.getProperty("exercise", "")))
         .map(it -> Named.of(it.id(), it));
   }

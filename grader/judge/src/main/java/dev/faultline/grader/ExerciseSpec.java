@@ -76,28 +76,22 @@ public record ExerciseSpec(
         .orElseGet(() -> Engines.named(engine).version());
   }
 
-  /// Whether a single run can be repeated outside grading. The debugger, saved tests, panels,
-  /// understanding checks and the downloadable project all need that.
-  public boolean supportsReplay() {
-    return supportsReplay(engine);
-  }
-
-  /// [#supportsReplay()] for every exercise of `engine`.
-  public static boolean supportsReplay(String engine) {
-    return !SpringSubmission.isEngine(engine);
+  /// Whether learners write a Spring service, whose runs have requests and no nodes.
+  public boolean isService() {
+    return SpringSubmission.isEngine(engine);
   }
 
   /// Whether a submission may add tables and indexes in [SpringSubmission#SCHEMA_FILE].
   public boolean acceptsSchema() {
-    return SpringSubmission.isEngine(engine);
+    return isService();
   }
 
   /// Whether understanding checks, which are quizzes about the learner's own code, can be
-  /// generated. They need visible scenario runs. Three cases are excluded: a traffic simulation has
-  /// no nodes, the shared-memory engine interleaves calls, and an admission policy's state is too
-  /// large to show.
+  /// generated. They need visible scenario runs. Four cases are excluded: a traffic simulation and
+  /// a service have no nodes, the shared-memory engine interleaves calls, and an admission policy's
+  /// state is too large to show.
   public boolean supportsQuestions() {
-    return supportsReplay()
+    return !isService()
         && families.stream().anyMatch(it -> !it.isFuzzed() && it.visibleRuns() > 0)
         && (custom.isPresent()
             || !(engine.equals("memory")

@@ -85,7 +85,7 @@ final class ObservationPages {
               stored.visitor(),
               run,
               language);
-      found = exercise.acceptsSchema() ? List.of() : cache.getIfPresent(key);
+      found = exercise.isService() ? List.of() : cache.getIfPresent(key);
       if (found == null) {
         found = limiter.runInBackground(exchange, () -> observe(key));
       }

@@ -39,7 +39,7 @@ final class SpringBootFiles {
   private SpringBootFiles() {}
 
   static boolean appliesTo(ExerciseSpec spec) {
-    return spec.acceptsSchema();
+    return spec.isService();
   }
 
   /// Where a learner's file belongs in a project.

@@ -255,9 +255,7 @@ class MisconceptionTest {
 
   static Stream<Named<Exercise>> exercises() {
     return Sweep.ofEachKind(
-            Shipped.catalogue().exercises().stream()
-                .filter(it -> it.spec().supportsReplay())
-                .toList(),
+            Shipped.catalogue().exercises().stream().filter(it -> !it.spec().isService()).toList(),
             it ->
                 Set.of("loading", "verifier").contains(it.spec().role())
                     ? List.of(it.id())

@@ -143,7 +143,8 @@ final class DeclaredReferee extends Referee {
     keep(() -> log.onAttempt(entry.id(), entry.call(), run.scheduler().nowMicros()));
     if (deliveries.containsKey(request)) {
       Call receipt =
-          run.beginCall(Task.current(), Set.of(Disturbance.Kind.LOSE_REPLY)).action("step.receives");
+          run.beginCall(Task.current(), Set.of(Disturbance.Kind.LOSE_REPLY))
+              .action("step.receives");
       if (receipt.suffers(Disturbance.Kind.LOSE_REPLY)) {
         receipt.fault("fault.broker.repeats").record();
         deliver(entry.call());

@@ -57,7 +57,10 @@ public final class InMemoryRedis implements RedisStore {
     try {
       CommandDescriptor command = Objects.requireNonNull(CommandFactory.lookup(name));
       command.validateArity(arguments.size());
-      return command.instantiate(state, arguments).execute();
+      // Commands that add to a list or a sorted set notify the clients that wait on this monitor.
+      synchronized (state.lock()) {
+        return command.instantiate(state, arguments).execute();
+      }
     } catch (ArgumentException | IllegalArgumentException | WrongValueTypeException e) {
       return Response.error(e.getMessage());
     } catch (RuntimeException e) {

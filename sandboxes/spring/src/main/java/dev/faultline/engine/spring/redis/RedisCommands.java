@@ -14,7 +14,7 @@ import redis.clients.jedis.util.RedisInputStream;
 final class RedisCommands {
 
   /// Commands that are deterministic, never block, and allocate no more than they are given.
-  private static final Set<String> COMMANDS =
+  static final Set<String> COMMANDS =
       Set.of(
           ("get set setex psetex setnx getset getdel getex mget mset incr incrby decr decrby del"
                   + " unlink exists expire pexpire expireat pexpireat persist ttl pttl type time"

@@ -214,7 +214,8 @@ public final class Run {
       case DELAY_UNTIL -> {
         int millis = (int) ((micros - scheduler.nowMicros()) / 1000);
         if (millis > 0) {
-          disturb(task, new Disturbance(it.caller(), it.call(), Disturbance.Kind.DELAY, millis), null);
+          disturb(
+              task, new Disturbance(it.caller(), it.call(), Disturbance.Kind.DELAY, millis), null);
         }
       }
       case CRASH -> {
