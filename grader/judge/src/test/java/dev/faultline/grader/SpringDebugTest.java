@@ -106,7 +106,10 @@ class SpringDebugTest {
     List<Request> requests =
         List.of(new Request(1, 100_000, 0, "buy 101 1"), new Request(2, 110_000, 1, "buy 102 1"));
     return new ReplayableRun(
-        "sale", "rush", new Script(requests, List.of(disturbance)).toPlan(), RecordedRandomDraws.NONE);
+        "sale",
+        "rush",
+        new Script(requests, List.of(disturbance)).toPlan(),
+        RecordedRandomDraws.NONE);
   }
 
   private static List<RecordedCall> debug(Submission submission, ReplayableRun run) {

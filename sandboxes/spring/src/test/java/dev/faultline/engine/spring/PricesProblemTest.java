@@ -1,12 +1,5 @@
 package dev.faultline.engine.spring;
 
-import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.data.redis.core.script.RedisScript;
-import org.junit.jupiter.api.Tag;
-import dev.faultline.sim.Scenario;
-import dev.faultline.sim.RunResult;
-import java.util.stream.LongStream;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.engine.spring.api.Prices;
@@ -16,12 +9,19 @@ import dev.faultline.sim.Plan;
 import dev.faultline.sim.RandomSource;
 import dev.faultline.sim.RunOptions;
 import dev.faultline.sim.RunOutcome;
+import dev.faultline.sim.RunResult;
 import dev.faultline.sim.RunSpec;
+import dev.faultline.sim.Scenario;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.core.script.RedisScript;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /// What counts as a load from the database, and what the runs can find.
 @Tag("slow")
@@ -96,7 +96,8 @@ class PricesProblemTest {
     }
 
     private long put(Row row) {
-      Long _ = redis.execute(PUT, List.of("p" + row.itemId()), "" + row.cents(), "" + row.version());
+      Long _ =
+          redis.execute(PUT, List.of("p" + row.itemId()), "" + row.cents(), "" + row.version());
       return row.cents();
     }
   }
