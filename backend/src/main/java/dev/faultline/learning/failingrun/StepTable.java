@@ -142,7 +142,8 @@ public record StepTable(
   private static Part part(Step.Part part, SentenceRenderer messages, SentenceRenderer withNames) {
     SentenceRenderer renderer =
         switch (part.kind()) {
-          case CODE, RESULT, CHANGE -> messages;
+          case CODE, CHANGE -> messages;
+          case RESULT -> part.text().key().equals("step.waits") ? withNames : messages;
           case ACTION, FAULT, NOTE, CHOICE -> withNames;
         };
     return new Part(part.kind().name().toLowerCase(Locale.ROOT), renderer.render(part.text()));

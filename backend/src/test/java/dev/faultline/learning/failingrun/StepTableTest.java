@@ -33,6 +33,14 @@ class StepTableTest {
   }
 
   @Test
+  void waitNamesTheOtherRequestAsItsColumnDoes() {
+    add(1, 0, TraceEvent.Kind.EXECUTE, Step.Kind.RESULT, Sentence.of("step.waits", "req1"));
+
+    assertThat(table(Locale.ENGLISH).rows().getFirst().parts())
+        .containsExactly(new StepTable.Part("result", "Waits for Request 1."));
+  }
+
+  @Test
   void onlyAStepAfterAPauseShowsItsTime() {
     query(0, 0, "SELECT 1");
     query(0, 12_500_000, "SELECT 2");

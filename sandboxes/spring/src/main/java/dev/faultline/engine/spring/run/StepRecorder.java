@@ -119,7 +119,8 @@ public final class StepRecorder {
     state.forEach((name, text) -> {
       String old = before.get(name);
       if (old == null) {
-        changes.add(Sentence.of("change.added", name, text));
+        changes.add(
+            Sentence.of(text.isEmpty() ? "change.added.empty" : "change.added", name, text));
       } else if (!old.equals(text)) {
         changes.add(Sentence.of("change.changed", name, old, text));
       }
