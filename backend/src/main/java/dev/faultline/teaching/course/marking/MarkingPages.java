@@ -144,28 +144,26 @@ final class MarkingPages {
         path + (path.contains("?") ? "&" : "?") + "saved=" + target.learner().id());
   }
 
-  /// @param action `release` or `hold` to do that with the marks of the chosen section
-  record ReleaseForm(@Nullable String regradeDays, @Nullable String action) {}
-
-  /// Sets the period for regrade requests, and releases or holds marks.
+  /// Sets the period for regrade requests. If the field `action` is `release` or `hold`, it also
+  /// releases or holds the marks of the chosen section.
   @PostMapping(MarkedItem.ROUTE + "/release")
   Page release(
-      @PathVariable UUID course,
-      @PathVariable UUID item,
-      @ModelAttribute ReleaseForm form,
-      Requester requester,
-      StaffChange change) {
+      @PathVariable UUID course, @PathVariable UUID item, Requester requester, StaffChange change) {
     MarkedItem task = access.instructor(course, item, requester);
     SectionFilter filter = access.filter(task, requester);
+    MultiValueMap<String, String> fields = requester.form();
     return change.apply(
         () -> {
           marks.setRegradeDays(
               task,
               CourseFields.number(
-                  "regradeDays", form.regradeDays(), marks.regradeDays(task), MAX_REGRADE_DAYS));
-          boolean releases = "release".equals(form.action());
-          if (releases || "hold".equals(form.action())) {
-            marks.setReleased(task, queue.rows(task, filter::includes), releases);
+                  "regradeDays",
+                  fields.getFirst("regradeDays"),
+                  marks.regradeDays(task),
+                  MAX_REGRADE_DAYS));
+          String action = CourseFields.at(fields, "action", 0);
+          if (action.equals("release") || action.equals("hold")) {
+            marks.setReleased(task, queue.rows(task, filter::includes), action.equals("release"));
           }
           return Page.redirect(task.path() + filter.query());
         },
