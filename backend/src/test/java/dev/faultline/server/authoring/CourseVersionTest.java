@@ -51,7 +51,7 @@ class CourseVersionTest extends WithServer {
     assertThat(copy.learner().get("/zh/").getResponseHeaders().getCacheControl())
         .contains("private");
     assertThat(server.browser().body("/zh/")).contains(ORIGINAL).doesNotContain("my-hello-fault");
-    assertThat(copy.learner().body("/en/search?q=idempotent"))
+    assertThat(copy.learner().body("/en/search?q=coffee"))
         .has(mainText(" · Distributed Systems"))
         .contains("/en/lessons/" + copy.id())
         .doesNotContain("/en/lessons/hello-fault");
