@@ -1,6 +1,7 @@
 package dev.faultline.stores;
 
 import dev.faultline.redis.RealRedis;
+import dev.faultline.server.fixture.TestServer;
 import dev.faultline.tidy.Prerequisites;
 import java.io.File;
 import java.io.IOException;
@@ -111,7 +112,8 @@ final class RealMariaDb implements AutoCloseable {
             "127.0.0.1:" + port,
             () -> {
               server.toHandle().destroyForcibly();
-              server.onExit().join();
+              // With onExit(), a jailed reaper thread could add a jailed thread to the common pool.
+              TestServer.await(() -> !server.isAlive());
             });
       }
     }
