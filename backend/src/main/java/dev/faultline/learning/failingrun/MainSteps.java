@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /// Selects the steps of a service's failing run that fit the first screen of the result pane.
@@ -22,10 +24,13 @@ final class MainSteps {
   private static final double PADDING_LINES = 0.33;
   private static final double PAUSE_LINES = 1.8;
 
+  private static final Pattern TABLE = Pattern.compile("(?i)\\b(?:FROM|UPDATE|INTO)\\s+(\\w+)");
+
   /// Why a step matters, the strongest reason first.
   private enum Reason {
     FAULT_OR_END,
     REQUEST_OR_RESPONSE,
+    STALE_READ,
     SHARED_WITH_ANOTHER_REQUEST,
     CHANGE_OR_RESUMPTION,
     OWN_CALL,
@@ -60,7 +65,7 @@ final class MainSteps {
   private static Reason reason(List<Row> rows, int index) {
     Row row = rows.get(index);
     List<Row> later = rows.subList(index + 1, rows.size());
-    if (has(row, "fault") || later.isEmpty()) {
+    if (has(row, "fault") || has(row, "delay") || later.isEmpty()) {
       return Reason.FAULT_OR_END;
     }
     // Of a step that repeats, as in a retry or a polling job, the last is enough.
@@ -70,6 +75,9 @@ final class MainSteps {
     }
     if (row.line() == 0 && !has(row, "code")) {
       return Reason.REQUEST_OR_RESPONSE;
+    }
+    if (becomesStale(row, later)) {
+      return Reason.STALE_READ;
     }
     if (row.line() > 0
         && rows.stream()
@@ -83,10 +91,31 @@ final class MainSteps {
         : row.line() > 0 ? Reason.OWN_CALL : Reason.NONE;
   }
 
+  /// Whether another request changes what `row` has read, before the reader's next change.
+  private static boolean becomesStale(Row row, List<Row> later) {
+    List<Row> changes = later.stream().filter(it -> has(it, "change")).toList();
+    return has(row, "code")
+        && !has(row, "change")
+        && changes.stream()
+            .takeWhile(it -> it.column() != row.column())
+            .anyMatch(it -> tableOrKey(it).equalsIgnoreCase(tableOrKey(row)))
+        && later.stream().anyMatch(it -> it.column() == row.column());
+  }
+
+  /// The first table of a statement, or else the key of a Redis command.
+  private static String tableOrKey(Row row) {
+    Matcher table = TABLE.matcher(call(row));
+    return table.find() ? table.group(1) : call(row).replaceFirst("(?s)\\S+ (\\S+).*", "$1");
+  }
+
   /// An estimate of the data that a step uses: a statement's condition, or else the whole call.
   private static String subject(Row row) {
-    String call = row.parts().stream().findFirst().map(Part::text).orElse("");
+    String call = call(row);
     return call.substring(Math.max(0, call.lastIndexOf(" WHERE ")));
+  }
+
+  private static String call(Row row) {
+    return row.parts().stream().findFirst().map(Part::text).orElse("");
   }
 
   private static boolean has(Row row, String kind) {

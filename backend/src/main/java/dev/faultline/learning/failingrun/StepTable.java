@@ -65,7 +65,7 @@ public record StepTable(
 
   /// One sentence of a step.
   ///
-  /// @param kind a [Step.Kind] in lower case
+  /// @param kind a [Step.Kind] in lower case, or `delay`: a slow call needs no fault
   public record Part(String kind, String text) {}
 
   /// A call that has not happened yet.
@@ -152,7 +152,10 @@ public record StepTable(
           case RESULT -> part.text().key().equals("step.waits") ? withNames : messages;
           case ACTION, FAULT, NOTE, CHOICE -> withNames;
         };
-    return new Part(part.kind().name().toLowerCase(Locale.ROOT), renderer.render(part.text()));
+    boolean isDelay = part.text().key().equals("fault.delay");
+    return new Part(
+        isDelay ? "delay" : part.kind().name().toLowerCase(Locale.ROOT),
+        renderer.render(part.text()));
   }
 
   private static String seconds(TraceEvent event) {

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StepTableTest {
 
@@ -103,6 +105,41 @@ class StepTableTest {
     assertThat(table(Locale.ENGLISH).mainRows()).contains(0, 5, 20, 79).hasSizeLessThan(25);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "SELECT used FROM tokens WHERE token = 'a', UPDATE tokens SET used = TRUE WHERE id = 7",
+    "GET price:1, SET price:1 20"
+  })
+  void mainRowsKeepAReadThatAnotherRequestMakesStale(String read, String write) {
+    query(0, 0, "SELECT revoked FROM sessions WHERE id = 0");
+    query(0, 0, read);
+    addStep(
+        1,
+        0,
+        TraceEvent.Kind.EXECUTE,
+        new Step.Part(Step.Kind.CODE, Sentence.of("step.code", write)),
+        new Step.Part(Step.Kind.CHANGE, Sentence.of("change.changed", "it", "old", "new")));
+    for (int i = 0; i < 40; i++) {
+      query(i % 2, 0, "SELECT revoked FROM sessions WHERE id = " + (1 + i / 2));
+    }
+
+    assertThat(table(Locale.ENGLISH).mainRows()).contains(1).doesNotContain(0);
+  }
+
+  @Test
+  void delayIsAMainRowButIsNotCalledAFault() {
+    add(0, 0, TraceEvent.Kind.EXECUTE, Step.Kind.FAULT, Sentence.of("fault.delay", 28));
+    for (int i = 1; i < 80; i++) {
+      query(0, 0, "SELECT " + i);
+    }
+
+    StepTable table = table(Locale.ENGLISH);
+
+    assertThat(table.rows().getFirst().parts())
+        .containsExactly(new StepTable.Part("delay", "Stands still for 28 ms."));
+    assertThat(table.mainRows()).contains(0);
+  }
+
   private void arrive(long micros) {
     add(0, micros, TraceEvent.Kind.CLIENT, Step.Kind.ACTION, Sentence.of("sale.buys", 1, 1));
   }
@@ -112,7 +149,11 @@ class StepTableTest {
   }
 
   private void add(int request, long micros, TraceEvent.Kind event, Step.Kind kind, Sentence text) {
-    Step step = new Step(1, "MySale.java", 9, List.of(new Step.Part(kind, text)));
+    addStep(request, micros, event, new Step.Part(kind, text));
+  }
+
+  private void addStep(int request, long micros, TraceEvent.Kind event, Step.Part... parts) {
+    Step step = new Step(1, "MySale.java", 9, List.of(parts));
     events.add(new TraceEvent(micros, event, request, -1, -1, "", StepCodec.write(step)));
   }
 

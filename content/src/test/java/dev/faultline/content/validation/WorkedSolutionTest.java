@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.content.ShippedContent;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.ExerciseStageText;
+import dev.faultline.engine.spring.SpringSubmission;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
@@ -59,8 +60,16 @@ class WorkedSolutionTest {
   }
 
   private static List<Verdict> grade(Exercise exercise, int families, SourceFile solution) {
-    Submission submission =
-        new Submission(exercise.spec().upTo(families), List.of(solution), Submission.Mode.SUBMIT);
-    return Judges.shared().gradeUnder(ExerciseValidator.fixedSecrets(3), submission, AUTHOR);
+    // A stage of a Spring exercise describes a mistake in the code, so Run must show it too.
+    List<Submission.Mode> modes =
+        SpringSubmission.isEngine(exercise.spec().engine())
+            ? List.of(Submission.Mode.RUN, Submission.Mode.SUBMIT)
+            : List.of(Submission.Mode.SUBMIT);
+    return modes.stream()
+        .map(it -> new Submission(exercise.spec().upTo(families), List.of(solution), it))
+        .flatMap(
+            it ->
+                Judges.shared().gradeUnder(ExerciseValidator.fixedSecrets(3), it, AUTHOR).stream())
+        .toList();
   }
 }
