@@ -170,7 +170,7 @@ stages:
       - zh: 不知道结果就抛出异常。确认重试用的键和第一次相同。
         en: If you do not know the result, throw. Make sure that the retry has the same key as the first attempt.
     families:
-      - { id: timeouts, visible: 3, hidden: 397, points: 30 }
+      - { id: timeouts, visible: 25, hidden: 375, points: 30 }
   - title: { zh: 顾客走了，订单却没记上, en: The customer leaves and the order stays unpaid }
     task:
       zh: |
@@ -226,7 +226,7 @@ stages:
       - zh: 用 `@Scheduled` 任务去问支付平台。要一直问下去：超时的扣款可能一分钟之后才生效。
         en: Ask the provider from a `@Scheduled` job. Keep asking, since a charge that timed out can take effect a minute later.
     families:
-      - { id: walks-away, visible: 3, hidden: 597, points: 40 }
+      - { id: walks-away, visible: 35, hidden: 565, points: 40 }
 wrong:
   MakesANewKey:
     breaks: once

@@ -162,7 +162,7 @@ stages:
       - zh: 加锁的顺序不要取决于转账的方向，比如按 ID 排序。
         en: Lock in an order that does not depend on the direction, such as by id.
     families:
-      - { id: both-ways, visible: 3, hidden: 397, points: 30 }
+      - { id: both-ways, visible: 20, hidden: 380, points: 30 }
   - title: { zh: 重试又转了一次, en: A retry pays again }
     task:
       zh: |

@@ -226,7 +226,7 @@ stages:
         en: Forget a message only after it is published, and mark one as handled only in the transaction that ships. Ids do not commit in order, so do not page by id.
     families:
       - { id: slow, visible: 3, hidden: 297, points: 10 }
-      - { id: outage, visible: 3, hidden: 497, points: 30 }
+      - { id: outage, visible: 45, hidden: 955, points: 30 }
 wrong:
   ShipsWithoutAMessage:
     breaks: real

@@ -158,7 +158,7 @@ stages:
       - zh: 先执行带条件的更新，再根据更新之后的状态决定要不要退款。
         en: Try the conditional update first. Decide about the refund from the status after it.
     families:
-      - { id: last-second, visible: 3, hidden: 297, points: 30 }
+      - { id: last-second, visible: 35, hidden: 265, points: 30 }
   - title: { zh: 付了一次，退了两次, en: "One payment, two refunds" }
     task:
       zh: |
@@ -216,7 +216,7 @@ stages:
       - zh: 一个订单只用一个键。更新没有修改任何行，也可能是因为订单已经支付过了。
         en: Use one key for each order. An update that changes no row can also mean that the order is paid already.
     families:
-      - { id: outage, visible: 3, hidden: 597, points: 40 }
+      - { id: outage, visible: 25, hidden: 575, points: 40 }
 wrong:
   CancelsAgain:
     breaks: stock

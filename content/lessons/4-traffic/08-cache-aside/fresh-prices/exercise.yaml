@@ -169,7 +169,7 @@ stages:
       - zh: 读库之前，先在这个键上留一个只属于自己的标记。检查标记和写入价格必须是一个原子操作，所以要用 Lua 脚本。
         en: Before the query, leave a mark of your own in the key. Checking the mark and storing the price must be one atomic step, so use a Lua script.
     families:
-      - { id: slow-reader, visible: 3, hidden: 597, points: 30 }
+      - { id: slow-reader, visible: 45, hidden: 555, points: 30 }
   - title: { zh: 改价的消息没传到缓存, en: The cache misses a change }
     task:
       zh: |
@@ -229,7 +229,7 @@ stages:
       - zh: 在同一个事务里记下哪件商品改过价，交给定时任务处理。Redis 确认之后，才能删掉这条记录。
         en: In the same transaction, record which item has changed, and let a scheduled job act on it. Remove the record only after Redis has confirmed.
     families:
-      - { id: lost-calls, visible: 3, hidden: 1797, points: 40 }
+      - { id: lost-calls, visible: 45, hidden: 1755, points: 40 }
 wrong:
   DeletesOnceAfterTheCommit: { breaks: fresh, stage: 1 }
   ExpiresInFiveSeconds:

@@ -210,7 +210,7 @@ stages:
       - zh: 只根据从数据库读到的结果抛出 `InvalidGrantException`，其他异常照常抛出。
         en: Throw `InvalidGrantException` only for what you have read from the database, and let other exceptions escape.
     families:
-      - { id: outage, visible: 3, hidden: 397, points: 40 }
+      - { id: outage, visible: 10, hidden: 390, points: 40 }
 wrong:
   LocksOneInstance: { breaks: single, stage: 1 }
   LocksWithoutATransaction:
