@@ -67,9 +67,8 @@ class WorkedSolutionTest {
             : List.of(Submission.Mode.SUBMIT);
     return modes.stream()
         .map(it -> new Submission(exercise.spec().upTo(families), List.of(solution), it))
-        .flatMap(
-            it ->
-                Judges.shared().gradeUnder(ExerciseValidator.fixedSecrets(3), it, AUTHOR).stream())
+        .flatMap(it ->
+            Judges.shared().gradeUnder(ExerciseValidator.fixedSecrets(3), it, AUTHOR).stream())
         .toList();
   }
 }
