@@ -3,9 +3,12 @@ package dev.faultline.learning.failingrun;
 import dev.faultline.learning.failingrun.StepTable.Part;
 import dev.faultline.learning.failingrun.StepTable.Row;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -30,7 +33,7 @@ final class MainSteps {
   private enum Reason {
     FAULT_OR_END,
     REQUEST_OR_RESPONSE,
-    STALE_READ,
+    RACE,
     SHARED_WITH_ANOTHER_REQUEST,
     CHANGE_OR_RESUMPTION,
     OWN_CALL,
@@ -41,8 +44,9 @@ final class MainSteps {
 
   /// The indices of the selected `rows`. Among equally important steps, later ones are preferred.
   static Set<Integer> of(List<Row> rows) {
+    Set<Integer> races = races(rows);
     List<Reason> reasons =
-        IntStream.range(0, rows.size()).mapToObj(it -> reason(rows, it)).toList();
+        IntStream.range(0, rows.size()).mapToObj(it -> reason(rows, it, races)).toList();
     List<Integer> ranked =
         IntStream.range(0, rows.size())
             .boxed()
@@ -62,7 +66,7 @@ final class MainSteps {
     return selected;
   }
 
-  private static Reason reason(List<Row> rows, int index) {
+  private static Reason reason(List<Row> rows, int index, Set<Integer> races) {
     Row row = rows.get(index);
     List<Row> later = rows.subList(index + 1, rows.size());
     if (has(row, "fault") || has(row, "delay") || later.isEmpty()) {
@@ -76,8 +80,8 @@ final class MainSteps {
     if (row.line() == 0 && !has(row, "code")) {
       return Reason.REQUEST_OR_RESPONSE;
     }
-    if (becomesStale(row, later)) {
-      return Reason.STALE_READ;
+    if (races.contains(index)) {
+      return Reason.RACE;
     }
     if (row.line() > 0
         && rows.stream()
@@ -91,15 +95,40 @@ final class MainSteps {
         : row.line() > 0 ? Reason.OWN_CALL : Reason.NONE;
   }
 
-  /// Whether another request changes what `row` has read, before the reader's next change.
-  private static boolean becomesStale(Row row, List<Row> later) {
-    List<Row> changes = later.stream().filter(it -> has(it, "change")).toList();
-    return has(row, "code")
-        && !has(row, "change")
-        && changes.stream()
-            .takeWhile(it -> it.column() != row.column())
-            .anyMatch(it -> tableOrKey(it).equalsIgnoreCase(tableOrKey(row)))
-        && later.stream().anyMatch(it -> it.column() == row.column());
+  /// The indices of the reads that become stale, and of the changes that make them so.
+  private static Set<Integer> races(List<Row> rows) {
+    Set<Integer> races = new HashSet<>();
+    for (int read = 0; read < rows.size(); read++) {
+      OptionalInt change = missedChange(rows, read);
+      if (change.isPresent()) {
+        races.add(read);
+        races.add(change.getAsInt());
+      }
+    }
+    return races;
+  }
+
+  /// The first change by another request that row `index` cannot see, although it is made before
+  /// the reader's own next change.
+  private static OptionalInt missedChange(List<Row> rows, int index) {
+    Row read = rows.get(index);
+    if (!has(read, "code") || has(read, "change") || next(rows, index, _ -> true).isEmpty()) {
+      return OptionalInt.empty();
+    }
+    String data = tableOrKey(read);
+    return IntStream.range(0, next(rows, index, it -> has(it, "change")).orElse(rows.size()))
+        .filter(it -> rows.get(it).column() != read.column() && has(rows.get(it), "change"))
+        .filter(it -> tableOrKey(rows.get(it)).equalsIgnoreCase(data))
+        .filter(it -> next(rows, it, row -> call(row).equals("COMMIT")).orElse(it) > index)
+        .findFirst();
+  }
+
+  /// The first `wanted` step after row `index` in the same request.
+  private static OptionalInt next(List<Row> rows, int index, Predicate<Row> wanted) {
+    return IntStream.range(index + 1, rows.size())
+        .filter(it -> rows.get(it).column() == rows.get(index).column())
+        .filter(it -> wanted.test(rows.get(it)))
+        .findFirst();
   }
 
   /// The first table of a statement, or else the key of a Redis command.

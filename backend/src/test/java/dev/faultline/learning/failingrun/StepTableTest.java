@@ -110,20 +110,25 @@ class StepTableTest {
     "SELECT used FROM tokens WHERE token = 'a', UPDATE tokens SET used = TRUE WHERE id = 7",
     "GET price:1, SET price:1 20"
   })
-  void mainRowsKeepAReadThatAnotherRequestMakesStale(String read, String write) {
+  void mainRowsKeepAStaleReadAndTheChangeThatOvertookIt(String read, String write) {
     query(0, 0, "SELECT revoked FROM sessions WHERE id = 0");
     query(0, 0, read);
-    addStep(
-        1,
-        0,
-        TraceEvent.Kind.EXECUTE,
-        new Step.Part(Step.Kind.CODE, Sentence.of("step.code", write)),
-        new Step.Part(Step.Kind.CHANGE, Sentence.of("change.changed", "it", "old", "new")));
-    for (int i = 0; i < 40; i++) {
-      query(i % 2, 0, "SELECT revoked FROM sessions WHERE id = " + (1 + i / 2));
-    }
+    change(1, write);
+    fillTheScreen();
 
-    assertThat(table(Locale.ENGLISH).mainRows()).contains(1).doesNotContain(0);
+    assertThat(table(Locale.ENGLISH).mainRows()).contains(1, 2).doesNotContain(0);
+  }
+
+  @Test
+  void mainRowsKeepTheUncommittedChangeThatAReadMisses() {
+    change(1, "UPDATE tokens SET used = TRUE WHERE id = 6");
+    query(1, 0, "COMMIT");
+    change(1, "UPDATE tokens SET used = TRUE WHERE id = 7");
+    query(0, 0, "SELECT used FROM tokens WHERE token = 'a'");
+    query(1, 0, "COMMIT");
+    fillTheScreen();
+
+    assertThat(table(Locale.ENGLISH).mainRows()).contains(2, 3).doesNotContain(0);
   }
 
   @Test
@@ -138,6 +143,21 @@ class StepTableTest {
     assertThat(table.rows().getFirst().parts())
         .containsExactly(new StepTable.Part("delay", "Stands still for 28 ms."));
     assertThat(table.mainRows()).contains(0);
+  }
+
+  private void change(int request, String call) {
+    addStep(
+        request,
+        0,
+        TraceEvent.Kind.EXECUTE,
+        new Step.Part(Step.Kind.CODE, Sentence.of("step.code", call)),
+        new Step.Part(Step.Kind.CHANGE, Sentence.of("change.changed", "it", "old", "new")));
+  }
+
+  private void fillTheScreen() {
+    for (int i = 0; i < 40; i++) {
+      query(i % 2, 0, "SELECT revoked FROM sessions WHERE id = " + (1 + i / 2));
+    }
   }
 
   private void arrive(long micros) {
