@@ -65,7 +65,7 @@ public final class MeteringInstrumenter {
       desugar(node);
       DeterministicHashCodeInjector.add(node, classes);
       ConstructorReferenceRewriter.rewrite(node);
-      node.methods.forEach(MeteringInstrumenter::enableAssertions);
+      node.methods.forEach(method -> setAssertions(method, /* isEnabled= */ true));
       node.methods.forEach(method -> redirects.apply(method, exempt));
     }
     for (ClassNode node : classes) {
@@ -110,14 +110,14 @@ public final class MeteringInstrumenter {
     }
   }
 
-  /// Makes `assert` statements run whatever the options of the virtual machine are.
-  private static void enableAssertions(MethodNode method) {
+  /// Decides whether `assert` statements run, whatever the options of the virtual machine are.
+  public static void setAssertions(MethodNode method, boolean isEnabled) {
     for (AbstractInsnNode instruction : method.instructions.toArray()) {
       if (instruction instanceof MethodInsnNode call
           && call.owner.equals("java/lang/Class")
           && call.name.equals("desiredAssertionStatus")) {
         method.instructions.insertBefore(call, new InsnNode(Opcodes.POP));
-        method.instructions.set(call, BytecodeSnippets.push(1));
+        method.instructions.set(call, BytecodeSnippets.push(isEnabled ? 1 : 0));
       }
     }
   }

@@ -75,6 +75,7 @@ public final class MeteredJdkGenerator {
     Map<String, byte[]> files = new TreeMap<>();
     MeteredJdkRemapper remapper = new MeteredJdkRemapper(index, List.of());
     for (ClassNode node : nodes) {
+      node.methods.forEach(it -> MeteringInstrumenter.setAssertions(it, /* isEnabled= */ false));
       ClassNode renamed = remapper.apply(node);
       if (!node.name.equals(PrintInstrumenter.WRAPPERS)) {
         MeteringInstrumenter.charge(renamed, Set.of(), /* isTrusted= */ true);

@@ -92,10 +92,17 @@ public final class Compiled {
 
   /// Instantiates `Sample` from these classes.
   public static Supplier<?> load(List<CompiledClassFile> classes) {
+    return load(classes, /* withAssertions= */ false);
+  }
+
+  /// The same, as in a JVM that was started with `-ea` or without it.
+  static Supplier<?> load(List<CompiledClassFile> classes, boolean withAssertions) {
     Map<String, byte[]> bytes = MeteredJdkFixture.classes();
     classes.forEach(file -> bytes.put(file.name(), file.bytes()));
+    StrategyLoader loader = new StrategyLoader(bytes);
+    loader.setDefaultAssertionStatus(withAssertions);
     try {
-      var constructor = new StrategyLoader(bytes).loadClass("Sample").getDeclaredConstructor();
+      var constructor = loader.loadClass("Sample").getDeclaredConstructor();
       constructor.setAccessible(true);
       return (Supplier<?>) constructor.newInstance();
     } catch (ReflectiveOperationException e) {

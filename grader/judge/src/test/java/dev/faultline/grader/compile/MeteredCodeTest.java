@@ -259,6 +259,20 @@ class MeteredCodeTest {
         .isEqualTo("Sample$Key");
   }
 
+  /// `HashMap` asserts the invariants of a bucket that has become a tree.
+  @Test
+  void stepCountIgnoresTheJvmsAssertionOption() {
+    Program program =
+        members(
+            "tree",
+            "static class Key {}",
+            "Set<Key> keys = new HashSet<>(); while (keys.size() < 20) keys.add(new Key()); return \"\";");
+    List<CompiledClassFile> classes = Compiled.metered(program.source());
+
+    assertThat(steps(Compiled.load(classes, /* withAssertions= */ true)))
+        .isEqualTo(steps(Compiled.load(classes, /* withAssertions= */ false)));
+  }
+
   static Program body(String name, String body) {
     return members(name, "", body);
   }
@@ -284,6 +298,11 @@ class MeteredCodeTest {
   private static Object run(Program program) {
     Meter.begin(BUDGET);
     return Compiled.load(Compiled.metered(program.source())).get();
+  }
+
+  private static List<Object> steps(Supplier<?> sample) {
+    Meter.begin(BUDGET);
+    return List.of(sample.get(), Meter.used());
   }
 
   private static List<Object> steps(Program program) {
