@@ -269,8 +269,8 @@ class MeteredCodeTest {
             "Set<Key> keys = new HashSet<>(); while (keys.size() < 20) keys.add(new Key()); return \"\";");
     List<CompiledClassFile> classes = Compiled.metered(program.source());
 
-    assertThat(steps(Compiled.load(classes, /* withAssertions= */ true)))
-        .isEqualTo(steps(Compiled.load(classes, /* withAssertions= */ false)));
+    assertThat(steps(classes, /* withAssertions= */ true))
+        .isEqualTo(steps(classes, /* withAssertions= */ false));
   }
 
   static Program body(String name, String body) {
@@ -300,9 +300,9 @@ class MeteredCodeTest {
     return Compiled.load(Compiled.metered(program.source())).get();
   }
 
-  private static List<Object> steps(Supplier<?> sample) {
+  private static List<Object> steps(List<CompiledClassFile> classes, boolean withAssertions) {
     Meter.begin(BUDGET);
-    return List.of(sample.get(), Meter.used());
+    return List.of(Compiled.load(classes, withAssertions).get(), Meter.used());
   }
 
   private static List<Object> steps(Program program) {
