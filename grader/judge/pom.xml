@@ -105,6 +105,8 @@
               </targetClasses>
               <targetTests>
                 <param>dev.faultline.grader.VerifierDefenceTest</param>
+                <param>dev.faultline.grader.SpringVerifierTest</param>
+                <param>dev.faultline.grader.language.EditorDiagnosticsTest</param>
                 <param>dev.faultline.grader.verify.*Test</param>
                 <param>dev.faultline.grader.meter.*Test</param>
                 <param>dev.faultline.grader.compile.*Test</param>

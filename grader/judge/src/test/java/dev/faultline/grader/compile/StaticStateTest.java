@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.runner.CompiledClassFile;
 import dev.faultline.sim.metering.NodeStatics;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,11 +36,60 @@ class StaticStateTest {
         .contains(NodeStatics.HOLDER_CLASS);
   }
 
-  @Test
-  void constantsAreNotRewritten() {
-    assertThat(Compiled.metered(source("static final List<Integer> ALL = List.of(1);")))
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "X = List.of(new StringBuilder());",
+        "X = List.of(new int[1]);",
+        "X = List.<Object>of(new Object[] {1, new StringBuilder()});",
+        "X = List.<int[]>of(new int[][] {{1}});",
+        "X = List.of(new StringBuilder[] {new StringBuilder()});",
+        "X = Map.ofEntries(Map.entry(1, new StringBuilder()));",
+        "X = Arrays.asList(1, 2);",
+        "X = List.of(Arrays.asList(1, 2));",
+        "X = new String[0];",
+        "X = Math.abs(1) == 1 ? List.of() : new ArrayList<>();",
+        "X = Math.abs(1) == 1 ? new ArrayList<>() : List.of();",
+        "if (Math.abs(1) == 1) X = List.of(); else X = new ArrayList<>();",
+        "Object[] cells = {1}; cells[0] = new StringBuilder(); X = List.of(cells);",
+        "Object[] cells = {1}; Arrays.fill(cells, new StringBuilder()); X = List.of(cells);",
+        "int[] count = {0}; X = (IntSupplier) () -> count[0]++;",
+        "int[] count = {0}; X = Comparator.<String>comparingInt(it -> count[0]++);",
+        "Supplier<List<String>> empty = ArrayList::new; X = empty.get();"
+      })
+  void valueThatHidesMutableStateMovesToAHolder(String initialiser) {
+    assertThat(classesWithInitialiser(initialiser)).contains(NodeStatics.HOLDER_CLASS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "X = List.of(1);",
+        "X = new Object();",
+        "X = List.of(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);",
+        "X = Map.ofEntries(Map.entry(1, List.of(2)));",
+        "String[] names = new String[0]; X = List.of(names);",
+        "X = Math.abs(1) == 1 ? List.of(1) : List.of(2);",
+        "int step = Math.abs(2); X = (IntSupplier) () -> step;",
+        "X = Comparator.comparing(String::length).reversed();",
+        "X = Map.Entry.<Integer, String>comparingByKey();",
+        "X = List.of(NAMES);"
+      })
+  void constantsAreNotRewritten(String initialiser) {
+    assertThat(classesWithInitialiser(initialiser)).containsExactly("Sample");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "static final int COUNT = Math.abs(1);",
+        "enum Mode { ON } static final Mode MODE = Mode.ON;",
+        "record Chain(String name, Chain next) {} static final Chain ONE = new Chain(null, null);"
+      })
+  void fieldOfAnImmutableTypeIsNotRewritten(String members) {
+    assertThat(Compiled.metered(source(members)))
         .extracting(CompiledClassFile::name)
-        .containsExactly("Sample");
+        .doesNotContain(NodeStatics.HOLDER_CLASS);
   }
 
   @Test
@@ -78,6 +128,17 @@ class StaticStateTest {
         .doesNotContain("module", "remedy");
   }
 
+  private static List<String> classesWithInitialiser(String initialiser) {
+    String members =
+        """
+        static final List<String> NAMES = List.of("a");
+        static final Object X;
+        static { %s }
+        """
+            .formatted(initialiser);
+    return Compiled.metered(source(members)).stream().map(CompiledClassFile::name).toList();
+  }
+
   private static CompileReply reply(String members) {
     return Compiled.reply(new CompilerSource("Sample.java", source(members)));
   }
@@ -87,7 +148,8 @@ class StaticStateTest {
     import dev.faultline.api.*;
     import dev.faultline.engine.consensus.api.*;
     import java.util.*;
-    class Sample implements java.util.function.Supplier<String> {
+    import java.util.function.*;
+    class Sample implements Supplier<String> {
       %s
       public String get() { return ""; }
     }
