@@ -26,6 +26,8 @@ class SpringVerifierTest {
       textBlock =
           """
           @Value("#{T(java.lang.Runtime).getRuntime()}") Object run;         | annotation.Value
+          @Autowired void set(@Value("#{1}") Object value) {}                | annotation.Value
+          @org.springframework.stereotype.Service("#{1}") static class B {}  | Service(value)
           @TransactionalEventListener(condition = "true") void on(Long e) {} | (condition)
           @Scheduled(cron = "${user.home}") void job() {}                    | Scheduled(cron)
           @Autowired @Qualifier("#{1}") JdbcTemplate other;                  | Qualifier(value)
