@@ -15,7 +15,6 @@ import dev.faultline.server.fixture.TestTeams;
 import dev.faultline.server.fixture.TestTerm;
 import dev.faultline.teaching.course.CourseChangeTable;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;
@@ -39,8 +38,7 @@ class StaffChangeTest {
     report.release();
     String mistyped = term.in(-60);
 
-    TestChange change =
-        TestChange.edit(report, TestChange.revision(term), "opens", opens, "due", mistyped);
+    TestChange change = TestChange.edit(report, TestChange.revision(term), "due", mistyped);
 
     assertThat(change.effects())
         .contains(
@@ -186,9 +184,11 @@ class StaffChangeTest {
     TestTerm cleo = term.withNewLearner("Cleo");
     term.moveTo(report.assignment(), "Red");
     cleo.moveTo(report.assignment(), "Blue");
-    String first = minutesDuring(() -> report.answer(cleo, "Blue's report"));
+    String first = term.in(0);
+    report.answer(cleo, "Blue's report");
     term.waitMinutes(5);
-    String second = minutesDuring(() -> report.answer(term, "Red's report"));
+    String second = term.in(0);
+    report.answer(term, "Red's report");
     report.mark(cleo, "adjustment", "9");
     report.mark(term, "adjustment", "3");
 
@@ -197,11 +197,9 @@ class StaffChangeTest {
     assertThat(preview).has(mainText("get no number until the mark is released"));
     assertThat(TestChange.effectsIn(preview))
         .contains("Lab 1 · Report · Mark: 9 / 10 (not released) → 3 / 10 (not released) Cleo")
-        .anyMatch(
-            Pattern.compile(
-                    "Lab 1 · Report · The work that counts: %s · Cleo → %s · Lea Cleo"
-                        .formatted(first, second))
-                .asMatchPredicate())
+        .contains(
+            "Lab 1 · Report · The work that counts: %s · Cleo → %s · Lea Cleo"
+                .formatted(first, second))
         .noneMatch(it -> it.contains("Attempts"));
   }
 
@@ -344,12 +342,5 @@ class StaffChangeTest {
         .has(elementWithText("b", "77"));
     assertThat(term.teacher().body(term.page() + "/gradebook.csv?unfinished=true&held=true"))
         .doesNotContain(",77", ",7.7");
-  }
-
-  /// Runs `action`, and returns a pattern for the minute in which it began or ended.
-  private String minutesDuring(Runnable action) {
-    String began = term.in(0);
-    action.run();
-    return "(" + began + "|" + term.in(0) + ")";
   }
 }

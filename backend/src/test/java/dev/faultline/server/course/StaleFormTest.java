@@ -71,6 +71,7 @@ class StaleFormTest {
     term.setFreeLateDays("2");
     report.answer(term, "Because.");
     report.mark(term, "adjustment", "8");
+    term.waitMinutes(1);
 
     assertThat(TestChange.edit(report, oldTab, "title", "Renamed").status()).isEqualTo(303);
   }
