@@ -37,7 +37,7 @@ class LargeLessonTest extends WithServer {
   }
 
   @ParameterizedTest
-  @CsvSource({"long heading, 120000", "quizzes, 70000"})
+  @CsvSource({"long heading, 120000", "title, 120000", "quizzes, 70000"})
   void isRendered(String construct, int size) {
     assertThat(draft.saveLesson(LargeMarkdown.text(construct, size)).errors()).isEmpty();
   }

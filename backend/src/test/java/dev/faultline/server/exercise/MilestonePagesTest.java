@@ -11,6 +11,7 @@ import dev.faultline.infrastructure.visitor.UserRecords;
 import dev.faultline.learning.coursework.SolutionRevealTable;
 import dev.faultline.server.fixture.Browser;
 import dev.faultline.server.fixture.CustomLesson;
+import dev.faultline.server.fixture.Html;
 import dev.faultline.server.fixture.TestAuthor;
 import dev.faultline.server.fixture.TestProject;
 import dev.faultline.server.fixture.TestTerm;
@@ -58,6 +59,15 @@ class MilestonePagesTest extends WithServer {
     term.waitMinutes(1);
     save(project.first(), "class Newer {}");
     assertThat(learner.body(second + "/files")).has(mainText("draft of “Counter”", "class Newer"));
+  }
+
+  @Test
+  void longFileOpensWholeInThePlainEditor() {
+    String source = "\nclass MyCounter {}\n" + "// <b> | ${a}\n".repeat(10_000);
+    save(project.second(), source);
+
+    assertThat(Html.first(learner.body(second + "/files"), "textarea").wholeText())
+        .endsWith(source);
   }
 
   @Test

@@ -80,6 +80,14 @@ class OwnServicePagesTest {
   }
 
   @Test
+  void longServiceOpensWhole() {
+    String source = SHOP + "// A comment.\n".repeat(10_000);
+
+    assertThat(Html.first(author.body(check(author, source)), "textarea.source").wholeText())
+        .endsWith(source);
+  }
+
+  @Test
   void onlyItsAuthorChangesSharesOrDeletesAService() {
     String broken = SHOP.replace("n + 1", "zzz");
     String address = check(author, broken);
