@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.Random;
+import org.h2.mvstore.DataUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +23,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 class LastCommitRecoveryTest {
 
   private static final int COMMITS = 50;
+  private static final int BLOCK_BYTES = 4096;
 
   @TempDir private Path data;
 
@@ -37,9 +41,34 @@ class LastCommitRecoveryTest {
         String body = "x".repeat(random.nextInt(9_000));
         jdbc(writer).sql("insert into note values (?)").param(body).update();
 
-        assertThat(rowsInACopy()).isEqualTo(rows);
+        assertThat(rowsIn(Files.readAllBytes(EmbeddedDatabase.file(data)))).isEqualTo(rows);
       }
     }
+  }
+
+  /// Compaction leaves such a copy behind, and a write that a crash interrupts destroys the chunk.
+  @Test
+  void overwrittenChunkWithACopyElsewhereCostsNoCommit() throws Exception {
+    Random random = new Random(1);
+    int checkedCount = 0;
+    try (Connection writer = connect()) {
+      LegacyH2Recovery.markAsCurrent(writer);
+      jdbc(writer).sql("create table note (body varchar)").update();
+
+      for (int rows = 1; rows <= COMMITS; rows++) {
+        String body = "x".repeat(random.nextInt(9_000));
+        jdbc(writer).sql("insert into note values (?)").param(body).update();
+        byte[] file = Files.readAllBytes(EmbeddedDatabase.file(data));
+
+        for (String entry : EmbeddedDatabase.store(writer).getLayoutMap().values()) {
+          if (entry.contains(",livePages:0,")) {
+            assertThat(rowsIn(withChunkAtTheEnd(file, entry))).as(entry).isEqualTo(rows);
+            checkedCount++;
+          }
+        }
+      }
+    }
+    assertThat(checkedCount).isPositive();
   }
 
   /// `shutdownImmediately` closes the file as H2 does after a failed write.
@@ -82,12 +111,23 @@ class LastCommitRecoveryTest {
     return DatabaseFile.in(data).connect(";RETENTION_TIME=0");
   }
 
-  private int rowsInACopy() throws Exception {
+  private int rowsIn(byte[] file) throws Exception {
     Path copy = Files.createTempDirectory(data, "copy");
-    Files.copy(EmbeddedDatabase.file(data), EmbeddedDatabase.file(copy));
+    Files.write(EmbeddedDatabase.file(copy), file);
     try (Connection connection = EmbeddedDatabase.openReadOnly(copy)) {
       return jdbc(connection).sql("select body from note").query(String.class).list().size();
     }
+  }
+
+  /// Moves the chunk that `entry` describes. The file's list of chunks keeps the old position.
+  private static byte[] withChunkAtTheEnd(byte[] file, String entry) {
+    Map<String, String> chunk = DataUtils.parseMap(entry);
+    int start = (int) DataUtils.readHexLong(chunk, "block", 0) * BLOCK_BYTES;
+    int length = (int) DataUtils.readHexLong(chunk, "len", 0) * BLOCK_BYTES;
+    byte[] changed = Arrays.copyOf(file, file.length + length);
+    System.arraycopy(file, start, changed, file.length, length);
+    Arrays.fill(changed, start, start + length, (byte) 0);
+    return changed;
   }
 
   private static JdbcClient jdbc(Connection connection) {
