@@ -1,9 +1,13 @@
 package dev.faultline.infrastructure.storage;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.util.Optional;
+import org.h2.mvstore.DataUtils;
 import org.h2.store.fs.FileBaseDefault;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
@@ -15,12 +19,22 @@ import org.h2.store.fs.FilePathWrapper;
 /// and has no checksum for what lies between. A disk may persist the sectors of a write in any
 /// order, so the footer is written only after the rest has been forced. Earlier writes are forced
 /// first, because the new chunk may overwrite one that only they have made obsolete.
+///
+/// H2 also sets the [CleanMark] before the last chunk has been forced, and removes it only after
+/// the next one has been written. Here it is on the disk only while it is true.
 public final class OrderedFileSystem extends FilePathWrapper {
 
   private static final String SCHEME = "ordered";
 
   /// The smallest unit that a disk writes atomically. A chunk's footer fits into one.
   private static final int SECTOR_BYTES = 512;
+
+  /// Chunks start at multiples of this. The first blocks each hold a copy of the file's header.
+  private static final int BLOCK_BYTES = 4096;
+
+  private static final int HEADER_COPIES = 2;
+
+  private static final String CHUNK_START = "chunk:";
 
   static {
     FilePath.register(new OrderedFileSystem());
@@ -50,6 +64,8 @@ public final class OrderedFileSystem extends FilePathWrapper {
     /// True at first, because a killed process may have left writes in the system's cache.
     private boolean hasUnforcedWrites = true;
 
+    private boolean mayBeMarkedAsClean = true;
+
     OrderedChannel(FileChannel file) {
       this.file = file;
     }
@@ -57,14 +73,11 @@ public final class OrderedFileSystem extends FilePathWrapper {
     @Override
     public synchronized int write(ByteBuffer bytes, long position) throws IOException {
       int length = bytes.remaining();
-      // The file's own header, at position 0, has checksums.
-      int bodyLength = position == 0 ? 0 : Math.max(0, length - SECTOR_BYTES);
-      if (bodyLength > 0) {
-        force(/* metaData= */ true);
-        writeFully(bytes.slice(bytes.position(), bodyLength), position);
-        force(/* metaData= */ true);
+      if (position == 0) {
+        writeHeader(bytes);
+      } else {
+        writeChunk(bytes, position);
       }
-      writeFully(bytes.position(bytes.position() + bodyLength), position + bodyLength);
       return length;
     }
 
@@ -95,6 +108,7 @@ public final class OrderedFileSystem extends FilePathWrapper {
 
     @Override
     protected synchronized void implTruncate(long size) throws IOException {
+      removeCleanMark();
       hasUnforcedWrites = true;
       file.truncate(size);
     }
@@ -102,6 +116,60 @@ public final class OrderedFileSystem extends FilePathWrapper {
     @Override
     protected void implCloseChannel() throws IOException {
       file.close();
+    }
+
+    /// Each copy has a checksum, and fits into a sector.
+    private void writeHeader(ByteBuffer bytes) throws IOException {
+      if (CleanMark.isIn(bytes)) {
+        force(/* metaData= */ true);
+        mayBeMarkedAsClean = true;
+      }
+      writeFully(bytes, 0);
+    }
+
+    private void writeChunk(ByteBuffer bytes, long position) throws IOException {
+      int bodyLength = Math.max(0, bytes.remaining() - SECTOR_BYTES);
+      boolean mayFollowAMove = hasUnforcedWrites;
+      removeCleanMark();
+      force(/* metaData= */ true);
+      if (mayFollowAMove) {
+        eraseChunkHeaders(position, position + bodyLength);
+      }
+      writeFully(bytes.slice(bytes.position(), bodyLength), position);
+      force(/* metaData= */ true);
+      writeFully(bytes.position(bytes.position() + bodyLength), position + bodyLength);
+    }
+
+    /// Compaction may move a chunk and at once overwrite its old place, which the last chunk still
+    /// lists. Recovery turns to the copy only if the header in that place is gone.
+    private void eraseChunkHeaders(long start, long end) throws IOException {
+      long existingEnd = Math.min(end, file.size());
+      for (long at = start; at + SECTOR_BYTES <= existingEnd; at += BLOCK_BYTES) {
+        if (ISO_8859_1.decode(sector(at)).toString().startsWith(CHUNK_START)) {
+          writeFully(ByteBuffer.allocate(SECTOR_BYTES), at);
+        }
+      }
+      force(/* metaData= */ true);
+    }
+
+    private void removeCleanMark() throws IOException {
+      if (!mayBeMarkedAsClean || file.size() < HEADER_COPIES * BLOCK_BYTES) {
+        return;
+      }
+      for (long at = 0; at < HEADER_COPIES * BLOCK_BYTES; at += BLOCK_BYTES) {
+        Optional<ByteBuffer> unmarked = CleanMark.removedFrom(sector(at));
+        if (unmarked.isPresent()) {
+          writeFully(unmarked.get(), at);
+        }
+      }
+      force(/* metaData= */ true);
+      mayBeMarkedAsClean = false;
+    }
+
+    private ByteBuffer sector(long position) {
+      ByteBuffer bytes = ByteBuffer.allocate(SECTOR_BYTES);
+      DataUtils.readFully(file, position, bytes);
+      return bytes;
     }
 
     private void writeFully(ByteBuffer bytes, long position) throws IOException {
