@@ -34,7 +34,7 @@ public final class OrderedFileSystem extends FilePathWrapper {
 
   private static final int HEADER_COPIES = 2;
 
-  private static final String CHUNK_START = "chunk:";
+  private static final ByteBuffer CHUNK_START = ISO_8859_1.encode("chunk:").asReadOnlyBuffer();
 
   static {
     FilePath.register(new OrderedFileSystem());
@@ -133,7 +133,7 @@ public final class OrderedFileSystem extends FilePathWrapper {
       removeCleanMark();
       force(/* metaData= */ true);
       if (mayFollowAMove) {
-        eraseChunkHeaders(position, position + bodyLength);
+        eraseChunkHeaders(position, bodyLength);
       }
       writeFully(bytes.slice(bytes.position(), bodyLength), position);
       force(/* metaData= */ true);
@@ -142,11 +142,11 @@ public final class OrderedFileSystem extends FilePathWrapper {
 
     /// Compaction may move a chunk and at once overwrite its old place, which the last chunk still
     /// lists. Recovery turns to the copy only if the header in that place is gone.
-    private void eraseChunkHeaders(long start, long end) throws IOException {
-      long existingEnd = Math.min(end, file.size());
-      for (long at = start; at + SECTOR_BYTES <= existingEnd; at += BLOCK_BYTES) {
-        if (ISO_8859_1.decode(sector(at)).toString().startsWith(CHUNK_START)) {
-          writeFully(ByteBuffer.allocate(SECTOR_BYTES), at);
+    private void eraseChunkHeaders(long position, int length) throws IOException {
+      ByteBuffer old = readFully(position, Math.clamp(file.size() - position, 0, length));
+      for (int at = 0; at + SECTOR_BYTES <= old.limit(); at += BLOCK_BYTES) {
+        if (old.slice(at, CHUNK_START.limit()).equals(CHUNK_START)) {
+          writeFully(ByteBuffer.allocate(SECTOR_BYTES), position + at);
         }
       }
       force(/* metaData= */ true);
@@ -157,7 +157,7 @@ public final class OrderedFileSystem extends FilePathWrapper {
         return;
       }
       for (long at = 0; at < HEADER_COPIES * BLOCK_BYTES; at += BLOCK_BYTES) {
-        Optional<ByteBuffer> unmarked = CleanMark.removedFrom(sector(at));
+        Optional<ByteBuffer> unmarked = CleanMark.removedFrom(readFully(at, SECTOR_BYTES));
         if (unmarked.isPresent()) {
           writeFully(unmarked.get(), at);
         }
@@ -166,9 +166,11 @@ public final class OrderedFileSystem extends FilePathWrapper {
       mayBeMarkedAsClean = false;
     }
 
-    private ByteBuffer sector(long position) {
-      ByteBuffer bytes = ByteBuffer.allocate(SECTOR_BYTES);
-      DataUtils.readFully(file, position, bytes);
+    private ByteBuffer readFully(long position, int length) {
+      ByteBuffer bytes = ByteBuffer.allocate(length);
+      if (length > 0) {
+        DataUtils.readFully(file, position, bytes);
+      }
       return bytes;
     }
 
