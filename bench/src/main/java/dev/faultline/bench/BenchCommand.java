@@ -103,7 +103,7 @@ public final class BenchCommand {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return ExitCode.FAILED;
-    } catch (IOException | ReflectiveOperationException e) {
+    } catch (IOException e) {
       throw new IllegalStateException("a benchmark could not be run", e);
     }
   }
@@ -119,10 +119,10 @@ public final class BenchCommand {
             "--only is %s; give 'bench waits' some of %s".formatted(only, WaitsBenchmark.GROUPS));
       }
     } else if (!only.isEmpty()
-        && !List.of("exercises", "submit", "debugger", "questions", "paired", "alternating")
+        && !List.of("exercises", "submit", "debugger", "questions", "alternating")
             .containsAll(names)) {
       throw new UsageException(
-          "--only goes with 'bench exercises' alone, or with 'bench waits', 'bench submit', 'bench debugger', 'bench questions', 'bench paired' or 'bench alternating'");
+          "--only goes with 'bench exercises' alone, or with 'bench waits', 'bench submit', 'bench debugger', 'bench questions' or 'bench alternating'");
     }
     return only;
   }
@@ -142,10 +142,9 @@ public final class BenchCommand {
   private static Optional<Path> baseline(CommandArguments arguments, List<String> names)
       throws UsageException {
     Optional<Path> folder = arguments.value("--baseline").map(Path::of);
-    if (folder.isPresent() != (names.contains("paired") || names.contains("alternating"))) {
+    if (folder.isPresent() != names.contains("alternating")) {
       throw new UsageException(
-          "'bench %1$s' and --baseline go together: bench %1$s --baseline FOLDER"
-              .formatted(names.contains("alternating") ? "alternating" : "paired"));
+          "'bench alternating' and --baseline go together: bench alternating --baseline FOLDER");
     }
     if (folder.isPresent() && !Files.isExecutable(folder.get().resolve("faultline"))) {
       throw new UsageException(

@@ -1,6 +1,5 @@
 package dev.faultline.bench;
 
-import dev.faultline.bench.fixture.BenchWorkload;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.model.Exercise;
 import java.io.IOException;
@@ -24,62 +23,44 @@ final class BenchmarkRunner {
   /// Those that are run only when they are named.
   static final List<String> OTHER_NAMES =
       List.of(
-          "simulator",
-          "raft",
-          "meter",
-          "runner",
-          "shrink",
           "exercises",
+          "submit",
           "questions",
-          "redis",
+          "debugger",
+          "panel",
+          "flow",
+          "preview",
+          "check",
           "gradebook",
+          "room",
+          "rush",
+          "flood",
           "start-lessons",
           "start-package",
-          "traffic",
-          "rush",
-          "check",
-          "ping",
-          "diagram",
-          "replay",
-          "explore",
-          "linear",
-          "store",
-          "room",
-          "lessons",
-          "verdict",
-          "throughput",
-          "verdicts",
-          "submit",
-          "debugger",
-          "cluster",
-          "paired",
-          "alternating",
           "lab",
           "spring",
           "spring-lab",
-          "flood",
-          "panel",
-          "flow",
-          "preview");
+          "alternating",
+          "linear");
 
   static final String RAFT = "multi-paxos-raft/replica";
   static final String SALE = "isolation-locks/flash-sale";
   private static final String CHROMIUM = "FAULTLINE_CHROMIUM";
   private static final String PORCUPINE = "FAULTLINE_PORCUPINE";
+  private static final Path PROCESS_STATUS = Path.of("/proc/self/stat");
   private static final String BEGIN = "<!-- bench:begin -->";
   private static final String END = "<!-- bench:end -->";
 
   private final Path home;
   private final CourseCatalogue catalogue;
   private final List<Exercise> chosen;
-  private final BenchWorkload workload;
   private final Optional<Path> baseline;
   private final int learners;
 
   /// @param home the folder of the launcher
   /// @param catalogue provides the workloads
   /// @param chosen those that `exercises` submits
-  /// @param baseline the build that `paired` and `alternating` compare this one with
+  /// @param baseline the build that `alternating` compares this one with
   /// @param learners the size of the class in `lab`
   BenchmarkRunner(
       Path home,
@@ -92,7 +73,6 @@ final class BenchmarkRunner {
     this.chosen = List.copyOf(chosen);
     this.home = home;
     this.catalogue = catalogue;
-    workload = new BenchWorkload(exercise("paxos/acceptor"));
   }
 
   /// The prerequisite of the benchmark `name` that this machine lacks, if any.
@@ -100,18 +80,7 @@ final class BenchmarkRunner {
     if (name.equals("frames") && pathFromEnv(CHROMIUM).isEmpty()) {
       return Optional.of("Chromium: install it, or set " + CHROMIUM + " to one");
     }
-    if (name.equals("cluster")
-        && (System.getenv(ClusterBenchmark.DATABASE) == null
-            || System.getenv(ClusterBenchmark.REDIS) == null)) {
-      return Optional.of(
-          "servers: set "
-              + ClusterBenchmark.DATABASE
-              + " and "
-              + ClusterBenchmark.REDIS
-              + " to their URLs");
-    }
     if (List.of(
-                "paired",
                 "alternating",
                 "lab",
                 "spring",
@@ -122,11 +91,8 @@ final class BenchmarkRunner {
                 "start-package",
                 "waits")
             .contains(name)
-        && !Files.exists(PairedGradingBenchmark.PROCESS_STATUS)) {
+        && !Files.exists(PROCESS_STATUS)) {
       return Optional.of("Linux, which reports the processor time of child processes");
-    }
-    if (name.equals("redis") && !RedisBenchmark.isInstalled()) {
-      return Optional.of("redis-server and redis-benchmark on the PATH");
     }
     if (name.equals("linear") && pathFromEnv(PORCUPINE).isEmpty()) {
       return Optional.of(
@@ -140,7 +106,7 @@ final class BenchmarkRunner {
   /// @param progress gets each result at once, so that an interrupted run loses none
   /// @param groups those of `waits` to run
   String run(List<String> names, List<String> groups, boolean json, PrintStream progress)
-      throws IOException, ReflectiveOperationException, InterruptedException {
+      throws IOException, InterruptedException {
     List<BenchmarkMeasurement> results = new ArrayList<>();
     for (String name : names) {
       int earlier = results.size();
@@ -159,58 +125,33 @@ final class BenchmarkRunner {
   }
 
   private void measure(String name, List<BenchmarkMeasurement> results)
-      throws IOException, ReflectiveOperationException, InterruptedException {
+      throws IOException, InterruptedException {
     switch (name) {
-      case "simulator" -> results.add(SimulatorBenchmark.paxos(workload));
-      case "raft" -> results.add(SimulatorBenchmark.raft(new BenchWorkload(exercise(RAFT))));
       case "questions" -> results.addAll(new UnderstandingCheckBenchmark(home, chosen).run());
       case "project", "completion", "cases", "lab", "spring", "spring-lab" ->
           results.addAll(inColdPairs(name));
       case "debugger" -> results.addAll(new DebuggerBenchmark(home, chosen).run());
-      case "traffic" -> results.addAll(new TrafficBenchmark().run());
-      case "verdict" -> results.addAll(new VerdictLatencyBenchmark(workload).run());
-      case "exercises", "verdicts" ->
+      case "exercises" ->
           results.addAll(new ExerciseGradingBenchmark(home, chosen).run(List.of("run", "submit")));
       case "submit" ->
           results.addAll(new ExerciseGradingBenchmark(home, chosen).run(List.of("submit")));
-      case "paired" ->
-          results.addAll(new PairedGradingBenchmark(home, baseline.orElseThrow()).run(chosen));
       case "alternating" ->
           results.addAll(
               new AlternatingVerdictBenchmark().run(home, baseline.orElseThrow(), chosen));
       case "flood" -> results.addAll(new FloodBenchmark(home, exercise(RAFT)).run());
       case "gradebook" -> results.addAll(new GradebookBenchmark(home, catalogue).run());
-      case "cluster" ->
-          results.addAll(new ClusterBenchmark(home, exercise("paxos/acceptor")).run());
-      case "redis" -> results.addAll(new RedisBenchmark(home, catalogue).run());
       case "preview" -> results.addAll(new LessonPreviewBenchmark(home).run());
       case "rush" ->
           results.addAll(new SubmissionBurstBenchmark(home, catalogue.exercises()).run());
-      case "runner" -> results.addAll(new RunnerStartupBenchmark(workload).run());
-      case "meter" ->
-          results.addAll(new MeteringOverheadBenchmark().run(MeteringOverheadBenchmark.ROUNDS));
-      case "throughput" -> results.add(new GradingThroughputBenchmark(workload).run());
-      case "shrink" -> results.add(new ShrinkBenchmark(workload).run());
       case "check" -> results.add(new ExerciseValidationBenchmark(exercise("paxos/node")).run());
-      case "ping" ->
-          results.add(
-              new ClientServerRunBenchmark(new BenchWorkload(exercise("hello-fault/coffee")))
-                  .run());
-      case "diagram" -> results.add(new DiagramBenchmark().run());
       case "panel" -> results.addAll(new PanelBenchmark(home, catalogue).run());
       case "flow" -> results.add(new TrafficPanelBenchmark(home).run());
       case "frames" ->
           results.addAll(
               new BrowserFrameRateBenchmark(home, pathFromEnv(CHROMIUM).orElseThrow()).run());
-      case "replay" -> results.addAll(new CacheTraceReplayBenchmark().run());
-      case "explore" -> results.addAll(new ModelCheckerBenchmark(home).run());
       case "linear" ->
           results.addAll(new LinearizabilityBenchmark(pathFromEnv(PORCUPINE).orElseThrow()).run());
-      case "store" ->
-          results.addAll(
-              new DatabaseEngineBenchmark(new BenchWorkload(exercise("wal-aries/recovery"))).run());
       case "room" -> results.addAll(new SubmissionDiskUsageBenchmark(home, catalogue).run());
-      case "lessons" -> results.addAll(new LessonLoadingBenchmark().run());
       case "start", "start-package", "start-lessons" -> results.addAll(starts(name));
       default -> throw new IllegalArgumentException("there is no benchmark '" + name + "'");
     }

@@ -3,8 +3,6 @@ package dev.faultline.bench;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.engine.BuiltInEngines;
 import dev.faultline.grader.ExerciseSpec;
-import dev.faultline.grader.ScenarioFamilySpec;
-import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.process.ChildProcessClassPath;
 import dev.faultline.sim.Engines;
 import java.io.File;
@@ -12,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
@@ -27,29 +24,23 @@ final class ColdJavacBaseline implements AutoCloseable {
 
   private final ExerciseSpec spec;
   private final Path folder;
-  private final ToIntFunction<ScenarioFamilySpec> runs;
   private final String classPath;
 
-  /// @param runs how often each simulated family runs
-  ColdJavacBaseline(SourceFile source, ExerciseSpec spec, ToIntFunction<ScenarioFamilySpec> runs)
-      throws IOException {
-    this.runs = runs;
-    this.spec = spec;
+  /// Prepares to compile the reference solution of `exercise`, and to run its visible scenarios.
+  ColdJavacBaseline(Exercise exercise) throws IOException {
+    spec = exercise.spec();
     folder = Files.createTempDirectory("faultline-bench");
     classPath =
         ChildProcessClassPath.of(Engines.class, BuiltInEngines.class, ColdBaselineMain.class)
             .toString();
-    Files.writeString(folder.resolve(spec.className() + ".java"), source.text());
+    Files.writeString(folder.resolve(spec.className() + ".java"), exercise.reference().text());
   }
 
-  /// Measures the cold pair that `benchmark` uses as its unit: it compiles the reference solution
-  /// of `exercise`, and runs its visible scenarios.
+  /// Measures the cold pair that `benchmark` uses as its unit.
   static BenchmarkMeasurement pair(String benchmark, Exercise exercise)
       throws IOException, InterruptedException {
     double[] pairs = new double[PAIRS];
-    try (ColdJavacBaseline cold =
-        new ColdJavacBaseline(
-            exercise.reference(), exercise.spec(), ScenarioFamilySpec::visibleRuns)) {
+    try (ColdJavacBaseline cold = new ColdJavacBaseline(exercise)) {
       for (int i = 0; i < PAIRS; i++) {
         pairs[i] = cold.millis();
       }
@@ -82,7 +73,7 @@ final class ColdJavacBaseline implements AutoCloseable {
                     spec.className()),
                 spec.families().stream()
                     .filter(it -> !it.isFuzzed() && !it.isModelChecked())
-                    .map(it -> it.id() + "=" + runs.applyAsInt(it)))
+                    .map(it -> it.id() + "=" + it.visibleRuns()))
             .toList());
     return (System.nanoTime() - before) / 1e6;
   }

@@ -1,7 +1,6 @@
 package dev.faultline.bench;
 
 import dev.faultline.content.model.Exercise;
-import dev.faultline.grader.ScenarioFamilySpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,8 +39,7 @@ final class LabBenchmark {
   List<BenchmarkMeasurement> run(Exercise unit) throws IOException, InterruptedException {
     double[] pairs = new double[2 * PAIRS_PER_SIDE];
     LabWorkload.Result result;
-    try (ColdJavacBaseline baseline =
-        new ColdJavacBaseline(unit.reference(), unit.spec(), ScenarioFamilySpec::visibleRuns)) {
+    try (ColdJavacBaseline baseline = new ColdJavacBaseline(unit)) {
       for (int i = 0; i < PAIRS_PER_SIDE; i++) {
         pairs[i] = baseline.millis();
       }
