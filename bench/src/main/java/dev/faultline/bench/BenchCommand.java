@@ -65,7 +65,9 @@ public final class BenchCommand {
       }
     }
     List<String> only = only(arguments, names);
-    boolean selectsGroups = names.contains("waits") && !only.isEmpty();
+    List<String> groups =
+        only.stream().filter(BenchmarkRunner.groupsOf(names.getFirst())::contains).toList();
+    List<String> exercises = only.stream().filter(it -> !groups.contains(it)).toList();
     Optional<Path> baseline = baseline(arguments, names);
     int learners = learners(arguments, names);
     List<String> runnable = new ArrayList<>();
@@ -83,8 +85,7 @@ public final class BenchCommand {
     if (catalogue.isEmpty()) {
       return ExitCode.FAILED;
     }
-    List<Exercise> chosen =
-        new ExerciseSelector(catalogue.get(), folders).of(selectsGroups ? List.of() : only);
+    List<Exercise> chosen = new ExerciseSelector(catalogue.get(), folders).of(exercises);
     if (chosen.isEmpty()) {
       throw new UsageException("--only %s names no coding exercise; name one".formatted(only));
     }
@@ -93,8 +94,7 @@ public final class BenchCommand {
             InstallationPaths.folder(), catalogue.get(), chosen, baseline, learners);
     try {
       boolean json = arguments.has("--json");
-      String report =
-          bench.run(runnable, selectsGroups ? only : WaitsBenchmark.GROUPS, json, console.err());
+      String report = bench.run(runnable, groups, json, console.err());
       console.out().print(report);
       if (all && !json) {
         bench.write(report);
@@ -108,7 +108,8 @@ public final class BenchCommand {
     }
   }
 
-  /// The groups of `waits`, or the exercises of another benchmark; empty for all.
+  /// The selected groups and exercises; empty for all. `waits` takes only groups, `catch-rate`
+  /// takes both, and the other benchmarks take only exercises.
   private static List<String> only(CommandArguments arguments, List<String> names)
       throws UsageException {
     List<String> only =
@@ -119,10 +120,11 @@ public final class BenchCommand {
             "--only is %s; give 'bench waits' some of %s".formatted(only, WaitsBenchmark.GROUPS));
       }
     } else if (!only.isEmpty()
+        && !names.equals(List.of("catch-rate"))
         && !List.of("exercises", "submit", "debugger", "questions", "alternating")
             .containsAll(names)) {
       throw new UsageException(
-          "--only goes with 'bench exercises' alone, or with 'bench waits', 'bench submit', 'bench debugger', 'bench questions' or 'bench alternating'");
+          "--only goes with 'bench exercises' alone, or with 'bench waits', 'bench catch-rate', 'bench submit', 'bench debugger', 'bench questions' or 'bench alternating'");
     }
     return only;
   }

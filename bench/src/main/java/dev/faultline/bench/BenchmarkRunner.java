@@ -1,5 +1,6 @@
 package dev.faultline.bench;
 
+import dev.faultline.cli.UsageException;
 import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.model.Exercise;
 import java.io.IOException;
@@ -41,7 +42,8 @@ final class BenchmarkRunner {
           "spring",
           "spring-lab",
           "alternating",
-          "linear");
+          "linear",
+          "catch-rate");
 
   static final String RAFT = "multi-paxos-raft/replica";
   static final String SALE = "isolation-locks/flash-sale";
@@ -59,7 +61,7 @@ final class BenchmarkRunner {
 
   /// @param home the folder of the launcher
   /// @param catalogue provides the workloads
-  /// @param chosen those that `exercises` submits
+  /// @param chosen the exercises that `--only` selects
   /// @param baseline the build that `alternating` compares this one with
   /// @param learners the size of the class in `lab`
   BenchmarkRunner(
@@ -101,21 +103,38 @@ final class BenchmarkRunner {
     return Optional.empty();
   }
 
+  /// The groups into which the benchmark `name` is divided; empty if it has none.
+  static List<String> groupsOf(String name) {
+    return switch (name) {
+      case "waits" -> WaitsBenchmark.GROUPS;
+      case "catch-rate" -> CatchRateBenchmark.GROUPS;
+      default -> List.of();
+    };
+  }
+
+  /// Whether `exerciseId` names a milestone of the project.
+  static boolean isMilestone(String exerciseId) {
+    return exerciseId.endsWith("/database");
+  }
+
   /// Runs the benchmarks `names` and returns their report, as Markdown or JSON.
   ///
   /// @param progress gets each result at once, so that an interrupted run loses none
-  /// @param groups those of `waits` to run
+  /// @param groups those of [#groupsOf] to run; empty for all
   String run(List<String> names, List<String> groups, boolean json, PrintStream progress)
-      throws IOException, InterruptedException {
+      throws IOException, InterruptedException, UsageException {
     List<BenchmarkMeasurement> results = new ArrayList<>();
     for (String name : names) {
       int earlier = results.size();
-      if (name.equals("waits")) {
-        results.addAll(
-            new WaitsBenchmark(home, catalogue, exercise(RAFT), progress)
-                .run(groups, /* isBrief= */ names.size() > 1));
-      } else {
-        measure(name, results);
+      List<String> chosenGroups = groups.isEmpty() ? groupsOf(name) : groups;
+      switch (name) {
+        case "waits" ->
+            results.addAll(
+                new WaitsBenchmark(home, catalogue, exercise(RAFT), progress)
+                    .run(chosenGroups, /* isBrief= */ names.size() > 1));
+        case "catch-rate" ->
+            results.addAll(new CatchRateBenchmark(home, chosen, progress).run(chosenGroups));
+        default -> measure(name, results);
       }
       if (names.size() > 1) {
         results.stream().skip(earlier).map(BenchmarkRunner::row).forEach(progress::print);
@@ -249,6 +268,6 @@ final class BenchmarkRunner {
   }
 
   private List<Exercise> milestones() {
-    return catalogue.exercises().stream().filter(it -> it.id().endsWith("/database")).toList();
+    return catalogue.exercises().stream().filter(it -> isMilestone(it.id())).toList();
   }
 }

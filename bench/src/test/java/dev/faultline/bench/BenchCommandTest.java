@@ -22,6 +22,7 @@ class BenchCommandTest {
         "cold              | there is no benchmark 'cold'",
         "alternating       | go together: bench alternating --baseline FOLDER",
         "waits --only rush | --only is [rush]; give 'bench waits' some of [notes, ",
+        "catch-rate submit --only trial | --only goes with 'bench exercises' alone",
         "rush --only paxos | --only goes with 'bench exercises' alone"
       })
   void invalidArgumentsPrintUsageError(String line, String message) {

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.ShippedContent;
 import dev.faultline.content.model.Exercise;
+import dev.faultline.content.validation.StrategyArchives.Label;
 import dev.faultline.grader.GradingSecret;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,26 +27,28 @@ class LuckSuite {
 
   @ParameterizedTest
   @ValueSource(strings = {"cap/store", "leader-follower/replica", "replicated-store/database"})
-  void wrongStrategyFailsUnderEverySecretAndTheCorrectOnePasses(String id) throws IOException {
-    assertThat(verdicts(id, "wrong", SECRETS))
+  void wrongStrategyFailsUnderEverySecretAndTheCorrectOnePasses(String id) {
+    assertThat(verdicts(id, Label.WRONG, SECRETS))
         .map(Verdict::verdict)
         .containsOnly(Verdict.Kind.FAILED);
-    assertThat(verdicts(id, "right", 1)).map(Verdict::verdict).containsOnly(Verdict.Kind.PASSED);
+    assertThat(verdicts(id, Label.RIGHT, 1))
+        .map(Verdict::verdict)
+        .containsOnly(Verdict.Kind.PASSED);
   }
 
   @Test
-  void startJustAfterTheDeadlineIsPrintedAsALaterTime() throws IOException {
-    assertThat(verdicts("overload/admission", "wrong", SECRETS))
+  void startJustAfterTheDeadlineIsPrintedAsALaterTime() {
+    assertThat(verdicts("overload/admission", Label.WRONG, SECRETS))
+        .isNotEmpty()
         .map(it -> it.says().toString())
         .allMatch(it -> it.contains("after its deadline"))
         .noneMatch(it -> it.matches(".*started at ([0-9.]+) ms, after its deadline at \\1 ms.*"));
   }
 
-  private static List<Verdict> verdicts(String id, String kind, int secrets) throws IOException {
+  private static List<Verdict> verdicts(String id, Label label, int secrets) {
     Exercise exercise = ShippedContent.catalogue().exercise(id).orElseThrow();
-    Path archive = ARCHIVES.resolve(id.replace('/', '-') + "-" + kind + ".zip");
     List<Verdict> verdicts = new ArrayList<>();
-    for (SourceFile strategy : BlindStrategySuite.strategies(archive)) {
+    for (SourceFile strategy : new StrategyArchives(ARCHIVES, label).strategiesOf(exercise)) {
       Submission submission =
           new Submission(exercise.spec(), List.of(strategy), Submission.Mode.SUBMIT);
       IntStream.rangeClosed(1, secrets)
