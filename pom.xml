@@ -19,6 +19,7 @@
 
   <!-- In the order of their dependencies; ArchitectureTest and the enforcer hold the direction. -->
   <modules>
+    <module>testing</module>
     <module>sandboxes/simulator</module>
     <module>sandboxes/engines</module>
     <module>sandboxes/oauth2</module>
@@ -98,6 +99,11 @@
         <version>${spring-boot.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.faultline</groupId>
+        <artifactId>faultline-testing</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.faultline</groupId>

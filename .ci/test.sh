@@ -1,127 +1,13 @@
 # shellcheck shell=sh
 # The command `./faultline test`. The launcher sources this file, which uses its functions and variables.
 
-has_chinese_fonts() {
-  ! command -v fc-list >/dev/null || [ -n "$(fc-list :lang=zh 2>/dev/null | head -n 1)" ]
-}
+# shellcheck source=.ci/prerequisites.sh
+. "$root/.ci/prerequisites.sh"
+# shellcheck source=.ci/reports.sh
+. "$root/.ci/reports.sh"
 
-# Installs Debian packages, if the caller allowed it and this user can.
-install_packages() {
-  [ -n "$may_install" ] || return 1
-  if [ "$(id -u)" != 0 ] || ! command -v apt-get >/dev/null; then
-    say "note: cannot install $*: that needs root and apt-get."
-    return 1
-  fi
-  say "Installing $* for the tests …"
-  DEBIAN_FRONTEND=noninteractive
-  export DEBIAN_FRONTEND
-  { apt-get install -y -q "$@" || { apt-get update -q && apt-get install -y -q "$@"; }; } >"$state/apt.log" 2>&1 </dev/null ||
-    { say "note: installing $* failed; see $state/apt.log"; return 1; }
-}
-
-prepare_browser() {
-  missing=
-  [ -n "${FAULTLINE_CHROMIUM:-}" ] || command -v chromium-headless-shell >/dev/null ||
-    install_packages chromium-headless-shell || :
-  find_chromium || missing=chromium
-  has_chinese_fonts || missing="$missing fonts-noto-cjk"
-  # shellcheck disable=SC2086 # names of packages, to be split
-  [ -z "$missing" ] || install_packages $missing || :
-  PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD=1
-  export PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD
-  if ! find_chromium; then
-    not_run="the browser tests, because Chromium was not found. Install it (Debian: apt-get install chromium-headless-shell fonts-noto-cjk, or as root ./faultline test --install-packages), or set FAULTLINE_CHROMIUM to its path"
-    if [ -n "$in_ci" ]; then say "note: CI is set, so this run fails $not_run."
-    else say "note: this run skips $not_run."; fi
-  fi
-  has_chinese_fonts || say "note: no Chinese fonts (Debian: fonts-noto-cjk); the browser tests see boxes."
-}
-
-prepare_firefox() {
-  if [ -n "${FAULTLINE_FIREFOX:-}" ] || command -v firefox-esr >/dev/null || command -v firefox >/dev/null; then return 0; fi
-  # Stale package lists may offer a Firefox that is too old for Playwright.
-  [ -z "$may_install" ] || apt-get update -q >/dev/null 2>&1 </dev/null || :
-  install_packages firefox-esr || :
-}
-
-# Unpacks promtool from the system's package. Installing that would also start a Prometheus server.
-prepare_promtool() {
-  PATH=$PATH:$state/promtool/usr/bin
-  if [ -z "$may_install" ] || command -v promtool >/dev/null || ! command -v apt-get >/dev/null; then return 0; fi
-  say "Unpacking promtool for the tests of the alert rules …"
-  mkdir -p "$state/promtool"
-  (cd "$state/promtool" && { download_promtool || { apt-get update -q && download_promtool; }; } && dpkg-deb -x ./*.deb .) \
-    >"$state/promtool.log" 2>&1 </dev/null || say "note: that failed; see $state/promtool.log"
-}
-
-download_promtool() { apt-get download -q promtool || apt-get download -q prometheus; }
-
-# Debian's package serves only the system's Python, which may not be the first on the path.
-prepare_redis_py() {
-  python3 -c 'from redis import Redis' 2>/dev/null || /usr/bin/python3 -c 'from redis import Redis' 2>/dev/null || install_packages python3-redis || :
-}
-
-# This package has only the server's program, and starts no service. With Docker, the test uses a container.
-prepare_mariadb() {
-  command -v mariadbd >/dev/null || [ -x /usr/sbin/mariadbd ] || docker info >/dev/null 2>&1 || install_packages mariadb-server-core || :
-}
-
-# Installs the frontend's locked npm packages if they are missing or stale. Without them the frontend's
-# tests skip themselves, or fail in CI.
-prepare_frontend() {
-  command -v npm >/dev/null || return 0
-  npm_stamp=$root/frontend/node_modules/.faultline-stamp
-  npm_wanted=$({ uname -sm; cat "$root/frontend/package.json" "$root/frontend/package-lock.json"; } | cksum)
-  [ "$(cat "$npm_stamp" 2>/dev/null || :)" != "$npm_wanted" ] || return 0
-  say "Installing the frontend's npm packages …"
-  if run_child npm ci --prefix "$root/frontend" --include=dev --include=optional --ignore-scripts --no-audit --no-fund \
-    >"$state/npm.log" 2>&1 </dev/null; then
-    printf '%s\n' "$npm_wanted" >"$npm_stamp"
-  else
-    rm -rf "$root/frontend/node_modules" # No test may run with stale packages.
-    say "note: npm ci failed; see $state/npm.log"
-  fi
-}
-
-# Sums up the reports of Surefire as "passed failed skipped".
-count_tests() {
-  find "$root" -path '*/target/surefire-reports/TEST-*.xml' -exec grep -h '<testsuite ' {} + 2>/dev/null |
-    awk '
-      function number(name) { return match($0, " " name "=\"[0-9]+\"") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 4) + 0 : 0 }
-      { failed += number("failures") + number("errors"); skipped += number("skipped"); all += number("tests") }
-      END { print all - failed - skipped + 0, failed + 0, skipped + 0 }'
-}
-
-# Prints "seconds class" for each test class that ran, the slowest first.
-class_times() {
-  find "$root" -path '*/target/surefire-reports/TEST-*.xml' -exec grep -h '<testsuite ' {} + 2>/dev/null |
-    LC_ALL=C awk '
-      function value(name) { return match($0, " " name "=\"[^\"]*\"") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 4) : "" }
-      { class = value("name"); sub(/[$].*/, "", class); time = value("time"); gsub(/,/, "", time); seconds[class] += time }
-      END { for (class in seconds) printf "%.2f %s\n", seconds[class], class }' |
-    LC_ALL=C sort -rn
-}
-
-# Which tests were not run, and why.
-what_was_skipped() {
-  find "$root" -path '*/target/surefire-reports/TEST-*.xml' -exec cat {} + 2>/dev/null |
-    awk '
-      function value(name) { return match($0, " " name "=\"[^\"]*\"") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 4) : "" }
-      /<testcase / { test = value("classname") "." value("name") }
-      /<skipped/ {
-        why = value("message")
-        if (why == "" && match($0, /Assumption failed: .*/)) { why = substr($0, RSTART + 19, RLENGTH - 19) }
-        print "Not run: " test ": " why
-      }'
-}
-
-# The summaries of failed tests, and what else went wrong, from Maven's output.
-what_failed() {
-  awk '
-    /^\[ERROR\] (Failures|Errors): *$/ { within = 1 }
-    /^\[ERROR\] Tests run:/ { within = 0 }
-    within || /^\[ERROR\] .*(\.java:|Failed to execute|format violations)/ || /^\[WARNING\] .*\.java:/ || /^\[ERROR\]     src/' "$log"
-}
+# CI runs one of this many slices of the integration tier.
+slice_count=3
 
 # Adds the test class $1, given as NAME or NAME#METHOD, to $classes, and its modules to $modules.
 select_class() {
@@ -173,16 +59,74 @@ select_shard() {
   [ $# -gt 0 ] || die 1 "the shard '$shard' has no test class; correct its row in .ci/shards.txt."
   goal=package shard_index=$3 shard_count=$4
   while [ $# -gt 0 ]; do
-    case ,$modules, in *,"$1",*) ;; *) modules=$modules${modules:+,}$1 ;; esac
-    case $2 in */PackageTest.java) goal=verify ;; esac
-    patterns=$patterns$2,
+    select_file "$1" "$2"
     shift 4
   done
   patterns="$patterns!PackageTest"
   [ "$shard" != lint ] || lint=yes modules=
 }
 
-# Reads the arguments of `test` into $mode, $modules, $engines, $classes, $shard, $lint and $may_install.
+# Adds the file $2 below src/test/java of the module $1 to $modules and $patterns.
+select_file() {
+  case ,$modules, in *,"$1",*) ;; *) modules=$modules${modules:+,}$1 ;; esac
+  case $2 in */PackageTest.java) goal=verify ;; esac
+  patterns=$patterns$2,
+}
+
+# Sets $slice from the files of the commit, so that neither a rerun nor a new message draws another slice.
+select_slice_of_commit() {
+  if tree=$(git -C "$root" rev-parse 'HEAD^{tree}' 2>/dev/null); then
+    slice=$((0x$(printf '%.7s' "$tree") % slice_count + 1))
+  else
+    slice=
+    say "note: Git names no commit here, so all slices run."
+  fi
+}
+
+# Writes the files that differ from $base, or from where this branch left it, to $state/changed-files.
+list_changed_files() {
+  git -C "$root" rev-parse HEAD >/dev/null 2>&1 || die 69 "--changed needs Git and a clone with a commit; name a module or a class instead."
+  [ -n "$base" ] || base=$(git -C "$root" rev-parse --abbrev-ref '@{upstream}' 2>/dev/null) || base=HEAD
+  fork=$(git -C "$root" merge-base "$base" HEAD 2>/dev/null) ||
+    die 64 "'$base' is no commit that shares history with HEAD; name one, as in --changed main or --changed HEAD~2."
+  {
+    git -C "$root" diff -z --name-only --no-renames --relative "$fork" --
+    git -C "$root" ls-files -z --others --exclude-standard
+  } >"$state/changed-files"
+  [ -s "$state/changed-files" ] || die 64 "no file differs from $base, so no test ran; name an earlier commit, as in --changed HEAD~1."
+  say "Changed since $base:"
+  tr '\0' '\n' <"$state/changed-files" | awk 'NR <= 10 { print "  " $0 } END { if (NR > 10) print "  and " NR - 10 " more" }' >&2
+}
+
+# Compiles everything, and sets $modules, $patterns, $goal and $lessons from the class files.
+select_changed() {
+  say "Compiling, to find what that can affect …"
+  maven -T2 ${lint:+-Plint} -DskipTests -Dfaultline.skipLessons package || return
+  "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$root/testing/target/classes" \
+    dev.faultline.testing.changed.ChangedTestsCommand "$root" "$state" >&2 || return
+  goal=package
+  lessons=$(cat "$state/changed-lessons")
+  while read -r file; do
+    select_file "${file%%/src/test/java/*}" "${file#*/src/test/java/}"
+  done <"$state/changed-tests"
+  patterns="$patterns!PackageTest"
+}
+
+# Makes $mvn record the cost of each step in $costs. The recorder is copied, because the build replaces its classes.
+measure_build_steps() {
+  maven -pl testing compile || return
+  cp -R "$root/testing/target/classes" "$scratch/recorder"
+  true >"$costs"
+  measured_mvn=$mvn
+  mvn=run_measured_mvn
+}
+
+run_measured_mvn() {
+  exec "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -cp "$scratch/recorder" \
+    dev.faultline.testing.cost.BuildStepCosts "$costs" "$measured_mvn" "$@"
+}
+
+# Reads the arguments of `test` into $mode, $modules, $engines, $classes, $shard, $slice, $base, $costs, $lint and $may_install.
 parse_test_arguments() {
   mode=
   modules=
@@ -190,6 +134,9 @@ parse_test_arguments() {
   classes=
   names_modules=
   shard=
+  slice=
+  base=
+  costs=
   lint=
   case ${CI:-} in '' | false | 0) in_ci= ;; *) in_ci=yes ;; esac
   may_install=$in_ci
@@ -203,11 +150,19 @@ parse_test_arguments() {
         if [ -n "$shard" ] || [ -z "${1:-}" ]; then die 64 "--shard takes one name; see ./faultline test --list-shards."; fi
         shard=$1
         shift ;;
+      --slice)
+        case ${1:-} in [1-"$slice_count"] | commit) ;; *) die 64 "--slice takes a number from 1 to $slice_count, or 'commit', not '${1:-}'." ;; esac
+        slice=$1
+        shift ;;
+      --costs)
+        [ -r /proc/self/stat ] || die 69 "--costs needs Linux, whose /proc has the times of child processes."
+        costs=$state/costs.txt ;;
       --lint) lint=yes ;;
       --install-packages) may_install=yes ;;
-      --quick | --integration | --full | --update-counterexamples)
+      --quick | --integration | --full | --changed | --update-counterexamples)
         [ "${mode:-$argument}" = "$argument" ] || die 64 "pass $mode or $argument, not both."
-        mode=$argument ;;
+        mode=$argument
+        case $mode,${1:--} in --changed,[!-]*) base=$1; shift ;; esac ;;
       -*) die 64 "test has no option '$argument'; see ./faultline test --help." ;;
       [[:upper:]]*) select_class "$argument" ;;
       *)
@@ -225,19 +180,24 @@ parse_test_arguments() {
   [ "$mode" != --quick ] || [ -z "$engines$classes" ] || die 64 "--quick takes modules only; run engines and classes without it."
   [ "$mode" != --update-counterexamples ] || [ -z "$modules" ] || die 64 "$mode takes engines only."
   [ -z "$shard" ] || [ "$mode$modules$engines" = --full ] || die 64 "--shard needs --full, and takes no modules, engines or classes."
+  [ -z "$slice" ] || [ "$mode$engines$classes" = --integration ] || die 64 "--slice needs --integration, and takes no engines or classes."
+  [ "$mode" != --changed ] || [ -z "$modules$engines" ] || die 64 "--changed selects the tests itself; pass no modules, engines or classes."
 }
 
 # Translates the arguments into Maven's terms: $modules, $patterns (of test classes), $excluded_tags and $goal.
+# The goal is at least `package`: otherwise the class path has folders in place of jars, and Maven recompiles every module.
 select_tests() {
   goal=verify
   patterns=
+  lessons=
   case $mode in
-    --quick) excluded_tags=slow,integration,full goal='test' ;;
-    --integration) excluded_tags=full ;;
+    --quick) excluded_tags=slow,integration,full goal=package ;;
+    --integration | --changed) excluded_tags=full ;;
     --full) excluded_tags= ;;
     *) excluded_tags=integration,full ;;
   esac
   case $mode$shard$engines$classes in --integration | --full) lint=yes ;; esac
+  [ "$slice" != commit ] || select_slice_of_commit
   if [ -n "$shard" ]; then
     select_shard
   elif [ "$mode" = --update-counterexamples ]; then
@@ -250,15 +210,25 @@ select_tests() {
     [ "$mode" != --full ] || modules=content patterns="$patterns,EveryCounterexampleTest,EveryExerciseTest,dev/faultline/content/**/*Suite"
   elif [ -n "$classes" ]; then
     # PackageTest needs the jars, so backend/pom.xml runs it in a later phase.
-    case ,$classes, in *,PackageTest[,#]*) ;; *) goal='test' ;; esac
+    case ,$classes, in *,PackageTest[,#]*) ;; *) goal=package ;; esac
     patterns="$classes,!PackageTest" excluded_tags=
   fi
 }
 
 # Has Maven build and run the selected tests.
 run_selected_tests() {
-  set -- -T2 --fail-at-end -Dmaven.test.failure.ignore=true "-Dfaultline.tmp=$scratch" "-DexcludedGroups=$excluded_tags"
-  [ -z "$lint" ] || set -- "$@" -Plint
+  [ "$mode" != --changed ] || select_changed || return
+  if [ -n "$costs" ]; then
+    measure_build_steps || return
+    set -- "-Dfaultline.costs=$costs"
+  else
+    set -- -T2
+  fi
+  [ "$goal" = verify ] || set -- "$@" -Dfaultline.skipLessons
+  set -- "$@" --fail-at-end -Dmaven.test.failure.ignore=true "-Dfaultline.tmp=$scratch" "-DexcludedGroups=$excluded_tags"
+  [ -z "$lint" ] || [ "$mode" = --changed ] || set -- "$@" -Plint
+  [ -z "$slice" ] || set -- "$@" "-Dfaultline.sliceIndex=$((slice - 1))" "-Dfaultline.sliceCount=$slice_count"
+  [ -z "$lessons" ] || set -- "$@" "-Dexercise=$lessons"
   [ -z "$shard" ] || set -- "$@" "-Dfaultline.shardIndex=$shard_index" "-Dfaultline.shardCount=$shard_count"
   [ -z "$modules" ] || set -- "$@" -pl "$modules" -am
   [ -z "$engines" ] || set -- "$@" "-Dfaultline.engines=$engines"
@@ -278,13 +248,14 @@ run_tests() {
   # One test builds a learner's project with the mvn on the path.
   [ "$(command -v mvn || :)" = "$mvn" ] || PATH=${mvn%/*}:$PATH
   mkdir -p "$state"
+  [ "$mode" != --changed ] || list_changed_files
   not_run=
   case ,${modules:-backend} in *backend* | *bench*) [ "$mode" = --quick ] || prepare_browser ;; esac
   lock_build
   case $mode,$classes in --full,* | *FirefoxJourneyTest*) prepare_firefox ;; esac
-  case $mode,$classes in --integration,* | --full,* | *AlertRulesTest*) prepare_promtool ;; esac
-  case $mode,$classes in --integration,* | --full,* | *RedisPyTest*) prepare_redis_py ;; esac
-  case $mode,$classes in --integration,* | --full,* | *RealStoresTest*) prepare_mariadb ;; esac
+  case $mode,$classes in --integration,* | --changed,* | --full,* | *AlertRulesTest*) prepare_promtool ;; esac
+  case $mode,$classes in --integration,* | --changed,* | --full,* | *RedisPyTest*) prepare_redis_py ;; esac
+  case $mode,$classes in --integration,* | --changed,* | --full,* | *RealStoresTest*) prepare_mariadb ;; esac
   case ,${modules:-frontend} in *frontend* | *backend* | *bench*) prepare_frontend ;; esac
   make_scratch
   chmod 755 "$scratch" # Some tests look at what they leave there as other users.
@@ -292,10 +263,10 @@ run_tests() {
   export TMPDIR
   stamp=$(sources_hash)
   # Only a run that packages every module leaves an application that other commands can use.
-  if [ -z "$modules" ] && [ "$goal" = verify ]; then installs=yes; else installs=; fi
+  if [ -z "$modules" ] && [ "$goal" = verify ] && [ "$mode" != --changed ]; then installs=yes; else installs=; fi
   [ -z "$installs" ] || is_built || rm -rf "$installed"
   find "$root" -path '*/target/surefire-reports/*.xml' -exec rm -f {} +
-  say "Testing ${shard:-${engines:-${classes:-${modules:-all modules}}}}${mode:+ ($mode)} …"
+  [ "$mode" = --changed ] || say "Testing ${shard:-${engines:-${classes:-${modules:-all modules}}}}${mode:+ ($mode${slice:+ --slice $slice})} …"
   code=0
   run_selected_tests || code=$?
   if [ "$code" -ne 0 ]; then
@@ -311,8 +282,10 @@ run_tests() {
   [ -z "$not_run" ] || say "Not run: $not_run."
   what_was_skipped | awk -v told="$not_run" '!(told && /no Chromium/)' >&2
   [ -z "$excluded_tags" ] || say "Tests with these tags were not selected: $excluded_tags (see ./faultline test --help)."
+  [ -z "$slice" ] || say "Of the integration tier, only slice $slice of $slice_count ran. To repeat it: ./faultline test --integration --slice $slice"
   [ -n "$lint" ] || say "Error Prone, NullAway and the formatting check did not run; --lint adds them."
   class_times | awk 'NR == 1 { print "Slowest classes:" } NR <= 10 { printf "%9s s  %s\n", $1, $2 }' >&2
+  [ ! -s "$costs" ] || show_costs
   failed=$2
   [ "$code" -eq 0 ] || { failed=$((failed + 1)); say "The build itself counts as a failure."; }
   printf '%s passed, %s failed, %s skipped\n' "$1" "$failed" "$3"

@@ -18,6 +18,8 @@
     <forkCount>2</forkCount>
     <!-- ArchitectureTest keeps about 400 MB live, beside the shared servers. -->
     <faultline.testHeap>2g</faultline.testHeap>
+    <!-- Set by a test run that leaves no application to serve. -->
+    <faultline.skipLessons>false</faultline.skipLessons>
   </properties>
 
   <dependencies>
@@ -220,6 +222,11 @@
       <artifactId>archunit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>faultline-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -345,6 +352,7 @@
                 <argument>lessons</argument>
                 <argument>target/faultline</argument>
               </arguments>
+              <skip>${faultline.skipLessons}</skip>
               <!-- Invalid or missing lessons must not prevent the build that `check` needs to report them. -->
               <successCodes>0,1,3,64</successCodes>
             </configuration>

@@ -48,6 +48,11 @@
       <artifactId>asm-util</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>faultline-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

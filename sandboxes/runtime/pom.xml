@@ -18,6 +18,11 @@
       <groupId>dev.faultline</groupId>
       <artifactId>faultline-simulator</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.faultline</groupId>
+      <artifactId>faultline-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -22,6 +22,9 @@ final class FakeMachine {
       "awk bash cat chmod cksum cp dirname find grep gzip head ls mkdir mktemp mv readlink rm sed"
           + " sha256sum shasum sort tail tar tr uname";
 
+  private static final List<String> SCRIPTS =
+      List.of("faultline", ".ci/run", ".ci/test.sh", ".ci/prerequisites.sh", ".ci/reports.sh");
+
   /// The project, which is also the home folder and the working directory.
   final Path root;
 
@@ -31,7 +34,7 @@ final class FakeMachine {
 
   FakeMachine(Path folder) throws IOException {
     root = Files.createDirectory(folder.toRealPath().resolve("a project"));
-    for (String file : List.of("faultline", ".ci/run", ".ci/test.sh")) {
+    for (String file : SCRIPTS) {
       writeExecutable(file, Files.readString(Tree.root().resolve(file)));
     }
     editLauncher("/Applications/", "/nowhere/");

@@ -3,6 +3,7 @@ package dev.faultline.launcher;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.launcher.FakeMachine.Result;
+import dev.faultline.tidy.Prerequisites;
 import dev.faultline.tidy.Tree;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,14 @@ class TestCommandTest {
       echo "$1" >>npm-calls
       mkdir -p frontend/node_modules
       [ ! -e offline ]
+      """;
+
+  /// Stands in for `ChangedTestsCommand`.
+  private static final String SELECTOR =
+      """
+      #!/bin/sh
+      echo content/src/test/java/a/FastTest.java >"$6/changed-tests"
+      echo tcc/ >"$6/changed-lessons"
       """;
 
   private FakeMachine machine;
@@ -68,11 +77,12 @@ class TestCommandTest {
           """
           content | -pl content -am verify
           cache | -Dfaultline.engines=cache -Dtest=EveryEngineTest,dev/faultline/engine/cache/\\S+ \\S+ verify
-          FastTest#one | -DexcludedGroups= -pl content -am -Dtest=FastTest#one,!PackageTest \\S+ test
+          FastTest#one | -DexcludedGroups= -pl content -am -Dtest=FastTest#one,!PackageTest \\S+ package
           PackageTest | -pl backend -am -Dtest=PackageTest,!PackageTest \\S+ verify
           cache web | -Dfaultline.engines=cache,web \\S+/cache/\\S+,dev/faultline/engine/web/\\S+ \\S+ verify
           --integration | -DexcludedGroups=full -Plint verify
-          --quick --lint content | -Plint -pl content -am test
+          --integration --slice 2 | -Plint -Dfaultline.sliceIndex=1 -Dfaultline.sliceCount=3 verify
+          --quick --lint content | -Plint -pl content -am package
           --full | -DexcludedGroups= -Plint -Dfaultline.tier=4 -Dfaultline.full=true -Dkills=100 verify
           --full cache | -pl content -am -Dfaultline.engines=cache \\S+/cache/\\S+,EveryExerciseTest,\\S+Suite .*full=true.*
           --full custom | -pl content -am -Dfaultline.engines=custom \\S+,EveryExerciseTest,\\S+Suite .*full=true.*
@@ -95,6 +105,11 @@ class TestCommandTest {
     "--shard load, needs --full",
     "--full --shard load content, takes no modules",
     "--full --shard=blind, there is no shard 'blind'; the shards are: engine-seeds-1",
+    "--slice 1, needs --integration",
+    "--integration --slice 4, from 1 to 3",
+    "--integration --slice, from 1 to 3",
+    "--full --changed, not both",
+    "--changed HEAD content, selects the tests itself",
     "content cache, not both",
     "--update-counterexamples content, takes engines only",
     "--quick cache, takes modules only"
@@ -138,7 +153,7 @@ class TestCommandTest {
 
     assertThat(project.resolve("mvn-arguments"))
         .content()
-        .endsWith(" -DexcludedGroups=slow,integration,full test\n");
+        .endsWith(" -DexcludedGroups=slow,integration,full package\n");
     assertThat(project.resolve("backend/target/faultline/stamp")).doesNotExist();
   }
 
@@ -159,7 +174,7 @@ class TestCommandTest {
   @Test
   void listsTheShards() throws Exception {
     assertThat(test("--list-shards").out().lines())
-        .contains("lint", "blind-1")
+        .contains("lint", "exercises-1")
         .doesNotHaveDuplicates();
     assertThat(project.resolve("mvn-arguments")).doesNotExist();
   }
@@ -178,7 +193,47 @@ class TestCommandTest {
   }
 
   @Test
-  void ciRunsTheDefaultAndTheIntegrationTier() throws Exception {
+  void ciRunsTheSliceThatTheFilesOfTheCommitSelect() throws Exception {
+    for (int tree = 0; tree < 3; tree++) {
+      machine.addTool("git", "[ \"$4\" = 'HEAD^{tree}' ] && echo 000000%dffffffff".formatted(tree));
+
+      assertThat(machine.run(".ci/run").err()).contains("--integration --slice " + (tree + 1));
+      assertThat(project.resolve("mvn-arguments"))
+          .content()
+          .endsWith(
+              "=full -Plint -Dfaultline.sliceIndex=" + tree + " -Dfaultline.sliceCount=3 verify\n");
+    }
+  }
+
+  @Test
+  void changedPassesCommittedEditedAndNewFilesOnAndRunsTheSelectedTests() throws Exception {
+    commitTwice();
+    machine.write("frontend/package.json", "edited");
+    machine.write("content/新 file.md", "");
+    machine.writeExecutable("jdk/bin/javac", "");
+    machine.write("jdk/release", "JAVA_VERSION=\"25.0.1\"\n");
+    machine.writeExecutable("jdk/bin/java", SELECTOR);
+    machine.environment.put("JAVA_HOME", project.resolve("jdk").toString());
+
+    assertThat(test("--changed HEAD~1").exitCode()).isZero();
+
+    assertThat(Files.readString(project.resolve("target/faultline/changed-files")).split("\0", -1))
+        .containsExactly("content/pom.xml", "frontend/package.json", "content/新 file.md", "");
+    assertThat(project.resolve("mvn-arguments"))
+        .content()
+        .contains("-DexcludedGroups=full -Dexercise=tcc/ -pl content -am -Dtest=a/FastTest.java,");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--changed, no file differs from HEAD", "--changed mian, 'mian'' is no commit'"})
+  void changedWithNothingToCompareIsNoPass(String arguments, String message) throws Exception {
+    commitTwice();
+
+    wrongSelectionIsAUsageError(arguments, message);
+  }
+
+  @Test
+  void ciRunsAllSlicesWithoutGit() throws Exception {
     assertThat(machine.run(".ci/run").exitCode()).isZero();
 
     assertThat(project.resolve("mvn-arguments"))
@@ -191,6 +246,24 @@ class TestCommandTest {
     test("");
 
     assertThat(project.resolve("mvn-locale")).hasContent("C.UTF-8");
+  }
+
+  /// The second commit edits `content/pom.xml`.
+  private void commitTwice() throws Exception {
+    Prerequisites.require(machine.addRealTool("git"), "no Git");
+    machine.write(".gitignore", "/*\n!/content\n!/frontend\ntarget\nnode_modules\n");
+    machine.writeExecutable(
+        "commit",
+        """
+        #!/bin/sh -e
+        git init -q
+        for text in one two; do
+          echo $text >content/pom.xml
+          git add -A
+          git -c user.name=Test -c user.email=test@example.org commit -q -m $text
+        done
+        """);
+    assertThat(machine.run("commit").exitCode()).isZero();
   }
 
   private void report(String name, String seconds, int failures) throws IOException {

@@ -24,7 +24,11 @@ record BuildModule(
 
   /// What the tests of every module may use.
   private static final List<String> TESTING =
-      List.of("org.junit", "org.assertj", "org.objectweb.asm");
+      List.of("org.junit", "org.assertj", "org.objectweb.asm", "dev.faultline.testing");
+
+  static final BuildModule TEST_SELECTION =
+      new BuildModule(
+          "testing", List.of("dev.faultline.testing"), List.of("org.junit"), TESTING, Jdk.ALL);
 
   static final BuildModule SIMULATOR =
       new BuildModule(
@@ -145,8 +149,19 @@ record BuildModule(
   /// A package belongs to the first module that covers it.
   static final List<BuildModule> ALL =
       List.of(
-          SIMULATOR, SPRING, ENGINES, OAUTH2, SQL, RUNTIME, RUNNER, JUDGE, LAYOUT, CONTENT,
-          FRONTEND, BACKEND);
+          TEST_SELECTION,
+          SIMULATOR,
+          SPRING,
+          ENGINES,
+          OAUTH2,
+          SQL,
+          RUNTIME,
+          RUNNER,
+          JUDGE,
+          LAYOUT,
+          CONTENT,
+          FRONTEND,
+          BACKEND);
 
   /// The allowed part of the JDK.
   enum Jdk {

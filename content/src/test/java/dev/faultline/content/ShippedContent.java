@@ -4,6 +4,8 @@ import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Puzzle;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.sim.Engines;
+import dev.faultline.testing.SelectedLessons;
+import dev.faultline.testing.Shard;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -57,7 +59,7 @@ public final class ShippedContent {
   public static boolean isSelected(ExerciseSpec spec) {
     String engines = System.getProperty("faultline.engines", engineOf(spec));
     return List.of(engines.split(",")).contains(engineOf(spec))
-        && spec.id().startsWith(System.getProperty("exercise", ""));
+        && SelectedLessons.include(spec.id());
   }
 
   /// The name that selects `spec` in `./faultline test`.

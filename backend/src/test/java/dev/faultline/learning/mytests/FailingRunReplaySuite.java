@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.model.Exercise;
 import dev.faultline.learning.mytests.FailingRunSweep.ShownRun;
+import dev.faultline.testing.SelectedLessons;
+import dev.faultline.testing.Shard;
 import dev.faultline.tidy.Shipped;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Named;
@@ -41,12 +42,8 @@ class FailingRunReplaySuite {
   }
 
   Stream<Named<Exercise>> exercises() {
-    List<Exercise> all = Shipped.catalogue().exercises();
-    int shards = Integer.getInteger("faultline.shardCount", 1);
-    return IntStream.range(0, all.size())
-        .filter(it -> it % shards == Integer.getInteger("faultline.shardIndex", 0))
-        .mapToObj(all::get)
-        .filter(it -> it.id().startsWith(System.getProperty("exercise", "")))
+    return Shard.CURRENT.select(Shipped.catalogue().exercises()).stream()
+        .filter(it -> SelectedLessons.include(it.id()))
         .map(it -> Named.of(it.id(), it));
   }
 }

@@ -13,9 +13,9 @@ import dev.faultline.grader.JudgeOptions;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
+import dev.faultline.testing.Shard;
 import dev.faultline.tidy.Shipped;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,11 +46,7 @@ class PatchValidatorTest {
 
   static Stream<String> puzzlesOfThisShard() {
     List<String> ids = Boolean.getBoolean("faultline.full") ? withPatches() : List.of(SAMPLE);
-    return IntStream.range(0, ids.size())
-        .filter(i ->
-            i % Integer.getInteger("faultline.shardCount", 1)
-                == Integer.getInteger("faultline.shardIndex", 0))
-        .mapToObj(ids::get);
+    return Shard.CURRENT.select(ids).stream();
   }
 
   private static List<String> withPatches() {

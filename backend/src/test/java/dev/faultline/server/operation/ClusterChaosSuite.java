@@ -7,6 +7,7 @@ import dev.faultline.server.fixture.HttpLearner;
 import dev.faultline.server.fixture.ProcessCluster;
 import dev.faultline.server.fixture.ScriptedNodeMain;
 import dev.faultline.server.fixture.TestServer;
+import dev.faultline.testing.Shard;
 import dev.faultline.tidy.Shipped;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -44,10 +45,9 @@ class ClusterChaosSuite {
 
   /// Shards divide the kills, and each has its own seed.
   private static final int KILLS =
-      Math.ceilDiv(Integer.getInteger("kills", 100), Integer.getInteger("faultline.shardCount", 1));
+      Math.ceilDiv(Integer.getInteger("kills", 100), Shard.CURRENT.count());
 
-  private static final long SEED =
-      Long.getLong("seed", 1) + Integer.getInteger("faultline.shardIndex", 0);
+  private static final long SEED = Long.getLong("seed", 1) + Shard.CURRENT.index();
 
   /// A trigger sees a second verdict even though the table's key would drop it silently.
   private static final String AUDIT =

@@ -14,6 +14,7 @@ import dev.faultline.grader.JudgeOptions;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
+import dev.faultline.testing.Shard;
 import dev.faultline.tidy.Tree;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -121,12 +121,7 @@ class CustomExerciseTemplateTest {
   }
 
   static Stream<CustomExerciseTemplate> templatesOfThisShard() {
-    CustomExerciseTemplate[] all = CustomExerciseTemplate.values();
-    return IntStream.range(0, all.length)
-        .filter(i ->
-            i % Integer.getInteger("faultline.shardCount", 1)
-                == Integer.getInteger("faultline.shardIndex", 0))
-        .mapToObj(i -> all[i]);
+    return Shard.CURRENT.select(List.of(CustomExerciseTemplate.values())).stream();
   }
 
   @ParameterizedTest

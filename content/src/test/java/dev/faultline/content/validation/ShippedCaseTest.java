@@ -7,6 +7,7 @@ import dev.faultline.content.casestudy.CaseGrader;
 import dev.faultline.content.casestudy.CaseVerdict;
 import dev.faultline.content.model.CaseDesign;
 import dev.faultline.content.model.CaseStudy;
+import dev.faultline.testing.SelectedLessons;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +20,7 @@ class ShippedCaseTest {
 
   static Stream<Named<CaseStudy>> cases() {
     return ShippedContent.catalogue().caseStudies().stream()
-        .filter(it -> it.id().startsWith(System.getProperty("exercise", "")))
+        .filter(it -> SelectedLessons.include(it.id()))
         .map(it -> Named.of(it.id(), it));
   }
 

@@ -3,11 +3,11 @@ package dev.faultline.grader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.grader.process.RecordingJail;
+import dev.faultline.testing.Shard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,12 +43,7 @@ class RunnerReuseAttackSuite {
   }
 
   private static Stream<Attack> attacksOfThisShard() {
-    List<Attack> all = Attack.all();
-    return IntStream.range(0, all.size())
-        .filter(i ->
-            i % Integer.getInteger("faultline.shardCount", 1)
-                == Integer.getInteger("faultline.shardIndex", 0))
-        .mapToObj(all::get);
+    return Shard.CURRENT.select(Attack.all()).stream();
   }
 
   @Test

@@ -16,6 +16,7 @@ import dev.faultline.sim.Strategy;
 import dev.faultline.sim.adversary.Fuzzable;
 import dev.faultline.sim.adversary.fuzzer.Fuzzer;
 import dev.faultline.sim.trial.EngineConformance;
+import dev.faultline.testing.Shard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,14 +45,8 @@ class EveryEngineTest {
   /// The engines of the current shard, or those named in `./faultline test ENGINE`.
   static List<String> selectedEngines() throws IOException {
     String selected = System.getProperty("faultline.engines");
-    List<String> all = EngineNames.all();
     return selected == null
-        ? IntStream.range(0, all.size())
-            .filter(i ->
-                i % Integer.getInteger("faultline.shardCount", 1)
-                    == Integer.getInteger("faultline.shardIndex", 0))
-            .mapToObj(all::get)
-            .toList()
+        ? Shard.CURRENT.select(EngineNames.all())
         : Stream.of(selected.split(",")).filter(it -> !it.equals("custom")).toList();
   }
 

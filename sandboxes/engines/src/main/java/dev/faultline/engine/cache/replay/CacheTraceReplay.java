@@ -59,16 +59,6 @@ public final class CacheTraceReplay {
     return (int) ((long) accesses.length() * (part + 1) / parts);
   }
 
-  /// The hits at each capacity.
-  public static int[] curve(
-      CacheAccessSequence accesses, BuiltInCachePolicy policy, int[] capacities) {
-    int[] hits = new int[capacities.length];
-    for (int i = 0; i < capacities.length; i++) {
-      hits[i] = hits(accesses, policy, capacities[i]);
-    }
-    return hits;
-  }
-
   /// Geometrically spaced capacities, from a thousandth of the distinct keys to all of them.
   ///
   /// @param count the number of capacities, 2 or more; fewer are returned if there are few keys

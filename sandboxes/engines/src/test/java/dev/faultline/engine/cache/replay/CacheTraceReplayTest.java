@@ -39,13 +39,13 @@ class CacheTraceReplayTest {
 
   @Test
   void noPolicyHasMoreHitsThanTheOptimum() {
-    int[] capacities = CacheTraceReplay.capacities(ACCESSES, 20);
-    int[] optimum = CacheTraceReplay.curve(ACCESSES, BuiltInCachePolicy.OPTIMUM, capacities);
+    for (int capacity : CacheTraceReplay.capacities(ACCESSES, 20)) {
+      int optimum = CacheTraceReplay.hits(ACCESSES, BuiltInCachePolicy.OPTIMUM, capacity);
 
-    for (BuiltInCachePolicy policy : BuiltInCachePolicy.values()) {
-      int[] hits = CacheTraceReplay.curve(ACCESSES, policy, capacities);
-      for (int i = 0; i < hits.length; i++) {
-        assertThat(hits[i]).as("%s at %d", policy, capacities[i]).isLessThanOrEqualTo(optimum[i]);
+      for (BuiltInCachePolicy policy : BuiltInCachePolicy.values()) {
+        assertThat(CacheTraceReplay.hits(ACCESSES, policy, capacity))
+            .as("%s at %d", policy, capacity)
+            .isLessThanOrEqualTo(optimum);
       }
     }
   }

@@ -1,4 +1,4 @@
-package dev.faultline.content;
+package dev.faultline.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

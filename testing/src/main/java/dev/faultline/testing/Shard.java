@@ -1,4 +1,4 @@
-package dev.faultline.content;
+package dev.faultline.testing;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -15,6 +15,11 @@ public record Shard(int index, int count) {
       new Shard(
           Integer.getInteger("faultline.shardIndex", 0),
           Integer.getInteger("faultline.shardCount", 1));
+
+  /// This shard's part of cases that cost about the same.
+  public <T> List<T> select(List<T> cases) {
+    return select(cases, _ -> 1);
+  }
 
   /// This shard's cases, in their given order. The most costly remaining case always goes to the
   /// shard with the least work.

@@ -1,0 +1,188 @@
+package dev.faultline.testing.changed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TestSelectionTest {
+
+  private static final String SPRING = "import org.springframework.*;\n";
+  private static final String WEB = "web/src/main/java/dev/faultline/";
+
+  private static Project project;
+
+  @BeforeAll
+  static void compileProject(@TempDir Path root) throws IOException {
+    SampleProject sample = new SampleProject(root);
+    addLibraries(sample);
+    addProduct(sample);
+    addTests(sample);
+    sample.write("content/lessons/1-part/01-first/a/exercise.yaml", "engine: cache");
+    sample.write("content/lessons/1-part/02-second/a/exercise.yaml", "follows: first/a");
+    sample.write("content/lessons/1-part/03-third/a/exercise.yaml", "engine: cachet");
+    project = sample.compile();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          core/src/main/java/dev/faultline/Limits.java | Limits Gradebook Routes
+          web/src/main/java/dev/faultline/Totals.java | Gradebook Routes
+          web/src/main/java/dev/faultline/Drafts.java | Export Routes
+          web/src/main/java/dev/faultline/LoginFilter.java | Export Gradebook Routes Process
+          web/src/main/java/dev/faultline/Main.java | Process
+          web/src/test/java/dev/faultline/Learner.java | Export
+          web/src/test/java/dev/faultline/ExportTest.java | Export
+          content/lessons/1-part/03-third/lesson.en.md | Sweep
+          content/lessons/1-part/01-first/lesson.en.md | Sweep Second
+          core/src/main/java/dev/faultline/engine/cache/CacheEngine.java | Sweep Second Engine
+          docs/install.md | Manual
+          """)
+  void changeSelectsOnlyWhatDependsOnIt(String path, String tests) throws IOException {
+    assertThat(names(selection(path)))
+        .containsExactlyInAnyOrder((tests + " Tidy").split(" ", -1))
+        .doesNotContain("Unrelated");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "web/src/main/java/dev/faultline/LoadedByName.java",
+    "web/src/main/java/dev/faultline/Deleted.java",
+    "web/src/main/resources/page.html",
+    "web/src/test/resources/notes.md",
+    "web/pom.xml"
+  })
+  void doubtSelectsTheWholeModule(String path) throws IOException {
+    assertThat(selection(path).reasons().keySet()).hasSameElementsAs(project.testsFrom("web"));
+    assertThat(names(selection(path))).contains("Unrelated").doesNotContain("Limits");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pom.xml", "faultline", "core/src/main/resources/a.txt", "content/lessons/a.yaml"})
+  void doubtInTheFirstModuleOrOutsideSelectsEverything(String path) throws IOException {
+    assertThat(names(selection(path))).contains("Limits", "Unrelated", "Sweep").hasSize(11);
+  }
+
+  @Test
+  void reasonLeadsFromTheTestToTheChange() throws IOException {
+    assertThat(selection(WEB + "Totals.java").reasons())
+        .containsEntry(
+            "web/src/test/java/dev/faultline/GradebookTest.java",
+            "they use GradebookController, which uses Totals");
+  }
+
+  @Test
+  void sweepsAreLimitedToChangedLessonsAndTheirFollowers() throws IOException {
+    String lesson = "content/lessons/1-part/01-first/a/exercise.yaml";
+
+    assertThat(selection(lesson, WEB + "Totals.java").onlyLessons())
+        .containsExactly("first", "second");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"pom.xml", "web/src/test/java/dev/faultline/SweepTest.java"})
+  void sweepsAreNotLimitedIfAnotherChangeAffectsThem(String path) throws IOException {
+    String lesson = "content/lessons/1-part/01-first/a/exercise.yaml";
+
+    assertThat(selection(lesson, path).onlyLessons()).isEmpty();
+    assertThat(selection(path, lesson).onlyLessons()).isEmpty();
+  }
+
+  private static TestSelection selection(String... paths) throws IOException {
+    TestSelection selection = new TestSelection(project);
+    List.of(paths).forEach(selection::add);
+    return selection;
+  }
+
+  private static List<String> names(TestSelection selection) {
+    return selection.reasons().keySet().stream()
+        .map(source -> TestSelection.name(source).replace("Test", ""))
+        .toList();
+  }
+
+  private static void addLibraries(SampleProject sample) throws IOException {
+    String retained = "import java.lang.annotation.*; @Retention(RetentionPolicy.RUNTIME) ";
+    for (String name : List.of("Component", "GetMapping", "SpringBootConfiguration")) {
+      String code = retained + "public @interface " + name + " { String[] value() default {}; }";
+      sample.add("library", "main", "org.springframework." + name, code);
+    }
+    for (String name : List.of("WebFilter", "RequestMappingHandlerMapping")) {
+      sample.add(
+          "library", "main", "org.springframework." + name, "public interface " + name + " {}");
+    }
+  }
+
+  private static void addProduct(SampleProject sample) throws IOException {
+    core(sample, "Limits", "class Limits { static final int MAX = 3; }");
+    core(sample, "sim.Engines", "public class Engines {}");
+    core(sample, "engine.cache.CacheEngine", "class CacheEngine {}");
+    core(sample, "testing.SelectedLessons", "public class SelectedLessons {}");
+    core(
+        sample,
+        "content.CourseCatalogue",
+        "public interface CourseCatalogue { java.util.List<String> lessons(); }");
+    web(sample, "Totals", "class Totals { int max = Limits.MAX; }");
+    web(
+        sample,
+        "GradebookController",
+        """
+        class GradebookController {
+          @GetMapping("/{language:zh|en}/courses/{id}/gradebook") void get(Totals totals) {}
+        }
+        """);
+    web(sample, "Records", "interface Records {}");
+    web(sample, "Drafts", "@Component class Drafts implements Records {}");
+    web(sample, "Grades", "@Component class Grades implements Records {}");
+    web(
+        sample,
+        "ExportController",
+        "class ExportController { @GetMapping(\"/export/{id}\") void get(Records all) {} }");
+    web(sample, "LoginFilter", "@Component class LoginFilter implements WebFilter {}");
+    web(sample, "Server", "@SpringBootConfiguration class Server {}");
+    web(sample, "Main", "class Main { void main() { new Server(); } }");
+    web(sample, "LoadedByName", "class LoadedByName {}");
+  }
+
+  private static void addTests(SampleProject sample) throws IOException {
+    sample.add("core", "test", "dev.faultline.LimitsTest", "class LimitsTest { Limits limits; }");
+    sample.add("web", "test", "dev.faultline.tidy.TidyTest", "class TidyTest {}");
+    test(sample, "GradebookTest", "Server server; String link = \"Open the Gradebook\";");
+    test(sample, "Learner", "String url(int id) { return \"/export/\" + id; }");
+    test(sample, "ExportTest", "Server server; Learner learner;");
+    test(sample, "RoutesTest", "Server server; Object type = RequestMappingHandlerMapping.class;");
+    test(sample, "ProcessTest", "String main = \"dev.faultline.Main\";");
+    test(sample, "SecondTest", "String id = \"second/a\";");
+    test(sample, "EngineTest", "dev.faultline.sim.Engines engines;");
+    test(sample, "ManualTest", "String folder = \"../docs\";");
+    test(sample, "UnrelatedTest", "Grades grades; String text = \"gradebooks exported firstly\";");
+    test(
+        sample,
+        "SweepTest",
+        """
+        dev.faultline.testing.SelectedLessons selected;
+        Object all(dev.faultline.content.CourseCatalogue catalogue) { return catalogue.lessons(); }
+        """);
+  }
+
+  private static void core(SampleProject sample, String name, String code) throws IOException {
+    sample.add("core", "main", "dev.faultline." + name, code);
+  }
+
+  private static void web(SampleProject sample, String name, String code) throws IOException {
+    sample.add("web", "main", "dev.faultline." + name, SPRING + code);
+  }
+
+  private static void test(SampleProject sample, String name, String members) throws IOException {
+    String code = SPRING + "class %s { %s }".formatted(name, members);
+    sample.add("web", "test", "dev.faultline." + name, code);
+  }
+}
