@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// `grade-all` on the downloads of learning platforms. Only the first test has anything to grade.
-@Tag("slow")
+@Tag("integration")
 class ClassDownloadTest {
 
   private static final Path REFERENCE =

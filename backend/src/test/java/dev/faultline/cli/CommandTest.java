@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.content.ContentFolders;
-import dev.faultline.content.CourseCatalogue;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.grader.process.JailStatus;
 import dev.faultline.infrastructure.web.ServerOptions;
@@ -328,7 +327,7 @@ class CommandTest {
   @Test
   void exercisesAreChosenByFolderLessonAndId() throws Exception {
     ContentFolders folders = ContentFolders.only(CONTENT);
-    ExerciseSelector selector = new ExerciseSelector(CourseCatalogue.load(folders), folders);
+    ExerciseSelector selector = new ExerciseSelector(Shipped.catalogue(), folders);
 
     for (Path path :
         List.of(

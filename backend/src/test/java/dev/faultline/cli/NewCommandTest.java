@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.tidy.Shipped;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -189,7 +190,8 @@ class NewCommandTest {
         .as(err())
         .isZero();
     assertThat(
-            CourseCatalogue.load(ContentFolders.of(Path.of(SHIPPED), Path.of(own)))
+            CourseCatalogue.load(
+                    ContentFolders.of(Path.of(SHIPPED), Path.of(own)), DiskCache.shared())
                 .exercise(id + "/a"))
         .isPresent();
   }

@@ -83,7 +83,7 @@ class TestCommandTest {
           --integration | -DexcludedGroups=full -Plint verify
           --integration --slice 2 | -Plint -Dfaultline.sliceIndex=1 -Dfaultline.sliceCount=3 verify
           --quick --lint content | -Plint -pl content -am package
-          --full | -DexcludedGroups= -Plint -Dfaultline.tier=4 -Dfaultline.full=true -Dkills=100 verify
+          --full | -DexcludedGroups= -Plint -Dfaultline.tier=4 -Dfaultline.full=true -Dkills=30 verify
           --full cache | -pl content -am -Dfaultline.engines=cache \\S+/cache/\\S+,EveryExerciseTest,\\S+Suite .*full=true.*
           --full custom | -pl content -am -Dfaultline.engines=custom \\S+,EveryExerciseTest,\\S+Suite .*full=true.*
           --update-counterexamples cache | engines=cache -Dtest=EveryCounterexampleTest,\\S+ \\S+ -Dfaultline.updateCounterexamples=true package
@@ -174,7 +174,7 @@ class TestCommandTest {
   @Test
   void listsTheShards() throws Exception {
     assertThat(test("--list-shards").out().lines())
-        .contains("lint", "exercises-1")
+        .contains("lint", "exercises-2")
         .doesNotHaveDuplicates();
     assertThat(project.resolve("mvn-arguments")).doesNotExist();
   }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// The launcher downloads a missing JDK and Maven, here from a mirror on loopback. The copy under
 /// test wants JDK 99, so no installed JDK fits, and has the checksum of this test's archive.
-@Tag("slow")
+@Tag("integration")
 class ToolDownloadTest {
 
   private static final int UNAVAILABLE = 69;

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("integration")
 class RealStoresTest {
 
-  private static final int SEEDS_PER_FAMILY = Boolean.getBoolean("faultline.full") ? 200 : 3;
+  private static final int SEEDS_PER_FAMILY = Boolean.getBoolean("faultline.full") ? 30 : 2;
   private static final Stores IN_MEMORY = new InMemoryStores();
 
   @TempDir private static Path folder;

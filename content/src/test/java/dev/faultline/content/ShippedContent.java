@@ -25,6 +25,12 @@ public final class ShippedContent {
   public static final String EXERCISES = "dev.faultline.content.ShippedContent#selectedExercises";
   public static final String PUZZLES = "dev.faultline.content.ShippedContent#selectedPuzzles";
 
+  /// Whether a sweep goes over all content outside the full tier, so that it must be brief.
+  public static final boolean IS_BRIEF =
+      SelectedLessons.areAll()
+          && System.getProperty("faultline.engines") == null
+          && !Boolean.getBoolean("faultline.full");
+
   private static @Nullable CourseCatalogue catalogue;
 
   private ShippedContent() {}
@@ -50,7 +56,7 @@ public final class ShippedContent {
         catalogue().exercises().stream().filter(it -> isSelected(it.spec())).toList(), cost);
   }
 
-  static Stream<Named<Puzzle>> selectedPuzzles() {
+  public static Stream<Named<Puzzle>> selectedPuzzles() {
     return catalogue().puzzles().stream()
         .filter(puzzle -> isSelected(puzzle.strategy().spec()))
         .map(puzzle -> Named.of(puzzle.id(), puzzle));

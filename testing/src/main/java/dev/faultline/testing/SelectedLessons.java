@@ -8,6 +8,10 @@ public final class SelectedLessons {
 
   private SelectedLessons() {}
 
+  public static boolean areAll() {
+    return System.getProperty("exercise") == null;
+  }
+
   /// Whether the exercise, puzzle or case with this id is selected.
   public static boolean include(String id) {
     return Stream.of(System.getProperty("exercise", "").split(",", -1)).anyMatch(id::startsWith);

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-@Tag("slow")
+@Tag("integration")
+@Tag("every-slice")
 class BackupStoreTest {
 
   private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");

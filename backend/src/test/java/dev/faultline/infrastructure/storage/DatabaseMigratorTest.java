@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @Tag("slow")
+@Tag("every-slice")
 class DatabaseMigratorTest {
 
   @TempDir private Path data;

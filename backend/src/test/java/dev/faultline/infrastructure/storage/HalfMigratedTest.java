@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Databases that a release which migrated in place left half-migrated.
-@Tag("slow")
+@Tag("integration")
+@Tag("every-slice")
 class HalfMigratedTest {
 
   @TempDir private Path data;
@@ -35,7 +36,6 @@ class HalfMigratedTest {
     "5, V6__shared_verdicts, 1",
     "6, V7__second_looks, 1"
   })
-  @Tag("integration")
   void killBetweenStatementsIsRepaired(String version, String next, int executedCount)
       throws Exception {
     OldDatabase.write(data, version, statements(next, executedCount));

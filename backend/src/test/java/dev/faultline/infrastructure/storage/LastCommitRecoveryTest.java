@@ -19,7 +19,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /// A copy of an open database file is what a kill leaves behind, and what a backup contains.
-@Tag("slow")
+@Tag("integration")
+@Tag("every-slice")
 class LastCommitRecoveryTest {
 
   private static final int COMMITS = 50;

@@ -18,7 +18,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /// Files that were captured in the middle of a transaction open with their committed rows.
-@Tag("slow")
+@Tag("integration")
+@Tag("every-slice")
 class LegacyH2RecoveryTest {
 
   @TempDir private Path live;

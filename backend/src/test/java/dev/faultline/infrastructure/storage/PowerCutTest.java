@@ -30,9 +30,13 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 /// Records the writes of a workload, and opens the file as a crash after each write leaves it.
 @Tag("slow")
 @Timeout(value = 10, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("every-slice")
 class PowerCutTest {
 
   private static final int WRITERS = 4;
+
+  /// Both the number of crashes and the cost of checking each grow with this.
+  private static final int LINES_OF_LARGE_COMMIT = Boolean.getBoolean("faultline.full") ? 400 : 150;
 
   @TempDir private Path live;
   @TempDir private Path crashed;
@@ -150,7 +154,7 @@ class PowerCutTest {
       Field buffer = MVStore.class.getDeclaredField("autoCommitMemory");
       buffer.setAccessible(true);
       buffer.setInt(database.maintain(store -> store), 150_000);
-      new Ledger(database).post(1, 400);
+      new Ledger(database).post(1, LINES_OF_LARGE_COMMIT);
       history.add(new DiskHistory.Acknowledgement(1));
     }
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A sample of [FailingRunReplaySuite]: exercises with rules that apply only without faults.
-@Tag("slow")
+@Tag("integration")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FailingRunReplayTest {
 

@@ -24,7 +24,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The deletion of inactive guests' work and of finished courses, with periods of 100 days.
-@Tag("slow")
+@Tag("integration")
 class RetentionTest {
 
   private static final String COFFEE = "EXERCISE:" + TestTerm.COFFEE;

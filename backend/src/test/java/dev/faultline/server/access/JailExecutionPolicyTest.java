@@ -28,6 +28,7 @@ import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Tests who may run code while a jail layer is missing.
 @Tag("slow")
+@Tag("every-slice")
 class JailExecutionPolicyTest {
 
   private static final String EXERCISE = "paxos/acceptor";

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// What a personal token permits, and what revokes it.
-@Tag("slow")
+@Tag("integration")
 class PersonalTokenTest {
 
   private final TestServer server = SharedServers.scripted(TestTerm.grader());

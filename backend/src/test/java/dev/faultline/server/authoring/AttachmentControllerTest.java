@@ -25,7 +25,7 @@ import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// How the files of an instructor's lesson are served.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
+@Tag("integration")
 class AttachmentControllerTest {
 
   private InstructorLessons lessons;

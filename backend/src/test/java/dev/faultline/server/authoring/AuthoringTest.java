@@ -27,7 +27,7 @@ import org.springframework.http.HttpStatus;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// An instructor edits a folder of lessons while the server runs.
-@Tag("slow")
+@Tag("integration")
 class AuthoringTest {
 
   private static final String LESSON = "/en/lessons/my-lesson";
@@ -44,7 +44,6 @@ class AuthoringTest {
   }
 
   @Test
-  @Tag("integration")
   void customLessonsFollowBuiltInOnes() {
     try (TestServer server = start()) {
       assertThat(page(server, "/en/lessons")).has(inOrder("Paxos", "Week one", "My lesson"));
@@ -53,7 +52,6 @@ class AuthoringTest {
   }
 
   @Test
-  @Tag("integration")
   void editChangesPageAndETag() {
     try (TestServer server = start()) {
       String before = get(server, LESSON).getResponseHeaders().getETag();
@@ -85,7 +83,6 @@ class AuthoringTest {
   }
 
   @Test
-  @Tag("integration")
   void pollingReportsEveryChange() {
     try (TestServer server = start()) {
       String poll = pollUrl(page(server, LESSON));
@@ -109,7 +106,6 @@ class AuthoringTest {
   }
 
   @Test
-  @Tag("integration")
   void staleProblemListIsReloaded() {
     try (TestServer server = start()) {
       String poll = pollUrl(page(server, "/en/problems"));
@@ -124,7 +120,6 @@ class AuthoringTest {
   }
 
   @Test
-  @Tag("integration")
   void siteStartsDespiteInvalidFolder() {
     lessons.text(BROKEN);
     try (TestServer server = start()) {
@@ -141,7 +136,6 @@ class AuthoringTest {
   }
 
   @Test
-  @Tag("integration")
   void lessonsSurviveRemovalOfTheirFolder() {
     try (TestServer server = start()) {
       lessons.moveAway();
@@ -172,7 +166,6 @@ class AuthoringTest {
   }
 
   @Test
-  @Tag("integration")
   void invalidExerciseStaysClosedWithAReason() throws InterruptedException {
     lessons.withAcceptor("With an exercise.");
     try (TestServer server = start()) {
@@ -193,7 +186,6 @@ class AuthoringTest {
   }
 
   @Test
-  @Tag("integration")
   void gradedSubmitIsStoredWhileItsExerciseIsValidated() throws InterruptedException {
     lessons.withAcceptor("With an exercise.");
     try (TestServer server = start()) {
@@ -210,7 +202,6 @@ class AuthoringTest {
   }
 
   @Test
-  @Tag("integration")
   void failedEditKeepsPreviousVersionOpen() throws InterruptedException {
     lessons.withAcceptor("With an exercise.");
     try (TestServer server = start()) {
@@ -238,7 +229,6 @@ class AuthoringTest {
   }
 
   @Test
-  @Tag("integration")
   void proseEditNeedsNoValidation() throws InterruptedException {
     lessons.withAcceptor("With an exercise.");
     try (TestServer server = start()) {
@@ -254,7 +244,6 @@ class AuthoringTest {
   }
 
   @Test
-  @Tag("integration")
   void builtInExercisesAreOpenImmediately() throws InterruptedException {
     lessons.withAcceptor("With an exercise.");
     try (TestServer server = start()) {
@@ -265,7 +254,6 @@ class AuthoringTest {
   }
 
   @Test
-  @Tag("integration")
   void verdictOutlivesItsExercise() throws InterruptedException {
     lessons.withAcceptor("With an exercise.");
     try (TestServer server = start()) {
@@ -288,7 +276,6 @@ class AuthoringTest {
   }
 
   @Test
-  @Tag("integration")
   void withheldReferenceIsHiddenEvenAfterAPass() throws InterruptedException {
     lessons
         .withAcceptor("Text.")

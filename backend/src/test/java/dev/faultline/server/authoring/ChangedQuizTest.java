@@ -9,9 +9,11 @@ import dev.faultline.server.fixture.TestAuthor;
 import dev.faultline.server.fixture.TestTerm;
 import dev.faultline.server.fixture.WithServer;
 import dev.faultline.teaching.authoring.edit.LessonLocation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An answer belongs to the quiz that the learner saw.
+@Tag("integration")
 class ChangedQuizTest extends WithServer {
 
   private final TestAuthor author = TestAuthor.withLesson(server);

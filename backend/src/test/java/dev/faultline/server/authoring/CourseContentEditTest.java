@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.faultline.content.ContentException;
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.server.fixture.TestAuthor;
 import dev.faultline.server.fixture.TestCourse;
 import dev.faultline.server.fixture.TestServer;
@@ -80,7 +81,7 @@ class CourseContentEditTest extends WithServer {
 
     assertThat(nextTerm.download()).isEqualTo(zip);
     assertThat(
-            CourseCatalogue.load(ContentFolders.of(TestServer.CONTENT, folder))
+            CourseCatalogue.load(ContentFolders.of(TestServer.CONTENT, folder), DiskCache.shared())
                 .exercise("my-retries/call"))
         .isPresent();
   }

@@ -27,10 +27,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A course's copy of a lesson replaces the original for its members, and a course hides and orders
 /// lessons.
+@Tag("integration")
 class CourseVersionTest extends WithServer {
 
   private static final String ORIGINAL = "href=\"/zh/lessons/hello-fault\"";

@@ -7,12 +7,14 @@ import dev.faultline.server.fixture.WithServer;
 import dev.faultline.teaching.authoring.store.ContentCheckout;
 import dev.faultline.teaching.authoring.store.CourseFileTable;
 import dev.faultline.teaching.authoring.store.DraftFolder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Lessons within the size limit that once took minutes, or the whole heap. `LargeContentSuite` has
 /// every construct.
+@Tag("integration")
 class LargeLessonTest extends WithServer {
 
   private final TestAuthor author = TestAuthor.withLesson(server);

@@ -7,11 +7,13 @@ import dev.faultline.server.fixture.WithServer;
 import dev.faultline.teaching.authoring.edit.LessonOrigin;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// A copy follows its original across an upgrade. The upgrade is staged by making the copy older.
+@Tag("integration")
 class OriginalChangeTest extends WithServer {
 
   private static final String RIGHT = "重试本身没有错";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /// Plays random copies, renames, assignments, extensions and looks at a quiz's key. An answer that
 /// a learner gives after seeing the key never earns an assessed mark by itself.
-@Tag("slow")
+@Tag("integration")
 class AnswerKeyPropertyTest {
   private static final int SEEDS = 8;
   private static final int STEPS = 45;

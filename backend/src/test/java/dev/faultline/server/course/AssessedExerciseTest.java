@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// Tests assessed exercises: which submissions count, access to solutions, and learner notices.
-@Tag("slow")
+@Tag("integration")
 class AssessedExerciseTest {
 
   private final TestServer server = SharedServers.scripted(TestTerm.grader());
@@ -211,7 +211,6 @@ class AssessedExerciseTest {
   }
 
   @Test
-  @Tag("integration")
   void settingRequiresSignInForEverythingButReading(@TempDir Path data) {
     try (TestServer strict =
         TestServer.configured(data, Map.of("faultline.require.sign.in", "true"))) {

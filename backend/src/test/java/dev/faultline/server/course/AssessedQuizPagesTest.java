@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A course's own quiz, whose second option is correct, in an assessed assignment.
-@Tag("slow")
+@Tag("integration")
 class AssessedQuizPagesTest {
 
   private final TestServer server = SharedServers.scripted(TestTerm.grader());

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.http.MediaType;
 
 /// Work that arrives in time counts, however long it waits to be graded.
-@Tag("slow")
+@Tag("integration")
 class BusyServerTest {
 
   private static final String PUZZLE = "hello-fault/told-twice";

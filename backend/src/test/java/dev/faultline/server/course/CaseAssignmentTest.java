@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.web.util.HtmlUtils;
 
 /// Cases follow the rules of assignments.
-@Tag("slow")
+@Tag("integration")
 class CaseAssignmentTest {
 
   private static final String OWN_CASE =

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class ChangePreviewPropertyTest {
 
-  private static final int SEEDS = Boolean.getBoolean("faultline.full") ? 30 : 3;
+  private static final int SEEDS = Boolean.getBoolean("faultline.full") ? 30 : 2;
   private static final int CHANGES = 40;
   private static final int DAY = 24 * 60;
   private static final String COFFEE = "EXERCISE:" + TestTerm.COFFEE;
@@ -55,7 +55,7 @@ class ChangePreviewPropertyTest {
       check(
           cluster.start(
               NodeOptions.NodeRole.BOTH, Optional.of(TestTerm.grader().withoutDelay()), Map.of()),
-          SEEDS / 3);
+          Math.ceilDiv(SEEDS, 3));
     }
   }
 

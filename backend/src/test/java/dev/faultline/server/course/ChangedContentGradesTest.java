@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// A result belongs to its content and its course, never to a position or a reused name.
-@Tag("slow")
+@Tag("integration")
 class ChangedContentGradesTest {
   private static final String PRICED_CASE =
       """

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A course's own quiz, whose second option is correct, in the review of its members.
-@Tag("slow")
+@Tag("integration")
 class CourseReviewTest {
 
   private static final String UNAVAILABLE = "no longer available";

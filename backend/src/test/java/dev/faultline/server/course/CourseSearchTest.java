@@ -10,8 +10,10 @@ import dev.faultline.server.fixture.TestCourse;
 import dev.faultline.server.fixture.TestTerm;
 import dev.faultline.server.fixture.WithServer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("integration")
 class CourseSearchTest extends WithServer {
 
   private final TestAuthor author = TestAuthor.withLesson(server);

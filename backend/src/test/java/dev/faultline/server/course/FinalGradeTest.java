@@ -40,7 +40,7 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// Grades become final without the learner's help, although the grader fails or the exercise
 /// changes.
-@Tag("slow")
+@Tag("integration")
 class FinalGradeTest {
   private final AtomicInteger gradings = new AtomicInteger();
   private volatile Function<Submission, Verdict> script = ScriptedGrader::passed;

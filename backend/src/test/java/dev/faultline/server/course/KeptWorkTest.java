@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Work and marks survive a resubmission, the end of a timer, and a marker's mistake.
-@Tag("slow")
+@Tag("integration")
 class KeptWorkTest {
 
   private static final String REVIEW = "REVIEW:" + TestTerm.COFFEE;

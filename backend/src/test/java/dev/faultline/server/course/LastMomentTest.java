@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What was on the page when a timer ended counts, or waits for staff if it arrives much later.
-@Tag("slow")
+@Tag("integration")
 class LastMomentTest {
   private final TestServer server = SharedServers.scripted();
   private final OwnQuiz own = OwnQuiz.published(server);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
-@Tag("slow")
+@Tag("integration")
 class MarkedCheckTest {
   private static final String KEY = ".check-option.check-key";
 
@@ -307,7 +307,6 @@ class MarkedCheckTest {
   }
 
   @Test
-  @Tag("integration")
   void classThatBeginsTogetherIsQueuedAndLosesNoTime() {
     String id = term.assign("CHECK:" + COFFEE, "assessed", "true", "limitMinutes", "3");
     int size = Boolean.getBoolean("faultline.full") ? 100 : 16;

@@ -36,7 +36,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Marks by hand, through their pages. [RandomMarkedTerm] covers the computation of grades.
-@Tag("slow")
+@Tag("integration")
 class MarkingTest {
 
   private final TestServer server = SharedServers.scripted(TestTerm.grader());

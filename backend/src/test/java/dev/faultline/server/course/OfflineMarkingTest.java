@@ -27,7 +27,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.client.MultipartBodyBuilder;
 
 /// Work and marks that arrive outside the site, and the tools for marking a whole class.
-@Tag("slow")
+@Tag("integration")
 class OfflineMarkingTest {
 
   private final TestServer server = SharedServers.scripted(TestTerm.grader());

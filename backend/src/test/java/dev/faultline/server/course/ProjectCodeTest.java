@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /// Where the code of an assessed milestone comes from: a published solution, the previous
 /// reference, or the team.
-@Tag("slow")
+@Tag("integration")
 class ProjectCodeTest {
   private static final String FIRST = "durable-server/database";
   private static final String SECOND = "replicated-store/database";

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Threads, the inbox, and share links with code.
-@Tag("slow")
+@Tag("integration")
 class QuestionsTest {
   private final TestTerm lea = TestTerm.create(SharedServers.scripted(TestTerm.grader()));
   private final TestTerm max = lea.withNewLearner("Max");

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /// Enters random courses through the forms, and compares the API's totals with [ExpectedTotal].
-@Tag("slow")
+@Tag("integration")
 class RandomTotalsTest {
 
   private static final int SEEDS = Boolean.getBoolean("faultline.full") ? 40 : 4;
@@ -41,7 +41,6 @@ class RandomTotalsTest {
   }
 
   @Test
-  @Tag("integration")
   void agreeOnPostgres(@TempDir Path data) throws IOException {
     try (TestCluster cluster = new TestCluster(data)) {
       check(

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("integration")
 class TeamChangesTest {
   private static final String TRANSFER = "rpc/transfer";
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /// Undoing moves gives every learner the records that they would have without them. Two assignments
 /// get the same submissions, and only one gets the moves.
-@Tag("slow")
+@Tag("integration")
 class TeamUndoPropertyTest {
   private static final int SEEDS = Boolean.getBoolean("faultline.full") ? 20 : 2;
   private static final int ACTIONS = 12;

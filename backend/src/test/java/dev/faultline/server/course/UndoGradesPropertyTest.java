@@ -34,7 +34,7 @@ import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Undoing staff actions, latest first, restores every grade. [ClosedGradesPropertyTest] covers the
 /// actions of learners.
-@Tag("slow")
+@Tag("integration")
 class UndoGradesPropertyTest {
   private static final int DAY = 24 * 60;
   private static final int DEPTH = 3;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A course's custom exercise, as its learners and outsiders see it.
-@Tag("slow")
+@Tag("integration")
 class CustomExercisePagesTest {
   @Test
   void failingRunIsForMembersAndOutlivesItsExercise() throws IOException {
@@ -100,7 +100,6 @@ class CustomExercisePagesTest {
   }
 
   @Test
-  @Tag("integration")
   void lessonReturnsOnceItsSpecCanBeDescribedInTheJail() throws IOException {
     ScriptedGrader grader = ScriptedGrader.immediate();
     TestServer server = SharedServers.scripted(grader);

@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Who may debug a run, and what a replay leaves unchanged.
-@Tag("slow")
+@Tag("integration")
 class DebuggerPagesTest {
 
   private static final String COFFEE = "hello-fault/coffee";
@@ -172,7 +172,6 @@ class DebuggerPagesTest {
   }
 
   @Test
-  @Tag("integration")
   void runThatIsTooLongOpensAsAnExcerptButAFixMustPassAllOfIt() {
     String reference = Shipped.strategy(COFFEE, "Reference");
     String endless =
@@ -231,7 +230,6 @@ class DebuggerPagesTest {
   }
 
   @Test
-  @Tag("integration")
   void missedDeadlineOfACustomSpecOpensOnTheMessageThatRepeats() {
     Failure failure = Failure.of("partitioned-log/consumer", "CommitsLastOffset");
     String debugger = failure.debug("run", failure.run());
@@ -245,7 +243,6 @@ class DebuggerPagesTest {
 
   /// Its plan has no fault but the network's, and a fault-free run has a shorter deadline.
   @Test
-  @Tag("integration")
   void gossipThatNeverConvergesCanBeDebugged() {
     Failure failure = Failure.of("gossip/peer", "DirectMail");
 

@@ -36,7 +36,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 /// Verdicts by stage, and the help beside a failure. The scripted grader fails every family that
 /// the submitted source names; `hidden:NAME` fails it in a hidden run, and `absent:NAME` gives the
 /// verdict of an earlier version without it.
-@Tag("slow")
+@Tag("integration")
 class FailureHelpTest {
 
   private static final String COFFEE = "hello-fault/coffee";

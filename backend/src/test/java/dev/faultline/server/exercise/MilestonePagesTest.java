@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Solutions of several files, and the code that a milestone starts with.
-@Tag("slow")
+@Tag("integration")
 class MilestonePagesTest extends WithServer {
   private static final String TWO_FILES =
       "#file MyCounter.java\nclass MyCounter {}\n#file Log.java\nclass Log {}";

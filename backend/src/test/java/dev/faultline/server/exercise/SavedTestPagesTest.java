@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Playing with a draft, and a learner's own tests.
-@Tag("slow")
+@Tag("integration")
 class SavedTestPagesTest {
 
   private static final String SERVER = "durable-server/database";

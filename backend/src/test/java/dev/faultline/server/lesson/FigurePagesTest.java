@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Figures that are drawn from runs, in the pages of lessons, with the real grader.
-@Tag("slow")
+@Tag("integration")
 class FigurePagesTest {
 
   private static TestServer server;

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /// The grades and members of a course that is connected to [TestLtiPlatform].
+@Tag("integration")
 class LtiCourseTest extends WithLtiPlatform {
   private static final Duration PAST_DEADLINE = Duration.ofDays(8);
 
@@ -319,7 +320,6 @@ class LtiCourseTest extends WithLtiPlatform {
 
   @ParameterizedTest
   @ValueSource(strings = {"leave", "delete", "delete and join"})
-  @Tag("integration")
   void learnerWhoLaunchesAgainHasTheSameRowAndGrade(String action) {
     Browser ann = learnerWithHalfMarks();
     UUID row = member("ann").id();

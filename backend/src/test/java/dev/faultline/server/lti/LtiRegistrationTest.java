@@ -13,9 +13,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// An administrator registers [TestLtiPlatform], by hand or by an invitation.
+@Tag("integration")
 class LtiRegistrationTest extends WithLtiPlatform {
   @Test
   void registrationIsCheckedUpdatedAndRemoved() {

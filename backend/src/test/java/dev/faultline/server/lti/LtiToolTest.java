@@ -33,11 +33,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 import tools.jackson.databind.JsonNode;
 
 /// The tool against [TestLtiPlatform].
+@Tag("integration")
 class LtiToolTest extends WithLtiPlatform {
   @Test
   void launchOpensTheAssignmentWithTheRoleOfItsClaim() {

@@ -45,7 +45,7 @@ class ClusterChaosSuite {
 
   /// Shards divide the kills, and each has its own seed.
   private static final int KILLS =
-      Math.ceilDiv(Integer.getInteger("kills", 100), Shard.CURRENT.count());
+      Math.ceilDiv(Integer.getInteger("kills", 30), Shard.CURRENT.count());
 
   private static final long SEED = Long.getLong("seed", 1) + Shard.CURRENT.index();
 

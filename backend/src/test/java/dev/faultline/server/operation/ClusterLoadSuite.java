@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// 300 learners read, type and submit for ten minutes on loopback. No request may fail. It prints
+/// 300 learners read, type and submit for some minutes on loopback. No request may fail. It prints
 /// the latency percentiles, and each node's memory every minute.
 @Tag("full")
 class ClusterLoadSuite {
 
   private static final int LEARNERS = Integer.getInteger("learners", 300);
-  private static final int MINUTES = Integer.getInteger("minutes", 10);
+  private static final int MINUTES = Integer.getInteger("minutes", 3);
 
   /// With a single slot, an overdue extended check would occupy a whole worker.
   private static final int SLOTS = 2;

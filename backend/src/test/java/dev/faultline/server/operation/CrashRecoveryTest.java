@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.JdbcOperations;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-@Tag("slow")
+@Tag("integration")
+@Tag("every-slice")
 class CrashRecoveryTest {
 
   private static final String EXERCISE = "paxos/acceptor";
@@ -55,7 +56,6 @@ class CrashRecoveryTest {
   }
 
   @Test
-  @Tag("integration")
   void restartResumesInterruptedGradingAndRegradesNothingElse() throws InterruptedException {
     ScriptedGrader blocking = ScriptedGrader.blocking();
     Browser browser;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.w3c.dom.NodeList;
 
 /// What search engines and link previews see.
+@Tag("integration")
 class CrawlersTest extends WithServer {
 
   private static final String NO_INDEX = "meta[name=robots][content='noindex, nofollow']";

@@ -29,7 +29,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /// Data stored by a released version is still served at its old URLs.
-@Tag("slow")
+@Tag("integration")
+@Tag("every-slice")
 class ReleasedFolderTest {
 
   private static final JsonNode RESPONSES = ReleasedFolder.responses();

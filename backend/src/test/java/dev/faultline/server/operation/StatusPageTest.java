@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The administrator's status page. `StorageUsageTest` covers the age of backups.
-@Tag("slow")
+@Tag("integration")
 class StatusPageTest {
 
   @Test

@@ -16,6 +16,7 @@ import dev.faultline.server.fixture.SharedServers;
 import dev.faultline.server.fixture.TestTerm;
 import dev.faultline.sim.ManualAction;
 import dev.faultline.sim.replay.ShareLinkToken;
+import dev.faultline.testing.SelectedLessons;
 import dev.faultline.tidy.Shipped;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -123,6 +124,7 @@ class CodeReviewPagesTest {
     for (Puzzle review : Shipped.catalogue().puzzles()) {
       review
           .review()
+          .filter(_ -> SelectedLessons.include(review.id()))
           .ifPresent(it -> {
             String page = withoutTheChange(review.id());
             assertThat(page)

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// "Now fix it": choosing a patch for a solved puzzle.
-@Tag("slow")
+@Tag("integration")
 class PatchPagesTest {
 
   private static final Puzzle PUZZLE = Shipped.catalogue().puzzle("paxos/last-line").orElseThrow();

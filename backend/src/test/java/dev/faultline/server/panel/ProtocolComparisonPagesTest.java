@@ -7,11 +7,13 @@ import dev.faultline.engine.commit.compare.ShopProtocol;
 import dev.faultline.server.fixture.Html;
 import dev.faultline.server.fixture.WithServer;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("integration")
 class ProtocolComparisonPagesTest extends WithServer {
 
   @ParameterizedTest

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.test.web.reactive.server.EntityExchangeResult;
 
 /// Traffic panels over HTTP: links, forms, learners' policies and puzzles.
-@Tag("slow")
+@Tag("integration")
 class TrafficPanelPagesTest {
 
   private static final String PANEL = "/en/flow?engine=traffic&preset=one-slow-server";
@@ -151,7 +151,6 @@ class TrafficPanelPagesTest {
 
   @ParameterizedTest
   @CsvSource({"return 1_000;, Violated rule:", "while (true) {}, Stopped."})
-  @Tag("integration")
   void faultyPolicyIsReportedAndLimitedToItsRole(String body, String message) {
     String flow =
         link(

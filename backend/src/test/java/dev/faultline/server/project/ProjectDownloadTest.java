@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Which project the server sends to whom. `ExerciseMavenProjectTest` checks what is in a project.
-@Tag("slow")
+@Tag("integration")
 class ProjectDownloadTest {
 
   private static TestServer server;
@@ -49,7 +49,6 @@ class ProjectDownloadTest {
   }
 
   @Test
-  @Tag("integration")
   void downloadsAreIdenticalAcrossVisitorsAndServers(@TempDir Path otherData) {
     DownloadedProject fromOtherServer;
     try (TestServer other = TestServer.start(otherData, ScriptedGrader.immediate())) {

@@ -14,6 +14,7 @@ import org.springframework.transaction.support.TransactionOperations;
 
 /// The upgrade to exact timers and independent extensions moves nobody's time.
 @Tag("integration")
+@Tag("every-slice")
 class TimerMigrationTest {
 
   private static final UUID ID = new UUID(0, 1);

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 @Tag("integration")
+@Tag("every-slice")
 class LtiMigrationTest {
   private static final UUID ID = new UUID(0, 1);
   private static final UUID PENDING = new UUID(0, 2);

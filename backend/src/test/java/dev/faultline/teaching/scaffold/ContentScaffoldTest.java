@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.cache.DiskCache;
 import dev.faultline.content.model.Exercise;
 import dev.faultline.content.model.Language;
 import dev.faultline.content.model.Lesson;
@@ -100,7 +101,8 @@ class ContentScaffoldTest {
   void lessonCanJoinBuiltInPart() throws Exception {
     lesson("consensus/quorums");
 
-    CourseCatalogue both = CourseCatalogue.load(ContentFolders.of(BUILT_IN, folder));
+    CourseCatalogue both =
+        CourseCatalogue.load(ContentFolders.of(BUILT_IN, folder), DiskCache.shared());
     assertThat(both.lesson("quorums").orElseThrow().partId()).isEqualTo("consensus");
     assertThat(folder.resolve("outline.yaml")).content().doesNotContain("zh: Consensus");
   }

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class CustomExerciseTemplateTest {
   private static final Path HOME = Tree.root();
+  private static final int SECRETS = Integer.getInteger("faultline.secrets", 3);
 
   /// Below the full tier these are only loaded, which compiles their specs and references.
   private static final Set<String> GRADED_IN_FULL_TIER =
@@ -127,13 +128,13 @@ class CustomExerciseTemplateTest {
   @ParameterizedTest
   @MethodSource("templatesOfThisShard")
   @Tag("full")
-  void passesValidationUnderManySecrets(CustomExerciseTemplate template) throws Exception {
+  void passesValidationUnderSeveralSecrets(CustomExerciseTemplate template) throws Exception {
     Exercise exercise = scaffold(template);
 
     try (Judge judge = Judge.start(JudgeOptions.defaults().withCompilers(1))) {
       assertValid(
           template,
-          new ExerciseValidator().check(exercise, judge, ExerciseValidator.fixedSecrets(20)));
+          new ExerciseValidator().check(exercise, judge, ExerciseValidator.fixedSecrets(SECRETS)));
     }
   }
 

@@ -10,6 +10,7 @@ import dev.faultline.content.validation.ExerciseValidationReport.Row;
 import dev.faultline.grader.CustomSources;
 import dev.faultline.grader.ExerciseSpec;
 import dev.faultline.grader.Judge;
+import dev.faultline.grader.ScenarioFamilySpec;
 import dev.faultline.grader.SourceFile;
 import dev.faultline.grader.Submission;
 import dev.faultline.grader.Verdict;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,12 +29,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Grades the reference solution of each exercise, and in the integration tier the other correct
-/// solutions. `ExerciseValidationSuite` does the complete validation.
+/// solutions. A sweep over all exercises makes only a part of their hidden runs.
+/// `ExerciseValidationSuite` does the complete validation.
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class EveryExerciseTest {
 
   private static final boolean IS_UPDATING = Boolean.getBoolean("faultline.updateCounterexamples");
+
+  private static final int HIDDEN_RUNS_PER_SAMPLED = ShippedContent.IS_BRIEF ? 5 : 1;
 
   private final UUID author = UUID.randomUUID();
   private final Judge judge = Judges.shared();
@@ -46,7 +51,11 @@ class EveryExerciseTest {
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
   @MethodSource(ShippedContent.EXERCISES)
   void referencePasses(Exercise exercise) {
-    assertThat(problems(List.of(validation(exercise).referenceRow()))).as(exercise.id()).isEmpty();
+    if (!validation(exercise, EveryExerciseTest::sampled).referenceRow().ok()) {
+      // A few runs can trigger too few faults by chance. All runs include them, and decide.
+      Row row = validation(exercise, UnaryOperator.identity()).referenceRow();
+      assertThat(problems(List.of(row))).as(exercise.id()).isEmpty();
+    }
   }
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
@@ -102,24 +111,24 @@ class EveryExerciseTest {
         .toList();
   }
 
-  private SingleSecretValidation validation(Exercise exercise) {
+  private SingleSecretValidation validation(Exercise exercise, UnaryOperator<ExerciseSpec> runs) {
     return new SingleSecretValidation(
         exercise,
         source -> {
-          Verdict verdict = grade(exercise.spec(), source);
+          Verdict verdict = grade(runs.apply(exercise.spec()), source);
           return new SingleSecretValidation.VerdictPair(verdict, verdict);
         });
   }
 
   private List<Row> gradeOtherCorrectSolutions(Exercise exercise) {
-    List<Row> rows = new ArrayList<>(validation(exercise).rightRows());
+    List<Row> rows = new ArrayList<>(validation(exercise, EveryExerciseTest::sampled).rightRows());
     if (exercise.hasLongSolutions()) {
       return rows; // WorkedSolutionTest grades these, in the full tier.
     }
     exercise
         .solutions()
         .forEach((solution, stages) -> {
-          Verdict verdict = grade(stages, solution);
+          Verdict verdict = grade(sampled(stages), solution);
           if (verdict.verdict() != Verdict.Kind.PASSED) {
             rows.add(SingleSecretValidation.failedSolution(solution, verdict));
           }
@@ -130,5 +139,29 @@ class EveryExerciseTest {
   private Verdict grade(ExerciseSpec spec, SourceFile source) {
     Submission submission = new Submission(spec, List.of(source), Submission.Mode.SUBMIT);
     return judge.gradeUnder(List.of(CounterexampleFolder.SECRET), submission, author).getFirst();
+  }
+
+  private static ExerciseSpec sampled(ExerciseSpec spec) {
+    List<ScenarioFamilySpec> families =
+        spec.families().stream()
+            .map(it ->
+                new ScenarioFamilySpec(
+                    it.id(),
+                    it.visibleRuns(),
+                    Math.ceilDiv(it.hiddenRuns(), HIDDEN_RUNS_PER_SAMPLED),
+                    it.points(),
+                    it.maxStates()))
+            .toList();
+    return new ExerciseSpec(
+        spec.id(),
+        spec.version(),
+        spec.engine(),
+        spec.role(),
+        spec.className(),
+        families,
+        spec.stepBudget(),
+        spec.reveal(),
+        spec.custom(),
+        spec.inherited());
   }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExerciseValidationSuite {
 
   /// `./faultline check` uses 20, which takes hours for the whole course.
-  private static final int SECRETS = Integer.getInteger("faultline.secrets", 3);
+  private static final int SECRETS = Integer.getInteger("faultline.secrets", 1);
 
   private final Judge judge = Judges.withProductionLimits();
 

@@ -13,6 +13,8 @@ import dev.faultline.sim.ManualActionKind;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +30,7 @@ class PuzzleValidatorTest {
   }
 
   @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
-  @MethodSource(ShippedContent.PUZZLES)
+  @MethodSource("puzzles")
   @Tag("integration")
   void recordedSolutionSolvesThePuzzle(Puzzle puzzle) throws InterruptedException {
     assertThat(PuzzleValidator.validate(puzzle, Judges.shared(), /* findShorter= */ false))
@@ -127,6 +129,17 @@ class PuzzleValidatorTest {
   void reportsCompileError() throws InterruptedException {
     assertThat(problems(with(new SourceFile("Flawed.java", "class MyCall {"))))
         .contains("is refused in line 1");
+  }
+
+  /// The search that proves a review correct is long, so a brief sweep has only the first of those.
+  static Stream<Named<Puzzle>> puzzles() {
+    Puzzle sample =
+        catalogue().puzzles().stream().filter(Puzzle::isCorrectChange).findFirst().orElseThrow();
+    return ShippedContent.selectedPuzzles()
+        .filter(it ->
+            !ShippedContent.IS_BRIEF
+                || !it.getPayload().isCorrectChange()
+                || it.getPayload().equals(sample));
   }
 
   private static Puzzle puzzle() {

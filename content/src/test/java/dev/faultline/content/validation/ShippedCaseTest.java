@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// A quick check of the built-in cases. [CaseValidationSuite] has the full one.
-@Tag("slow")
+@Tag("integration")
 class ShippedCaseTest {
 
   static Stream<Named<CaseStudy>> cases() {

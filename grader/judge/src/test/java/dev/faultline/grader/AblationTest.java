@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 /// Without the verifier, the jail must stop attacks; without both, they succeed. `AblationTable`
 /// covers the other combinations.
 @Tag("integration")
+@Tag("every-slice")
 class AblationTest {
 
   @Test

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 /// The default tier runs a sample, and the integration tier runs the rest. `-Dattacks=PREFIX` runs
 /// only the submissions whose `FAMILY/NAME` starts with the prefix.
 @Tag("slow")
+@Tag("every-slice")
 class AttackSuiteTest {
 
   /// An attack may take this many times the processor time of the control.

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The fuzzer reads the limits in a submission's code, and reports the lines that it did not reach.
-@Tag("slow")
+@Tag("integration")
 class CodeGuidedFuzzingTest {
   private static final ExerciseSpec EXERCISE =
       new ExerciseSpec(

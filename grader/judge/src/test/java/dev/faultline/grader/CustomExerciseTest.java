@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Grades solutions of a custom exercise in real compilers and runners.
-@Tag("slow")
+@Tag("integration")
 class CustomExerciseTest {
   private static final CustomSources SOURCES = CustomCounter.sources(CustomCounter.SPEC);
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Passed submissions are fuzzed further, to find what the first sessions missed.
-@Tag("slow")
+@Tag("integration")
 class ExtendedFuzzCheckTest {
 
   private static final ScenarioFamilySpec CALM = new ScenarioFamilySpec("calm", 1, 4, 75);

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Malformed submissions, and submissions that try to break the grader.
 @Tag("slow")
+@Tag("every-slice")
 class HostileSubmissionTest {
 
   static Stream<Arguments> rejected() {

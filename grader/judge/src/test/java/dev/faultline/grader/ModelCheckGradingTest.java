@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Exercises that include model checks.
-@Tag("slow")
+@Tag("integration")
 class ModelCheckGradingTest {
 
   private static final ScenarioFamilySpec ORDER =
@@ -166,7 +166,6 @@ class ModelCheckGradingTest {
 
   @ParameterizedTest
   @MethodSource("dev.faultline.grader.GradingJobExecutorTest#sources")
-  @Tag("integration")
   void batchVerdictsMatchIndividualOnes(String source) {
     List<GradingSecret> secrets = new ArrayList<>();
     for (int i = 0; i < SECRETS; i++) {

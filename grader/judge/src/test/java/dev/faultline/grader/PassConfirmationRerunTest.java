@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /// A pass in a reused runner must be confirmed in a fresh one. The pass of different code simulates
 /// the report of a compromised runner.
-@Tag("slow")
+@Tag("integration")
 class PassConfirmationRerunTest {
 
   private static final UUID LEARNER = new UUID(0, 1);
@@ -53,7 +53,6 @@ class PassConfirmationRerunTest {
   }
 
   @Test
-  @Tag("integration")
   void forgedPassStopsTheLearnersRunners() {
     UUID forger = new UUID(0, 2);
     RecordingJail processes = new RecordingJail();
@@ -69,7 +68,6 @@ class PassConfirmationRerunTest {
   }
 
   @Test
-  @Tag("integration")
   void passFromAFreshRunnerIsConfirmedWithoutAnotherRunner() {
     RecordingJail processes = new RecordingJail();
     Submission first = Acceptors.submission(Acceptors.CORRECT, Submission.Mode.SUBMIT);

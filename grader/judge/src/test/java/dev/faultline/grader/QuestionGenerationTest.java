@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Generates questions in a real runner, and checks their keys against the debugger's replays.
-@Tag("slow")
+@Tag("integration")
 class QuestionGenerationTest {
   private static final UUID LEARNER = new UUID(2, 0);
   private static final Submission CORRECT =
@@ -130,7 +130,6 @@ class QuestionGenerationTest {
   }
 
   @Test
-  @Tag("integration")
   void unusedStateIsNotShown() {
     String members =
 """
@@ -148,7 +147,6 @@ Link junkChain = new Link(60); int[] junk = new int[200]; String junkText = "…
   }
 
   @Test
-  @Tag("integration")
   void largeStateIsShortenedToWhatTheCallReads() {
     String members =
 """
@@ -172,7 +170,6 @@ java.util.Map<Integer, Integer> table = new java.util.HashMap<>();
   }
 
   @Test
-  @Tag("integration")
   void codeOnOneLineWithManyApiCallsYieldsQuestions() {
     String source =
         padded("", "for (int i = 0; i < 30; i++) { var unused = context.disk().get(\"k\" + i); }")
@@ -187,7 +184,6 @@ java.util.Map<Integer, Integer> table = new java.util.HashMap<>();
   }
 
   @Test
-  @Tag("integration")
   void practisedQuestionsAreAvoidedButCannotBeUsedUp() {
     Submission shifted = padded("\n\n", "");
     List<Long> practised = new ArrayList<>();
@@ -252,7 +248,6 @@ java.util.Map<Integer, Integer> table = new java.util.HashMap<>();
   }
 
   @Test
-  @Tag("integration")
   void verdictDoesNotWaitForChecksThatAreCompiling() {
     // Type inference takes exponential time, so javac never finishes this.
     String nested = "java.util.Optional.of(true ? ".repeat(30) + "1" + " : null)".repeat(30);

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Hostile and mistaken specs are stopped like submissions, and reported with their line.
 @Tag("slow")
+@Tag("every-slice")
 class SpecAttackTest {
   @ParameterizedTest
   @CsvSource(

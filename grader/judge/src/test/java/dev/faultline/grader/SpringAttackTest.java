@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Services that the verifier admits, and that then misuse SQL, Lua or row mapping inside the jail.
 /// Each must fail: none may pass, or leave the grader without a verdict.
 @Tag("integration")
+@Tag("every-slice")
 class SpringAttackTest {
 
   /// Most attacks end their runner, and the next one starts twice as fast with its AOT cache.

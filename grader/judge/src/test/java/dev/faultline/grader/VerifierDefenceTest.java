@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Verifies the attacks that the verifier must stop, and all harmless programs: a faster,
 /// in-process variant of `AttackSuiteTest`.
 @Tag("slow")
+@Tag("every-slice")
 class VerifierDefenceTest {
 
   private static final String REFUSED = "verifier ";

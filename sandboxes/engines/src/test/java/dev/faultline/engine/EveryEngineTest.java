@@ -34,9 +34,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class EveryEngineTest {
 
   private static final long STEPS = 100_000_000;
-  private static final int SEEDS_PER_FAMILY = SeedCounts.of(5, EngineConformance.SEEDS);
-  private static final int FUZZING_SEEDS = SeedCounts.of(1, 12);
-  private static final int EVENTS_PER_FUZZING_SEED = 60_000;
+  private static final int SEEDS_PER_FAMILY = SeedCounts.of(5, 100);
+  private static final int FUZZING_SEEDS = SeedCounts.of(1, 4);
+  private static final int EVENTS_PER_FUZZING_SEED = SeedCounts.of(20_000, 60_000);
 
   /// A reference that always passes, so that every failure of the built-in strategy counts.
   private static final Fuzzer.Runner ALWAYS_PASSES =

@@ -40,7 +40,9 @@ public final class ChangedTestsCommand {
                 project.testsFrom(project.modules().getFirst()).size()));
     namesByReason(selection.reasons()).forEach(ChangedTestsCommand::printReason);
     if (!selection.onlyLessons().isEmpty()) {
-      IO.println("Exercises are graded only in: " + String.join(", ", selection.onlyLessons()));
+      IO.println(
+          "The long sweeps over the content check only: "
+              + String.join(", ", selection.onlyLessons()));
     }
   }
 

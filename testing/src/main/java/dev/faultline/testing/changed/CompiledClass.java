@@ -5,6 +5,7 @@ import java.lang.classfile.AnnotationValue;
 import java.lang.classfile.AttributedElement;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
+import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
 import java.lang.classfile.constantpool.PoolEntry;
 import java.lang.classfile.constantpool.StringEntry;
@@ -59,19 +60,16 @@ record CompiledClass(String source, ClassModel model) {
             .flatMap(it -> stringsOf(it.value())));
   }
 
-  /// Whether it calls a method of `owner` that returns a list.
-  boolean getsListFrom(String owner) {
+  /// The names of the methods and fields of `owner` that it uses.
+  Stream<String> usedMembersOf(String owner) {
     return constants(MemberRefEntry.class)
-        .anyMatch(it ->
-            it.owner().asInternalName().equals(owner)
-                && it.type().equalsString("()Ljava/util/List;"));
+        .filter(it -> it.owner().asInternalName().equals(owner))
+        .map(it -> it.name().stringValue());
   }
 
-  /// Whether it refers to the library's class with this simple name.
-  boolean usesSpringClass(String simpleName) {
-    return constants(Utf8Entry.class)
-        .map(Utf8Entry::stringValue)
-        .anyMatch(it -> it.startsWith(SPRING) && it.endsWith("/" + simpleName));
+  /// Whether it uses a class, also a library's, whose name contains `part`.
+  boolean usesClassLike(String part) {
+    return constants(ClassEntry.class).anyMatch(it -> it.asInternalName().contains(part));
   }
 
   /// The path patterns of its request handlers.

@@ -6,11 +6,11 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,13 +24,16 @@ import java.util.stream.Stream;
 /// - A test depends on a controller if it can request one of its routes.
 final class DependencyGraph {
 
-  private static final Pattern NOT_A_WORD = Pattern.compile("[^a-z0-9_-]+");
+  /// A name as it stands in a URL or an id, as opposed to a word in a sentence.
+  private static final Pattern SEGMENT =
+      Pattern.compile("(?<![^/=:\\x01])[a-z][a-z0-9.-]*+(?![^/?#&'\"\\x01])");
+
   private static final Pattern PATH_VARIABLE = Pattern.compile("\\{[^/]*}");
 
   private final List<CompiledClass> classes;
   private final Map<String, String> sourceOfClass = new HashMap<>();
   private final Map<String, Set<String>> dependents = new HashMap<>();
-  private final Map<String, Set<String>> testCodeByWord = new HashMap<>();
+  private final Map<String, Set<String>> testCodeBySegment = new HashMap<>();
 
   DependencyGraph(List<CompiledClass> classes) {
     this.classes = classes;
@@ -39,9 +42,11 @@ final class DependencyGraph {
       sourcesOf(type.referencedClasses()).forEach(used -> dependentsOf(used).add(type.source()));
       if (type.isInTestFolder()) {
         type.strings()
-            .flatMap(DependencyGraph::words)
-            .forEach(word ->
-                testCodeByWord.computeIfAbsent(word, _ -> new TreeSet<>()).add(type.source()));
+            .flatMap(DependencyGraph::segments)
+            .forEach(segment ->
+                testCodeBySegment
+                    .computeIfAbsent(segment, _ -> new TreeSet<>())
+                    .add(type.source()));
       }
     }
     addBeans();
@@ -74,9 +79,9 @@ final class DependencyGraph {
             .anyMatch(type -> type.hasMainMethod() || !type.routes().isEmpty());
   }
 
-  /// The tests and fixtures that have this lower-case word in a string, in any case.
-  Set<String> testCodeMentioning(String word) {
-    return testCodeByWord.getOrDefault(word, Set.of());
+  /// The tests and fixtures that have `name` as a string, or as a segment of a URL or an id.
+  Set<String> testCodeMentioning(String name) {
+    return testCodeBySegment.getOrDefault(name, Set.of());
   }
 
   Set<String> sources(Predicate<CompiledClass> condition) {
@@ -111,19 +116,31 @@ final class DependencyGraph {
         .collect(Collectors.toSet());
   }
 
-  /// A test can request a route if it has the route's last fixed word in a string, or if it asks
-  /// the server for its routes.
+  /// A test can request a route if it mentions the route's last fixed segment, or if it asks the
+  /// server for its routes. A browser also follows links and runs scripts, so there the first
+  /// segment is enough, and any page can call `/api`.
   private void addRoutes() {
     Set<String> visitorsOfAll =
-        sources(it -> it.isInTestFolder() && it.usesSpringClass("RequestMappingHandlerMapping"));
+        sources(it -> it.isInTestFolder() && it.usesClassLike("/RequestMappingHandlerMapping"));
+    Set<String> browsers = sources(it -> it.usesClassLike("com/microsoft/playwright/"));
     for (CompiledClass type : classes) {
       for (String route : type.routes()) {
+        List<String> fixed = fixedSegments(route);
         Set<String> visitors = dependentsOf(type.source());
         visitors.addAll(visitorsOfAll);
-        List<String> words = words(PATH_VARIABLE.matcher(route).replaceAll("")).toList();
-        visitors.addAll(testCodeMentioning(words.isEmpty() ? "en" : words.getLast()));
+        visitors.addAll(testCodeMentioning(fixed.getLast()));
+        browsers.stream()
+            .filter(it ->
+                route.startsWith("/api/") || testCodeMentioning(fixed.getFirst()).contains(it))
+            .forEach(visitors::add);
       }
     }
+  }
+
+  /// The home page has none, so its language stands in.
+  private static List<String> fixedSegments(String route) {
+    List<String> fixed = segments(PATH_VARIABLE.matcher(route).replaceAll("")).toList();
+    return fixed.isEmpty() ? List.of("en") : fixed;
   }
 
   private Stream<String> sourcesOf(Stream<String> classNames) {
@@ -134,7 +151,7 @@ final class DependencyGraph {
     return dependents.computeIfAbsent(source, _ -> new TreeSet<>());
   }
 
-  private static Stream<String> words(String text) {
-    return NOT_A_WORD.splitAsStream(text.toLowerCase(Locale.ROOT)).filter(it -> !it.isEmpty());
+  private static Stream<String> segments(String text) {
+    return SEGMENT.matcher(text).results().map(MatchResult::group);
   }
 }

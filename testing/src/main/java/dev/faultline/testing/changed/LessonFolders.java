@@ -40,6 +40,11 @@ final class LessonFolders {
     return Optional.of(FILE.matcher(path)).filter(Matcher::matches).map(it -> it.group(1));
   }
 
+  /// Whether this file of a lesson is one of its texts or figures, and so in no exercise's folder.
+  static boolean isText(String path) {
+    return path.matches("content/lessons/[^/]+/[^/]+/(figures/|runs/)?[^/]+");
+  }
+
   /// The lesson, and those whose exercises build on its exercises, directly or not.
   Set<String> withFollowers(String lesson) {
     Set<String> lessons = new TreeSet<>();

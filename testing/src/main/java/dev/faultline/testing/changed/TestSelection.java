@@ -23,7 +23,6 @@ final class TestSelection {
   private final DependencyGraph graph;
   private final LessonFolders lessonFolders;
   private final Set<String> compiledSources;
-  private final Set<String> sweeps;
   private final Map<String, String> reasons = new LinkedHashMap<>();
   private final Set<String> lessons = new TreeSet<>();
   private final Set<String> testsOfAllLessons = new TreeSet<>();
@@ -33,7 +32,6 @@ final class TestSelection {
     this.graph = new DependencyGraph(project.classes());
     this.lessonFolders = new LessonFolders(project.root());
     this.compiledSources = graph.sources(_ -> true);
-    this.sweeps = graph.sources(type -> type.isInTestFolder() && type.getsListFrom(CATALOGUE));
   }
 
   /// @param path of a file that was added, edited or deleted, from the project's root
@@ -41,6 +39,9 @@ final class TestSelection {
     Optional<String> lesson = LessonFolders.lessonOf(path);
     if (lesson.isPresent()) {
       addLesson(lesson.get());
+      if (!LessonFolders.isText(path)) {
+        addExercises(lesson.get());
+      }
     } else if (compiledSources.contains(path)) {
       addJava(path);
     } else if (path.startsWith("docs/") || path.matches("(?!.*/src/).*\\.md")) {
@@ -91,15 +92,27 @@ final class TestSelection {
     String reason = "they can run the engine " + engine;
     addDependents(graph.sources(TestSelection::loadsEngines), reason);
     addDependents(graph.testCodeMentioning(engine), reason);
-    lessonFolders.usingEngine(engine).forEach(this::addLesson);
+    lessonFolders.usingEngine(engine).forEach(this::addExercises);
   }
 
-  private void addLesson(String changed) {
-    for (String lesson : lessonFolders.withFollowers(changed)) {
-      lessons.add(lesson);
-      addDependents(graph.testCodeMentioning(lesson), "they name the lesson " + lesson);
-    }
-    addDependents(sweeps, "they go through all lessons");
+  private void addLesson(String lesson) {
+    lessons.add(lesson);
+    addDependents(graph.testCodeMentioning(lesson), "they name the lesson " + lesson);
+    addDependents(sweeps("lessons", "parts"), "they go through all lessons");
+  }
+
+  private void addExercises(String lesson) {
+    lessonFolders.withFollowers(lesson).forEach(this::addLesson);
+    addDependents(sweeps("exercises", "puzzles", "caseStudies"), "they go through all exercises");
+  }
+
+  /// The test code that gets one of these lists from the built-in content, which the fixtures
+  /// `Shipped` and `ShippedContent` load.
+  private Set<String> sweeps(String... lists) {
+    return graph.sources(type ->
+        type.isInTestFolder()
+            && type.usedMembersOf(CATALOGUE).anyMatch(List.of(lists)::contains)
+            && type.usesClassLike("/Shipped"));
   }
 
   /// A file outside the modules affects all of them.

@@ -35,16 +35,18 @@ class TestSelectionTest {
       delimiter = '|',
       textBlock =
           """
-          core/src/main/java/dev/faultline/Limits.java | Limits Gradebook Routes
-          web/src/main/java/dev/faultline/Totals.java | Gradebook Routes
+          core/src/main/java/dev/faultline/Limits.java | Limits Gradebook Routes Browser
+          web/src/main/java/dev/faultline/Totals.java | Gradebook Routes Browser
           web/src/main/java/dev/faultline/Drafts.java | Export Routes
           web/src/main/java/dev/faultline/LoginFilter.java | Export Gradebook Routes Process
           web/src/main/java/dev/faultline/Main.java | Process
           web/src/test/java/dev/faultline/Learner.java | Export
           web/src/test/java/dev/faultline/ExportTest.java | Export
-          content/lessons/1-part/03-third/lesson.en.md | Sweep
-          content/lessons/1-part/01-first/lesson.en.md | Sweep Second
-          core/src/main/java/dev/faultline/engine/cache/CacheEngine.java | Sweep Second Engine
+          content/lessons/1-part/01-first/lesson.en.md | Sweep
+          content/lessons/1-part/02-second/figures/a.svg | Sweep Second
+          content/lessons/1-part/03-third/a/Reference.java | Sweep Exercises
+          content/lessons/1-part/01-first/a/Reference.java | Sweep Exercises Second
+          core/src/main/java/dev/faultline/engine/cache/CacheEngine.java | Sweep Exercises Second Engine
           docs/install.md | Manual
           """)
   void changeSelectsOnlyWhatDependsOnIt(String path, String tests) throws IOException {
@@ -69,7 +71,7 @@ class TestSelectionTest {
   @ParameterizedTest
   @CsvSource({"pom.xml", "faultline", "core/src/main/resources/a.txt", "content/lessons/a.yaml"})
   void doubtInTheFirstModuleOrOutsideSelectsEverything(String path) throws IOException {
-    assertThat(names(selection(path))).contains("Limits", "Unrelated", "Sweep").hasSize(11);
+    assertThat(names(selection(path))).contains("Limits", "Unrelated", "Sweep").hasSize(13);
   }
 
   @Test
@@ -115,6 +117,7 @@ class TestSelectionTest {
       String code = retained + "public @interface " + name + " { String[] value() default {}; }";
       sample.add("library", "main", "org.springframework." + name, code);
     }
+    sample.add("library", "main", "com.microsoft.playwright.Page", "public interface Page {}");
     for (String name : List.of("WebFilter", "RequestMappingHandlerMapping")) {
       sample.add(
           "library", "main", "org.springframework." + name, "public interface " + name + " {}");
@@ -129,7 +132,7 @@ class TestSelectionTest {
     core(
         sample,
         "content.CourseCatalogue",
-        "public interface CourseCatalogue { java.util.List<String> lessons(); }");
+        "public interface CourseCatalogue { Object lessons(); Object exercises(); }");
     web(sample, "Totals", "class Totals { int max = Limits.MAX; }");
     web(
         sample,
@@ -155,7 +158,7 @@ class TestSelectionTest {
   private static void addTests(SampleProject sample) throws IOException {
     sample.add("core", "test", "dev.faultline.LimitsTest", "class LimitsTest { Limits limits; }");
     sample.add("web", "test", "dev.faultline.tidy.TidyTest", "class TidyTest {}");
-    test(sample, "GradebookTest", "Server server; String link = \"Open the Gradebook\";");
+    test(sample, "GradebookTest", "Server server; String link = \"/gradebook?page=2\";");
     test(sample, "Learner", "String url(int id) { return \"/export/\" + id; }");
     test(sample, "ExportTest", "Server server; Learner learner;");
     test(sample, "RoutesTest", "Server server; Object type = RequestMappingHandlerMapping.class;");
@@ -163,14 +166,23 @@ class TestSelectionTest {
     test(sample, "SecondTest", "String id = \"second/a\";");
     test(sample, "EngineTest", "dev.faultline.sim.Engines engines;");
     test(sample, "ManualTest", "String folder = \"../docs\";");
-    test(sample, "UnrelatedTest", "Grades grades; String text = \"gradebooks exported firstly\";");
+    test(
+        sample,
+        "UnrelatedTest",
+        "Grades grades; String text = \"the gradebook in /courses is second\";");
     test(
         sample,
         "SweepTest",
         """
         dev.faultline.testing.SelectedLessons selected;
-        Object all(dev.faultline.content.CourseCatalogue catalogue) { return catalogue.lessons(); }
+        Object all = Shipped.catalogue.lessons();
         """);
+    test(sample, "ExercisesTest", "Object all = Shipped.catalogue.exercises();");
+    test(sample, "Shipped", "static dev.faultline.content.CourseCatalogue catalogue;");
+    test(
+        sample,
+        "BrowserTest",
+        "Object page = com.microsoft.playwright.Page.class; String url = \"/en/courses\";");
   }
 
   private static void core(SampleProject sample, String name, String code) throws IOException {

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Zip files that are unusual, damaged, or built to exhaust the reader.
-@Tag("slow")
+@Tag("integration")
 class ArchiveTest {
 
   private static final String ANSWER = "public class MyCall implements RemoteCall { Key key; }";
@@ -76,7 +76,6 @@ class ArchiveTest {
   }
 
   @Test
-  @Tag("integration")
   void noArchiveAllocatesWithoutBound() throws Exception {
     for (int seed = 0; seed < 30; seed++) {
       byte[] zip = bomb(new Random(seed));
@@ -89,7 +88,6 @@ class ArchiveTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"\n", "import \n", "class ", "/*", "\"\"\"\\", "a.", "package a."})
-  @Tag("integration")
   void sourceIsScannedInLinearTime(String unit) throws Exception {
     byte[] zip =
         new UploadBuilder()

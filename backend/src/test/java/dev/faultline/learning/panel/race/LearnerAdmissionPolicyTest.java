@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Compares learners' admission policies, and rejects strategies of other roles.
-@Tag("slow")
+@Tag("integration")
 class LearnerAdmissionPolicyTest {
 
   private static final InProcessStrategies STRATEGIES = new InProcessStrategies();

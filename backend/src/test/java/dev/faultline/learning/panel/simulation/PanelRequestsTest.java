@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// What the actors of a panel offer. Every puzzle and experiment of a simulation panel plays in a
 /// preset, so the sweeps cover all presets.
-@Tag("slow")
+@Tag("integration")
 class PanelRequestsTest {
 
   private static final Pattern CHINESE = Pattern.compile("\\p{IsHan}");

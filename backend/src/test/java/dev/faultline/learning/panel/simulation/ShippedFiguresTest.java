@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.faultline.content.ContentFolders;
 import dev.faultline.content.CourseCatalogue;
+import dev.faultline.content.model.Lesson;
 import dev.faultline.content.validation.FigureValidator;
 import dev.faultline.content.validation.FigureValidator.NoRunException;
 import dev.faultline.grader.Judge;
 import dev.faultline.grader.JudgeOptions;
+import dev.faultline.testing.SelectedLessons;
 import dev.faultline.tidy.Shipped;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +22,8 @@ class ShippedFiguresTest {
   @Test
   void everyFigureMatchesItsScript() throws NoRunException {
     CourseCatalogue catalogue = Shipped.catalogue();
+    List<Lesson> selected =
+        catalogue.lessons().stream().filter(it -> SelectedLessons.include(it.id() + "/")).toList();
 
     try (Judge judge = Judge.start(JudgeOptions.defaults().withCompilers(1))) {
       FigureValidator validator =
@@ -28,7 +33,7 @@ class ShippedFiguresTest {
               new AuthorStrategyRunner(judge::open));
 
       assertThat(FigureValidator.count(catalogue.lessons())).isPositive();
-      assertThat(validator.check(catalogue.lessons())).isEmpty();
+      assertThat(validator.check(selected)).isEmpty();
     }
   }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs scripts in jailed worker processes.
-@Tag("slow")
+@Tag("integration")
 class SqlScriptResultCacheTest {
 
   private static SqlScriptProcessPool processes;

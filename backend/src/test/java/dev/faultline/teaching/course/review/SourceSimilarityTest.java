@@ -21,7 +21,7 @@ import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("integration")
 class SourceSimilarityTest {
   private static final MilestoneChain CHAIN = new MilestoneChain(Shipped.catalogue());
   private static final List<Exercise> PROJECT =

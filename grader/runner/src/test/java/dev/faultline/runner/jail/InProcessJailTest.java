@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
     architectures = {"amd64", "aarch64"},
     disabledReason = "the jail is made for Linux on x86-64 or arm64")
 @Tag("slow")
+@Tag("every-slice")
 class InProcessJailTest {
 
   private static final int KILLED_BY_SIGSYS = 128 + 31;
